@@ -105,6 +105,8 @@ pub struct CustomsCase {
     pub row: Option<Row>,
     /// How long it takes.
     pub clock: Option<FilingClockView>,
+    /// Why its declarant appeals decisions, as far as that waits for an answer.
+    pub appeals: Vec<LocalText>,
     /// What the checks found, the gravest first.
     pub findings: Vec<CaseFinding>,
     /// When goods of this declarant were held before, newest first.

@@ -7,14 +7,15 @@ use crate::error::UserError;
 use crate::firm::Firm;
 use crate::keys::{self, kit};
 use crate::rooms::Column;
-use crate::{carrying, desks, detail, drafts, names, rooms, sample};
+use crate::{carrying, desks, detail, drafts, names, rooms, sample, timeline};
 use ledger::{Subject, Time};
-use node::RowQuery;
-use std::collections::BTreeMap;
+use node::{RowPage, RowQuery};
+use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::state::Mandate;
 use systems::shared::goods::{LocalText, Who};
 use systems::supply_chain::view::InspectionView;
 use systems::view::Row;
+use systems::{Payload, State};
 
 /// Rows looked at per table: those that moved last …
 const LOOKED: u32 = 200;
@@ -91,8 +92,8 @@ const ANSWERED: [&str; 7] = [
     "finance",
 ];
 
-/// What is open between us and others, what moved last first; how much does not fit is told. Whoever keeps the whole ledger has everybody's.
-fn open(firm: &Firm, types: &[&str], most: u32, home: &mut Home) -> Result<Vec<Row>, UserError> {
+/// What is open between us and others, what moved last first. Whoever keeps the whole ledger has everybody's.
+fn between(firm: &Firm, types: &[&str], most: u32) -> Result<RowPage, UserError> {
     let query = RowQuery {
         types: types.iter().map(|of| (*of).to_owned()).collect(),
         reader: Some(firm.party()),
@@ -103,7 +104,12 @@ fn open(firm: &Firm, types: &[&str], most: u32, home: &mut Home) -> Result<Vec<R
         now: firm.clock.now().to_string(),
         ..RowQuery::default()
     };
-    let page = firm.node.rows(&query)?;
+    Ok(firm.node.rows(&query)?)
+}
+
+/// As [`between`]; how much does not fit is told.
+fn open(firm: &Firm, types: &[&str], most: u32, home: &mut Home) -> Result<Vec<Row>, UserError> {
+    let page = between(firm, types, most)?;
     if page.total > most {
         let count = (page.total - most).to_string();
         home.watch.push(entry("further", None, None, &[("count", count)]));
@@ -209,20 +215,94 @@ fn shipments(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
 }
 
 fn goods(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
+    let lots = newest(firm, &["lot"], "all")?;
     for row in newest(firm, &["product", "lot", "item"], "recalled")? {
-        home.watch
-            .push(entry("recall", Some(row.clone()), Some(row.at.clone()), &[]));
+        let subject = names::subject(&row.subject)?;
+        if had(firm, &subject)? || had_some(firm, &subject, &lots)? {
+            home.watch
+                .push(entry("recall", Some(row.clone()), Some(row.at.clone()), &[]));
+        }
     }
-    for row in newest(firm, &["lot"], "all")? {
-        let Some(View::Lot(lot)) = detail::view(firm, &names::subject(&row.subject)?)? else {
+    for row in lots {
+        let subject = names::subject(&row.subject)?;
+        let Some(View::Lot(lot)) = detail::view(firm, &subject)? else {
             continue;
         };
-        if let Some(until) = expiring(&lot.inspections, now) {
+        let Some(until) = expiring(&lot.inspections, now) else {
+            continue;
+        };
+        if had(firm, &subject)? {
             home.watch
                 .push(entry("certificate-expiring", Some(row), Some(until.to_string()), &[]));
         }
     }
     Ok(())
+}
+
+/// Whether we made goods, or had a part in a shipment of them. Whoever keeps the whole ledger has everybody's.
+fn had(firm: &Firm, goods: &Subject) -> Result<bool, UserError> {
+    let us = firm.party();
+    if goods.owner() == Some(us) {
+        return Ok(true);
+    }
+    let mut shipments = BTreeSet::new();
+    for heard in timeline::history(firm, goods)? {
+        match &heard.payload {
+            Payload::LotMade(made) if made.maker == Some(Who::Party(us)) => return Ok(true),
+            Payload::Packed(packed) => {
+                shipments.insert(packed.shipment.clone());
+            }
+            // A lot does not hear where the pieces go that were singled out of it.
+            Payload::SerialMade(_) => {
+                let pieces = heard.stored.record.subjects().iter();
+                let sent = pieces.filter_map(|piece| match &*firm.state(piece)? {
+                    State::Serial(piece) => piece.shipment().cloned(),
+                    _ => None,
+                });
+                shipments.extend(sent);
+            }
+            _ => {}
+        }
+    }
+    Ok(shipments.iter().any(|shipment| carried(firm, shipment)))
+}
+
+/// Whether we send, hold or receive a shipment, or bought or sold what it carries.
+fn carried(firm: &Firm, shipment: &Subject) -> bool {
+    let us = firm.party();
+    let traded = |order: &Subject| {
+        let state = firm.state(order);
+        let order = state.as_deref().and_then(State::order);
+        order.is_some_and(|order| order.other(&us).is_some())
+    };
+    let state = firm.state(shipment);
+    let shipment = state.as_deref().and_then(State::shipment);
+    shipment.is_some_and(|shipment| {
+        let sides = [shipment.consignor, shipment.holder, shipment.consignee];
+        sides.contains(&&Who::Party(us)) || shipment.tells.iter().any(traded)
+    })
+}
+
+/// Whether a product stands on an order of ours, or we had one of these lots of it.
+fn had_some(firm: &Firm, product: &Subject, lots: &[Row]) -> Result<bool, UserError> {
+    if !product.as_str().starts_with("product:") {
+        return Ok(false);
+    }
+    for row in between(firm, &["order"], OPENED)?.rows {
+        let state = firm.state(&names::subject(&row.subject)?);
+        let order = state.as_deref().and_then(State::order);
+        if order.is_some_and(|order| order.lines.iter().any(|line| line.product == *product)) {
+            return Ok(true);
+        }
+    }
+    for row in lots {
+        let lot = names::subject(&row.subject)?;
+        let is_of_it = firm.state(&lot).is_some_and(|state| state.links().contains(product));
+        if is_of_it && had(firm, &lot)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// The end of the newest certificate, when it comes within 90 days or is past.

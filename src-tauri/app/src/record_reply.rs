@@ -70,7 +70,7 @@ pub struct ConfidedFields {
 pub struct Consequence {
     /// Code for words.
     pub code: String,
-    /// Values for the sentence.
+    /// Values for the sentence; `by` and `until` are moments, RFC 3339.
     pub values: BTreeMap<String, String>,
     /// Values that are names, in the languages there are.
     pub names: BTreeMap<String, LocalText>,

@@ -401,6 +401,22 @@ impl Node {
         self.views.row(subject)
     }
 
+    /// What was folded out of a subject's records by the same `code` and kept.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn folded(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
+        self.views.folded(subject, code)
+    }
+
+    /// Keeps what was folded out of a subject's records. Like all that is derived it may be gone at any time.
+    ///
+    /// # Errors
+    /// Storage; or the views are being written at this moment, and nobody should wait for them.
+    pub fn keep_folded(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<(), NodeError> {
+        self.views.keep_folded(subject, code, body)
+    }
+
     /// What the views can show at this moment: the newest block's height; of a light node the number of its newest answer.
     fn to_show(&self) -> u64 {
         // A reader that fails is no reason to wait.

@@ -107,11 +107,7 @@ impl Node {
             let Some(row) = store.subject(subject)? else {
                 return Ok(Vec::new());
             };
-            store
-                .touches(row.number, from, limit)?
-                .into_iter()
-                .map(|number| store.stored(number))
-                .collect()
+            store.stored_each(&store.touches(row.number, from, limit)?)
         })
     }
 
@@ -146,17 +142,14 @@ impl Node {
         self.read(|store| {
             if store.light {
                 let (numbers, total) = store.placed_between(from, to, height, offset, limit)?;
-                let found = numbers.into_iter().map(|number| store.stored(number));
-                return Ok((found.collect::<Result<_, _>>()?, total));
+                return Ok((store.stored_each(&numbers)?, total));
             }
             let (first, end) = store.numbers_between(from, to, height)?;
             let total = end.saturating_sub(first);
             let top = end.saturating_sub(offset.min(total));
             let bottom = top.saturating_sub(u64::from(limit)).max(first);
-            let found = (bottom..top)
-                .rev()
-                .map(|number| store.stored(number))
-                .collect::<Result<Vec<_>, _>>()?;
+            let mut found = store.stored_each(&(bottom..top).collect::<Vec<_>>())?;
+            found.reverse();
             Ok((found, total))
         })
     }

@@ -1,5 +1,6 @@
 //! views.db: tables and search, derived from the ledger by a thread of its own, deletable at any time.
 
+mod folded;
 mod offers;
 mod query;
 mod rows;
@@ -359,8 +360,7 @@ fn read_brought(ledger: &Store, shown: u64) -> Result<Gathered, NodeError> {
         gathered.height = step;
         let Some(row) = ledger.subject(&subject)? else { continue };
         let mut newest = None;
-        for number in ledger.touches(row.number, 0, u32::MAX)? {
-            let stored = ledger.stored(number)?;
+        for stored in ledger.stored_each(&ledger.touches(row.number, 0, u32::MAX)?)? {
             gathered.time = gathered.time.max(stored.time);
             gathered
                 .marking

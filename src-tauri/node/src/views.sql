@@ -31,3 +31,5 @@ CREATE INDEX backed_evidence ON backed(evidence);
 -- Trigrams: parts of numbers are found, and Chinese without word breaks; words hold short forms too (short.rs). Written beside
 -- the rows and not by triggers: a statement with triggers makes FTS5 write its tables out after every row.
 CREATE VIRTUAL TABLE search USING fts5(words, content='rows', content_rowid='id', tokenize='trigram');
+-- What the app folded out of a subject's records; `code` says by which code.
+CREATE TABLE folded(subject TEXT PRIMARY KEY, code TEXT NOT NULL, body BLOB NOT NULL);

@@ -40,7 +40,7 @@ pub struct Row {
     /// Name in the languages we have (of the product, the firm, from–to for a shipment, the type of an event).
     pub name: LocalText,
     /// Between two firms: the other one. Tables keep whom its founder deals with; [`Row::read_by`] makes it whom the reader deals with, and names
-    /// by it what has no name of its own.
+    /// by it what has no name of its own. Of a certificate its holder, whoever reads it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub other: Option<LocalText>,
@@ -118,7 +118,7 @@ impl Row {
     pub fn read_by(mut self, party: &Party) -> Self {
         let ours = self.subject.parse().is_ok_and(|subject| owned_by(&subject, party));
         if let Some(other) = &mut self.other {
-            if !ours {
+            if !ours && self.r#type != "certificate" {
                 other.clone_from(&self.owner);
             }
             if self.name.texts().next().is_none() {
@@ -181,7 +181,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         }
         State::Shipment(shipment) => shipment_row(&mut row, shipment),
         State::Listing(listing) => listing.row(&mut row, lookup),
-        State::Certificate(certificate) => certificate.row(&mut row),
+        State::Certificate(certificate) => certificate.row(&mut row, lookup),
         State::Review(review) => review.row(&mut row, lookup),
         State::Filing(filing) => filing.row(&mut row, lookup),
         State::Order(order) => order.row(&mut row, lookup),

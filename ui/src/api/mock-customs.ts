@@ -103,6 +103,7 @@ const row = (more = {}) => ({ ...lotRow(0), subject: FILING, type: "filing", num
 export const customsCase = (findings = [GROSS, VAGUE]): CustomsCase => ({
   row: row({ status: "waiting" }),
   clock: { since: "2026-11-19T06:00:00.000Z", waited: 180, held: 0 },
+  appeals: [],
   findings,
   holds: [
     {

@@ -115,6 +115,14 @@ describe("the officer's desk", () => {
     expect(await violations()).toEqual([]);
   });
 
+  it("tells an appeal and its grounds while the goods are held", async () => {
+    const held = { ...customsCase(), appeals: [{ en: "The code is right." }] };
+    start(OFFICER, "#/customs/desk", { "customs-check": () => [held] });
+    const line = within(await screen.findByTestId(`case-${FILING}`));
+    expect(line.getByText("Answer the appeal")).toBeTruthy();
+    expect(line.getByText("The code is right.")).toBeTruthy();
+  });
+
   it("says when no case waits", async () => {
     start(OFFICER, "#/customs/desk", { "customs-check": () => [] });
     expect(await screen.findByText(/No case waits/)).toBeTruthy();

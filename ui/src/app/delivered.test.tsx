@@ -3,8 +3,9 @@
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import type { Detail, MovementView, TimelineEntry } from "../api/generated";
+import type { Detail, MovementView, Payload, TimelineEntry } from "../api/generated";
 import { lotDetail, lotRow, ME, READY } from "../api/mock";
+import * as M from "../api/mock-orders";
 import { start } from "./test-start";
 
 const SUBJECT = `shipment:${ME}:S-1`;
@@ -91,6 +92,21 @@ describe("a delivered shipment", () => {
 });
 
 describe("the packages of a shipment", () => {
+  it("begin with what was not sent yet of its order", async () => {
+    const shown = detail();
+    const [said] = shown.timeline as [TimelineEntry];
+    const planned = { kind: "logistics.shipment-planned.1", body: { number: "S-1", orders: [M.ORDER] } } as Payload;
+    const shipment = { ...shown, timeline: [{ ...said, payload: planned }] };
+    const sold = M.order({ buyer: { party: M.SELLER }, seller: { party: ME } });
+    start(READY, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
+      open: ({ subject }) => (subject === M.ORDER ? sold : shipment),
+    });
+    // All covers have come or are on their way, and 96 of 100 towels.
+    expect(await screen.findByTestId("field-packages.0.contents.0.quantity")).toHaveValue("4");
+    expect(screen.getByTestId("field-packages.0.contents.0.subject")).toHaveAttribute("placeholder", "Bath towel");
+    expect(screen.queryByTestId("field-packages.0.contents.1.quantity")).toBeNull();
+  });
+
   it("are counted by scanner: what is missing is named, what does not belong to it is told", async () => {
     const user = userEvent.setup();
     const shown = detail();

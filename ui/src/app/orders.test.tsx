@@ -6,7 +6,9 @@ import { describe, expect, it } from "vitest";
 import type { Call, Detail, OrderView } from "../api/generated";
 import type { MockDoor } from "../api/mock";
 import { ME, READY } from "../api/mock";
+import { CONTRACT, contractDetail, late } from "../api/mock-contracts";
 import * as M from "../api/mock-orders";
+import { zoneOf } from "../shared/format";
 import { asked, start, violations } from "./test-start";
 
 const allowed = (...kinds: string[]) => kinds.map((kind) => ({ kind, refused: null }));
@@ -204,6 +206,22 @@ describe("nothing is typed twice:", () => {
     expect(body).not.toHaveProperty("buyer");
   });
 
+  it("an invoice takes off what is met under the contract: the deposit and a penalty", async () => {
+    const [buyer, seller] = [M.SELLER, ME];
+    const due = (debtor: "buyer" | "seller") =>
+      ({ when: { due: { debtor, by: M.DELIVERY.by } }, owes: { once: { share: 2_000 } } }) as const;
+    const clauses = [
+      late({ debtor: seller, met: 100 }),
+      late({ debtor: buyer, met: 2_000, clause: due("buyer") }),
+      late({ debtor: seller, met: 500, clause: due("seller") }),
+    ];
+    const sold = M.order({ buyer: { party: buyer }, seller: { party: seller }, contract: CONTRACT, invoices: [] });
+    const contract = contractDetail(clauses, { buyer, seller });
+    start(READY, form("invoiced"), { open: ({ subject }) => (subject === CONTRACT ? contract : sold) });
+    // The 980.00 less 21% of the order's 2,580.00: what the seller has put down is no part of the price.
+    expect(await screen.findByTestId("field-amount")).toHaveValue("438.20");
+  });
+
   it("a shipment takes sides, place and day from its order", async () => {
     const door = start(
       READY,
@@ -233,6 +251,25 @@ describe("nobody accepts what it cannot read:", () => {
     const door = start(READY, form("accepted"), open(ordered()));
     expect(await screen.findByTestId("order-terms")).toHaveTextContent("Duvet cover");
     expect((await reviewed(door)).body).toEqual({ order: M.ORDER, offer: M.id(3), prices: M.id(0xfe) });
+  });
+
+  it("until when it is bound to deliver is told by the reader's own clock", async () => {
+    const { by } = M.DELIVERY;
+    const delivers = { code: "consequence.order-delivers", values: { by }, names: { place: { en: "Duisburg" } } };
+    const record = { text: "", subjects: [], documents: [], consequences: [delivers] };
+    const door = start(READY, form("accepted"), {
+      ...open(ordered()),
+      review: ({ payloads }) => ({
+        review: "r1",
+        records: payloads.map((payload) => ({ ...record, payload })),
+        fingerprint: "1732",
+        problems: [],
+      }),
+    });
+    await reviewed(door);
+    const told = screen.getByTestId("consequences");
+    expect(told).toHaveTextContent(`(${zoneOf(new Date(by))})`);
+    expect(told).not.toHaveTextContent(by);
   });
 
   it("prices that have not come are not accepted, and the page says so", async () => {

@@ -147,7 +147,7 @@ const OWN_WIDTHS: Partial<Record<TableName, Partial<Record<ColumnName, string>>>
   },
   invoices: { number: "minmax(88px, 0.8fr)", status: "minmax(176px, 1.3fr)", due: "minmax(152px, 0.9fr)" },
   contracts: { number: "minmax(88px, 0.8fr)" },
-  filings: { name: "minmax(64px, 0.5fr)", code: "minmax(140px, 1.2fr)", status: "minmax(176px, 1.3fr)" },
+  filings: { name: "minmax(120px, 1.4fr)", code: "minmax(140px, 1.2fr)", status: "minmax(176px, 1.3fr)" },
 };
 
 /** Beside an open detail there is room for three columns. */

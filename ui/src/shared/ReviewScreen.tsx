@@ -6,7 +6,15 @@ import { IconArrowRight, IconSignature } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { wordError } from "../api/errors";
-import type { ConfidedFields as Fields, LocalText, Payload, Review, ReviewRecord, Row } from "../api/generated";
+import type {
+  Consequence,
+  ConfidedFields as Fields,
+  LocalText,
+  Payload,
+  Review,
+  ReviewRecord,
+  Row,
+} from "../api/generated";
 import { Banner, PageHead, Section } from "../components/Blocks";
 import { useKeys } from "../components/keys";
 import { ConfidedFacts, useSealed } from "./Confided";
@@ -30,9 +38,14 @@ export interface ReviewProps {
   onBack(): void;
 }
 
+/** Values of what follows that are moments. */
+const MOMENTS = ["by", "until"];
+
 function Consequences(props: { record: ReviewRecord }) {
   const { t } = useTranslation();
   const f = useFormats();
+  const moments = ({ values }: Consequence) =>
+    Object.fromEntries(MOMENTS.filter((name) => values[name]).map((name) => [name, f.zoned(values[name])]));
   return (
     <ul className="sr-follows" data-testid="consequences">
       {props.record.consequences.map((c, n) => (
@@ -41,6 +54,7 @@ function Consequences(props: { record: ReviewRecord }) {
           <span>
             {t([`consequences.${c.code.replace(/^consequence\./, "")}`, "consequences.other"], {
               ...f.values(c),
+              ...moments(c),
               code: c.code,
             })}
           </span>

@@ -5,22 +5,10 @@ use crate::names;
 use crate::words::{Language, say};
 use ledger::Time;
 use serde::Serialize;
-use std::collections::BTreeMap;
-use std::sync::LazyLock;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{LocalText, Place, Quantity};
 use systems::shared::money::{self, Bps};
-use systems::shared::places::PLACES;
-
-/// Code, then English, Chinese and German name of each country (`assets/reference/SOURCES.md`).
-static COUNTRIES: LazyLock<BTreeMap<&str, [&str; 3]>> = LazyLock::new(|| {
-    let lines = include_str!("../../../../assets/reference/countries.tsv").lines();
-    let country = |line: &'static str| {
-        let mut cells = line.split('\t');
-        Some((cells.next()?, [cells.next()?, cells.next()?, cells.next()?]))
-    };
-    lines.filter_map(country).collect()
-});
+use systems::shared::places::{self, PLACES};
 
 /// How many digits of an amount are minor units.
 fn minor_digits(currency: &str) -> usize {
@@ -243,8 +231,8 @@ impl Formats {
 
     /// A country with its code, which forms ask for.
     pub(super) fn country(&self, code: &str) -> String {
-        let names = COUNTRIES.get(code);
-        names.map_or_else(|| code.to_owned(), |names| format!("{} ({code})", self.pick(*names)))
+        let name = places::country(code);
+        name.map_or_else(|| code.to_owned(), |name| format!("{} ({code})", self.local(&name)))
     }
 
     /// A place in the reader's language where it bears a code that we know, with what it was called when it was said.

@@ -2,7 +2,6 @@
 
 use super::Formats;
 use crate::words::Language;
-use ledger::Time;
 use systems::shared::goods::{LocalText, Place};
 use systems::shared::money::{Bps, Money};
 
@@ -25,16 +24,6 @@ pub(crate) fn part(share: Bps, value: Option<&Money>) -> LocalText {
         Some(value) => f.money(share.of(value.amount), &value.currency),
         None => f.say("part-of-value", &[("share", &f.percent(share))]),
     })
-}
-
-/// A day in UTC.
-pub(crate) fn day(time: Time) -> LocalText {
-    everywhere(|f| f.day(time))
-}
-
-/// A moment in UTC.
-pub(crate) fn moment(time: Time) -> LocalText {
-    everywhere(|f| f.moment(time))
 }
 
 /// A place.

@@ -20,7 +20,7 @@ use crate::firm::Firm;
 use crate::{detail, names};
 use ledger::Party;
 use systems::customs::formats::eu;
-use systems::customs::view::FilingStatus;
+use systems::customs::view::{FilingAppealView, FilingStatus};
 use systems::shared::goods::Who;
 use systems::view::FilingView;
 
@@ -32,10 +32,10 @@ const fn has_ended(view: &FilingView) -> bool {
     )
 }
 
-/// Appeals that nobody has answered.
-fn open_appeals(view: &FilingView) -> usize {
+/// Appeals that nobody has answered, oldest decision first.
+fn open_appeals(view: &FilingView) -> Vec<&FilingAppealView> {
     let appeals = view.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
-    appeals.filter(|appeal| appeal.upheld.is_none()).count()
+    appeals.filter(|appeal| appeal.upheld.is_none()).collect()
 }
 
 /// What we may do next with a filing: who declares answers for it, and the authority decides.
@@ -63,7 +63,7 @@ pub(crate) fn filing(view: &FilingView, us: &Party) -> Vec<Next> {
         ("customs.requested", unless(open, "customs.stage")),
         (
             "customs.appeal-answered",
-            unless(open_appeals(view) > 0, "customs.appeal-gone"),
+            unless(!open_appeals(view).is_empty(), "customs.appeal-gone"),
         ),
     ]
 }
@@ -92,7 +92,7 @@ pub(crate) fn owed(view: &FilingView) -> Vec<Owed> {
     if owed.is_empty() && !has_ended(view) {
         owed.push(ours("customs.decided"));
     }
-    if open_appeals(view) > 0 {
+    if !open_appeals(view).is_empty() {
         owed.push(ours("customs.appeal-answered"));
     }
     owed

@@ -7,12 +7,12 @@ use crate::compose::Private;
 use crate::detail;
 use crate::error::UserError;
 use crate::firm::Firm;
-use ledger::{Hash, Party, Subject};
+use ledger::{Hash, Party, Subject, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::goods::LocalText;
 use systems::shared::money::{Money, Prices};
-use systems::view::OrderView;
+use systems::view::{InvoiceView, OrderView};
 
 /// What each room says of its own records. `private` are the fields that `us` is about to confide.
 pub(crate) fn follows(
@@ -39,6 +39,14 @@ pub(super) fn line<const N: usize>(code: &str, values: [(&str, LocalText); N]) -
     }
 }
 
+impl Consequence {
+    /// The same with a moment. It is passed as it is: the screen tells it by the reader's clock.
+    pub(super) fn at(mut self, name: &str, moment: Time) -> Self {
+        self.values.insert(name.to_owned(), moment.to_string());
+        self
+    }
+}
+
 /// An order, also one that is signed and not confirmed yet.
 pub(super) fn order(firm: &Firm, subject: &Subject) -> Result<Option<OrderView>, UserError> {
     Ok(match detail::view_ahead(firm, subject)? {
@@ -60,4 +68,20 @@ pub(super) fn price(firm: &Firm, order: &OrderView) -> Result<Option<Money>, Use
     let record = order.prices.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let Some(record) = record else { return Ok(None) };
     Ok(confided::<Prices>(firm, &record, "prices")?.map(total))
+}
+
+/// The same, of an order that is only named.
+pub(super) fn worth(firm: &Firm, subject: &Subject) -> Result<Option<Money>, UserError> {
+    match order(firm, subject)? {
+        Some(order) => price(firm, &order),
+        None => Ok(None),
+    }
+}
+
+/// What an invoice asks for, where that is open to us.
+pub(super) fn billed(firm: &Firm, invoice: &InvoiceView) -> Result<Option<Money>, UserError> {
+    Ok(match invoice.record.parse::<Hash>() {
+        Ok(record) => confided(firm, &record, "amount")?,
+        Err(_) => None,
+    })
 }

@@ -159,6 +159,8 @@ fn the_officer_sees_why_a_case_waits_and_what_it_rests_on() {
         .map(|case| &case["row"]["subject"])
         .collect();
     assert_eq!(subjects, [&json!(border.imported())], "an appeal is open");
+    let grounds = cases[0]["appeals"].as_array().unwrap();
+    assert!(grounds.len() == 1 && grounds[0]["en"].is_string(), "{grounds:?}");
     let home = ask(&border.app, json!({ "call": "home" }));
     let mut now = home["now"].as_array().unwrap().iter();
     assert!(now.any(|entry| {

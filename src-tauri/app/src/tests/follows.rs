@@ -3,6 +3,7 @@
 use super::calls::{Folder, ask, in_role, sample};
 use crate::App;
 use crate::words::{Language, sentence};
+use ledger::Time;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -13,12 +14,17 @@ pub fn follows(review: &Value) -> Vec<String> {
     let lines = review["records"][0]["consequences"].as_array().unwrap().iter();
     let said = |line: &Value| {
         let mut values: BTreeMap<String, String> = serde_json::from_value(line["values"].clone()).unwrap();
+        for name in ["by", "until"] {
+            if let Some(moment) = values.get_mut(name) {
+                assert!(
+                    moment.parse::<Time>().is_ok(),
+                    "the screen tells it by its own clock: {moment}"
+                );
+                "…".clone_into(moment);
+            }
+        }
         for (name, text) in line["names"].as_object().unwrap() {
-            let text = match name.as_str() {
-                "by" | "until" => "…",
-                _ => text["en"].as_str().unwrap(),
-            };
-            values.insert(name.clone(), text.replace('\u{a0}', " "));
+            values.insert(name.clone(), text["en"].as_str().unwrap().replace('\u{a0}', " "));
         }
         sentence(Language::En, line["code"].as_str().unwrap(), &values)
     };

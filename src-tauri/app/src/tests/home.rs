@@ -1,6 +1,6 @@
 //! Home on a ledger that holds everybody's trade.
 
-use super::calls::ask;
+use super::calls::{Folder, ask, in_role, sample};
 use super::trade::Trade;
 use crate::call::Home;
 use crate::home::answers;
@@ -52,4 +52,29 @@ fn what_others_owe_each_other_crowds_nothing_of_ours_out() {
     assert_eq!(owed, [first]);
     let count = |further: Option<String>| further.map_or(0, |count| count.parse::<u32>().unwrap());
     assert_eq!(count(before), count(after) + 1);
+}
+
+#[test]
+fn who_had_goods_is_told_of_their_recall_and_of_papers_that_end() {
+    let folder = Folder::new();
+    let app = sample(&folder);
+    for (role, had) in [
+        ("manufacturer", true),
+        ("buyer", true),
+        ("authority", false),
+        ("lender", false),
+        ("inspector", false),
+    ] {
+        ask(&app, json!({ "call": "step-into", "party": in_role(&app, role) }));
+        let home = ask(&app, json!({ "call": "home" }));
+        let told = |code: &str| {
+            home["watch"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .any(|entry| entry["code"] == code)
+        };
+        let found = (told("recall"), told("certificate-expiring"));
+        assert_eq!(found, (had, had), "{role}: {:#}", home["watch"]);
+    }
 }

@@ -134,11 +134,11 @@ impl Driver {
         let Some(row) = store.subject(subject)? else {
             return Ok(Vec::new());
         };
-        let numbers = store.touches(row.number, 0, u32::MAX)?.into_iter();
-        let stored = numbers.map(|number| store.stored(number));
-        stored
-            .map(|stored| stored.map(|stored| (stored.height, stored.index, stored.record.id())))
-            .collect()
+        let stored = store.stored_each(&store.touches(row.number, 0, u32::MAX)?)?;
+        let places = stored.into_iter();
+        Ok(places
+            .map(|stored| (stored.height, stored.index, stored.record.id()))
+            .collect())
     }
 
     /// Records of our own that are not known to be confirmed.

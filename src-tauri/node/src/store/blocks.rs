@@ -8,6 +8,8 @@ use std::collections::HashMap;
 
 /// Records are stored in pieces of about this many bytes: large enough to fill pages, small enough to read one record fast.
 const PIECE: usize = 64 * 1024;
+/// Records less than this many apart are likely to be in one piece, or in the next.
+const NEAR: u64 = 64;
 
 /// A confirmed record and where it stands.
 #[derive(Clone, Debug)]
@@ -274,27 +276,48 @@ impl Store {
     }
 
     pub(crate) fn stored(&self, number: u64) -> Result<Stored, NodeError> {
-        let (block, index) = self.place_of(number)?;
-        let record = self.records_from(number, 1)?.into_iter().next();
-        let record = record.ok_or_else(|| {
-            NodeError::damaged(LEDGER, format!("record {index} of block {} is missing", block.height))
-        })?;
-        Ok(Stored {
-            record,
-            height: block.height,
-            index,
-            time: block.time,
-        })
+        let found = self.stored_each(&[number])?.pop();
+        found.ok_or_else(|| missing(number))
+    }
+
+    /// Records by their running numbers, in that order. A record is found by reading its piece, so those near each other are read together.
+    pub(crate) fn stored_each(&self, numbers: &[u64]) -> Result<Vec<Stored>, NodeError> {
+        let mut found = Vec::with_capacity(numbers.len());
+        let mut block: Option<BlockRow> = None;
+        for near in numbers.chunk_by(|one, next| one < next && next - one < NEAR) {
+            let (first, last) = (near[0], near[near.len() - 1]);
+            let mut wanted = near.iter().copied().peekable();
+            let mut records = Vec::with_capacity(near.len());
+            self.lines(first, last - first + 1, |number, line| {
+                records.extend(wanted.next_if_eq(&number).map(|_| parse_record(number, line)));
+            })?;
+            if let Some(number) = wanted.next() {
+                return Err(missing(number));
+            }
+            for (number, record) in near.iter().zip(records) {
+                let known =
+                    block.filter(|block| !self.light && (block.first..block.first + block.count).contains(number));
+                let (row, index) = match known {
+                    Some(row) => (row, u32::try_from(number - row.first).unwrap_or(u32::MAX)),
+                    None => self.place_of(*number)?,
+                };
+                block = Some(row);
+                found.push(Stored {
+                    record: record?,
+                    height: row.height,
+                    index,
+                    time: row.time,
+                });
+            }
+        }
+        Ok(found)
     }
 
     /// Records by running number; fewer than asked for only at the end of the ledger.
     pub(crate) fn records_from(&self, first: u64, count: u64) -> Result<Vec<Record>, NodeError> {
         let mut records = Vec::new();
-        self.lines(first, count, |number, line| records.push((number, Record::parse(line))))?;
-        let parsed = records.into_iter().map(|(number, record)| {
-            record.map_err(|error| NodeError::damaged(LEDGER, format!("record number {number}: {error}")))
-        });
-        parsed.collect()
+        self.lines(first, count, |number, line| records.push(parse_record(number, line)))?;
+        records.into_iter().collect()
     }
 
     /// The bytes of records by running number.
@@ -352,6 +375,14 @@ impl Store {
         };
         Ok((unsigned(first.unwrap_or(0)), unsigned(end.unwrap_or(0))))
     }
+}
+
+fn parse_record(number: u64, line: &[u8]) -> Result<Record, NodeError> {
+    Record::parse(line).map_err(|error| NodeError::damaged(LEDGER, format!("record number {number}: {error}")))
+}
+
+fn missing(number: u64) -> NodeError {
+    NodeError::damaged(LEDGER, format!("record number {number} is missing"))
 }
 
 fn parse_block(height: u64, header: &[u8], certificate: Option<&[u8]>) -> Result<StoredBlock, NodeError> {

@@ -26,6 +26,7 @@ use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 use std::path::Path;
+use std::time::Duration;
 
 /// Form of ledger.db that this build writes.
 pub const LEDGER_FORM: i64 = 6;
@@ -109,6 +110,19 @@ pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connect
     connection.pragma_update(None, "cache_size", -16384)?;
     plan_once(&connection)?;
     connection.set_prepared_statement_cache_capacity(64);
+    Ok(connection)
+}
+
+/// Opens a database that somebody else writes too, for a word in between: it fails at once while that one writes.
+///
+/// # Errors
+/// It cannot be opened.
+pub fn open_writer(path: &Path) -> Result<Connection, NodeError> {
+    let connection = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
+    connection.busy_timeout(Duration::ZERO)?;
+    connection.pragma_update(None, "synchronous", "NORMAL")?;
+    connection.pragma_update(None, "wal_autocheckpoint", LOG_PAGES)?;
+    connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
     Ok(connection)
 }
 

@@ -70,8 +70,8 @@ const RESTED: i64 = 182 * 24 * 60 * 60 * 1000;
 const PLACE: &str =
     "coalesce((SELECT carrying.place FROM rows AS carrying WHERE carrying.subject = rows.shipment), place)";
 
-/// Of two firms the one that the reader deals with.
-const OTHER: &str = "iif(instr(subject, ?) > 0, other, owner)";
+/// Of two firms the one that the reader deals with; of a certificate its holder.
+const OTHER: &str = "iif(type = 'certificate' OR instr(subject, ?) > 0, other, owner)";
 
 /// A condition with its values.
 #[derive(Clone, Default)]

@@ -284,8 +284,8 @@ fn is_evidence(subject: &Subject) -> bool {
         .any(|name| subject.as_str().starts_with(name))
 }
 
-/// Words of a subject that its row does not show: the HS code of products and of what is on offer, with brand and materials; whose goods a
-/// certificate covers, by name and key, and the key of who issued it.
+/// Words of a subject that its row does not show: the HS code of products and of what is on offer, with brand and materials; of a certificate
+/// the keys of its holder and of who issued it.
 fn more_words(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> Vec<String> {
     match state {
         State::Product(product) => product.hs.as_deref().map(tariff).into_iter().collect(),
@@ -295,16 +295,9 @@ fn more_words(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> Vec<Stri
             hs.chain(listing.words().map(str::to_owned)).collect()
         }
         State::Certificate(certificate) => {
-            let Some(holder) = certificate.links.first().and_then(Subject::owner) else {
-                return Vec::new();
-            };
-            let party = lookup(&Subject::party(&holder));
-            let name = match party.as_deref() {
-                Some(State::Party(party)) => joined(&party.name),
-                _ => String::new(),
-            };
-            let issuer = subject.owner().map(|party| party.to_string());
-            [name, holder.to_string()].into_iter().chain(issuer).collect()
+            let holder = certificate.links.first().and_then(Subject::owner);
+            let keys = holder.into_iter().chain(subject.owner());
+            keys.map(|party| party.to_string()).collect()
         }
         _ => Vec::new(),
     }

@@ -205,7 +205,7 @@ pub struct Goods {
     pub received: Vec<i64>,
     /// … and so much of that was not taken.
     pub rejected: Vec<i64>,
-    /// Parts of the value. All are 1 where the order does not say them: each line counts alike.
+    /// Parts of the value. All are 1 where the order does not say them: each line counts alike. They are 0 once nothing can be missing any more.
     pub shares: Vec<u32>,
 }
 
@@ -293,7 +293,8 @@ impl ContractState {
                 }
             }
             Payload::OrderDeclined(_) if self.ended.is_none() => {
-                (self.ended, self.left) = (Some(now), self.side(said.party));
+                self.left = self.side(said.party);
+                self.end(now);
             }
             Payload::ChangeAnswered(record) => record.agreed.iter().for_each(|change| self.change(change, now)),
             _ => {}
@@ -312,7 +313,15 @@ impl ContractState {
                 }
                 (self.by, self.incoterm, self.place) = (delivery.by, delivery.incoterm, place);
             }
-            Change::Cancel {} => self.ended = self.ended.or(Some(now)),
+            Change::Cancel {} => self.end(now),
+        }
+    }
+
+    /// The order is let go. What nobody had counted by then is wanted no more, and no part of its value is missing.
+    fn end(&mut self, now: Time) {
+        self.ended = self.ended.or(Some(now));
+        if self.shipments.iter().all(|sent| sent.counted.is_none()) {
+            self.goods.shares.fill(0);
         }
     }
 

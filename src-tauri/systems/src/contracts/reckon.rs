@@ -130,6 +130,8 @@ pub fn reckon(term: &Term, contract: &ContractState, at: Time, words: Words) -> 
         Condition::Late { grace, held_apart } => moment.late(*grace, *held_apart, &mut outcome),
         Condition::Unpaid { grace } => moment.unpaid(*grace, &mut outcome),
         Condition::Short {} => moment.short(&mut outcome),
+        // An order is let go as long as nothing has come. What comes after that nobody need take.
+        Condition::Rejected {} if contract.ended.is_some() => 0,
         Condition::Rejected {} => moment.part(&contract.goods.rejected, &mut outcome),
         Condition::Failed { inspector } => moment.failed(inspector, &mut outcome),
         Condition::Uncertified { by, .. } => match term.shown {
@@ -285,9 +287,14 @@ impl Moment<'_> {
         days(late, grace, outcome)
     }
 
-    /// What is missing is known when the buyer has counted something, and all that the seller plans to send.
+    /// What is missing is known when the buyer has counted something, and all that the seller plans to send. Until the last moment in time the
+    /// seller can bring the rest (Vienna Convention, Article 37).
     fn short(&self, outcome: &mut Outcome) -> u32 {
-        let goods = &self.contract.goods;
+        let (goods, by) = (&self.contract.goods, self.contract.by);
+        if self.at <= by {
+            outcome.steps.push(Step::By { at: by });
+            return 0;
+        }
         let sent = &self.contract.shipments;
         let awaited = |sent: &Sent| sent.counted.is_none() && sent.planned && self.words == Words::All;
         let open = sent.iter().any(awaited);

@@ -109,14 +109,15 @@ pub fn propose(trade: &Trade) -> Option<Proposal> {
         ..0 => 0,
         _ => missing * i128::from(WHOLE) / detected + 1,
     };
+    let keeps = missing < 0;
     // Rounded up, so that whole numbers below it are those below the exact one.
     let patient = -(-risk).div_euclid(i128::from(trade.worth) * i128::from(WHOLE));
     let at_risk = risk * i128::from(WHOLE) / by / i128::from(trade.worth);
     Some(Proposal {
-        keeps: missing < 0,
+        keeps,
         threshold: within(patient) + trade.survival - WHOLE,
         deposit: within(deposit),
-        explanation: wording::explanation(trade, within(at_risk), within(deposit)),
+        explanation: wording::explanation(within(at_risk), keeps),
     })
 }
 

@@ -35,7 +35,7 @@ mod tests;
 mod weighing;
 mod wording;
 
-pub use profile::{Facts, Missing, Profile};
+pub use profile::{Facts, Missing, Profile, code};
 
 use crate::contracts::records::Side;
 use crate::shared::goods::LocalText;

@@ -23,6 +23,7 @@ use super::packs::Packs;
 use super::papers::{Day, Declared, Papers};
 use super::records::Regime;
 use crate::shared::goods::LocalText;
+use crate::shared::places;
 use ledger::Hash;
 use pairs::Pair;
 use serde::Serialize;
@@ -208,6 +209,14 @@ impl Draft {
     /// A value that reads the same in every language.
     fn with(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
         self.with_words(name, LocalText::everywhere(&value.to_string()))
+    }
+
+    /// A country, by its name where its code is one.
+    fn with_country(&mut self, name: &'static str, code: &str) -> &mut Self {
+        self.with_words(
+            name,
+            places::country(code).unwrap_or_else(|| LocalText::everywhere(code)),
+        )
     }
 
     fn with_words(&mut self, name: &'static str, value: LocalText) -> &mut Self {

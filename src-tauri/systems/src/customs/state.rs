@@ -29,6 +29,8 @@ pub struct FilingState {
     pub links: Vec<Subject>,
     /// Packages declared.
     pub packages: u32,
+    /// Where they had come to when the authority first decided: the case does not begin anew when they go on.
+    pub presented: Option<Arrival>,
     /// Under which rules.
     pub regime: Regime,
     /// What the authority waits for, oldest first; at most 8.
@@ -165,6 +167,7 @@ impl FilingState {
             filed: at.time,
             links: vec![record.shipment.clone()],
             packages: 0,
+            presented: None,
             regime: record.declaration.regime,
             requests: Vec::new(),
             shipment: record.shipment.clone(),
@@ -222,7 +225,11 @@ impl FilingState {
     /// Since when the authority can decide: the goods and their declaration are there.
     #[must_use]
     pub fn since(&self) -> Time {
-        let arrived = self.arrived.as_ref().map_or(self.filed, |arrived| arrived.at);
+        let arrived = match self.decisions.is_empty() {
+            true => &self.arrived,
+            false => &self.presented,
+        };
+        let arrived = arrived.as_ref().map_or(self.filed, |arrived| arrived.at);
         self.filed.max(arrived)
     }
 
@@ -240,6 +247,9 @@ impl FilingState {
     }
 
     fn decided(&mut self, said: &Said<'_>, record: &Decided, at: &At<'_>) {
+        if self.decisions.is_empty() {
+            self.presented.clone_from(&self.arrived);
+        }
         if let Some(last) = self.decisions.last_mut() {
             last.until.get_or_insert(record.at.time);
         }
@@ -270,11 +280,13 @@ impl FilingState {
                 self.arrived = Some(Arrival { at, record });
             }
             Payload::ShipmentCorrected(record) => {
-                let meant = self.arrived.take_if(|arrived| arrived.record == record.record);
-                let stands = meant.filter(|_| record.reason != CorrectionReason::DidNotOccur);
-                if let Some(mut arrived) = stands {
-                    arrived.at = record.at.as_ref().map_or(arrived.at, |at| at.time);
-                    self.arrived = Some(arrived);
+                for arrival in [&mut self.arrived, &mut self.presented] {
+                    let meant = arrival.take_if(|arrived| arrived.record == record.record);
+                    let stands = meant.filter(|_| record.reason != CorrectionReason::DidNotOccur);
+                    if let Some(mut arrived) = stands {
+                        arrived.at = record.at.as_ref().map_or(arrived.at, |at| at.time);
+                        *arrival = Some(arrived);
+                    }
                 }
             }
             _ => {}

@@ -353,12 +353,42 @@ impl Regime {
             Self::Cn9810 => "9810",
         }
     }
+
+    /// What people call it, with that code: as the screens do, see `values.regime` in `ui/src/words`.
+    #[must_use]
+    pub fn name(self) -> LocalText {
+        let (en, zh, de) = match self {
+            Self::EuH7 => ("EU, low value", "欧盟低价值申报", "EU, geringer Wert"),
+            Self::EuH1 => ("EU, free circulation", "欧盟自由流通申报", "EU, freier Verkehr"),
+            Self::Cn9610 => (
+                "China, retail export",
+                "跨境电商零售出口",
+                "China, Ausfuhr an Endkunden",
+            ),
+            Self::Cn9710 => (
+                "China, export to firms",
+                "跨境电商B2B直接出口",
+                "China, Ausfuhr an Firmen",
+            ),
+            Self::Cn9810 => (
+                "China, export to a warehouse abroad",
+                "跨境电商出口海外仓",
+                "China, Ausfuhr in ein Auslandslager",
+            ),
+        };
+        let code = self.code();
+        LocalText {
+            en: Some(format!("{en} ({code})")),
+            zh: Some(format!("{zh}（{code}）")),
+            de: Some(format!("{de} ({code})")),
+        }
+    }
 }
 
 impl FilingState {
     /// Its line in the officer's worklist and the declarant's list.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
-        row.name = LocalText::everywhere(self.regime.code());
+        row.name = self.regime.name();
         row.code = Some(self.transport_document.clone());
         row.quantity = Some(Quantity {
             value: i64::from(self.packages),

@@ -1,4 +1,4 @@
-//! What towns are called in the three languages.
+//! What towns and countries are called in the three languages.
 //!
 //! A place is said by one name, in whatever language its author speaks. Where it bears a UN/LOCODE that we know, screens
 //! name it in the reader's language; the record keeps what was said. Codes: UN/LOCODE (UN/ECE Recommendation 16), as
@@ -7,6 +7,8 @@
 
 use super::goods::LocalText;
 use super::standing::Spot;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 /// Code, English, Chinese, German; by code. Nodes of the China–Europe railway and the towns its goods come from and go to.
 pub const PLACES: &[(&str, &str, &str, &str)] = &[
@@ -58,6 +60,23 @@ pub const PLACES: &[(&str, &str, &str, &str)] = &[
     ("RUZBK", "Zabaykalsk", "后贝加尔斯克", "Sabaikalsk"),
 ];
 
+/// Code, then English, Chinese and German name of each country (`assets/reference/SOURCES.md`).
+static COUNTRIES: LazyLock<BTreeMap<&str, [&str; 3]>> = LazyLock::new(|| {
+    let lines = include_str!("../../../../assets/reference/countries.tsv").lines();
+    let country = |line: &'static str| {
+        let mut cells = line.split('\t');
+        Some((cells.next()?, [cells.next()?, cells.next()?, cells.next()?]))
+    };
+    lines.filter_map(country).collect()
+});
+
+/// The name of a country in every language by its code (ISO 3166-1 alpha-2); none where there is no such code.
+#[must_use]
+pub fn country(code: &str) -> Option<LocalText> {
+    let [en, zh, de] = COUNTRIES.get(code)?.map(|name| Some(name.to_owned()));
+    Some(LocalText { en, zh, de })
+}
+
 /// The name of a place in every language: by its code if we know it, else as it was said.
 pub(crate) fn named(spot: &Spot) -> LocalText {
     let known = spot.locode.as_deref().and_then(|code| {
@@ -100,5 +119,8 @@ mod tests {
         let (mill, unknown) = (spot("吉林 mill", None), spot("Somewhere", Some("XXXXX")));
         assert_eq!(named(&mill).texts().collect::<Vec<_>>(), ["吉林 mill"]);
         assert_eq!(named(&unknown).texts().collect::<Vec<_>>(), ["Somewhere"]);
+        let vietnam = country("VN").unwrap();
+        assert_eq!(vietnam.texts().collect::<Vec<_>>(), ["Vietnam", "越南"]);
+        assert_eq!(country("XX"), None);
     }
 }

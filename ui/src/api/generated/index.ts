@@ -1388,7 +1388,7 @@ export type Consequence = {
  */
 code: string, 
 /**
- * Values for the sentence.
+ * Values for the sentence; `by` and `until` are moments, RFC 3339.
  */
 values: { [key in string]: string }, 
 /**
@@ -1888,6 +1888,10 @@ row: Row | null,
  * How long it takes.
  */
 clock: FilingClockView | null, 
+/**
+ * Why its declarant appeals decisions, as far as that waits for an answer.
+ */
+appeals: Array<LocalText>, 
 /**
  * What the checks found, the gravest first.
  */

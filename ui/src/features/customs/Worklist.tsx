@@ -11,14 +11,11 @@ import { RowStates } from "../../shared/State";
 import { LEVELS, LevelChip } from "./Findings";
 import { useHours } from "./names";
 
-/** Nothing more is decided then: what still waits is an appeal. */
-const ENDED = ["released", "refused", "withdrawn"];
-
 function CaseRow(props: { of: CustomsCase }) {
   const { t } = useTranslation();
   const f = useFormats();
   const hours = useHours();
-  const { row, clock, findings, holds, points } = props.of;
+  const { row, clock, appeals, findings, holds, points } = props.of;
   if (!row) return null;
   const grave = findings[0];
   const held = holds.filter((hold) => hold.points > 0).length;
@@ -36,7 +33,12 @@ function CaseRow(props: { of: CustomsCase }) {
         <span className="sr-line">
           <RowStates row={row} brief />
         </span>
-        {ENDED.includes(row.status) && <strong className="sr-block">{t("actions.customs.appeal-answered")}</strong>}
+        {appeals.length > 0 && <strong className="sr-block">{t("actions.customs.appeal-answered")}</strong>}
+        {appeals.map((grounds, n) => (
+          <small key={n} className="sr-soft sr-block">
+            {f.local(grounds)}
+          </small>
+        ))}
       </td>
       <td className="sr-num">{points}</td>
       <td>

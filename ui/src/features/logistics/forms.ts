@@ -2,9 +2,10 @@
 
 import type { Detail, Place, ShipmentView } from "../../api/generated";
 import { nowHere, typed } from "../../shared/form/assemble";
+import { less, plain } from "../../shared/form/numbers";
 import type { Field, Form, Start, Values } from "../../shared/form/spec";
 import { idOf } from "../../shared/format";
-import { kindOf } from "../../shared/payload";
+import { bodyOf, kindOf } from "../../shared/payload";
 
 const HOME = ["shipments"];
 const PLACE: Field = { path: "place", type: "place" };
@@ -69,6 +70,27 @@ function ordered(from: Start): Values {
   };
 }
 
+/** The order that a shipment is for; of several nobody has said which is packed first. */
+function onlyOrder(detail: Detail): string | undefined {
+  const plan = detail.timeline.find((e) => kindOf(e.payload) === "logistics.shipment-planned");
+  const orders = (plan && (bodyOf(plan.payload).orders as string[] | undefined)) ?? [];
+  return orders.length === 1 ? orders[0] : undefined;
+}
+
+/** What the seller has not sent yet of the order. It names products; whoever packs chooses from which lots they are. */
+function unsent(from: Start): Values[] {
+  const view = from.beside?.view;
+  const sender = shipmentOf(from)?.consignor;
+  if (view?.type !== "order" || !sender || idOf(sender) !== idOf(view.seller)) return [{}];
+  const open = view.shipments.filter((one) => !one.counted);
+  const contents = view.lines.flatMap(({ product, ordered, received }, at) => {
+    const { value, scale, unit } = [received, ...open.flatMap((one) => one.holds[at] ?? [])].reduce(less, ordered);
+    const name = from.beside?.names[product]?.name;
+    return value > 0 ? [{ product: name, quantity: { text: plain(value, scale), unit } }] : [];
+  });
+  return contents.length ? contents : [{}];
+}
+
 const planned: Form = {
   kind: "logistics.shipment-planned",
   home: HOME,
@@ -102,7 +124,7 @@ const packed: Form = {
           type: "list",
           least: 1,
           of: [
-            { path: "subject", type: "subject", from: ["lots", "items"], units: true },
+            { path: "subject", type: "subject", from: ["lots", "items"], units: true, wanted: "product" },
             { path: "quantity", type: "quantity" },
             { path: "received_in", type: "subject", from: ["shipments"], optional: true },
           ],
@@ -112,7 +134,12 @@ const packed: Form = {
     PLACE,
     AT,
   ],
-  start: (from) => ({ packages: [{ kind: "CT", contents: [{}] }], place: lastPlace(shipmentOf(from)), at: nowHere() }),
+  beside: onlyOrder,
+  start: (from) => ({
+    packages: [{ kind: "CT", contents: unsent(from) }],
+    place: lastPlace(shipmentOf(from)),
+    at: nowHere(),
+  }),
   fixed: about,
 };
 

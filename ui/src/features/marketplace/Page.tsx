@@ -24,7 +24,7 @@ const CHIPS: Record<Tab, readonly string[]> = {
 };
 const COLUMNS: Record<Tab, readonly ColumnName[]> = {
   listings: ["name", "owner", "status", "country", "number", "at", "code"],
-  certificates: ["name", "number", "status", "due", "owner", "at"],
+  certificates: ["name", "number", "status", "due", "other", "owner", "at"],
 };
 const NEW: Record<Tab, string> = { listings: "marketplace.listed", certificates: "marketplace.certified" };
 

@@ -3,12 +3,13 @@
 import type { Detail, Money, OrderView, ReturnView } from "../../api/generated";
 import { present } from "../../shared/clock";
 import { inDays, nowHere, typed } from "../../shared/form/assemble";
+import { less } from "../../shared/form/numbers";
 import type { Field, Form, Start, Values } from "../../shared/form/spec";
 import { typedMoney } from "../../shared/money";
 import type { Body } from "../../shared/payload";
 import { amountText, type Count, goesBack } from "./Counted";
 import { AT, NOTE } from "./fields";
-import { count, freshNumber, invoiceOf, keyOf, less, orderOf, pricesOf, read, toInvoice, toPay, worth } from "./start";
+import { count, freshNumber, invoiceOf, keyOf, orderOf, pricesOf, read, toInvoice, toPay, worth } from "./start";
 import { Asked, AskedBack } from "./Terms";
 
 const ORDERS = ["orders"];
@@ -28,12 +29,13 @@ const invoiced: Form = {
     { path: "due", type: "time", latest: true },
   ],
   private: [AMOUNT],
+  beside: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
     return {
       number: freshNumber("INV"),
       due: inDays(view?.periods?.payment ?? 0),
-      amount: money(view && from.detail ? toInvoice(from.detail, view) : undefined),
+      amount: money(view ? toInvoice(from, view) : undefined),
     };
   },
   fixed(from) {

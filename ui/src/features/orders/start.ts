@@ -2,7 +2,10 @@
 
 import type { Detail, InvoiceView, Money, OrderView, Prices, Quantity, TimelineEntry, Who } from "../../api/generated";
 import { minuteHere } from "../../shared/form/assemble";
+import { less } from "../../shared/form/numbers";
 import type { Start } from "../../shared/form/spec";
+import { partOf } from "../../shared/money";
+import { valueIn } from "../../shared/value";
 
 export const orderOf = (from: { detail: Detail | null }): OrderView | null =>
   from.detail?.view.type === "order" ? from.detail.view : null;
@@ -30,13 +33,6 @@ export const pricesOf = (detail: Detail | null, view: OrderView | null): Prices 
 /** So many of a unit, for comparing and for shares of a price. */
 export const count = ({ value, scale }: Quantity): number => value / 10 ** scale;
 
-/** `amount` less `other`, both in the unit of one line. */
-export function less(amount: Quantity, other: Quantity): Quantity {
-  const scale = Math.max(amount.scale, other.scale);
-  const digits = (of: Quantity) => of.value * 10 ** (scale - of.scale);
-  return { value: Math.max(digits(amount) - digits(other), 0), scale, unit: amount.unit };
-}
-
 /** What part of the goods costs, by the prices of their lines. */
 export function worth(view: OrderView, prices: Prices, part: (line: OrderView["lines"][number]) => number): number {
   const line = (sum: number, of: OrderView["lines"][number], n: number) =>
@@ -44,8 +40,17 @@ export function worth(view: OrderView, prices: Prices, part: (line: OrderView["l
   return view.lines.reduce(line, 0);
 }
 
+/** What is met under the contract and goes off an invoice: deposits of the buyer, penalties of the seller. The invoice's paper names the same. */
+function takenOff({ detail, beside }: Start): number {
+  const [contract, value] = [beside?.view, valueIn(detail)];
+  if (contract?.type !== "contract" || !value) return 0;
+  const off = contract.clauses.filter(({ clause, debtor }) => "due" in clause.when === (debtor === contract.buyer));
+  return off.reduce((sum, { met }) => sum + partOf(value, met).amount, 0);
+}
+
 /** What is still to be invoiced: for the goods that were taken, before any came for all of them, with the freight. */
-export function toInvoice(detail: Detail | null, view: OrderView): Money | undefined {
+export function toInvoice(from: Start, view: OrderView): Money | undefined {
+  const { detail } = from;
   const prices = pricesOf(detail, view);
   if (!prices) return undefined;
   const came = view.lines.some((line) => line.received.value > 0);
@@ -53,7 +58,7 @@ export function toInvoice(detail: Detail | null, view: OrderView): Money | undef
   const before = view.invoices
     .map((invoice) => confided<Money>(detail, invoice.record, "amount"))
     .reduce((sum, money) => sum + (money?.currency === prices.currency ? money.amount : 0), 0);
-  const amount = worth(view, prices, taken) + prices.freight - before;
+  const amount = worth(view, prices, taken) + prices.freight - before - takenOff(from);
   return amount > 0 ? { amount, currency: prices.currency } : undefined;
 }
 

@@ -5,7 +5,7 @@ import { IconPlus, IconTrash } from "@tabler/icons-react";
 import { useContext } from "react";
 import { useTranslation } from "react-i18next";
 import { wordError } from "../../api/errors";
-import type { Detail, Row, UserError } from "../../api/generated";
+import type { Detail, LocalText, Row, UserError } from "../../api/generated";
 import { useEntries } from "../../components/focus";
 import { useFormats } from "../format";
 import { type Body, payload } from "../payload";
@@ -253,6 +253,8 @@ function OneField(props: FieldsProps & { field: Field }) {
   const known = props.detail
     ? [...Object.values(props.detail.names), props.detail.row].filter((row) => row !== undefined)
     : [];
+  const among = { from: field.from ?? (["lots"] as const), known };
+  const wanted = props.values[field.wanted ?? ""] as LocalText | undefined;
   switch (field.type) {
     case "local":
       return <LocalField {...c} long={field.wide} />;
@@ -271,9 +273,9 @@ function OneField(props: FieldsProps & { field: Field }) {
     case "money":
       return <MoneyField {...c} />;
     case "subject":
-      return <SubjectField {...c} from={field.from ?? ["lots"]} known={known} picked={(row) => pick(props, row)} />;
+      return <SubjectField {...c} {...among} wanted={wanted} picked={(row) => pick(props, row)} />;
     case "subjects":
-      return <SubjectsField {...c} from={field.from ?? ["lots"]} known={known} />;
+      return <SubjectsField {...c} {...among} />;
     case "record":
       return <RecordField c={c} field={field} kind={props.kind} detail={props.detail} me={props.me} />;
     case "select":

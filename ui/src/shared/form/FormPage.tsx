@@ -32,6 +32,7 @@ import { useSession } from "../session";
 import { useStepName } from "../stepName";
 import { Attach } from "./Attach";
 import { assemble, assemblePrivate } from "./assemble";
+import { useBeside } from "./beside";
 import { Fields, type FieldsProps } from "./Fields";
 import { fill } from "./fill";
 import { useRowLabel } from "./pickers";
@@ -83,11 +84,12 @@ export function FormPage(props: FormPageProps) {
     back: props.back ?? undefined,
   };
   const detail = useCall({ call: "open", subject: about ?? "" }, { enabled: about !== null });
+  const beside = useBeside(props.form, detail.data, !kept && !origin.again);
   // What another desktop handed over may be about something that the ledger does not hold yet.
   const unknown = detail.error?.code === "unknown-subject" && origin.fixed !== undefined;
   if (about && detail.isError && !unknown) return <Problem error={detail.error} again={() => detail.refetch()} />;
-  if (about && !detail.data && !unknown) return <Shape label={t("common.loading")} />;
-  const start = { detail: detail.data ?? null, me: session.party ?? "", said: origin.fixed };
+  if ((about && !detail.data && !unknown) || beside === undefined) return <Shape label={t("common.loading")} />;
+  const start = { detail: detail.data ?? null, beside, me: session.party ?? "", said: origin.fixed };
   // What is said again begins with what was said, and with nothing else.
   const fresh = origin.again ? {} : props.form.start?.(start);
   const first = kept?.values ?? joined(props.form, fresh, given?.values);

@@ -1,6 +1,7 @@
 // Numbers as people type them, exact: nothing here is ever a float.
 
 import i18next from "i18next";
+import type { Quantity } from "../../api/generated";
 
 const GROUPS = /[\s'’\u00a0\u202f]/g;
 
@@ -34,4 +35,11 @@ export function plain(value: number, scale: number): string {
   const mark = i18next.language === "de" ? "," : ".";
   const part = scale ? mark + digits.slice(-scale) : "";
   return `${value < 0 ? "-" : ""}${digits.slice(0, digits.length - scale)}${part}`;
+}
+
+/** `amount` less `other`, both in the unit of one line. */
+export function less(amount: Quantity, other: Quantity): Quantity {
+  const scale = Math.max(amount.scale, other.scale);
+  const digits = (of: Quantity) => of.value * 10 ** (scale - of.scale);
+  return { value: Math.max(digits(amount) - digits(other), 0), scale, unit: amount.unit };
 }

@@ -5,7 +5,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { Place, Row, Table } from "../../api/generated";
+import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { isRead, useFormats } from "../format";
 import { PLACES } from "../places";
@@ -216,10 +216,13 @@ interface SubjectControl extends Control {
   known: Row[];
   /** Told the whole row instead of its subject. */
   picked?(row: Row | null): void;
+  /** What is looked for, where that is known. */
+  wanted?: LocalText;
 }
 
 export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const { t } = useTranslation();
+  const f = useFormats();
   const label = useRowLabel();
   const [text, setText] = useState("");
   const rows = useRows(c.from, text);
@@ -240,7 +243,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
       onSearchChange={setText}
       filter={({ options }) => options}
       limit={40}
-      placeholder={c.placeholder}
+      placeholder={c.placeholder ?? f.local(c.wanted)}
       onChange={(next) => {
         const row = next ? all.get(next) : null;
         if (c.picked && row !== undefined) c.picked(row);

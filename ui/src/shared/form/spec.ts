@@ -84,6 +84,8 @@ export interface Field {
   latest?: boolean;
   /** `subject`: the amount beside it is in the unit of what is chosen. */
   units?: boolean;
+  /** `subject`: the member beside it that names what is looked for, in the languages there are. No record has it. */
+  wanted?: string;
   /** `who`: only parties with a key of their own. */
   withKey?: boolean;
   /** `record`: which records of the subject's time line may be meant. */
@@ -107,6 +109,8 @@ export type Values = { [path: string]: unknown };
 
 export interface Start {
   detail: Detail | null;
+  /** What `Form.beside` names, where we may see it. Only `start` has it. */
+  beside?: Detail | null;
   /** did:key of the party that signs. */
   me: string;
   /** Members that somebody has prepared and no field shows. */
@@ -136,6 +140,8 @@ export interface Form {
   fields: Field[];
   /** Said only to those whom the record is for: each is a private field of the record. No path is one of `fields` too. */
   private?: Field[];
+  /** Another subject that it begins with: the order that a shipment is for. */
+  beside?(detail: Detail): string | null | undefined;
   /** What stands in it at first, in the private fields too. */
   start?(from: Start): Values;
   /** Members that nobody types: the shipment it is about, the offer it answers. */

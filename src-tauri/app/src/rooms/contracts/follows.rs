@@ -5,7 +5,7 @@ use crate::error::UserError;
 use crate::firm::Firm;
 use crate::names;
 use crate::papers::values;
-use crate::rooms::follows::{line, order, price};
+use crate::rooms::follows::{line, order, worth};
 use ledger::{Party, Subject, Time};
 use systems::contracts::reckon::outcome;
 use systems::contracts::records::{Claimed, Clause, Condition, Owes, Side};
@@ -116,10 +116,7 @@ impl Deal {
         Ok(Self {
             us,
             party: names::who(firm, &Who::Party(*other))?,
-            value: match order(firm, subject)? {
-                Some(order) => price(firm, &order)?,
-                None => None,
-            },
+            value: worth(firm, subject)?,
         })
     }
 
@@ -147,17 +144,12 @@ impl Deal {
         let title = ("clause", wording::title(&clause.when));
         let whole = ("amount", self.part(most(clause)));
         match (&clause.when, &clause.owes) {
-            (Condition::Due { by, .. }, _) => {
-                line("consequence.clause-due", [title, whole, ("by", values::moment(*by))])
-            }
-            (Condition::Uncertified { by, .. }, _) => {
-                line("consequence.clause-shown", [title, whole, ("by", values::moment(*by))])
-            }
+            (Condition::Due { by, .. }, _) => line("consequence.clause-due", [title, whole]).at("by", *by),
+            (Condition::Uncertified { by, .. }, _) => line("consequence.clause-shown", [title, whole]).at("by", *by),
             (Condition::Late { grace, .. }, Owes::PerDay { share, cap }) => {
                 let free = by.plus_millis(i64::from(*grace) * DAY);
                 let each = ("amount", self.part(*share));
-                let values = [title, each, ("most", self.part(*cap)), ("by", values::moment(free))];
-                line("consequence.clause-late", values)
+                line("consequence.clause-late", [title, each, ("most", self.part(*cap))]).at("by", free)
             }
             (_, Owes::PerDay { share, cap }) => {
                 let values = [title, ("amount", self.part(*share)), ("most", self.part(*cap))];
@@ -176,8 +168,7 @@ impl Deal {
             return Some(line("consequence.claim-disputed", [party, amount]));
         }
         let until = now.plus_millis(i64::from(contract.dispute_days) * DAY);
-        let values = [party, amount, ("until", values::day(until))];
-        Some(line("consequence.claim-open", values))
+        Some(line("consequence.claim-open", [party, amount]).at("until", until))
     }
 
     /// A later day takes the place of the old one for what has run up by then too; only what both have settled on stays.

@@ -1,24 +1,29 @@
-//! Credit files, folded record by record and kept in memory: a page opens at once however long a file is.
+//! Credit files, folded record by record and kept beside the views: a page opens at once however long a file is.
 
 use crate::error::UserError;
 use crate::firm::Firm;
 use crate::timeline::{self, Heard};
 use ledger::{Hash, Party, Subject};
+use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::sync::{Arc, Mutex, PoisonError};
 use systems::Payload;
-use systems::credit::score::{Missing, Profile};
+use systems::credit::score::{Missing, Profile, code};
 
 /// Records asked for at once.
 const PAGE: u32 = 500;
+/// Records that are read again at the next start rather than that the whole file is kept anew.
+const FEW: u64 = 100;
 
 /// The files that were read since the ledger was opened.
 #[derive(Default)]
 pub(crate) struct Files(Mutex<BTreeMap<Party, Arc<File>>>);
 
 /// A file as far as it was read.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(super) struct File {
     pub(super) profile: Profile,
     /// How many of its records were read …
@@ -27,6 +32,9 @@ pub(super) struct File {
     height: u64,
     /// What its records answer and is not here, each with the subject that has it. Without them some deals are left out.
     missing: BTreeMap<Hash, Subject>,
+    /// How many of its records stand in what was kept.
+    #[serde(skip)]
+    kept: u64,
 }
 
 /// The subject of a party's credit file.
@@ -41,6 +49,30 @@ impl File {
             count: 0,
             height: 0,
             missing: BTreeMap::new(),
+            kept: 0,
+        }
+    }
+
+    /// As it was kept, or an empty one. What was kept of another ledger's records is not gone on with.
+    fn open(firm: &Firm, party: Party) -> Result<Self, UserError> {
+        let subject = subject(&party)?;
+        let kept = firm.node.folded(&subject, &code()).unwrap_or_default();
+        let Some(mut kept) = kept.and_then(|body| serde_json::from_slice::<Self>(&body).ok()) else {
+            return Ok(Self::new(party));
+        };
+        let last = firm.node.history(&subject, kept.count.saturating_sub(1), 1)?;
+        kept.kept = kept.count;
+        let fits = last.first().is_some_and(|last| last.height == kept.height);
+        Ok(if fits { kept } else { Self::new(party) })
+    }
+
+    /// Keeps it for the next start, if much is new. Where it cannot be kept it is read again.
+    fn keep(&mut self, firm: &Firm, subject: &Subject) {
+        if self.count >= self.kept + FEW
+            && let Ok(body) = serde_json::to_vec(self)
+            && firm.node.keep_folded(subject, &code(), &body).is_ok()
+        {
+            self.kept = self.count;
         }
     }
 
@@ -128,7 +160,10 @@ impl<'a> AsOfBlock<'a> {
     /// A party's file; an empty one if it has none.
     pub(super) fn file(&self, party: &Party) -> Result<Arc<File>, UserError> {
         let mut files = self.firm.credit.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let kept = files.entry(*party).or_insert_with(|| Arc::new(File::new(*party)));
+        let kept = match files.entry(*party) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(Arc::new(File::open(self.firm, *party)?)),
+        };
         if kept.is_outdated(self.firm)? {
             *kept = Arc::new(File::new(*party));
         }
@@ -138,7 +173,9 @@ impl<'a> AsOfBlock<'a> {
             earlier.read(self.firm, self.height)?;
             Arc::new(earlier)
         } else {
-            Arc::make_mut(kept).read(self.firm, self.height)?;
+            let file = Arc::make_mut(kept);
+            file.read(self.firm, self.height)?;
+            file.keep(self.firm, &subject(party)?);
             Arc::clone(kept)
         };
         drop(files);

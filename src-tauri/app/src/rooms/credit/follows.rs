@@ -5,21 +5,22 @@ use crate::call::{Consequence, View};
 use crate::error::UserError;
 use crate::firm::Firm;
 use crate::papers::values;
-use crate::rooms::follows::{line, order, price};
-use crate::rooms::paper::confided;
+use crate::rooms::follows::{billed, line, worth};
 use crate::{detail, names};
-use ledger::{Hash, Subject, Time};
+use ledger::{Subject, Time};
 use systems::Payload;
 use systems::credit::records::FinanceAccepted;
 use systems::shared::goods::{LocalText, Who};
-use systems::shared::money::{Bps, Money};
+use systems::shared::money::Bps;
 
 pub(crate) fn follows(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
     match payload {
         Payload::GuaranteeOffered(record) => {
             let creditor = Who::Party(record.creditor);
-            let values = called(firm, &creditor, &record.contract, record.cap, record.until)?;
-            Ok(vec![line("consequence.guarantee-offered", values)])
+            let values = called(firm, &creditor, &record.contract, record.cap)?;
+            Ok(vec![
+                line("consequence.guarantee-offered", values).at("until", record.until),
+            ])
         }
         Payload::GuaranteeAccepted(record) => {
             let Some(View::Guarantee(view)) = detail::view_ahead(firm, &record.guarantee)? else {
@@ -28,30 +29,22 @@ pub(crate) fn follows(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>
             let (Some(guarantor), Ok(until)) = (who(&view.guarantor), view.until.parse()) else {
                 return Ok(Vec::new());
             };
-            let values = called(firm, &guarantor, &record.contract, view.cap, until)?;
-            Ok(vec![line("consequence.guarantee-accepted", values)])
+            let values = called(firm, &guarantor, &record.contract, view.cap)?;
+            Ok(vec![line("consequence.guarantee-accepted", values).at("until", until)])
         }
         Payload::FinanceAccepted(record) => taken(firm, record),
         _ => Ok(Vec::new()),
     }
 }
 
-/// Whom a guarantee is with, and what can be called until when. Who is no side of the contract is told the share alone.
-fn called(
-    firm: &Firm,
-    with: &Who,
-    contract: &Subject,
-    cap: Bps,
-    until: Time,
-) -> Result<[(&'static str, LocalText); 3], UserError> {
+/// Whom a guarantee is with, and what can be called. Who is no side of the contract is told the share alone.
+fn called(firm: &Firm, with: &Who, contract: &Subject, cap: Bps) -> Result<[(&'static str, LocalText); 2], UserError> {
     let contract = firm.node.expected(contract)?;
     let subject = contract.and_then(|entry| Some(entry.state.contract()?.order.clone()));
-    let order = subject.map(|subject| order(firm, &subject)).transpose()?.flatten();
-    let value = order.map(|order| price(firm, &order)).transpose()?.flatten();
+    let value = subject.map(|subject| worth(firm, &subject)).transpose()?.flatten();
     Ok([
         ("party", names::who(firm, with)?),
         ("amount", values::part(cap, value.as_ref())),
-        ("until", values::moment(until)),
     ])
 }
 
@@ -62,10 +55,7 @@ fn taken(firm: &Firm, record: &FinanceAccepted) -> Result<Vec<Consequence>, User
     let (Some(View::Finance(finance)), Some(View::Invoice(invoice))) = (finance, invoice) else {
         return Ok(Vec::new());
     };
-    let amount = match invoice.record.parse::<Hash>() {
-        Ok(made) => confided::<Money>(firm, &made, "amount")?,
-        Err(_) => None,
-    };
+    let amount = billed(firm, &invoice)?;
     let (id, mut offers) = (record.offer.to_string(), finance.offers.iter());
     let (Some(offer), Some(amount)) = (offers.find(|offer| offer.record == id), amount) else {
         return Ok(Vec::new());
@@ -75,8 +65,7 @@ fn taken(firm: &Firm, record: &FinanceAccepted) -> Result<Vec<Consequence>, User
     let values = [("party", party.clone()), ("amount", advance), ("fee", fee)];
     let mut lines = vec![line("consequence.loan-taken", values)];
     if let Ok(due) = invoice.due.parse::<Time>() {
-        let values = [("party", party), ("by", values::moment(due))];
-        lines.push(line("consequence.loan-back", values));
+        lines.push(line("consequence.loan-back", [("party", party)]).at("by", due));
     }
     Ok(lines)
 }

@@ -63,7 +63,7 @@ fn waiting(firm: &Firm, newest: &[FilingView]) -> Result<Vec<CustomsCase>, UserE
     let undecided = papers::undecided(firm, &us)?;
     let appealed = newest.iter().filter(|view| {
         let ours = view.declaration.authority == Some(us);
-        ours && super::has_ended(view) && super::open_appeals(view) > 0
+        ours && super::has_ended(view) && !super::open_appeals(view).is_empty()
     });
     let mut cases = Vec::new();
     for view in undecided.iter().chain(appealed) {
@@ -94,6 +94,7 @@ fn of_typed(firm: &Firm, typed: &FilingTyped) -> Result<CustomsCase, UserError> 
     Ok(CustomsCase {
         row: None,
         clock: None,
+        appeals: Vec::new(),
         points: findings.iter().map(|finding| finding.points).sum(),
         findings,
         holds: Vec::new(),
@@ -155,6 +156,10 @@ fn of_filing(firm: &Firm, view: &FilingView, all: &[FilingView], whole: bool) ->
     Ok(CustomsCase {
         row: Some(names::row(firm, &names::subject(&view.subject)?)?),
         clock: view.clock.clone(),
+        appeals: super::open_appeals(view)
+            .into_iter()
+            .map(|appeal| appeal.grounds.clone())
+            .collect(),
         points: found.chain(holds.iter().map(|hold| hold.points)).sum(),
         findings,
         holds,

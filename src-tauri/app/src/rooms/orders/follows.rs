@@ -5,15 +5,14 @@ use crate::compose::Private;
 use crate::error::UserError;
 use crate::firm::Firm;
 use crate::papers::values;
-use crate::rooms::follows::{line, order, price, total};
-use crate::rooms::paper::confided;
+use crate::rooms::follows::{billed, line, order, price, total, worth};
 use crate::rooms::who;
 use crate::{detail, names};
-use ledger::{Hash, Party, Subject, Time};
+use ledger::{Party, Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::{InvoiceAnswered, Ordered};
 use systems::shared::goods::Who;
-use systems::shared::money::{Money, Prices};
+use systems::shared::money::Prices;
 
 pub(crate) fn follows(
     firm: &Firm,
@@ -40,10 +39,7 @@ fn ordered(
     let ours = ours.and_then(|prices| serde_json::from_value::<Prices>(prices).ok());
     let amount = match (ours, Subject::owned("order", us, &record.number)) {
         (Some(prices), _) => Some(total(prices)),
-        (None, Ok(subject)) => match order(firm, &subject)? {
-            Some(order) => price(firm, &order)?,
-            None => None,
-        },
+        (None, Ok(subject)) => worth(firm, &subject)?,
         _ => None,
     };
     let party = names::who(firm, &Who::Party(record.seller))?;
@@ -59,8 +55,8 @@ fn accepted(firm: &Firm, subject: &Subject) -> Result<Vec<Consequence>, UserErro
         return Ok(Vec::new());
     };
     let delivers = order.delivery.as_ref().map(|delivery| {
-        let (place, by) = (values::place(&delivery.place), values::moment(delivery.by));
-        line("consequence.order-delivers", [("place", place), ("by", by)])
+        let place = values::place(&delivery.place);
+        line("consequence.order-delivers", [("place", place)]).at("by", delivery.by)
     });
     let party = names::who(firm, &order.buyer)?;
     let earns = price(firm, &order)?.map(|amount| {
@@ -74,18 +70,11 @@ fn owed(firm: &Firm, record: &InvoiceAnswered) -> Result<Vec<Consequence>, UserE
     let Some(View::Invoice(invoice)) = detail::view_ahead(firm, &record.invoice)? else {
         return Ok(Vec::new());
     };
-    let amount = match invoice.record.parse::<Hash>() {
-        Ok(record) => confided::<Money>(firm, &record, "amount")?,
-        Err(_) => None,
-    };
+    let amount = billed(firm, &invoice)?;
     let payee = who(invoice.lender.as_ref().unwrap_or(&invoice.seller));
     let (Some(amount), Some(payee), Ok(by)) = (amount, payee, invoice.due.parse::<Time>()) else {
         return Ok(Vec::new());
     };
-    let owed = [
-        ("party", names::who(firm, &payee)?),
-        ("amount", values::money(&amount)),
-        ("by", values::moment(by)),
-    ];
-    Ok(vec![line("consequence.invoice-owed", owed)])
+    let owed = [("party", names::who(firm, &payee)?), ("amount", values::money(&amount))];
+    Ok(vec![line("consequence.invoice-owed", owed).at("by", by)])
 }

@@ -20,6 +20,16 @@ fn missing_and_rejected_goods_are_owed_by_their_value() {
     };
     let more = || vec![plans("M", "S2", "B")];
     let rest = || vec![counts("rest", "shipment:@M:S2", (2, 0), "30")];
+    // B counts a parcel of its own, before M has sent anything.
+    let nothing = vec![plans("B", "IN", "B"), counts("none", "shipment:@B:IN", (0, 0), "12")];
+    let after_the_end = |came, back| {
+        vec![
+            plans("M", "S1", "B"),
+            agree(json!({"cancel": {}})),
+            moves("arrived", "C", "logistics.arrived", (SHIPMENT, "DEDUI", "03-03")),
+            counts("counted", SHIPMENT, (came, back), "03-03"),
+        ]
+    };
     check(
         &short,
         vec![
@@ -30,6 +40,15 @@ fn missing_and_rejected_goods_are_owed_by_their_value() {
             ("not counted yet", arrives("20"), "31", 0),
             ("the rest is on its way", all(vec![counted(18, 0), more()]), "31", 0),
             ("the rest has come", all(vec![counted(18, 0), more(), rest()]), "31", 0),
+            ("the seller has time to send the rest", counted(18, 0), "20", 0),
+            ("and to send anything", nothing, "20", 0),
+            ("cancelled, and counted after that", after_the_end(0, 0), "03-05", 0),
+            (
+                "found empty, and cancelled after that",
+                all(vec![counted(0, 0), vec![agree(json!({"cancel": {}}))]]),
+                "03-05",
+                3_000,
+            ),
         ],
     );
     check(
@@ -37,6 +56,7 @@ fn missing_and_rejected_goods_are_owed_by_their_value() {
         vec![
             ("a tenth was not taken", counted(20, 2), "31", 1_200),
             ("all was", counted(18, 0), "31", 0),
+            ("cancelled, and not taken after that", after_the_end(20, 20), "03-05", 0),
         ],
     );
 }

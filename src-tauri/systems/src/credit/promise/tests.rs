@@ -186,4 +186,11 @@ fn words_are_there_in_three_languages() {
         explanation.contains("50,0\u{A0}%") && explanation.contains("166,6\u{A0}%"),
         "{explanation}"
     );
+    // Said here too, the deposit would be rounded in two ways on one screen.
+    let explanation = propose(&CERTAIN).unwrap().explanation.de.unwrap();
+    let said = (
+        explanation.matches('%').count(),
+        explanation.contains("einer Anzahlung"),
+    );
+    assert_eq!(said, (2, true), "{explanation}");
 }

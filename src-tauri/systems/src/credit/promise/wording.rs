@@ -1,7 +1,6 @@
 //! The promise in words.
 
-use super::{Trade, WHOLE};
-use crate::credit::share;
+use super::WHOLE;
 use crate::shared::goods::LocalText;
 
 /// Random cases tried for [`note`], and in how many of them the paper's thresholds were wrong, and silent. A test counts them again.
@@ -22,30 +21,28 @@ fn percent(millionths: i64) -> [String; 2] {
     [format!("{whole}.{part}%"), format!("{whole},{part}\u{A0}%")]
 }
 
-/// Why it is kept or broken. `at_risk` is later trade, in millionths of what one trade is worth.
-pub(super) fn explanation(trade: &Trade, at_risk: i64, deposit: i64) -> LocalText {
+/// Why it is kept or broken. `at_risk` is later trade, in millionths of what one trade is worth. How much the deposit is stands beside it on
+/// every screen.
+pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
     let ([half, half_de], [later, later_de]) = (percent(WHOLE / 2), percent(at_risk.max(0)));
-    if deposit == 0 {
+    if keeps {
         return words(
             format!(
                 "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth {later} of it at risk. It will be kept without a deposit."
             ),
             format!("违约可立即多得单笔交易价值的{half}，但会危及相当于其{later}的后续交易。无需保证金也会守约。"),
             format!(
-                "Wer sein Wort bricht, gewinnt sofort {half_de} vom Wert eines Geschäfts und setzt künftige Geschäfte im Wert von {later_de} davon aufs Spiel. Er wird es halten, auch ohne Kaution."
+                "Wer sein Wort bricht, gewinnt sofort {half_de} vom Wert eines Geschäfts und setzt künftige Geschäfte im Wert von {later_de} davon aufs Spiel. Er wird es halten, auch ohne Anzahlung."
             ),
         );
     }
-    let [deposit, deposit_de] = percent(share(deposit, WHOLE, trade.worth));
     words(
         format!(
-            "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth only {later} of it at risk. A deposit of {deposit} makes it worth keeping."
+            "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth only {later} of it at risk. Only a deposit makes it worth keeping."
         ),
+        format!("违约可立即多得单笔交易价值的{half}，而仅危及相当于其{later}的后续交易。缴纳保证金后，守约才更有利。"),
         format!(
-            "违约可立即多得单笔交易价值的{half}，而仅危及相当于其{later}的后续交易。缴纳相当于{deposit}的保证金后，守约才更有利。"
-        ),
-        format!(
-            "Wer sein Wort bricht, gewinnt sofort {half_de} vom Wert eines Geschäfts und setzt künftige Geschäfte im Wert von nur {later_de} davon aufs Spiel. Erst mit einer Kaution von {deposit_de} lohnt es sich, das Wort zu halten."
+            "Wer sein Wort bricht, gewinnt sofort {half_de} vom Wert eines Geschäfts und setzt künftige Geschäfte im Wert von nur {later_de} davon aufs Spiel. Erst mit einer Anzahlung lohnt es sich, das Wort zu halten."
         ),
     )
 }

@@ -47,6 +47,22 @@ pub struct Facts {
     pub partners: u32,
 }
 
+/// The code that folds a [`Profile`]: with what another code has folded nobody goes on.
+#[must_use]
+pub fn code() -> String {
+    let code = concat!(
+        env!("CARGO_PKG_VERSION"),
+        include_str!("profile.rs"),
+        include_str!("deal.rs"),
+        include_str!("deal/bill.rs"),
+        include_str!("deal/border.rs"),
+        include_str!("deal/goods.rs"),
+        include_str!("deal/quarrel.rs"),
+        include_str!("deal/verdict.rs"),
+    );
+    Hash::of(code.as_bytes()).to_string()
+}
+
 impl Profile {
     /// An empty file.
     #[must_use]

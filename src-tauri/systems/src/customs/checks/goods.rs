@@ -176,24 +176,26 @@ fn origin(desk: &mut Desk<'_>, declaration: &Declared, pair: &Pair) {
                 let draft = desk
                     .wrong("origin.traced", field)
                     .against(format!("packed.{lot}.origin"));
-                draft.with("traced", made)
+                draft.with_country("traced", made)
             }
             // Lots of two countries in one line; in two lines each has its own.
             Some((lot, made)) if pair.declared.len() == 1 => {
                 let draft = desk
                     .wrong("origin.mixed", field)
                     .against(format!("packed.{lot}.origin"));
-                draft.with("other", made)
+                draft.with_country("other", made)
             }
             _ => match from.filter(|from| traced.is_empty() && *from != declared) {
                 Some(from) => desk
                     .look("origin.dispatch", field)
                     .against("waybill.from")
-                    .with("from", from),
+                    .with_country("from", from),
                 None => continue,
             },
         };
-        draft.with("line", number(line.number, *at)).with("declared", declared);
+        draft
+            .with("line", number(line.number, *at))
+            .with_country("declared", declared);
     }
 }
 

@@ -139,6 +139,21 @@ fn a_finding_names_its_records() {
 }
 
 #[test]
+fn countries_are_told_by_name() {
+    let findings = check(&written("container", &[("declaration.lines.0.origin", json!("VN"))]));
+    let reason = &findings
+        .iter()
+        .find(|finding| finding.check == "origin")
+        .unwrap()
+        .reason;
+    let told = |text: &Option<String>, names: [&str; 2]| names.iter().all(|name| text.as_ref().unwrap().contains(name));
+    assert!(
+        told(&reason.en, ["Vietnam", "China"]) && told(&reason.zh, ["越南", "中国"]),
+        "{reason:?}"
+    );
+}
+
+#[test]
 fn long_filings_are_checked_line_by_line() {
     let mut papers = written("parcel", &[]);
     let grow = |papers: &mut Papers| {

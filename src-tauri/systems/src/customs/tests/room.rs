@@ -72,7 +72,10 @@ fn the_case_page_says_what_was_declared_asked_decided_and_changed() {
     assert_eq!((clock.waited, clock.held), (0, 2 * 24 * 60));
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let row = crate::view::row(&subject, &world.entries[&subject], told[0].record, &lookup);
-    assert_eq!((row.status.as_str(), row.name.en.as_deref()), ("released", Some("H7")));
+    assert_eq!(
+        (row.status.as_str(), row.name.en.as_deref()),
+        ("released", Some("EU, low value (H7)"))
+    );
     assert_eq!(row.place.and_then(|place| place.en).as_deref(), Some("Xi'an"));
 }
 
@@ -96,6 +99,68 @@ fn the_worklist_counts_what_waits() {
         waiting(vec![decides("", "detain", 12, "")]),
         ("detained".to_owned(), 90, true)
     );
+}
+
+/// The clock runs from where the goods had come to when the authority first decided; where they go then is none of its time.
+#[test]
+fn the_time_at_customs_begins_once() {
+    let on = |day: u32| json!({"time": format!("2026-03-{day:02}T12:00:00.000Z"), "zone": "+01:00"});
+    let moved = |label, kind, locode, day| {
+        let Step(_, who, kind, body, rule) = trade::moved("", kind, locode, 1);
+        Step(label, who, kind, but(body, "at", on(day)), rule)
+    };
+    let decided = |what, day| Step("", "D", "customs.decided", but(decision(what, 1), "at", on(day)), "");
+    let later = |days| Step("", "", "days-pass", json!(days), "");
+    let corrected = json!({"shipment": trade::SHIPMENT, "record": "#arrived", "reason": "incorrect-entry", "at": on(4), "note": "n"});
+    let steps = vec![
+        trade::moved("", "logistics.departed", "CNXIA", 12),
+        later(2),
+        moved("", "logistics.arrived", "PLMAA", 2),
+        moved("", "logistics.departed", "PLMAA", 3),
+        later(3),
+        moved("arrived", "logistics.arrived", "DEDUI", 5),
+        decided("inspect", 6),
+        decided("release", 6),
+        moved("", "logistics.departed", "DEDUI", 6),
+        later(4),
+        moved("", "logistics.arrived", "DEHAM", 9),
+        Step("", "M", "logistics.corrected", corrected, ""),
+    ];
+    // What was told up to a step, and hours at customs by the 10th.
+    for (told, since, hours) in [(3, 2, 192), (6, 5, 120), (8, 5, 24), (11, 5, 24), (12, 4, 48)] {
+        let steps = steps[..told]
+            .iter()
+            .map(|Step(a, b, c, d, e)| Step(a, b, c, d.clone(), e));
+        let world = tell_in(World::with(&["M", "C", "B"]), case("goods go on", steps.collect()));
+        let State::Filing(filing) = world.state(FILING) else {
+            panic!("no filing")
+        };
+        let now = "2026-03-10T12:00:00.000Z".parse().unwrap();
+        let found = (json!(filing.since()), filing.waited(now) / 3_600_000);
+        assert_eq!(found, (on(since)["time"].clone(), hours), "after {told} steps");
+    }
+}
+
+/// A procedure has the same name in lists as on its page.
+#[test]
+fn procedures_are_called_as_on_the_screens() {
+    let words = [
+        include_str!("../../../../../ui/src/words/trade.en.json"),
+        include_str!("../../../../../ui/src/words/trade.zh.json"),
+        include_str!("../../../../../ui/src/words/trade.de.json"),
+    ];
+    let [en, zh, de] = words.map(|words| serde_json::from_str::<serde_json::Value>(words).unwrap());
+    for regime in [
+        Regime::EuH7,
+        Regime::EuH1,
+        Regime::Cn9610,
+        Regime::Cn9710,
+        Regime::Cn9810,
+    ] {
+        let code = format!("regime.{}", json!(regime).as_str().unwrap());
+        let shown = json!({"en": en["values"][&code], "zh": zh["values"][&code], "de": de["values"][&code]});
+        assert_eq!(json!(regime.name()), shown);
+    }
 }
 
 /// An amendment signed offline is worth nothing once the officer has decided on what he read.
@@ -170,6 +235,7 @@ fn the_fullest_case_fits_its_state() {
         filed: time,
         links: (0..26).map(|n| long("certificate", n)).collect(),
         packages: 100_000,
+        presented: Some(Arrival { at: time, record: hash }),
         regime: Regime::Cn9610,
         requests: vec![
             OpenRequest {

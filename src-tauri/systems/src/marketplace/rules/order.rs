@@ -188,8 +188,7 @@ fn keeps_what_came(order: &OrderState, change: &Change, field: &str) -> Result<(
                 let mut lines = lines.iter();
                 lines.any(|next| next.product == line.product && next.quantity.unit == line.quantity.unit)
             };
-            let open = order.returns.iter().any(|back| !back.stage.is_refunded());
-            !open && came.all(|(line, _)| kept(line))
+            order.open_returns().next().is_none() && came.all(|(line, _)| kept(line))
         }
         Change::Delivery(_) => true,
         Change::Cancel {} => order.nothing_came(),
@@ -202,9 +201,9 @@ fn can_be_kept(order: &OrderState, change: &Change, field: &str, ctx: &Context<'
     let agreed = &order.delivery;
     let more = |line: &Line| {
         order.place(&line.product).is_none_or(|place| {
-            let known = &order.lines[place].quantity;
-            let known = known.millionths_in(known.unit).max(order.received[place]);
-            line.quantity.millionths_in(order.lines[place].quantity.unit) > known
+            let ordered = &order.lines[place].quantity;
+            let known = ordered.millionths().unwrap_or_default().max(order.received[place]);
+            line.quantity.millionths_in(ordered.unit) > known
         })
     };
     let kept = match change {

@@ -91,15 +91,13 @@ fn return_asked(said: &Said<'_>, record: &ReturnAsked, ctx: &Context<'_>) -> Res
             return Err(Violation::new("marketplace.return-left", field).with("left", left));
         }
     }
-    let open = || order.returns.iter().filter(|open| !open.stage.is_refunded());
-    let lines: usize = open().map(|open| open.lines.len()).sum();
-    let fits = open().count() < RETURNS && lines + record.lines.len() <= RETURN_LINES;
+    let lines: usize = order.open_returns().map(|open| open.lines.len()).sum();
+    let fits = order.open_returns().count() < RETURNS && lines + record.lines.len() <= RETURN_LINES;
     demand(fits, "marketplace.returns-full", "order")
 }
 
 fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn, Violation> {
-    let open = order.returns.iter().find(|open| open.record == *request);
-    let open = open.filter(|open| !open.stage.is_refunded());
+    let open = order.open_returns().find(|open| open.record == *request);
     open.ok_or_else(|| Violation::new("marketplace.return-gone", "request"))
 }
 

@@ -83,6 +83,11 @@ impl OrderState {
         });
     }
 
+    /// Returns for which nothing was refunded yet.
+    pub(crate) fn open_returns(&self) -> impl Iterator<Item = &OpenReturn> {
+        self.returns.iter().filter(|known| !known.stage.is_refunded())
+    }
+
     fn return_of(&self, request: &Hash) -> Option<usize> {
         self.returns.iter().position(|known| known.record == *request)
     }
@@ -104,16 +109,16 @@ impl OrderState {
         let Some(place) = self.return_of(&record.request) else {
             return;
         };
-        let mut closed = self.returns.remove(place);
+        let closed = &mut self.returns[place];
+        closed.stage = ReturnStage::Reported;
         let lines = std::mem::take(&mut closed.lines);
         // Goods that stay with the buyer, and for which it did not get all its money, can still go back.
         if record.shipment.is_none() && record.refund != Bps::WHOLE {
             self.stay(&lines);
         }
         // Of no money nobody need say that it has not come.
-        if record.refund > Bps(0) {
-            closed.stage = ReturnStage::Reported;
-            self.returns.insert(place, closed);
+        if record.refund == Bps(0) {
+            self.returns.remove(place);
         }
     }
 

@@ -10,7 +10,7 @@ use ledger::{Subject, Time};
 use serde_json::{Value, json};
 
 const LISTING: &str = "listing:@M:COVER";
-const CERTIFICATE: &str = "certificate:@T:7";
+pub(super) const CERTIFICATE: &str = "certificate:@T:7";
 
 fn page() -> Value {
     json!({"brand": "Silk Road", "origin": "CN", "materials": [{"name": {"en": "cotton", "de": "Baumwolle"}, "percent": 60}],
@@ -29,7 +29,7 @@ fn listed(page: Value) -> Value {
     json!({"product": "product:@M:COVER", "page": page})
 }
 
-fn certified(number: &str, scope: &[&str], about: &[&str]) -> Value {
+pub(super) fn certified(number: &str, scope: &[&str], about: &[&str]) -> Value {
     json!({"number": number, "standard": "OEKO-TEX Standard 100", "holder": "@M", "scope": scope, "about": about,
         "valid_from": "2026-02-01T00:00:00.000Z", "valid_until": "2026-12-31T23:59:59.000Z"})
 }

@@ -317,14 +317,22 @@ fn uncounted() -> Vec<Step> {
     steps
 }
 
-fn there() -> Story {
+/// B lets the order go, once it has counted nothing.
+fn let_go() -> Vec<Step> {
     let decline = |rule| step("", "B", "declined", json!({"order": ORDER}), rule);
-    let more = vec![
+    vec![
         decline("marketplace.uncounted"),
         step("", "B", "received", came(SHIPMENT, 0, 0), ""),
         decline(""),
-    ];
-    story("who lets go in vain says first that nothing came", uncounted(), more)
+    ]
+}
+
+fn there() -> Story {
+    story(
+        "who lets go in vain says first that nothing came",
+        uncounted(),
+        let_go(),
+    )
 }
 
 /// C delivers the goods at the gate of the warehouse that the order names.
@@ -356,16 +364,10 @@ pub(super) fn at_the_gate() -> Vec<Step> {
 }
 
 fn renamed() -> Story {
-    let decline = |rule| step("", "B", "declined", json!({"order": ORDER}), rule);
-    let more = vec![
-        decline("marketplace.uncounted"),
-        step("", "B", "received", came(SHIPMENT, 0, 0), ""),
-        decline(""),
-    ];
     story(
         "goods that are delivered are there, whatever their place is called",
         at_the_gate(),
-        more,
+        let_go(),
     )
 }
 

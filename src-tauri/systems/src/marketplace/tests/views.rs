@@ -1,5 +1,6 @@
 //! What people see of a trade.
 
+use super::listing::{CERTIFICATE, certified};
 use super::settling::{INVOICE, lent};
 use super::{but_in, came, step};
 use crate::Told;
@@ -106,8 +107,11 @@ fn goods_are_to_be_counted_whatever_their_place_is_called() {
 }
 
 #[test]
-fn orders_and_invoices_have_lines_in_tables() {
-    let world = told(lent());
+fn orders_invoices_and_certificates_have_lines_in_tables() {
+    let mut steps = lent();
+    let certificate = certified("7", &["product:@M:COVER"], &["safety"]);
+    steps.push(step("", "T", "certified", certificate, ""));
+    let world = told(steps);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let line = |subject: &str| {
         let subject = world.subject(subject);
@@ -125,7 +129,8 @@ fn orders_and_invoices_have_lines_in_tables() {
         (invoice.status.as_str(), invoice.name.en.as_deref()),
         ("owed", Some("B"))
     );
-    // B founded the order, M the invoice and the loan that E gives on it: nobody reads its own name.
+    let standard = "OEKO-TEX Standard 100";
+    // B founded the order, M the invoice and the loan that E gives on it: nobody reads its own name. Whose goods T certified all read.
     let seen = [
         (ORDER, "B", "M", "Cover"),
         (ORDER, "M", "B", "Cover"),
@@ -133,6 +138,9 @@ fn orders_and_invoices_have_lines_in_tables() {
         (LOAN, "M", "B", "B"),
         (LOAN, "B", "M", "M"),
         (LOAN, "E", "M", "M"),
+        (CERTIFICATE, "T", "M", standard),
+        (CERTIFICATE, "M", "M", standard),
+        (CERTIFICATE, "B", "M", standard),
     ];
     for (subject, by, other, name) in seen {
         // Whoever has been read once is read alike again.

@@ -7,7 +7,7 @@ use crate::marketplace::state::{CertificateState, ListingState, ReviewState, Val
 use crate::shared::context::{Entry, Lookup, Told};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::standing::{number, owner};
-use crate::view::Row;
+use crate::view::{Row, name_of};
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 use serde::Serialize;
@@ -244,8 +244,11 @@ impl ListingState {
 }
 
 impl CertificateState {
-    /// Its line in a table: due when it runs out; `revoked` or `ok`, since a line does not know what time it is read.
-    pub(crate) fn row(&self, row: &mut Row) {
+    /// Its line in a table: with whose goods it covers, due when it runs out; `revoked` or `ok`, since a line does not know what time it is read.
+    pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
+        // All that it covers is of one firm.
+        let holder = self.links.first().and_then(Subject::owner);
+        row.other = holder.map(|holder| name_of(&Subject::party(&holder), lookup));
         row.name = LocalText::everywhere(&self.standard);
         row.due = Some(self.valid_until.to_string());
         row.status = if self.revoked { "revoked" } else { "ok" }.to_owned();

@@ -44,8 +44,7 @@ impl Quarrel {
         // Who has goods and says nothing to their invoice stands no better than who denies it. The seller has done nothing wrong by that. Who says that
         // nothing came has them if somebody who is neither side says so.
         let others = |said: &Said| matches!((said.voice, &said.word), (Voice::Other(_), Word::There { .. }));
-        let there = !deal.arrivals().is_empty() || deal.said.values().any(others);
-        let has_goods = side == Side::Buyer && there;
+        let has_goods = side == Side::Buyer && (!deal.arrivals().is_empty() || deal.said.values().any(others));
         for bill in deal.bills().into_values().filter(Bill::is_open) {
             let unheard = past(bill.paid.time, SILENCE);
             let ignored = has_goods && bill.is_ignored() && past(bill.due, SILENCE);

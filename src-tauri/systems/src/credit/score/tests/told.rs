@@ -36,7 +36,11 @@ fn trade() -> World {
 }
 
 /// The score of a party on a ledger that the other governs.
-fn scored(world: &World, name: &str, side: Side) -> Score {
+pub(super) fn scored(world: &World, name: &str, side: Side) -> Score {
+    scored_at(world, name, side, World::now())
+}
+
+pub(super) fn scored_at(world: &World, name: &str, side: Side, now: ledger::Time) -> Score {
     let mut profile = Profile::new(party(name));
     let file: Subject = format!("credit:{}:self", profile.party()).parse().unwrap();
     let find = |id: &Hash| {
@@ -66,11 +70,11 @@ fn scored(world: &World, name: &str, side: Side) -> Score {
         governs: &|other| *other != party(name),
         partners: &|_| Vec::new(),
     };
-    score(&profile, side, &around, AsOf { height: 1, time })
+    score(&profile, side, &around, AsOf { height: 1, time: now })
 }
 
 /// How the reasons of a score begin.
-fn headings(score: Score) -> Vec<String> {
+pub(super) fn headings(score: Score) -> Vec<String> {
     let parts = score.parts.into_iter().skip(1);
     parts
         .map(|part| {
