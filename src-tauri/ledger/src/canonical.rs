@@ -114,12 +114,15 @@ pub fn to_bytes<T: Serialize>(value: &T) -> Result<Vec<u8>, CanonicalError> {
 /// # Errors
 /// As [`to_bytes`].
 pub fn to_bytes_within<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, CanonicalError> {
-    // Our own types write text that is canonical but for the order of members. What passes the check is the canonical form of
-    // what was written; all else (fractions, repeated keys, …) goes the general way, which gives the reason if there is none.
-    let arranged = serde_json::to_string(value).ok().and_then(|text| arrange(&text));
-    if let Some(arranged) = arranged.filter(|arranged| check(arranged.as_bytes(), max_depth).is_ok()) {
-        return Ok(arranged.into_bytes());
-    }
+    let Some(text) = direct::write(value, max_depth) else {
+        return general(value, max_depth);
+    };
+    debug_assert_eq!(check(text.as_bytes(), max_depth), Ok(()));
+    Ok(text.into_bytes())
+}
+
+/// Writes any value, or gives the reason why it has no canonical form.
+fn general<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, CanonicalError> {
     let bytes = serde_json_canonicalizer::to_vec(value).map_err(|_| CanonicalError {
         at: 0,
         reason: Reason::NotJson,
@@ -128,8 +131,7 @@ pub fn to_bytes_within<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<
     Ok(bytes)
 }
 
-mod arrange;
-use arrange::arrange;
+mod direct;
 
 /// One member of a canonical object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -456,11 +458,11 @@ fn is_forbidden(c: char) -> bool {
 
 /// Order of two keys as written, by the UTF-16 code units of what they mean (RFC 8785, 3.2.3).
 fn compare_keys(a: &str, b: &str) -> Ordering {
-    let simple = |key: &str| key.bytes().all(|byte| byte.is_ascii() && byte != b'\\');
-    if simple(a) && simple(b) {
-        a.cmp(b)
-    } else {
-        code_units(a).cmp(code_units(b))
+    let simple = |byte: u8| byte.is_ascii() && byte != b'\\';
+    match a.bytes().zip(b.bytes()).find(|(a, b)| a != b || !simple(*a)) {
+        None => a.len().cmp(&b.len()),
+        Some((a, b)) if simple(a) && simple(b) => a.cmp(&b),
+        Some(_) => code_units(a).cmp(code_units(b)),
     }
 }
 

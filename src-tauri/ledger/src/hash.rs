@@ -83,10 +83,10 @@ crate::text::serde_as_text!(Hash, "64 lower-case hexadecimal digits");
 
 /// `N` bytes from exactly `2N` lower-case hexadecimal digits.
 pub(crate) fn lower_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
-    let mut bytes = [0; N];
-    if text.bytes().any(|byte| byte.is_ascii_uppercase()) {
-        return None;
-    }
-    hex::decode_to_slice(text, &mut bytes).ok()?;
-    Some(bytes)
+    // Without a branch for each digit, which no processor can foresee.
+    let is_digit = |byte: u8| (byte.wrapping_sub(b'0') < 10) | (byte.wrapping_sub(b'a') < 6);
+    let good = text.len() == 2 * N && text.bytes().fold(true, |good, byte| good & is_digit(byte));
+    let value = |digit: u8| (digit & 15) + 9 * (digit >> 6);
+    let (pairs, _) = text.as_bytes().as_chunks::<2>();
+    good.then(|| std::array::from_fn(|at| value(pairs[at][0]) << 4 | value(pairs[at][1])))
 }

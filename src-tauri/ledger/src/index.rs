@@ -1,6 +1,8 @@
 //! The subject index (section 7 of `docs/protocol.md`): a sparse Merkle tree over all subjects, hashed as the Jellyfish Merkle
 //! tree hashes (jmt 0.12, SHA-256), so that nothing of a subject can be withheld.
 
+use std::fmt::Write;
+
 use serde::{Deserialize, Serialize};
 
 use crate::hash::Hash;
@@ -36,11 +38,14 @@ impl IndexValue {
     /// The canonical bytes: members fixed, ASCII and in order, so written directly.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        format!(
+        let mut text = String::with_capacity(256);
+        // Writing to a string cannot fail.
+        let _written = write!(
+            text,
             r#"{{"changed":{},"count":{},"records":"{}","state":"{}","turn":{}}}"#,
             self.changed, self.count, self.records, self.state, self.turn
-        )
-        .into_bytes()
+        );
+        text.into_bytes()
     }
 
     /// What the leaf holds.

@@ -18,6 +18,8 @@ pub struct TimeError;
 const FIRST: i64 = 946_684_800_000;
 /// 9999-12-31T23:59:59.999Z in milliseconds since 1970.
 const LAST: i64 = 253_402_300_799_999;
+/// Where the digits stand.
+const SHAPE: &[u8; 24] = b"0000-00-00T00:00:00.000Z";
 
 impl Time {
     /// The earliest time there is: the year 2000 begins.
@@ -59,15 +61,23 @@ impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // In range by construction, so the conversion always gives a value.
         let t = DateTime::from_timestamp_millis(self.0).unwrap_or_default();
-        write!(f, "{:04}-{:02}-{:02}T", t.year(), t.month(), t.day())?;
-        write!(
-            f,
-            "{:02}:{:02}:{:02}.{:03}Z",
+        let (t, millis, mut text) = (t.naive_utc(), t.timestamp_subsec_millis(), *SHAPE);
+        let numbers = [
+            t.year().unsigned_abs(),
+            t.month(),
+            t.day(),
             t.hour(),
             t.minute(),
             t.second(),
-            t.timestamp_subsec_millis()
-        )
+            millis,
+        ];
+        for (digits, mut number) in text.split_mut(|byte| *byte != b'0').zip(numbers) {
+            for digit in digits.iter_mut().rev() {
+                *digit += u8::try_from(number % 10).unwrap_or_default();
+                number /= 10;
+            }
+        }
+        f.write_str(std::str::from_utf8(&text).unwrap_or_default())
     }
 }
 
@@ -81,7 +91,6 @@ impl FromStr for Time {
     type Err = TimeError;
 
     fn from_str(text: &str) -> Result<Self, TimeError> {
-        const SHAPE: &[u8; 24] = b"0000-00-00T00:00:00.000Z";
         let bytes = text.as_bytes();
         let fits = bytes.len() == SHAPE.len()
             && bytes.iter().zip(SHAPE).all(|(byte, shape)| match shape {

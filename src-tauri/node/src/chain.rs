@@ -11,7 +11,7 @@ pub use ahead::{Awaited, Judged, reason};
 pub use fallen::Fallen;
 
 use crate::error::NodeError;
-use crate::execute::{Candidate, Changed, Fresh, Overlay, marking, rules_hash};
+use crate::execute::{Candidate, Changed, Fresh, Overlay, marking, number_by_name, rules_hash};
 use crate::hashing::{Hashed, hash_changed};
 use crate::node::Head;
 use crate::probe::{Probe, SavePoint};
@@ -267,9 +267,10 @@ impl Chain {
         &mut self,
         at: &At<'_>,
         records: Vec<Record>,
-        touches: Vec<Vec<(u64, u64)>>,
+        mut touches: Vec<Vec<(u64, u64)>>,
     ) -> Result<Prepared, NodeError> {
-        let changed = self.overlay.take_changed();
+        let mut changed = self.overlay.take_changed();
+        number_by_name(self.newest_subject, &mut changed, &mut touches);
         let hashed = hash_changed(&changed);
         let changes: Vec<(Hash, Hash)> = hashed.iter().map(|hashed| (hashed.key, hashed.value)).collect();
         let batch = self.tree.update(&self.store, &changes)?;

@@ -73,16 +73,14 @@ impl Overlay {
 
     /// The subject as it stands on the ledger.
     fn settled(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>, NodeError> {
-        if !self.remembered.contains(subject) {
-            let here = store.subject(subject)?;
+        // Without an error: there is no such subject.
+        let found = self.remembered.try_get_or_insert_ref(subject, || {
+            let here = store.subject(subject).map_err(Some)?;
             let known = here.as_ref().map_or(0, |row| row.entry.count);
             let lent = self.lent.get(subject).filter(|row| row.entry.count > known).cloned();
-            let Some(row) = lent.or(here) else {
-                return Ok(None);
-            };
-            self.remembered.put(subject.clone(), row);
-        }
-        Ok(self.remembered.get(subject))
+            lent.or(here).ok_or(None)
+        });
+        found.map(Some).or_else(|error| error.map_or(Ok(None), Err))
     }
 
     /// A subject as evidence proved it; what is older than was proved before is not heard of. Not for who builds blocks.
@@ -172,31 +170,33 @@ impl Overlay {
     }
 
     fn write(&mut self, store: &Store, record: &Record, at: &At<'_>, new: NewState) -> Result<(u64, u64), NodeError> {
-        if !self.changed.contains_key(&new.subject) {
-            let settled = match new.founds {
-                true => None,
-                false => self.settled(store, &new.subject)?.cloned(),
+        let advance = |row: &mut SubjectRow| {
+            let place = row.entry.count;
+            row.entry = Entry {
+                state: Arc::clone(&new.state),
+                count: place.saturating_add(1),
+                turn: row.entry.turn.saturating_add(u64::from(new.moves_turn)),
+                changed: at.height,
             };
-            let row = settled.unwrap_or_else(|| {
-                self.newest_number += 1;
-                SubjectRow::founded(self.newest_number, Arc::clone(&new.state))
-            });
-            let last = record.clone();
-            self.changed.insert(new.subject.clone(), Changed { row, last });
+            row.frontier.push(&record.id());
+            (row.number, place)
+        };
+        let last = record.clone();
+        if let Some(changed) = self.changed.get_mut(&new.subject) {
+            changed.last = last;
+            return Ok(advance(&mut changed.row));
         }
-        let Some(Changed { row, last }) = self.changed.get_mut(&new.subject) else {
-            return Ok((0, 0)); // it has just been put there
+        let settled = match new.founds {
+            true => None,
+            false => self.settled(store, &new.subject)?.cloned(),
         };
-        let place = row.entry.count;
-        row.entry = Entry {
-            state: new.state,
-            count: place.saturating_add(1),
-            turn: row.entry.turn.saturating_add(u64::from(new.moves_turn)),
-            changed: at.height,
-        };
-        row.frontier.push(&record.id());
-        *last = record.clone();
-        Ok((row.number, place))
+        let mut row = settled.unwrap_or_else(|| {
+            self.newest_number += 1;
+            SubjectRow::founded(self.newest_number, Arc::clone(&new.state))
+        });
+        let placed = advance(&mut row);
+        self.changed.insert(new.subject, Changed { row, last });
+        Ok(placed)
     }
 
     /// The entry of a subject as it stands on the ledger.
@@ -213,7 +213,7 @@ impl Overlay {
 
     /// What the block being built has changed, sorted by subject; here it is forgotten.
     pub fn take_changed(&mut self) -> Vec<(Subject, Changed)> {
-        let mut changed: Vec<_> = std::mem::take(&mut self.changed).into_iter().collect();
+        let mut changed: Vec<_> = self.changed.drain().collect();
         changed.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
         changed
     }
@@ -246,6 +246,19 @@ impl Overlay {
     pub fn discard(&mut self, newest_number: u64) {
         self.changed.clear();
         self.newest_number = newest_number;
+    }
+}
+
+/// Numbers the subjects that a block founds, those above `newest`, in the order of their names. So orders share pages with orders, and a page
+/// that is written for one of them holds no products and lots, which seldom change.
+pub fn number_by_name(newest: u64, changed: &mut [(Subject, Changed)], touches: &mut [Vec<(u64, u64)>]) {
+    let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.row.number);
+    let founded = numbers.filter(|number| **number > newest).zip(newest + 1..);
+    let anew: HashMap<u64, u64, lru::DefaultHasher> = founded
+        .map(|(number, next)| (std::mem::replace(number, next), next))
+        .collect();
+    for (number, _) in touches.iter_mut().flatten() {
+        *number = anew.get(number).copied().unwrap_or(*number);
     }
 }
 

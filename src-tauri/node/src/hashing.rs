@@ -21,8 +21,8 @@ impl Hashed {
     }
 }
 
-/// Fewer are hashed faster than a thread starts.
-const FEW: usize = 256;
+/// Fewer are hashed before a new thread has got a core of its own.
+const FEW: usize = 1024;
 
 /// Hashes what has changed, many of it on a second thread.
 pub fn hash_changed(changed: &[(Subject, Changed)]) -> Vec<Hashed> {

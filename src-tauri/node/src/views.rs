@@ -14,7 +14,7 @@ use crate::node::Committed;
 use crate::store::{Store, open_database, open_reader, signed, unsigned};
 use ledger::{Hash, Record, Subject, Time};
 use rows::{Rows, TouchedSubjects};
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, TransactionBehavior, params};
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError, RwLock};
@@ -222,7 +222,8 @@ impl Views {
             true if files.ledger.light => read_brought(&files.ledger, step.shown)?,
             true => read_blocks(&files.ledger, step.shown, step.wanted)?,
         };
-        let transaction = files.views.transaction()?;
+        // Others write what they have folded: had this one only read by then, it could not go on to write.
+        let transaction = files.views.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let rows = Rows::new(&transaction, &files.ledger);
         // First what was packed: where lots are is told by it.
         rows.pack(&marking)?;

@@ -6,9 +6,12 @@ use crate::hashing::Hashed;
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
-use rusqlite::{OptionalExtension, params};
+use rusqlite::{OptionalExtension, params, params_from_iter};
 use std::sync::Arc;
 use systems::{Entry, State};
+
+/// Touches saved by one statement: to begin and end one costs more than such a row.
+const AT_ONCE: usize = 32;
 
 /// A subject as stored.
 #[derive(Clone, Debug)]
@@ -145,16 +148,25 @@ impl Store {
 
     /// For each record from running number `first` on the subjects it wrote: number, and the place (from 0) the record has there.
     pub(crate) fn save_touches(&self, first: u64, touches: &[Vec<(u64, u64)>]) -> Result<(), NodeError> {
-        let mut insert = self
-            .connection
-            .prepare_cached("INSERT INTO touches VALUES(?1, ?2, ?3)")?;
-        let mut sorted: Vec<(u64, u64, u64)> = (first..)
+        let mut sorted: Vec<[i64; 3]> = (first..)
             .zip(touches)
-            .flat_map(|(record, touched)| touched.iter().map(move |(subject, place)| (*subject, *place, record)))
+            .flat_map(|(record, touched)| {
+                touched
+                    .iter()
+                    .map(move |(subject, place)| [*subject, *place, record].map(signed))
+            })
             .collect();
         sorted.sort_unstable(); // neighbours share pages
-        for (subject, place, record) in sorted {
-            insert.execute(params![signed(subject), signed(place), signed(record)])?;
+        let (many, rest) = sorted.split_at(sorted.len() - sorted.len() % AT_ONCE);
+        for (rows, each) in [(many, AT_ONCE), (rest, 1)] {
+            // OR FAIL: else each statement copies the pages it changes, to be taken back alone. A block that fails is taken back whole.
+            let values = vec!["(?, ?, ?)"; each].join(",");
+            let mut insert = self
+                .connection
+                .prepare_cached(&format!("INSERT OR FAIL INTO touches VALUES {values}"))?;
+            for rows in rows.chunks(each) {
+                insert.execute(params_from_iter(rows.as_flattened()))?;
+            }
         }
         Ok(())
     }

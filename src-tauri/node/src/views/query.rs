@@ -90,7 +90,7 @@ impl Condition {
 }
 
 pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage, NodeError> {
-    let base = words(open(types(query), query), &query.text);
+    let base = words(views, open(types(query), query), &query.text)?;
     let base = match offered(&query.offers, &query.now) {
         offered if offered.sql.is_empty() => base,
         Condition { sql, values } => base.and(&format!("id IN (SELECT id FROM offers WHERE {sql})"), values),
@@ -150,12 +150,18 @@ fn asked(text: &str) -> Option<Value> {
     (!phrases.is_empty()).then(|| Value::from(phrases.join(" AND ")))
 }
 
-/// Rows that hold all the words.
-fn words(condition: Condition, text: &str) -> Condition {
-    match asked(text) {
-        Some(asked) => condition.and("id IN (SELECT rowid FROM search WHERE search MATCH ?)", [asked]),
-        None => condition,
+/// Rows that hold all the words. They are looked for once, for the counts and for the page, and noted with a byte for each row: of a common
+/// word SQLite would sort 100,000 ids into a table each time.
+fn words(views: &Connection, condition: Condition, text: &str) -> Result<Condition, NodeError> {
+    let Some(asked) = asked(text) else { return Ok(condition) };
+    let mut statement = views.prepare_cached("SELECT rowid - 1 FROM search WHERE search MATCH ?")?;
+    let mut found = Vec::new();
+    for place in statement.query_map([asked], |row| row.get::<_, u32>(0))? {
+        let place = place? as usize;
+        found.resize(found.len().max(place + 1), 0);
+        found[place] = 1;
     }
+    Ok(condition.and("substr(?, id, 1) = x'01'", [Value::Blob(found)]))
 }
 
 /// Rows of these types; where it is asked for, of one party only.
@@ -225,8 +231,12 @@ fn offered(filter: &OfferFilter, now: &str) -> Condition {
 
 /// How many per status, and `late`, `expired`, `exception`, `single-sourced` and `all`, in one pass.
 fn chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<String, u32>, NodeError> {
+    // A filter stops at the first part that does not hold; a sum would reckon all of them for each row.
+    let counts = [LATE, EXPIRED, EXCEPTION, SINGLE]
+        .map(|chip| format!("count(*) FILTER (WHERE {chip})"))
+        .join(", ");
     let sql = format!(
-        "SELECT status, count(*), sum({LATE}), sum({EXPIRED}), sum({EXCEPTION}), sum({SINGLE}) FROM rows WHERE {} GROUP BY status",
+        "SELECT status, count(*), {counts} FROM rows WHERE {} GROUP BY status",
         base.sql
     );
     let mut statement = views.prepare_cached(&sql)?;

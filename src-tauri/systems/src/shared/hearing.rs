@@ -10,21 +10,21 @@
 use super::context::{Access, Context, Violation, type_of};
 use crate::State;
 use ledger::{Record, Subject};
-use std::collections::BTreeSet;
 
 /// All who hear of what happens to `about`, these themselves not among them; sorted. `tells` gives whom a subject tells.
-pub(crate) fn hearers(about: &[Subject], tells: impl Fn(&Subject) -> Option<Vec<Subject>>) -> BTreeSet<Subject> {
-    let mut heard: BTreeSet<Subject> = about.iter().cloned().collect();
-    let mut open: Vec<Subject> = about.to_vec();
+pub(crate) fn hearers<T: AsRef<[Subject]>>(about: &[Subject], tells: impl Fn(&Subject) -> Option<T>) -> Vec<Subject> {
+    let (mut heard, mut asked) = (about.to_vec(), 0);
     // A record names at most 64 subjects: what is told to more is refused, and need not be looked for.
-    while let Some(next) = open.pop().filter(|_| heard.len() <= ledger::limits::SUBJECTS) {
-        for hearer in tells(&next).unwrap_or_default() {
-            if heard.insert(hearer.clone()) {
-                open.push(hearer);
+    while let Some(next) = heard.get(asked).filter(|_| heard.len() <= ledger::limits::SUBJECTS) {
+        for hearer in tells(next).iter().flat_map(T::as_ref) {
+            if !heard.contains(hearer) {
+                heard.push(hearer.clone());
             }
         }
+        asked += 1;
     }
-    heard.retain(|subject| !about.contains(subject));
+    heard.drain(..about.len());
+    heard.sort_unstable();
     heard
 }
 
@@ -50,20 +50,25 @@ pub(crate) fn check(record: &Record, accesses: &[Access], is_heard: bool, ctx: &
         let found = written.filter(move |(_, access)| (**access == Access::Hears) == hears);
         found.map(|(subject, _)| subject.clone()).collect::<Vec<_>>()
     };
-    let named: BTreeSet<Subject> = of(true).into_iter().collect();
+    let named = of(true);
     if !is_heard && named.is_empty() {
         return Ok(());
     }
     let about = of(false);
-    let heard = hearers(&about, |subject| {
-        ctx.state(subject).map(State::tells).map(<[_]>::to_vec)
-    });
+    let heard = hearers(&about, |subject| ctx.state(subject).map(State::tells));
+    if heard == named {
+        return Ok(());
+    }
     let concerned = |subject: &Subject| {
         let filing = ctx.state(subject).and_then(State::filing);
         filing.is_some_and(|filing| heard.contains(filing.shipment) || about.contains(filing.shipment))
     };
     let good = |subject: &&Subject| may_miss(subject) && (!named.contains(*subject) || concerned(subject));
-    match heard.symmetric_difference(&named).find(|subject| !good(subject)) {
+    let differing = heard
+        .iter()
+        .chain(&named)
+        .filter(|subject| heard.contains(subject) != named.contains(subject));
+    match differing.filter(|subject| !good(subject)).min() {
         Some(subject) => Err(Violation::new("shared.hearers", "subjects").with("subject", subject)),
         None => Ok(()),
     }
