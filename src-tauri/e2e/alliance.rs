@@ -64,7 +64,7 @@ impl Alliance {
     /// Starts the validators and waits until each has said that it is ready.
     pub fn start(&mut self) -> Result<()> {
         for number in 1..=VALIDATORS {
-            let log = fs::File::create(self.log(number))?;
+            let log = fs::File::options().create(true).append(true).open(self.log(number))?;
             let mut command = terminal()?;
             command.args(["validator", "--data"]).arg(data(&self.lane, number));
             self.validators
@@ -88,6 +88,11 @@ impl Alliance {
 
     fn log(&self, number: usize) -> PathBuf {
         self.lane.join(format!("{number}.log"))
+    }
+
+    /// Where the validators have their databases and logs.
+    pub fn folder(&self) -> &Path {
+        &self.lane
     }
 
     /// What a newcomer is handed.

@@ -34,6 +34,8 @@ pub enum Language {
 }
 
 impl Language {
+    pub const ALL: [Self; 3] = [Self::En, Self::Zh, Self::De];
+
     /// As the page names it.
     pub fn tag(self) -> &'static str {
         match self {
@@ -318,9 +320,14 @@ impl Desktop {
         let painted = "const done = arguments[arguments.length - 1];
             document.fonts.ready.then(() => requestAnimationFrame(() => requestAnimationFrame(() => done(true))));";
         self.evaluate(painted).await?;
-        fs::create_dir_all(&self.pictures)?;
-        let file = self.pictures.join(format!("{name}.png"));
-        fs::write(&file, self.page.screenshot().await?)?;
+        self.keep(&format!("{name}.png"), &self.page.screenshot().await?)
+    }
+
+    /// Writes a file to `target/show/ISSUE`.
+    pub fn keep(&self, name: &str, bytes: &[u8]) -> Result<PathBuf> {
+        let file = self.pictures.join(name);
+        fs::create_dir_all(file.parent().ok_or("a file is in a folder")?)?;
+        fs::write(&file, bytes)?;
         Ok(file)
     }
 

@@ -5,6 +5,7 @@ mod desktop;
 mod idle;
 mod journey;
 mod keyboard;
+mod looks;
 mod processes;
 mod scanner;
 mod screen;

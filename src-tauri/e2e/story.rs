@@ -9,9 +9,16 @@
 //! exporter signs                    reviews, signs, and waits until the validators have confirmed it
 //! ```
 //!
-//! The others stand at [`Firm::act`].
+//! The others stand at [`Firm::act`]. `byways.txt` goes on with all that the story has no need of, so that every screen is seen.
 
-use std::{collections::BTreeMap, env, error::Error, path::PathBuf, time::Instant};
+use std::{
+    collections::BTreeMap,
+    env,
+    error::Error,
+    fs,
+    path::{Path, PathBuf},
+    time::Instant,
+};
 
 use serde_json::json;
 
@@ -20,6 +27,7 @@ use crate::{
     alliance::Alliance,
     desktop::{Desktop, Language, PATIENCE},
     keyboard::{CONTROL, DOWN, ENTER, UP},
+    looks::{self, Looks},
     processes::Folder,
     windows::{enter_firm, open_invitation, party, registered},
 };
@@ -28,6 +36,10 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 /// Where the pictures go: `target/show/04`.
 const ISSUE: &str = "04";
+
+const STORY: (&str, &str) = ("story.txt", include_str!("story.txt"));
+const BYWAYS: (&str, &str) = ("byways.txt", include_str!("byways.txt"));
+const ROOMS: [&str; 4] = ["marketplace.", "contracts.", "customs.", "credit."];
 
 /// Who takes part, under which name, from where, and which language it reads.
 const FIRMS: [(&str, &str, &str, Language); 6] = [
@@ -43,6 +55,8 @@ const FIRMS: [(&str, &str, &str, Language); 6] = [
 struct Firm {
     desktop: Desktop,
     language: Language,
+    /// Its did:key, for which `@buyer` stands at the end of a line.
+    party: String,
     /// The kind of what is being said.
     kind: String,
 }
@@ -53,6 +67,31 @@ async fn one_trade_through_all_rooms_by_keyboard_alone() -> Outcome {
         println!("SEALROAD_LONG is not set: the story is not played in windows");
         return Ok(());
     }
+    play(&[STORY], None).await
+}
+
+#[tokio::test]
+async fn every_screen_and_paper_of_the_rooms_is_pictured_and_judged_by_axe() -> Outcome {
+    if env::var_os("SEALROAD_LONG").is_none() {
+        println!("SEALROAD_LONG is not set: the screens of the rooms are not pictured");
+        return Ok(());
+    }
+    let mut looks = Looks::default();
+    play(&[STORY, BYWAYS], Some(&mut looks)).await?;
+    println!("{} screens", looks.seen.len());
+    // The kinds as the screens are told them.
+    let kinds = include_str!("../../ui/src/api/generated/index.ts").split('"');
+    let kinds = kinds.filter(|kind| kind.ends_with(".1") && ROOMS.iter().any(|room| kind.starts_with(room)));
+    assert!(kinds.clone().count() > 50, "the kinds are not found");
+    let unseen: Vec<_> = kinds
+        .filter(|kind| !looks.seen.contains(&format!("form-{}", kind.trim_end_matches(".1"))))
+        .collect();
+    assert!(unseen.is_empty(), "nobody has seen the forms of {unseen:?}");
+    assert!(looks.found.is_empty(), "axe has something against {:?}", looks.found);
+    Ok(())
+}
+
+async fn play(texts: &[(&str, &str)], mut looks: Option<&mut Looks>) -> Outcome {
     let folder = Folder::new("story")?;
     let mut alliance = Alliance::found(folder.path())?;
     let mut firms = BTreeMap::new();
@@ -69,13 +108,16 @@ async fn one_trade_through_all_rooms_by_keyboard_alone() -> Outcome {
         let firm = Firm {
             desktop,
             language,
+            party,
             kind,
         };
         firms.insert(place, firm);
     }
-    for (at, line) in include_str!("story.txt").lines().enumerate() {
-        let done = take(&mut firms, &mut alliance, line).await;
-        done.map_err(|error| format!("story.txt:{}: {line}\n{error}", at + 1))?;
+    for (name, text) in texts {
+        for (at, line) in text.lines().enumerate() {
+            let done = take(&mut firms, &mut alliance, line, looks.as_deref_mut()).await;
+            done.map_err(|error| format!("{name}:{}: {line}\n{error}", at + 1))?;
+        }
     }
     for firm in firms.into_values() {
         firm.desktop.close().await?;
@@ -93,7 +135,16 @@ async fn join(desktop: &Desktop, alliance: &Alliance, language: Language, name: 
 }
 
 /// One line of the story.
-async fn take(firms: &mut BTreeMap<&str, Firm>, alliance: &mut Alliance, line: &str) -> Outcome {
+async fn take(
+    firms: &mut BTreeMap<&str, Firm>,
+    alliance: &mut Alliance,
+    line: &str,
+    looks: Option<&mut Looks>,
+) -> Outcome {
+    let line = match line.split_once(" @") {
+        Some((before, who)) => format!("{before} {}", known(firms, who)?.party),
+        None => line.to_owned(),
+    };
     let mut words = line.splitn(3, ' ').map(str::trim);
     let [who, verb, rest] = [(); 3].map(|()| words.next().unwrap_or_default());
     match (who, verb) {
@@ -103,6 +154,7 @@ async fn take(firms: &mut BTreeMap<&str, Firm>, alliance: &mut Alliance, line: &
             return Ok(());
         }
         ("validators", "start") => return alliance.start(),
+        ("validators", "lack") => return lack(alliance.folder(), rest),
         _ => {}
     }
     // Two desktops are introduced: each is shown the card of the other.
@@ -116,12 +168,49 @@ async fn take(firms: &mut BTreeMap<&str, Firm>, alliance: &mut Alliance, line: &
         }
         return Ok(());
     }
+    // What does not concern a firm yet it finds by what stands in the code of its paper.
+    if verb == "tells" {
+        let open = "return decodeURIComponent(location.hash.split('/').pop())";
+        let subject = known(firms, who)?.desktop.page().execute(open, Vec::new()).await?;
+        let subject = subject.as_str().unwrap_or_default();
+        return known(firms, rest)?
+            .search(subject, &id(&format!("hit-{subject}")))
+            .await;
+    }
     let firm = known(firms, who)?;
     if verb == "proves" {
         let said = alliance.verify(&firm.evidence().await?)?;
         return if said.contains(rest) { Ok(()) } else { Err(said.into()) };
     }
-    firm.act(verb, rest).await
+    match (verb, looks) {
+        ("signs", looks) => firm.sign(if rest.is_empty() { "confirmed" } else { rest }, looks).await,
+        ("founds", looks) => firm.sign("", looks).await,
+        ("shows", Some(looks)) => looks.at(&firm.desktop, rest, firm.language).await,
+        _ => firm.act(verb, rest).await,
+    }
+}
+
+/// No file of a validator holds what the buyer's desktop is found to hold by the same search.
+fn lack(validators: &Path, words: &str) -> Outcome {
+    if holding(&validators.with_file_name("buyer"), words)?.is_empty() {
+        return Err("the search does not even find it at the buyer's".into());
+    }
+    holding(validators, words)?
+        .first()
+        .map_or(Ok(()), |file| Err(format!("{} holds it", file.display()).into()))
+}
+
+fn holding(path: &Path, words: &str) -> Result<Vec<PathBuf>> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(path)? {
+        let path = entry?.path();
+        if path.is_dir() {
+            found.extend(holding(&path, words)?);
+        } else if path.is_file() && String::from_utf8_lossy(&fs::read(&path)?).contains(words) {
+            found.push(path);
+        }
+    }
+    Ok(found)
 }
 
 fn known<'a>(firms: &'a mut BTreeMap<&str, Firm>, who: &str) -> Result<&'a mut Firm> {
@@ -172,8 +261,12 @@ impl Firm {
                 let (typed, wanted) = more.split_once('>').ok_or("picks FIELD TYPED > WANTED")?;
                 desktop.pick(&id(first), typed.trim(), wanted.trim()).await
             }
-            "signs" => self.sign(if rest.is_empty() { "confirmed" } else { rest }).await,
-            "founds" => self.sign("").await,
+            "prints" => looks::print(desktop, rest).await,
+            "moves" => desktop
+                .find(&format!("{}[data-took={more}]", id(&format!("moved-{first}"))))
+                .await
+                .map(|_| ()),
+            "misses" => desktop.wait_count(&id(rest), 0).await,
             "scans" => desktop.scan(rest).await,
             "presses" => desktop.keys(rest.chars()).await,
             "sees" if more.is_empty() => desktop.find(&id(first)).await.map(|_| ()),
@@ -259,11 +352,23 @@ impl Firm {
     }
 
     /// Looks over what stands in the form, signs it, and does not wait for the seconds of grace.
-    async fn sign(&self, state: &str) -> Outcome {
+    async fn sign(&self, state: &str, mut looks: Option<&mut Looks>) -> Outcome {
         let desktop = &self.desktop;
         desktop.wait_for("review").await?;
+        let form = desktop
+            .find(".sr-form")
+            .await?
+            .attr("data-testid")
+            .await?
+            .unwrap_or_default();
+        if let Some(looks) = &mut looks {
+            looks.at(desktop, &form, self.language).await?;
+        }
         desktop.chord(CONTROL, ENTER, 1).await?;
         desktop.wait_for("review-record").await?;
+        if let Some(looks) = looks {
+            looks.at(desktop, &format!("{form}-review"), self.language).await?;
+        }
         desktop.enter(&id("sign")).await?;
         desktop.enter(&id("sign-now")).await?;
         desktop.wait_for("signing-signed").await?;

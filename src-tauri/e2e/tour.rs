@@ -11,7 +11,7 @@ use crate::{
 async fn the_pages_of_the_journey_in_three_languages() -> Outcome {
     let folder = Folder::new("tour")?;
     let desktop = Desktop::start(folder.path()).await?;
-    let tours = [Language::En, Language::Zh, Language::De].map(|language| Tour {
+    let tours = Language::ALL.map(|language| Tour {
         desktop: &desktop,
         language,
     });

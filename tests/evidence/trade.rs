@@ -51,7 +51,7 @@ const TOLD: [&str; 33] = [
 ];
 
 /// What follows from the records of a ledger, without running numbers that only say in what order it was written.
-const DERIVED: [(&str, &str); 8] = [
+const DERIVED: [(&str, &str); 10] = [
     (
         "ledger.db",
         "SELECT name, key, count, turn, changed, frontier, state FROM subjects ORDER BY name",
@@ -63,9 +63,11 @@ const DERIVED: [(&str, &str); 8] = [
     ("ledger.db", "SELECT number, hash FROM history ORDER BY number"),
     (
         "views.db",
-        "SELECT subject, type, number, name, status, place, at, due, expected, exceptions, single, owner, shipment, quantity, code, row, words
+        "SELECT subject, type, number, name, status, place, at, due, expected, exceptions, single, owner, other, shipment, quantity, code, row, words
            FROM rows ORDER BY subject",
     ),
+    ("views.db", "SELECT party, subject FROM parts JOIN rows USING (id) ORDER BY party, subject"),
+    ("views.db", "SELECT subject FROM search JOIN rows ON id = search.rowid WHERE search MATCH '2041 OR cover' ORDER BY subject"),
     ("views.db", "SELECT mark, subject FROM marks ORDER BY mark, subject"),
     (
         "views.db",
@@ -133,8 +135,8 @@ fn holds(story: &Value) {
     assert_eq!(contradicting[0]["step"], "customs.filed");
     // The buyer's money has come to the lender: by that the loan is repaid.
     let mut paid = moved(newest("marketplace.payment-confirmed")).iter();
-    let invoice = paid.find(|moved| moved["type"] == "invoice").unwrap();
-    assert_eq!(invoice["after"]["settled"], true, "{invoice:#}");
+    let loan = paid.find(|moved| moved["type"] == "finance").unwrap();
+    assert_eq!(loan["after"]["stage"], "repaid", "{loan:#}");
     assert_eq!(story["checks"]["owed"][0], 100, "{:#}", story["checks"]);
 }
 

@@ -239,6 +239,8 @@ pub mod nobody_lists_the_rooms {
     const STATES: &str = "src-tauri/systems/src/state.rs";
     /// Shows what a record moved.
     const SHOWN: &str = "src-tauri/app/src/consequences.rs";
+    /// Draws it.
+    const DRAWN: &str = "ui/src/features/ledger/Moved.tsx";
     const TOGETHER: (&str, &str) = (
         STATES,
         "use crate::logistics::state::ShipmentState;\nstates! {\n    Shipment(ShipmentState, Box<ShipmentState>) = 1,\n}\n",
@@ -298,6 +300,13 @@ pub mod nobody_lists_the_rooms {
                 if named || owner.is_some_and(|owner| room != Some(owner)) {
                     found.push(source.offence(line, format!("{path}: ask what it publishes, whichever room it is of")));
                 }
+            }
+        }
+        for source in tree.scripts().filter(|source| source.path == DRAWN) {
+            for (text, line) in source.product.lines().zip(1..) {
+                let named = |name: &&&str| text.contains(&format!("\"{}\"", name.to_lowercase()));
+                let named = owners.keys().find(named);
+                found.extend(named.map(|name| source.offence(line, format!("{name}: draw all rooms alike"))));
             }
         }
         found

@@ -190,8 +190,10 @@ fn moved(firm: &Firm, heard: &Heard, steps: &Steps) -> Result<Vec<Moved>, UserEr
     let then = |subject: &Subject| step(subject).map_or_else(|| present(subject), |step| step.before.clone());
     let now = |subject: &Subject| step(subject).map_or_else(|| present(subject), |step| Some(Arc::clone(&step.after)));
     let mut moved = Vec::new();
-    for subject in stored.record.subjects() {
-        let (mut took, mut changes) = (Took::Unread, Vec::new());
+    for subject in &as_told(heard, &now)? {
+        let collects = systems::only_hears(subject);
+        // That such a file has heard it the record says itself, also where the file is not here.
+        let (mut took, mut changes) = (if collects { Took::Heard } else { Took::Unread }, Vec::new());
         if let Some(Step { before, after }) = step(subject) {
             let was = before.as_ref().map(|before| line(subject, before, stored, &then));
             changes = differences(&was.unwrap_or_default(), line(subject, after, stored, &now));
@@ -205,10 +207,27 @@ fn moved(firm: &Firm, heard: &Heard, steps: &Steps) -> Result<Vec<Moved>, UserEr
         moved.push(Moved {
             row: names::row(firm, subject)?,
             took,
+            collects,
             changes,
         });
     }
     Ok(moved)
+}
+
+/// The subjects of a record as one leads to the next: what it is about, whom these tell, and so on.
+fn as_told(heard: &Heard, lookup: &Lookup<'_>) -> Result<Vec<Subject>, UserError> {
+    let record = &heard.stored.record;
+    let mut left: BTreeSet<Subject> = record.subjects().iter().cloned().collect();
+    let mut open = VecDeque::from_iter(heard.payload.touches(record.party())?.subjects());
+    let mut told = Vec::new();
+    while let Some(subject) = open.pop_front() {
+        if left.remove(&subject) {
+            open.extend(lookup(&subject).iter().flat_map(|state| state.tells()).cloned());
+            told.push(subject);
+        }
+    }
+    told.extend(left);
+    Ok(told)
 }
 
 /// What people see of a subject.

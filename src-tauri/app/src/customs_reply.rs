@@ -11,7 +11,7 @@ use systems::customs::duty::Landed;
 use systems::customs::duty::modes::{Choice, Sale};
 use systems::customs::formats::ceb::Particulars;
 use systems::customs::packs::Basis;
-use systems::customs::papers::{Decimal, Papers};
+use systems::customs::papers::Papers;
 use systems::customs::records::{Decision, Regime};
 use systems::customs::view::FilingClockView;
 use systems::marketplace::state::Validity;
@@ -91,9 +91,6 @@ pub struct LandingChoices {
     /// Another country of destination.
     #[ts(optional)]
     pub destination: Option<String>,
-    /// What one unit of the declaration's currency is in euros.
-    #[ts(optional)]
-    pub euro: Option<Decimal>,
     /// Ordinary rates of duty by tariff code.
     pub rates: BTreeMap<String, Bps>,
 }

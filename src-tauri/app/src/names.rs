@@ -38,6 +38,10 @@ pub(crate) fn row(firm: &Firm, subject: &Subject) -> Result<Row, UserError> {
     if let SubjectParts::Code { .. } = subject.parts() {
         row.r#type = "code".to_owned();
     }
+    // Another firm's file is on no desktop that has not asked for it, and is called as that firm is.
+    if let Some(owner) = subject.owner().filter(|_| systems::only_hears(subject)) {
+        row.name = party(firm, &owner)?;
+    }
     Ok(row)
 }
 

@@ -9,8 +9,11 @@ use crate::sign;
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
 use node::{Confided, Outcome, PREFIX, Receipt};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
+
+/// The field that passes on what several other records say to some only.
+pub(crate) const ENCLOSED: &str = "enclosed";
 
 /// Commits a draft to private fields that `readers` may read; what opens them is given back.
 pub(crate) fn conceal(
@@ -87,6 +90,7 @@ pub(crate) fn said<'a>(
     let said = |opening: &Opening| {
         let value = Confided::of(opening)?.value;
         let value = match passed_on(&value) {
+            _ if opening.name == ENCLOSED => enclosed(&value, &find),
             Some(passed) => meant(opening, &passed, &find)?,
             None => value,
         };
@@ -107,9 +111,24 @@ fn meant(by: &Opening, passed: &Opening, find: impl Fn(&Hash) -> Option<Record>)
     let payload = Payload::parse(says.kind(), says.body_json()).ok()?;
     let founded = sign::founded(&payload, says.party());
     let about = founded.iter().any(|subject| speaks.reads().contains(subject));
+    opened(passed, &says).filter(|_| about && passed.name == by.name)
+}
+
+/// What an opening says, if the record commits to it.
+fn opened(passed: &Opening, says: &Record) -> Option<Value> {
     let holds = says.commits().iter().any(|commitment| passed.opens(commitment));
-    let confided = Confided::of(passed).filter(|_| about && holds && passed.name == by.name)?;
-    Some(confided.value)
+    Some(Confided::of(passed).filter(|_| holds)?.value)
+}
+
+/// Of what is enclosed all that holds: record → name → value.
+fn enclosed(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Value {
+    let mut found: BTreeMap<Hash, Private> = BTreeMap::new();
+    for passed in list.as_array().into_iter().flatten().filter_map(passed_on) {
+        if let Some(value) = find(&passed.record).and_then(|says| opened(&passed, &says)) {
+            found.entry(passed.record).or_default().insert(passed.name, value);
+        }
+    }
+    json!(found)
 }
 
 /// What the review of a record shows of its private fields.

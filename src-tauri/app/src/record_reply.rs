@@ -184,6 +184,8 @@ pub struct Moved {
     pub row: Row,
     /// How it took the record.
     pub took: Took,
+    /// It is a file of all that its party does: a record counts there by being heard.
+    pub collects: bool,
     /// What people see of it that was otherwise just before; of one that began, all there is.
     pub changes: Vec<Shift>,
 }

@@ -16,7 +16,7 @@ use crate::compose::{Composer, Signer};
 use crate::error::UserError;
 use crate::firm::{Acting, Firm, Founding, Place};
 use crate::private;
-use crate::rooms::credit;
+use crate::rooms;
 use ledger::{Hash, Party, Record, Subject, Time};
 use node::{Clock as _, DataFolder, Desk, KeyLock, Outcome, SimulatedClock, SystemClock};
 use serde::{Deserialize, Serialize};
@@ -71,6 +71,9 @@ pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Firm
         today,
     };
     firm.desk.put(SPACE, LOADED, &json!(loaded))?;
+    let particulars = serde_json::from_str(include_str!("../../../assets/sample/particulars.json"));
+    let particulars = particulars.map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    rooms::customs::remember(&firm, &particulars)?;
     firm.node.views_ready();
     Ok(firm)
 }
@@ -90,7 +93,7 @@ fn play(firm: &Firm, teller: &mut Teller<'_>, steps: &[Step]) -> Result<(), User
         let at = teller.moment(step, now)?;
         now = now.max(at.plus_millis(MINUTE));
         let (payload, mut fields) = teller.said(step, at)?;
-        fields.extend(credit::made(firm, &payload)?);
+        fields.extend(rooms::made(firm, &payload)?);
         let acting = Acting {
             party: teller.party(&step.r#as)?,
             key: step.r#as.clone(),

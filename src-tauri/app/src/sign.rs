@@ -7,7 +7,7 @@ use crate::documents::attach::{self, Enclosed};
 use crate::error::UserError;
 use crate::firm::{Acting, Firm};
 use crate::keys::kit;
-use crate::rooms::{self, credit};
+use crate::rooms;
 use crate::{App, drafts, names, private};
 use ledger::{Hash, Record, RecordDraft, SecretKey, Subject};
 use node::{Outcome, Receipt};
@@ -67,7 +67,7 @@ fn compose_all(
     let private = private.iter().chain(std::iter::repeat(&none));
     let composed = payloads.iter().zip(private).map(|(payload, private)| {
         let mut private = private.clone();
-        private.extend(credit::made(firm, payload)?);
+        private.extend(rooms::made(firm, payload)?);
         composer.confide(&acting.party, payload, &private, now)
     });
     Ok(composed.collect::<Result<Vec<_>, _>>()?.into_iter().unzip())

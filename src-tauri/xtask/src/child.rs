@@ -111,6 +111,15 @@ pub fn run(job: &Job) -> Ran {
         .args(&job.arguments)
         .current_dir(&job.folder)
         .stdin(Stdio::null());
+    // What cargo says of xtask itself: build scripts watch these names, and all would be built anew after each plain `cargo`.
+    for (name, _) in std::env::vars_os() {
+        if ["CARGO_PKG_", "CARGO_MANIFEST_"]
+            .iter()
+            .any(|own| name.to_string_lossy().starts_with(own))
+        {
+            command.env_remove(name);
+        }
+    }
     command.envs(job.environment.iter().map(|(name, value)| (name, value)));
     command.stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
     match command

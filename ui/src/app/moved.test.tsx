@@ -19,24 +19,33 @@ const MOVED: Moved[] = [
   {
     row: row("shipment", "S1"),
     took: "changed",
+    collects: false,
     changes: [
       shift("status", "under-way", "at-place"),
       shift("place", { en: "Xi'an" }, { en: "Duisburg" }),
       shift("exceptions", 1, 0),
     ],
   },
-  { row: ORDER, took: "changed", changes: [shift("gist", ["not-there", 0], ["there-late", 5])] },
+  { row: ORDER, took: "changed", collects: false, changes: [shift("gist", ["not-there", 0], ["there-late", 5])] },
   {
     row: row("contract", "V1"),
     took: "changed",
+    collects: false,
     changes: [shift("gist", ["owed-growing", 250], ["owed", 250])],
   },
-  { row: row("invoice", "R1"), took: "began", changes: [shift("status", null, "open"), shift("number", null, "R1")] },
-  { row: row("credit", "self"), took: "heard", changes: [] },
+  {
+    row: row("invoice", "R1"),
+    took: "began",
+    collects: false,
+    changes: [shift("status", null, "open"), shift("number", null, "R1")],
+  },
+  { row: row("credit", "self"), took: "heard", collects: true, changes: [] },
 ];
 const SEEN: Consequences = {
   moved: MOVED,
-  followed: [{ record: ANSWER, answers: ENTRY.id, moved: [{ row: ORDER, took: "noted", changes: [] }] }],
+  followed: [
+    { record: ANSWER, answers: ENTRY.id, moved: [{ row: ORDER, took: "noted", collects: false, changes: [] }] },
+  ],
   cut: true,
 };
 

@@ -1,6 +1,6 @@
 // A trade on the screen: whose turn it is, what nobody has to type again, and what nobody accepts unseen.
 
-import { screen, waitFor, within } from "@testing-library/react";
+import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Call, Detail, OrderView } from "../api/generated";
@@ -24,6 +24,8 @@ async function reviewed(door: MockDoor) {
   const [ask] = asked(door, "review") as [Extract<Call, { call: "review" }>];
   return { body: ask.payloads[0]?.body, own: ask.private?.[0] };
 }
+
+const SHORT = { when: { short: {} }, owes: { "in-proportion": { times: 10_000, cap: 10_000 } } };
 
 describe("the page of an order", () => {
   it("says whose turn it is, and the step that is ours stands out", async () => {
@@ -214,12 +216,23 @@ describe("nothing is typed twice:", () => {
       late({ debtor: seller, met: 100 }),
       late({ debtor: buyer, met: 2_000, clause: due("buyer") }),
       late({ debtor: seller, met: 500, clause: due("seller") }),
+      late({ debtor: seller, met: 300, clause: SHORT }),
     ];
     const sold = M.order({ buyer: { party: buyer }, seller: { party: seller }, contract: CONTRACT, invoices: [] });
     const contract = contractDetail(clauses, { buyer, seller });
     start(READY, form("invoiced"), { open: ({ subject }) => (subject === CONTRACT ? contract : sold) });
-    // The 980.00 less 21% of the order's 2,580.00: what the seller has put down is no part of the price.
+    // The 980.00 less 21% of the order's 2,580.00: what the seller has put down is no part of the price, and what is missing was never billed.
     expect(await screen.findByTestId("field-amount")).toHaveValue("438.20");
+  });
+
+  it("a refund is the chosen part of what the goods cost", async () => {
+    const lines = [{ product: M.TOWEL, quantity: M.pieces(10) }];
+    const back = { record: M.id(9), asked: M.DELIVERY.by, reason: "defect", lines, standing: "asked", refund: null };
+    const returns = [back] as OrderView["returns"];
+    start(READY, form("return-closed"), open(M.order({ buyer: { party: M.SELLER }, seller: { party: ME }, returns })));
+    expect(await screen.findByTestId("field-amount")).toHaveValue("50.00");
+    fireEvent.change(screen.getByTestId("field-refund"), { target: { value: "40" } });
+    expect(screen.getByTestId("field-amount")).toHaveValue("20.00");
   });
 
   it("a shipment takes sides, place and day from its order", async () => {

@@ -37,7 +37,7 @@ export function strike(keys: readonly string[], gap: number): void {
 
 /** What axe finds against the rules of accessibility. */
 export async function violations(): Promise<string[]> {
-  // jsdom draws nothing, so colours are judged in the browser tests.
+  // jsdom draws nothing, so colours are judged in the real window (src-tauri/e2e/looks.rs).
   const found = await axe.run(document.body, {
     rules: { "color-contrast": { enabled: false }, region: { enabled: false } },
   });

@@ -5,13 +5,13 @@ import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { wordError } from "../api/errors";
-import type { Detail, PaperKind } from "../api/generated";
+import type { Detail, HomeEntry, PaperKind } from "../api/generated";
 import { useAsk, useCall } from "../api/hooks";
 import { saveFile } from "../components/FileDrop";
+import { openForm, openThread, threadKind } from "./form/open";
 import { idOf } from "./format";
 import { PapersMenu } from "./Papers";
 import { Problem } from "./Problem";
-import { go } from "./route";
 import { useSession } from "./session";
 import { useStepName } from "./stepName";
 
@@ -43,12 +43,12 @@ function rank(kind: string): number {
 }
 
 /** The step of the sample's thread, if it is about this and ours to take. */
-function useThread(subject: string): string | null {
+function useThread(subject: string): (HomeEntry & { kind: string }) | null {
   const session = useSession();
   const home = useCall({ call: "home" }, { enabled: session.sample });
   const thread = home.data?.thread;
   if (!thread || thread.subject !== subject || (thread.values.shoes ?? session.party) !== session.party) return null;
-  return (thread.values.kind ?? "").replace(/\.\d+$/, "");
+  return { ...thread, kind: threadKind(thread) };
 }
 
 interface ActionsProps {
@@ -64,17 +64,17 @@ interface ActionsProps {
 export function Actions(props: ActionsProps) {
   const { t } = useTranslation();
   const { detail, later = [] } = props;
-  const thread = useThread(detail.row.subject);
+  const step = useThread(detail.row.subject);
   const nameOf = useStepName(detail);
   const { locked, party } = useSession();
   // Where the page names no other, the word that is awaited of us comes next.
   const next = props.next ?? detail.owed?.find((one) => idOf(one.by) === party)?.kind;
   const usual = (kind: string) => (later.includes(kind) ? ORDER.length + 1 : rank(kind));
-  const place = (kind: string) => (kind === thread ? -2 : kind === next ? -1 : usual(kind));
+  const place = (kind: string) => (step?.kind === kind ? -2 : kind === next ? -1 : usual(kind));
   const sorted = (locked ? [] : [...detail.actions]).sort((a, b) => place(a.kind) - place(b.kind));
   const allowed = sorted.filter((a) => a.refused === null);
   const refused = sorted.filter((a) => a.refused !== null);
-  const open = (kind: string) => go(["form", kind], { about: detail.row.subject });
+  const open = (kind: string) => (step?.kind === kind ? openThread(step) : openForm(kind, detail.row.subject));
   const [first, ...others] = allowed;
   // What is seldom wanted by now takes no room of its own.
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;

@@ -9,7 +9,7 @@ import { CreditReportView, isReport } from "./CreditReport";
 import { eachOf, type Priced, pricedBy } from "./form/prices";
 import { useFormats } from "./format";
 import { type Body, bodyOf, kindOf } from "./payload";
-import { FormsContext, type Names, SubjectLink, Value } from "./Said";
+import { FormsContext, type Names, RecordName, SubjectLink, Value } from "./Said";
 
 /** The lines that prices are about, wherever the record has them. */
 function linesOf(body: Body): Priced[] {
@@ -18,8 +18,12 @@ function linesOf(body: Body): Priced[] {
   return inner.map((value) => linesOf(value as Body)).find((lines) => lines.length) ?? [];
 }
 
-const isPrices = (value: unknown): value is Prices =>
-  typeof value === "object" && value !== null && "freight" in value && "lines" in value;
+/** No validator has seen them: they are whatever their author has put there. */
+function isPrices(value: unknown): value is Prices {
+  const { currency, freight, lines } = (value ?? {}) as Partial<Prices>;
+  const named = typeof currency === "string" && /^[A-Z]{3}$/.test(currency);
+  return named && Array.isArray(lines) && [freight, ...lines].every(Number.isSafeInteger);
+}
 
 /** What is paid in all. */
 export const totalOf = (prices: Prices): number => prices.lines.reduce((sum, line) => sum + line, prices.freight);
@@ -70,11 +74,21 @@ export function PriceTable(props: { prices: Prices; lines: Priced[]; names: Name
   );
 }
 
+/** The records whose private fields go along. What they say is shown where the ledger says that they belong. */
+function Enclosed(props: { of: object }) {
+  return Object.keys(props.of).map((record) => (
+    <div key={record}>
+      <RecordName id={record} />
+    </div>
+  ));
+}
+
 function One(props: { name: string; value: unknown; payload: Payload; names: Names }) {
   const { name, value, payload, names } = props;
   const kind = kindOf(payload);
   const form = useContext(FormsContext).find((one) => one.kind === kind);
   const body = bodyOf(payload);
+  if (name === "enclosed") return <Enclosed of={value as object} />;
   if (isPrices(value)) return <PriceTable prices={value} lines={linesOf(body)} names={names} />;
   if (isReport(value)) return <CreditReportView report={value} />;
   const field = form?.private?.find((one) => one.path === name);

@@ -4,6 +4,7 @@ mod clauses;
 mod follows;
 pub(crate) mod paper;
 mod replay;
+mod weights;
 
 pub(crate) use clauses::{templates, worded};
 pub(crate) use follows::follows;
@@ -33,15 +34,17 @@ pub(crate) fn on_order(view: &OrderView, us: &Party) -> Vec<Next> {
 
 /// What we may do next with a contract.
 pub(crate) fn contract(view: &ContractView, us: &Party) -> Vec<Next> {
+    let named = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
+    let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(named);
+    let mut next: Vec<Next> = Vec::from_iter(inspects.then_some(("supply-chain.inspected", None)));
     let us = us.to_string();
     if us != view.buyer && us != view.seller {
-        return Vec::new();
+        return next;
     }
     if view.stage == ContractStage::Offered {
         let own = (view.owner == us).then_some("contracts.own-offer");
         return vec![("contracts.accepted", own), ("contracts.declined", None)];
     }
-    let mut next: Vec<Next> = Vec::new();
     for (kind, refused) in in_force(view).flat_map(|clause| on_clause(clause, &us)) {
         match next.iter_mut().find(|known| known.0 == kind) {
             // What one clause allows is not refused for the sake of another.

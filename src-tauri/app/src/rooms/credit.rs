@@ -3,7 +3,7 @@
 mod files;
 mod follows;
 pub(crate) mod paper;
-mod report;
+pub(crate) mod report;
 
 pub(crate) use files::Files;
 pub(crate) use follows::follows;
@@ -141,7 +141,7 @@ pub(crate) fn finance_owed(view: &FinanceView) -> Vec<Owed> {
         (FinanceStage::Pledged, Some(lender)) => {
             owes("credit.finance-drawn", lender, seller, None).into_iter().collect()
         }
-        (FinanceStage::Sent, Some(lender)) => owes("credit.finance-drawn", seller, lender, None).into_iter().collect(),
+        (FinanceStage::Sent, Some(lender)) => owes("credit.finance-drawn", seller, lender, due).into_iter().collect(),
         _ => Vec::new(),
     }
 }

@@ -3,14 +3,17 @@
 mod case;
 mod ceb;
 mod draft;
+mod enclosed;
+mod filings;
 mod follows;
 mod goods;
 pub(crate) mod paper;
 mod papers;
 
 pub(crate) use case::check;
-pub(crate) use ceb::export as messages;
+pub(crate) use ceb::{export as messages, remember};
 pub(crate) use draft::draft;
+pub(crate) use enclosed::made;
 pub(crate) use follows::follows;
 
 use super::{Next, Owed};

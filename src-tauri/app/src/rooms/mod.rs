@@ -11,8 +11,19 @@ pub(crate) mod paper;
 pub(crate) use follows::follows;
 
 use crate::call::{OwedAnswer, View};
+use crate::compose::Private;
+use crate::error::UserError;
+use crate::firm::Firm;
 use ledger::Party;
+use systems::Payload;
 use systems::shared::goods::{LocalText, Who};
+
+/// Private fields that nobody types.
+pub(crate) fn made(firm: &Firm, payload: &Payload) -> Result<Private, UserError> {
+    let mut made = credit::made(firm, payload)?;
+    made.extend(customs::made(firm, payload)?);
+    Ok(made)
+}
 
 /// Who is meant by a did:key of a view.
 fn who(party: &str) -> Option<Who> {

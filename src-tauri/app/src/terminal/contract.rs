@@ -15,7 +15,8 @@ pub(super) enum Contract {
     Replay {
         /// The contract: `contract:did:key:…:NUMBER`.
         id: String,
-        /// What its clauses had come to at this height; without it at the newest.
+        /// What its clauses had come to at this height; without it at the newest. A desktop that keeps no header of it answers as of the
+        /// contract's last record before it, and names that height.
         #[arg(long, value_name = "HEIGHT")]
         height: Option<u32>,
         /// Print JSON.

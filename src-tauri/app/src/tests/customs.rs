@@ -1,7 +1,7 @@
 //! A declaration drawn from the ledger, what is found in it, and how it looks from the officer's desk: with the sample's container.
 
 use super::calls::{Folder, ask, in_role, refused, sample};
-use crate::{App, settings};
+use crate::{App, private, settings};
 use serde_json::{Value, json};
 
 /// The sample's container, declared on both sides of the journey.
@@ -173,9 +173,9 @@ fn the_officer_sees_why_a_case_waits_and_what_it_rests_on() {
     assert_eq!(case["points"], points.sum::<u64>());
     let file = &case["file"];
     assert_eq!(file["papers"]["declaration"]["goods"], "5809.2");
-    assert!(
-        file["papers"]["orders"][0]["goods"].is_null(),
-        "the order's prices are sealed"
+    assert_eq!(
+        file["papers"]["orders"][0]["goods"], "5809.2",
+        "its prices are enclosed"
     );
     assert!(
         file["landed"]["total"].as_i64().unwrap() > 580_920,
@@ -192,39 +192,71 @@ fn the_officer_sees_why_a_case_waits_and_what_it_rests_on() {
     // The exporter's declaration is none of this authority's: it has no right to what is sealed in it.
     let other = border.case(&border.exported());
     assert!(other["file"]["papers"]["declaration"]["goods"].is_null());
+    assert!(other["file"]["papers"]["orders"][0]["goods"].is_null());
+}
+
+#[test]
+fn the_officer_finds_goods_that_are_declared_for_less_than_they_were_sold() {
+    let border = Border::open();
+    border.step_into(&border.importer);
+    let shipment = format!("shipment:{}:JL-0117", border.exporter);
+    let mut drawn = ask(
+        &border.app,
+        json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" }),
+    );
+    drawn["private"]["values"]["lines"][0] = json!(40_612);
+    drawn["body"]["number"] = json!("CHEAP");
+    let payloads = [json!({ "kind": "customs.filed.1", "body": drawn["body"] })];
+    let review = ask(
+        &border.app,
+        json!({ "call": "review", "payloads": payloads, "private": [drawn["private"]] }),
+    );
+    ask(
+        &border.app,
+        json!({ "call": "sign", "review": review["review"], "draft": null }),
+    );
+    border.step_into(&border.authority);
+    let case = border.case(&format!("filing:{}:CHEAP", border.importer));
+    assert!(contradicting(&case).contains(&"declaration.lines.0.total"), "{case:#}");
+
+    // Who encloses other prices than the order has encloses nothing.
+    let firm = border.app.firm().unwrap();
+    let filed = case["file"]["papers"]["declaration"]["record"]
+        .as_str()
+        .unwrap()
+        .parse()
+        .unwrap();
+    let honest = json!(private::openings(&firm, &filed).unwrap()).to_string();
+    let enclosed = |openings: &str| {
+        let openings: Vec<ledger::Opening> = serde_json::from_str(openings).unwrap();
+        let said = private::said(&openings, |id| Some(firm.node.record(id).unwrap()?.record));
+        said[private::ENCLOSED].as_object().unwrap().len()
+    };
+    assert_eq!(
+        [enclosed(&honest), enclosed(&honest.replace("[406120,", "[40612,"))],
+        [1, 0]
+    );
 }
 
 #[test]
 fn messages_for_chinas_customs_are_written_when_all_is_known() {
     let border = Border::open();
-    let drawn = border.drawn();
-    border.amend(&drawn, |declaration| {
-        for line in declaration["lines"].as_array_mut().unwrap() {
-            line["tariff"] = json!("6302319900");
-        }
-    });
     let export = |particulars: Value| {
         ask(
             &border.app,
             json!({ "call": "ceb-export", "filing": border.exported(), "particulars": particulars }),
         )
     };
-    let first = export(Value::Null);
+    let mut blank = export(Value::Null)["particulars"].clone();
+    blank["port"] = json!("");
+    let first = export(blank);
     let problems = first["problems"].as_array().unwrap();
     assert!(
         problems.iter().any(|problem| problem["field"] == "particulars.port"),
         "{problems:#?}"
     );
     let mut particulars = first["particulars"].clone();
-    for (name, value) in [
-        ("exchange", json!("DXPENT0000012345")),
-        ("carrier", json!({ "name": "陕西邮政", "number": "6101980XYZ" })),
-        ("office", json!("9005")),
-        ("border", json!("9002")),
-        ("port", json!("2314")),
-    ] {
-        particulars[name] = value;
-    }
+    particulars["port"] = json!("2314");
     let second = export(particulars);
     assert_eq!(second["problems"], json!([]));
     // What was typed once is known the next time.

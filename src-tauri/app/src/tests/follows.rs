@@ -117,7 +117,8 @@ fn contracting(deal: &Deal) {
         &accepted,
         &[
             "Deposit: you owe EUR 1,363.03 by ….",
-            "Jilin Xuerong Home Textiles Co., Ltd. can come to owe you EUR 1,548.90 by it.",
+            "Jilin Xuerong Home Textiles Co., Ltd. may owe you up to EUR 1,548.90 under these clauses.",
+            WEIGHED,
         ],
     );
     deal.reads(
@@ -128,7 +129,8 @@ fn contracting(deal: &Deal) {
             "Late delivery: each day that begins after … costs you EUR 30.98, EUR 309.78 at most.",
             "Missing goods: it costs you in proportion to these goods, EUR 1,239.12 at most.",
             "All in all you can come to owe EUR 1,548.90 by this contract.",
-            "Rheinbett Trading Ltd. can come to owe you EUR 1,363.03 by it.",
+            "Rheinbett Trading Ltd. may owe you up to EUR 1,363.03 under these clauses.",
+            WEIGHED,
         ],
     );
 }
@@ -181,6 +183,8 @@ fn deciding(deal: &Deal) {
     let released = ["The goods may go on, and the case ends."];
     deal.reads(&authority, "customs.decided", &decided("release"), &released);
 }
+
+const WEIGHED: &str = "Missing or rejected goods count by their line's part of the value. Everybody on the ledger can read these parts, but no price.";
 
 #[test]
 fn a_review_says_what_a_signature_costs_and_binds_to() {

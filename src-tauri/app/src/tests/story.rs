@@ -82,6 +82,12 @@ fn every_step_of_the_trade_can_be_taken_by_whose_turn_it_is() {
     for (step, sentences) in FOLLOWS {
         assert_eq!(told[step], sentences, "{step}");
     }
+    for sentence in [
+        "Late delivery: you have EUR 61.96 from Jilin Xuerong Home Textiles Co., Ltd., or waive it.",
+        "If the offer is taken you advance EUR 3,816.49, for a fee of EUR 57.25.",
+    ] {
+        assert!(told.values().flatten().any(|told| told == sentence), "{told:#?}");
+    }
     // Three days late without the hours at customs, two since the carrier has corrected the arrival.
     let late = page(&app, "contracts", "K-2041")["clauses"][0].clone();
     let claim = &late["claim"];

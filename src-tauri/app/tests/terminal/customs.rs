@@ -14,8 +14,9 @@ fn findings(report: &Value) -> &Vec<Value> {
     findings
 }
 
-/// Lets the sample's exporter declare another gross mass than it packed; gives the filing.
-fn misdeclared(data: &str) -> String {
+/// Lets the sample's exporter declare its container once more under a regime, as it is drawn but for a change; gives what its filings
+/// begin with. The new one is called as its regime.
+fn declared(data: &str, regime: &str, change: impl Fn(&mut Value)) -> String {
     let app = app::App::open(app::Options {
         data: Some(data.into()),
     })
@@ -26,25 +27,56 @@ fn misdeclared(data: &str) -> String {
     };
     let session = ask(json!({ "call": "load-sample" }));
     let exporter = session["party"].as_str().unwrap();
-    let (filing, shipment) = (
-        format!("filing:{exporter}:XR-0117"),
-        format!("shipment:{exporter}:JL-0117"),
-    );
-    let drawn = ask(json!({ "call": "filing-draft", "shipment": shipment, "regime": "cn9710" }));
-    let mut declaration = drawn["body"]["declaration"].clone();
-    declaration["gross_grams"] = json!(414_000);
-    let body = json!({ "filing": filing, "declaration": declaration, "reason": "Typed by hand" });
-    let payloads = [json!({ "kind": "customs.amended.1", "body": body })];
+    let shipment = format!("shipment:{exporter}:JL-0117");
+    let mut drawn = ask(json!({ "call": "filing-draft", "shipment": shipment, "regime": regime }));
+    drawn["body"]["number"] = json!(regime);
+    change(&mut drawn["body"]["declaration"]);
+    let payloads = [json!({ "kind": "customs.filed.1", "body": drawn["body"] })];
     let review = ask(json!({ "call": "review", "payloads": payloads, "private": [drawn["private"]] }));
     ask(json!({ "call": "sign", "review": review["review"], "draft": null }));
-    filing
+    format!("filing:{exporter}")
+}
+
+#[test]
+fn what_is_exported_for_chinas_customs_is_valid_under_the_published_schema() {
+    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
+        println!("SEALROAD_CORPUS is not set: no export was held against the schema");
+        return;
+    };
+    let path = Path::new(&corpus).join("china-ceb/xsd/海关跨境出口业务节点报文定义202205.xsd");
+    let text = std::fs::read_to_string(&path).unwrap();
+    let schema = uppsala::parse(text.trim_start_matches('\u{feff}')).unwrap();
+    let schema = uppsala::XsdValidator::from_schema_with_base_path(&schema, Some(&path)).unwrap();
+    let in_ten_digits = |declaration: &mut Value| {
+        for line in declaration["lines"].as_array_mut().unwrap() {
+            line["tariff"] = json!("6302319900");
+        }
+    };
+    // The second is the sample's own.
+    for (number, mode) in [("cn9610", "9610"), ("XR-0117", "9710"), ("cn9810", "9810")] {
+        let folder = Folder::new();
+        let data = folder.at("data");
+        let filings = declared(&data, &format!("cn{mode}"), in_ten_digits);
+        let (filing, out) = (format!("{filings}:{number}"), folder.at(mode));
+        let written = sealroad(&["ceb", "export", &filing, "--out", &out, "--data", &data]);
+        assert_eq!(written.status.code(), Some(0), "{written:?}");
+        let messages = ["303-RB-2041", "505-ES400117", &format!("603-{number}")]
+            .map(|name| std::fs::read_to_string(format!("{out}/CEB{name}-unsigned.xml")).unwrap());
+        for message in &messages {
+            let errors = schema.validate(&uppsala::parse(message).unwrap());
+            assert!(errors.is_empty(), "{errors:?}\n{message}");
+        }
+        assert!(messages[2].contains(&format!("tradeMode>{mode}<")), "{}", messages[2]);
+    }
 }
 
 #[test]
 fn a_filing_is_checked_and_written_for_chinas_customs() {
     let folder = Folder::new();
     let (data, out) = (folder.at("data"), folder.at("out"));
-    let filing = misdeclared(&data);
+    let filing = declared(&data, "cn9710", |declaration| {
+        declaration["gross_grams"] = json!(414_000)
+    }) + ":cn9710";
     let checked = sealroad(&["customs", "check", &filing, "--data", &data, "--json"]);
     assert_eq!(checked.status.code(), Some(1), "{checked:?}");
     let report = json(&checked);

@@ -140,6 +140,9 @@ impl Sent {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Invoice {
+    /// The buyer says that it does not owe it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub denied: bool,
     /// Last moment to pay.
     pub due: Time,
     /// Mark of its subject.
@@ -205,7 +208,7 @@ pub struct Goods {
     pub received: Vec<i64>,
     /// … and so much of that was not taken.
     pub rejected: Vec<i64>,
-    /// Parts of the value. All are 1 where the order does not say them: each line counts alike. They are 0 once nothing can be missing any more.
+    /// Parts of the value. All are 1 where nobody has said them: each line counts alike. They are 0 once nothing can be missing any more.
     pub shares: Vec<u32>,
 }
 
@@ -221,7 +224,7 @@ impl Goods {
             products: lines.iter().map(|line| mark(&line.product)).collect(),
             received: vec![0; lines.len()],
             rejected: vec![0; lines.len()],
-            shares: lines.iter().map(|line| line.share.map_or(1, |share| share.0)).collect(),
+            shares: lines.iter().map(Line::weight).collect(),
         }
     }
 
@@ -283,6 +286,11 @@ impl ContractState {
             }
             Payload::GoodsReceived(record) => self.received(said, record),
             Payload::Invoiced(record) => self.invoiced(said, record),
+            Payload::InvoiceAnswered(record) => {
+                if let Some(invoice) = self.invoice(&record.invoice) {
+                    invoice.denied = !record.owed;
+                }
+            }
             Payload::InvoicePaid(record) => self.paid(said, &record.invoice, record.at.time),
             Payload::PaymentConfirmed(record) if record.whole => self.paid(said, &record.invoice, record.at.time),
             Payload::Inspected(record) => self.inspected(said, record),
@@ -385,6 +393,7 @@ impl ContractState {
         let Some(invoice) = ours.as_ref().map(mark) else { return };
         let place = self.invoices.partition_point(|known| known.invoice < invoice);
         let made = Invoice {
+            denied: false,
             due: record.due,
             invoice,
             paid: None,
@@ -394,10 +403,15 @@ impl ContractState {
         self.invoices.insert(place, made);
     }
 
+    fn invoice(&mut self, invoice: &Subject) -> Option<&mut Invoice> {
+        let mark = mark(invoice);
+        self.invoices.iter_mut().find(|known| known.invoice == mark)
+    }
+
     /// Money went, says the buyer; or all of it came, says who has it.
     fn paid(&mut self, said: &Said<'_>, invoice: &Subject, at: Time) {
-        let (mark, by_buyer) = (mark(invoice), *said.party == self.buyer);
-        if let Some(invoice) = self.invoices.iter_mut().find(|known| known.invoice == mark) {
+        let by_buyer = *said.party == self.buyer;
+        if let Some(invoice) = self.invoice(invoice) {
             let word = if by_buyer { &mut invoice.sent } else { &mut invoice.paid };
             *word = (*word).max(Some(Word { at, record: said.id }));
         }

@@ -1,6 +1,6 @@
 //! What a clause has come to: a pure function of the contract's state and a moment in time.
 
-use super::heard::{Hold, Sent};
+use super::heard::{Hold, Invoice, Sent};
 use super::records::{Condition, Owes};
 use super::state::{ContractState, Term};
 use crate::shared::money::Bps;
@@ -270,9 +270,10 @@ impl Moment<'_> {
         sum
     }
 
-    /// By the invoice that is or was open the longest.
+    /// By the invoice that is or was open the longest. That one is not owed is the debtor's own word, which it takes back by saying that it has paid.
     fn unpaid(&self, grace: u8, outcome: &mut Outcome) -> u32 {
-        let late = self.contract.invoices.iter().map(|invoice| {
+        let owed = |invoice: &&Invoice| !invoice.denied || invoice.sent.is_some() || self.words != Words::All;
+        let late = self.contract.invoices.iter().filter(owed).map(|invoice| {
             let paid = invoice.settled(self.words).filter(|word| word.at <= self.at);
             let end = paid.map_or(self.at, |word| word.at);
             (end.millis() - invoice.due.millis(), invoice.due, paid, invoice.record)

@@ -17,7 +17,7 @@ use crate::{Payload, State};
 use ledger::{Hash, Subject};
 
 /// Bytes that clauses with all that becomes of them, and lines, may take in the state; with every other member at its greatest it stays below 16 KiB.
-const BYTES: usize = 6_280;
+const BYTES: usize = 6_220;
 /// Bytes that a clause takes beside itself, once it is claimed and a settlement is on offer …
 const TERM_BYTES: usize = 370;
 /// … if certificates were shown for it …
@@ -102,8 +102,12 @@ fn as_ordered(contract: &ContractState, order: &OrderFacts<'_>) -> Result<(), Vi
     let sides = (order.buyer, order.seller) == (&Who::Party(contract.buyer), &Who::Party(contract.seller));
     let delivery = (&contract.place, contract.by, contract.incoterm);
     let same = sides && (order.place, order.by, order.incoterm) == delivery;
-    let same = same && Goods::of(order.lines) == contract.goods;
-    demand(same, "contracts.as-ordered", "order")
+    let mut goods = Goods::of(order.lines);
+    // Parts of the value tell everybody how prices stand to each other: an order keeps them to itself until a contract reckons with them.
+    if order.lines.iter().all(|line| line.share.is_none()) {
+        goods.shares.clone_from(&contract.goods.shares);
+    }
+    demand(same && goods == contract.goods, "contracts.as-ordered", "order")
 }
 
 fn offered(record: &Offered, ctx: &Context<'_>) -> Result<(), Violation> {

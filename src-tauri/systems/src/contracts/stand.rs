@@ -86,16 +86,23 @@ impl ContractState {
     fn met(&mut self, clause: u8, now: Time) {
         let worth = self.terms.get(usize::from(clause)).and_then(|term| self.worth(term));
         let worth = worth.map(|worth| worth.share);
-        let due = self.due_by(clause, now).or(worth);
+        let Some(met) = self.to_meet(clause, now) else { return };
         let Some(term) = self.term(clause) else { return };
-        let met = match (&term.clause.when, &term.clause.owes) {
-            (Condition::Due { .. }, Owes::Once { share }) => *share,
-            _ => due.unwrap_or(term.met),
-        };
         term.met = met;
         if let Some(claim) = term.claim.as_mut().filter(|_| worth <= Some(met)) {
             (claim.disputed, claim.share, claim.worth) = (false, met, met);
         }
+    }
+
+    /// How much of a clause is met in all, once who is owed says at this time that it is.
+    #[must_use]
+    pub fn to_meet(&self, clause: u8, now: Time) -> Option<Bps> {
+        let term = self.terms.get(usize::from(clause))?;
+        let worth = || self.worth(term).map(|worth| worth.share);
+        Some(match (&term.clause.when, &term.clause.owes) {
+            (Condition::Due { .. }, Owes::Once { share }) => *share,
+            _ => self.due_by(clause, now).or_else(worth).unwrap_or(term.met),
+        })
     }
 }
 

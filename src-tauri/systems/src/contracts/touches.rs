@@ -61,6 +61,7 @@ impl Statement for Offered {
         check::text(&self.number, 1, 60, "number")?;
         check::subject(&self.order, &["order"], "order")?;
         check::list(&self.lines, 1, LINES, "lines")?;
+        money::parts(self.lines.iter().map(|line| line.share), "lines")?;
         check::place(&self.place, "place")?;
         check::list(&self.clauses, 1, CLAUSES, "clauses")?;
         for (i, listed) in self.clauses.iter().enumerate() {

@@ -282,7 +282,7 @@ pub fn finance(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>)
     let obstacle = obstacle.filter(|_| finance.stage == FinanceStage::Asked);
     let paid = invoice.is_some_and(|invoice| invoice.settled);
     let due = invoice.map(|invoice| invoice.due);
-    let late = due.filter(|_| finance.stage == FinanceStage::Drawn && !paid);
+    let late = due.filter(|_| finance.stage == FinanceStage::Drawn);
     Some(FinanceView {
         subject: subject.to_string(),
         number: number(subject),

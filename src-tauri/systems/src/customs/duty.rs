@@ -259,6 +259,12 @@ fn times(cents: i64, count: usize) -> i64 {
 }
 
 impl Consignment {
+    /// Whether it goes to a member state: of other countries' duties the packs know nothing.
+    #[must_use]
+    pub fn enters_the_union(&self, packs: &Packs) -> bool {
+        packs.eu.vat_rates.iter().any(|rate| rate.country == self.destination)
+    }
+
     /// Drawn from a declaration in euros, so that nothing is typed twice; rates of duty are still to be given.
     #[must_use]
     pub fn of(papers: &Papers) -> Option<Self> {

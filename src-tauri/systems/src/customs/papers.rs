@@ -84,6 +84,8 @@ paper! {
         consumer: bool,
         /// IOSS number, under which value added tax was paid with the purchase.
         ioss: String,
+        /// What one unit of the currency of its values is in euros.
+        euro: Decimal,
     }
 }
 
@@ -231,6 +233,8 @@ paper! {
         currency: String,
         /// What one unit of the order's currency is in this one.
         rate: Decimal,
+        /// What one unit of this one is in euros.
+        euro: Decimal,
         /// Value of all goods, without freight.
         goods: Decimal,
         /// Freight.
@@ -380,7 +384,27 @@ paper! {
     }
 }
 
+impl Certificate {
+    /// Whether it is valid on a day.
+    #[must_use]
+    pub fn holds(&self, day: Day) -> bool {
+        self.revoked != Some(true) && self.from <= Some(day) && self.until.is_none_or(|until| day <= until)
+    }
+}
+
 impl Declared {
+    /// An amount of it in euros, if it is in euros or says their rate.
+    #[must_use]
+    pub fn in_euros(&self, amount: Decimal) -> Option<Decimal> {
+        match self.currency.as_deref() {
+            Some("EUR") => Some(amount),
+            _ => self
+                .euro
+                .filter(|rate| *rate > Decimal::ZERO)
+                .map(|rate| amount.times(rate)),
+        }
+    }
+
     /// Whether a consumer bought the goods; where nobody says it, the regime does.
     #[must_use]
     pub fn for_consumer(&self) -> bool {

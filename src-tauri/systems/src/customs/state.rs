@@ -246,6 +246,14 @@ impl FilingState {
         holds.map(|hold| span(hold.at, hold.until.unwrap_or(now))).sum()
     }
 
+    /// Whether an appeal waits for its answer.
+    #[must_use]
+    pub fn is_appealed(&self) -> bool {
+        self.decisions
+            .iter()
+            .any(|judged| judged.appeal.is_some() && !judged.answered)
+    }
+
     fn decided(&mut self, said: &Said<'_>, record: &Decided, at: &At<'_>) {
         if self.decisions.is_empty() {
             self.presented.clone_from(&self.arrived);

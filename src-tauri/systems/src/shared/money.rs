@@ -29,6 +29,19 @@ pub(crate) fn share(share: Bps, least: u32, most: u32, field: &str) -> Result<()
         .map_err(|violation| violation.with("least", least).with("most", most))
 }
 
+/// Of lines either each says its part of the value, together all of it, or none does.
+pub(crate) fn parts(parts: impl Iterator<Item = Option<Bps>>, field: &str) -> Result<(), Violation> {
+    let (mut sum, mut each) = (0, true);
+    for (i, part) in parts.enumerate() {
+        each &= part.is_some();
+        if let Some(part) = part {
+            share(part, 1, 10_000, &format!("{field}.{i}.share"))?;
+            sum += part.0;
+        }
+    }
+    demand(sum == 0 || (each && sum == 10_000), "marketplace.shares", field)
+}
+
 /// How many digits of an amount are minor units (ISO 4217:2015); two where nothing else is said.
 #[must_use]
 pub fn minor_digits(currency: &str) -> u8 {

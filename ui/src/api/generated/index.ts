@@ -4154,10 +4154,6 @@ vat?: string,
  */
 destination?: string, 
 /**
- * What one unit of the declaration's currency is in euros.
- */
-euro?: Decimal, 
-/**
  * Ordinary rates of duty by tariff code.
  */
 rates: { [key in string]: Bps }, };
@@ -4642,6 +4638,10 @@ row: Row,
  * How it took the record.
  */
 took: Took, 
+/**
+ * It is a file of all that its party does: a record counts there by being heard.
+ */
+collects: boolean, 
 /**
  * What people see of it that was otherwise just before; of one that began, all there is.
  */
@@ -5388,6 +5388,10 @@ currency?: string,
  * What one unit of the order's currency is in this one.
  */
 rate?: Decimal, 
+/**
+ * What one unit of this one is in euros.
+ */
+euro?: Decimal, 
 /**
  * Value of all goods, without freight.
  */
@@ -6713,7 +6717,7 @@ number: string,
 name: LocalText, 
 /**
  * Between two firms: the other one. Tables keep whom its founder deals with; [`Row::read_by`] makes it whom the reader deals with, and names
- * by it what has no name of its own.
+ * by it what has no name of its own. Of a certificate its holder, whoever reads it.
  */
 other?: LocalText, 
 /**

@@ -1,17 +1,17 @@
 // A contract: who owes what to whom when something happens, what it has come to, and why.
 
 import { useTranslation } from "react-i18next";
-import { Facts, PageHead, Section } from "../../components/Blocks";
+import { PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { nameOf, useFormats } from "../../shared/format";
 import type { DetailProps } from "../../shared/Opened";
-import { SubjectLink } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { Timeline } from "../../shared/Timeline";
 import { Turn } from "../../shared/Turn";
 import { useValue } from "../../shared/value";
 import { ClauseItem } from "./Clause";
+import { ContractFacts } from "./Concluding";
 import { steps } from "./steps";
 
 export function ContractsDetail(props: DetailProps) {
@@ -37,16 +37,7 @@ export function ContractsDetail(props: DetailProps) {
       <Turn detail={detail} />
       <Actions detail={detail} next={next[0]?.kind} papers={owing ? ["contract", "penalties"] : ["contract"]} />
       <div className="sr-detail-top">
-        <Facts
-          of={[
-            [t("types.order"), <SubjectLink key="o" id={view.order} names={names} />],
-            [t("contracts.value"), value && f.money(value)],
-            [t("contracts.delivery"), `${f.local(view.place)}, ${f.zoned(view.by)}`],
-            [t("contracts.dispute"), t("orders.days", { count: view.dispute_days })],
-            [t("fields.law"), f.country(view.law)],
-            [t("fields.forum"), view.forum],
-          ]}
-        />
+        <ContractFacts view={view} names={names} />
       </div>
       <Section title={t("contracts.clauses")} id="clauses">
         <ol className="sr-plain">

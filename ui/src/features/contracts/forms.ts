@@ -1,10 +1,12 @@
 // What can be said about contracts, as forms. Sides, goods, place and time are the order's; what a claim comes to is reckoned.
 
-import type { JsonValue, OrderView, Who } from "../../api/generated";
+import type { Clause, JsonValue, OrderView, Prices, Who } from "../../api/generated";
 import type { Field, Form, Start } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
+import { byValue, pricesIn, weighed } from "../../shared/value";
 import { among, choice, viewOf, Worth } from "./Choice";
 import { ClausesField } from "./ClausesField";
+import { Concluding } from "./Concluding";
 import { make, refill } from "./clauses";
 import { Sentences } from "./Sentence";
 import { claimable } from "./steps";
@@ -18,7 +20,7 @@ const about = (from: Start): Body => ({ contract: viewOf(from)?.subject });
 const FORUMS: Record<string, string> = {
   AT: "Vienna International Arbitral Centre (VIAC)",
   CH: "Swiss Arbitration Centre",
-  CN: "China International Economic and Trade Arbitration Commission (CIETAC)",
+  CN: "中国国际经济贸易仲裁委员会 China International Economic and Trade Arbitration Commission (CIETAC)",
   DE: "Deutsche Institution für Schiedsgerichtsbarkeit (DIS)",
   FR: "ICC International Court of Arbitration, Paris",
   GB: "London Court of International Arbitration (LCIA)",
@@ -28,8 +30,8 @@ const FORUMS: Record<string, string> = {
 
 const party = (who: Who | undefined): string | undefined => (who && "party" in who ? who.party : undefined);
 
-/** What a contract repeats of its order, so that it can be reckoned by itself. */
-function asOrdered(order: OrderView): Body {
+/** What a contract repeats of its order, so that it can be reckoned by itself; with `prices` what each line counts for. */
+function asOrdered(order: OrderView, prices: Prices | undefined): Body {
   const lines = order.lines.map(({ product, ordered, share }) => ({
     product,
     quantity: ordered,
@@ -39,7 +41,7 @@ function asOrdered(order: OrderView): Body {
     order: order.subject,
     buyer: party(order.buyer),
     seller: party(order.seller),
-    lines: lines as unknown as JsonValue,
+    lines: (lines[0]?.share ? lines : weighed(lines, prices)) as unknown as JsonValue,
     incoterm: order.delivery?.incoterm,
     place: order.delivery?.place as unknown as JsonValue,
     by: order.by,
@@ -63,7 +65,12 @@ const offered: Form = {
     const law = detail?.names[party(order?.seller) ?? ""]?.country ?? undefined;
     return { number: order?.number, dispute_days: "14", law, forum: FORUMS[law ?? ""] };
   },
-  fixed: ({ detail }) => (detail?.view.type === "order" ? asOrdered(detail.view) : {}),
+  fixed({ detail }, values) {
+    if (detail?.view.type !== "order") return {};
+    const clauses = (make(values.clauses, "clauses").value ?? []) as unknown as Array<Clause | null>;
+    // How prices stand to each other is told to everybody only where a clause needs it.
+    return asOrdered(detail.view, clauses.some((clause) => clause && byValue(clause)) ? pricesIn(detail) : undefined);
+  },
 };
 
 const accepted: Form = {
@@ -71,6 +78,7 @@ const accepted: Form = {
   home: HOME,
   fields: [],
   fixed: (from) => ({ ...about(from), order: viewOf(from)?.order }),
+  Around: Concluding,
 };
 
 const declined: Form = { kind: "contracts.declined", home: HOME, fields: [], fixed: about };

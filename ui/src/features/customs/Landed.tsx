@@ -53,12 +53,6 @@ interface Props {
   set?(choices: LandingChoices): void;
 }
 
-/** In another currency nothing is reckoned before its rate is known. */
-function foreignOf(papers: Papers | undefined): string | null {
-  const currency = papers?.declaration?.currency;
-  return currency && currency !== "EUR" ? currency : null;
-}
-
 /** What a person changes to see what the goods would cost then. */
 function Choices(props: Props & { set(choices: LandingChoices): void }) {
   const { t } = useTranslation();
@@ -66,7 +60,6 @@ function Choices(props: Props & { set(choices: LandingChoices): void }) {
   const { choices, set, papers } = props;
   const declared = papers?.declaration;
   const countries = EU.map((code) => ({ value: code, label: f.country(code) }));
-  const foreign = foreignOf(papers);
   const asked = props.of?.charges.some((charge) => charge.rule === BY_TARIFF);
   const codes = asked ? [...new Set(declared?.lines.flatMap((line) => line.tariff ?? []))] : [];
   return (
@@ -88,30 +81,10 @@ function Choices(props: Props & { set(choices: LandingChoices): void }) {
         onChange={(destination) => set({ ...choices, destination: destination ?? undefined })}
         data-testid="landed-destination"
       />
-      {foreign && <Rate {...props} currency={foreign} />}
       {codes.map((code) => (
         <DutyRate key={code} {...props} code={code} />
       ))}
     </div>
-  );
-}
-
-/** Numbers are taken when they can be read; until then the last that could stays. */
-function Rate(props: Props & { set(choices: LandingChoices): void; currency: string }) {
-  const { t } = useTranslation();
-  const { choices, set, currency } = props;
-  const read = (text: string) => {
-    const number = decimal(text);
-    set({ ...choices, euro: number ? String(number.value / 10 ** number.scale) : undefined });
-  };
-  return (
-    <TextInput
-      label={t("customs.euro", { currency })}
-      inputMode="decimal"
-      defaultValue={choices.euro ?? ""}
-      onChange={(e) => read(e.currentTarget.value)}
-      data-testid="landed-euro"
-    />
   );
 }
 
@@ -171,10 +144,10 @@ export function Landed(props: Props) {
   const { t } = useTranslation();
   const f = useFormats();
   const { of, set } = props;
-  const choices = set && <Choices {...props} set={set} />;
+  const destination = props.papers?.declaration?.destination;
+  if (destination && !EU.includes(destination)) return null;
   return (
     <Section title={t("customs.landed")} id="landed">
-      {!of && foreignOf(props.papers) && choices}
       {!of && <p className="sr-soft">{t("customs.not-landed")}</p>}
       {of && !set && <Costs of={of} asks={false} />}
       {of && set && (
@@ -182,7 +155,7 @@ export function Landed(props: Props) {
           <summary>
             {t(totalWord(of))} <strong className="sr-num">{f.money(euros(of.total))}</strong>
           </summary>
-          {choices}
+          <Choices {...props} set={set} />
           <Costs of={of} asks />
         </details>
       )}

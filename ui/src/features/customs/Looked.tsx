@@ -48,7 +48,7 @@ function Source(props: { code: string | null; record: string | null }) {
   if (!element && !record) return null;
   return (
     <small className="sr-soft sr-source">
-      {element && <span title={t("customs.element", { code: element })}>{element}</span>}{" "}
+      {element && <span>{t("customs.element", { code: element })}</span>}{" "}
       {record && (
         <a className="sr-link" href={recordPage(record)}>
           {t("customs.drawn-from")}
@@ -59,7 +59,11 @@ function Source(props: { code: string | null; record: string | null }) {
 }
 
 /** Beside each field: where its value comes from, and what was found in it or in the group that it stands in. */
-function useBeside(drawn: FilingDraft | undefined, one: CustomsCase | undefined, said: Body): Beside {
+function useBeside(
+  drawn: FilingDraft | undefined,
+  one: CustomsCase | undefined,
+  { said, confided }: AroundProps,
+): Beside {
   return useMemo(() => {
     const found = (one?.findings ?? []).map((finding) => ({ finding, at: fieldOf(finding.field) }));
     return {
@@ -68,14 +72,14 @@ function useBeside(drawn: FilingDraft | undefined, one: CustomsCase | undefined,
         return found.some(({ at }) => at !== null && (at === path || at === group || at.startsWith(`${path}.`)));
       },
       say(path) {
-        const cells = drawn?.cells.filter((cell) => fieldOf(cell.cell) === path && path !== "values") ?? [];
-        const same = JSON.stringify(valueAt(drawn?.body, path)) === JSON.stringify(valueAt(said, path));
+        // The values of all lines are one field, and have one source.
+        const cell = drawn?.cells.find((cell) => fieldOf(cell.cell) === path);
+        const was = valueAt(drawn?.body, path) ?? valueAt(drawn?.private, path);
+        const same = JSON.stringify(was) === JSON.stringify(valueAt({ ...said, ...confided }, path));
         const here = found.filter(({ at }) => at === path);
         return (
           <>
-            {cells.map((cell) => (
-              <Source key={cell.cell} code={cell.code} record={same ? cell.record : null} />
-            ))}
+            {cell && <Source code={cell.code} record={same ? cell.record : null} />}
             {here.map(({ finding }) => (
               <FieldFinding key={finding.check + finding.field} of={finding} papers={one?.file?.papers} />
             ))}
@@ -83,7 +87,7 @@ function useBeside(drawn: FilingDraft | undefined, one: CustomsCase | undefined,
         );
       },
     };
-  }, [drawn, one, said]);
+  }, [drawn, one, said, confided]);
 }
 
 export function Looked(props: AroundProps) {
@@ -93,7 +97,7 @@ export function Looked(props: AroundProps) {
   const looked = useCall({ call: "customs-check", typed: slow, filing: null }, { enabled: slow !== null, keep: true });
   const one = looked.data?.[0];
   const drawn = useSources(slow?.shipment, props.said);
-  const beside = useBeside(drawn, one, props.said);
+  const beside = useBeside(drawn, one, props);
   const others = one?.findings.filter((finding) => fieldOf(finding.field) === null) ?? [];
   return (
     <>

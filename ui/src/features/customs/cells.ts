@@ -3,7 +3,7 @@
 import type { Papers } from "../../api/generated";
 
 /** Members that a record calls otherwise than the papers do. */
-const CALLED: Record<string, string> = {
+export const CALLED: Record<string, string> = {
   gross: "gross_grams",
   net: "net_grams",
   item: "product",
@@ -15,7 +15,7 @@ const CALLED: Record<string, string> = {
   no_standard: "identifiers.standard",
 };
 const VALUES = ["total", "price", "currency", "goods", "freight", "insurance", "rate"];
-const PERSONS = ["exporter", "consignee", "consumer", "ioss"];
+const PERSONS = ["exporter", "consignee", "consumer", "ioss", "euro"];
 const TYPED = ["regime", "transport_document", "packages", "gross", "lines"];
 
 /** The field for a cell; null for cells of other papers, and for what follows from them. */

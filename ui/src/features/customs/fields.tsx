@@ -5,6 +5,7 @@ import { useTranslation } from "react-i18next";
 import { wordError } from "../../api/errors";
 import type { FilingView, JsonValue, LocalText } from "../../api/generated";
 import { useCall } from "../../api/hooks";
+import { decimal, plain } from "../../shared/form/numbers";
 import type { Made, Own, OwnProps, Start } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
 import { Value } from "../../shared/Said";
@@ -37,6 +38,32 @@ export const kept: Own = {
   },
   make: asIs,
   fill: (value) => value,
+};
+
+/** A rate of exchange: typed as numbers are here, said with a point. */
+export const rate: Own = {
+  Draw({ label, path, value, problems, set }) {
+    const { t } = useTranslation();
+    return (
+      <TextInput
+        label={label}
+        inputMode="decimal"
+        value={(value as string) ?? ""}
+        error={problems[0] && wordError(t, problems[0])}
+        onChange={(e) => set(e.currentTarget.value)}
+        data-testid={`field-${path}`}
+      />
+    );
+  },
+  make(value) {
+    if (!(value as string | undefined)?.trim()) return {};
+    const number = decimal(value as string);
+    return number ? { value: (number.value / 10 ** number.scale).toFixed(number.scale) } : { problem: "not-a-number" };
+  },
+  fill(value) {
+    const [whole, part = ""] = String(value).split(".");
+    return plain(Number(whole + part), part.length);
+  },
 };
 
 /** The authorities that the alliance has voted for. */

@@ -6,7 +6,7 @@ import { nowHere, typed } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import type { Field, Form, Start, Values } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
-import { answered, appealable, authority, codes, kept, openAppeals, openRequests, viewOf } from "./fields";
+import { answered, appealable, authority, codes, kept, openAppeals, openRequests, rate, viewOf } from "./fields";
 import { Looked } from "./Looked";
 
 const HOME = ["customs"];
@@ -67,6 +67,7 @@ const PRIVATE: Field[] = [
       { path: "consignee", type: "group", of: PERSON, folds: true, wide: false },
       { path: "consumer", type: "yes-no", options: ["consumer", "firm"] },
       { path: "ioss", type: "text", optional: true },
+      { path: "euro", type: "own", own: rate, optional: true, wide: false },
     ],
   },
 ];

@@ -1,7 +1,7 @@
 // What cells of a declaration are called on the screen.
 
 import { useTranslation } from "react-i18next";
-import { fieldOf } from "./cells";
+import { CALLED, fieldOf, paperOf } from "./cells";
 
 /** How long something takes, in whole hours. */
 export function useHours(): (minutes: number) => string {
@@ -16,11 +16,20 @@ export function useCellName(): (cell: string, short?: boolean) => string {
   return (cell, short = false) => {
     const parts = (fieldOf(cell) ?? cell).split(".");
     const name = parts.at(-1) ?? "";
-    const word = t([`fields.customs.filed.${name}`, `fields.${parts.slice(-2).join(".")}`, `fields.${name}`], name);
+    const word = t(
+      [
+        `fields.customs.filed.${name}`,
+        `fields.${parts.slice(-2).join(".")}`,
+        `fields.${name}`,
+        `fields.${CALLED[name]}`,
+      ],
+      name,
+    );
     if (short) return word;
     const line = /\.lines\.(\d+)/.exec(cell)?.[1];
-    const person = parts[0] === "persons" && parts.length > 2 ? t(`fields.${parts[1]}`) : null;
+    const person = /^(exporter|consignee|seller|buyer)$/.test(parts.at(-2) ?? "") ? t(`fields.${parts.at(-2)}`) : null;
     const before = line !== undefined ? t("customs.line", { number: Number(line) + 1 }) : person;
-    return before ? `${before} · ${word}` : word;
+    const paper = paperOf(cell) !== "declaration" && t(`customs.papers.${paperOf(cell)}`, "");
+    return [paper, before, word].filter(Boolean).join(" · ");
   };
 }

@@ -7,9 +7,11 @@ import { useTranslation } from "react-i18next";
 import type { HomeEntry, LocalText, Session } from "../../api/generated";
 import { forgetParty, useAsk, useCall } from "../../api/hooks";
 import { PageHead, Shape } from "../../components/Blocks";
+import { openThread } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
 import { Problem } from "../../shared/Problem";
-import { go, subjectPage, to } from "../../shared/route";
+import { subjectPage, to } from "../../shared/route";
+import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
 /** Where it is seen to, for what is about no single thing. */
@@ -76,6 +78,7 @@ function Entry(props: { entry: HomeEntry }) {
   const page = pageOf(entry);
   const inside = (
     <>
+      {entry.code === "recall" && <StateChip state="recalled" />}
       <span className="sr-todo-text">{sentence(entry)}</span>
       <span className="sr-soft sr-todo-under">
         {entry.row && <span>{entry.row.number}</span>}
@@ -129,13 +132,8 @@ function Thread(props: { entry: HomeEntry }) {
   const sentence = useSentence();
   const session = useSession();
   const client = useQueryClient();
-  const { subject, values } = props.entry;
-  const form = () =>
-    go(["form", (values.kind ?? "").replace(/\.\d+$/, "")], {
-      about: subject,
-      said: values.body,
-      confided: values.private,
-    });
+  const { values } = props.entry;
+  const form = () => openThread(props.entry);
   const step = useAsk<{ call: "step-into"; party: string }>((next: Session) => {
     forgetParty(client, next);
     form();

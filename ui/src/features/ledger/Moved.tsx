@@ -95,8 +95,8 @@ function useFlow(entry: TimelineEntry, of: Consequences): { nodes: FlowNode[]; e
       id: moved.row.subject,
       step: 1,
       title: words(moved, true),
-      kind: moved.row.type === "credit" ? "" : t(`types.${moved.row.type}`, moved.row.type),
-      number: moved.row.type === "credit" ? f.local(moved.row.name) : moved.row.number,
+      kind: moved.collects ? "" : t(`types.${moved.row.type}`, moved.row.type),
+      number: moved.collects ? f.local(moved.row.name) : moved.row.number,
       tone: moved.took === "heard" ? "unverified" : "plain",
       self: false,
     }),
@@ -115,18 +115,15 @@ function useFlow(entry: TimelineEntry, of: Consequences): { nodes: FlowNode[]; e
   };
 }
 
-/** What changed stands before what only took note; then as one thing leads to the next: goods, their order, its contract, money, customs. */
+/** What changed stands before what only took note; else they stay as they told each other. */
 const WEIGHT: Moved["took"][] = ["changed", "began", "unread", "noted", "heard"];
-const ROOMS = ["lot", "item", "shipment", "order", "contract", "invoice", "finance", "filing"];
-const room = ({ row }: Moved) => (ROOMS.includes(row.type) ? ROOMS.indexOf(row.type) : ROOMS.length);
-const weigh = (of: Moved[]): Moved[] =>
-  [...of].sort((a, b) => WEIGHT.indexOf(a.took) - WEIGHT.indexOf(b.took) || room(a) - room(b));
+const weigh = (of: Moved[]): Moved[] => [...of].sort((a, b) => WEIGHT.indexOf(a.took) - WEIGHT.indexOf(b.took));
 
 const changed = ({ took }: Moved) => took === "changed" || took === "began";
 
 /** What is drawn: where anything changed, only that, and whose score it counts for. */
 function drawn(of: Moved[]): Moved[] {
-  return of.some(changed) ? of.filter((moved) => changed(moved) || moved.row.type === "credit") : of;
+  return of.some(changed) ? of.filter((moved) => changed(moved) || moved.collects) : of;
 }
 
 /** Of an answer only what changed, if anything did. */
@@ -141,7 +138,7 @@ function Subjects(props: { of: Moved[] }) {
   return (
     <ul className="sr-plain sr-moved">
       {props.of.map((moved) => (
-        <li key={moved.row.subject} data-testid={`moved-${moved.row.type}`}>
+        <li key={moved.row.subject} data-testid={`moved-${moved.row.type}`} data-took={moved.took}>
           <span className="sr-soft">{t(`types.${moved.row.type}`, moved.row.type)}</span>
           <span>
             <SubjectLink id={moved.row.subject} names={{ [moved.row.subject]: moved.row }} />

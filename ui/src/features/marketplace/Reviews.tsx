@@ -5,6 +5,7 @@ import { useTranslation } from "react-i18next";
 import type { ReviewView } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
+import type { AroundProps } from "../../shared/form/spec";
 import { shortId, useFormats } from "../../shared/format";
 import { subjectPage } from "../../shared/route";
 import { type Names, SubjectLink } from "../../shared/Said";
@@ -42,6 +43,20 @@ export function Review(props: { of: ReviewView; names: Names }) {
   );
 }
 
+/** The review, above what is replied to it. */
+export function Replying({ from: { detail }, children }: AroundProps) {
+  return (
+    <>
+      {detail?.view.type === "review" && (
+        <section className="sr-card">
+          <Review of={detail.view} names={detail.names} />
+        </section>
+      )}
+      {children}
+    </>
+  );
+}
+
 interface ReviewsProps {
   of: ReviewView[];
   /** The goods are ours, and we can sign. */
@@ -59,7 +74,12 @@ export function Reviews(props: ReviewsProps) {
           <li key={review.subject}>
             <Review of={review} names={props.names} />
             {props.ours && !review.reply && (
-              <Button size="compact-sm" variant="default" onClick={() => openForm(REPLY, review.subject)}>
+              <Button
+                data-testid="reply"
+                size="compact-sm"
+                variant="default"
+                onClick={() => openForm(REPLY, review.subject)}
+              >
                 {t(`actions.${REPLY}`)}
               </Button>
             )}

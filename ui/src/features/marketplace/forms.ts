@@ -7,6 +7,7 @@ import type { Field, Form, Start, Values } from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { document } from "./Document";
 import { pictures } from "./Pictures";
+import { Replying } from "./Reviews";
 import { stars } from "./Stars";
 
 const HOME = ["market"];
@@ -32,7 +33,7 @@ const PAGE: Field = {
       type: "list",
       of: [
         { path: "about", type: "select", options: MATTERS },
-        { path: "evidence", type: "subject", from: ["certificates", "lots"], optional: true },
+        { path: "evidence", type: "subject", from: ["certificates", "lots"], optional: true, wide: true },
         { path: "text", type: "local", wide: true },
       ],
     },
@@ -163,6 +164,7 @@ const replied: Form = {
   kind: "marketplace.review-answered",
   home: HOME,
   fields: [{ path: "text", type: "local", wide: true }],
+  Around: Replying,
   fixed: (from) => ({ review: subjectOf(from, "review") }),
 };
 

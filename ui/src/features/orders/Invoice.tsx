@@ -13,7 +13,7 @@ import { useSession } from "../../shared/session";
 import { Timeline } from "../../shared/Timeline";
 import { Turn } from "../../shared/Turn";
 import { confided, toPay } from "./start";
-import { NotFinal } from "./Terms";
+import { NotFinal, useBilled } from "./Terms";
 
 /** One payment: what the buyer says of it, and what who got the money says. */
 function Payment(props: { detail: Detail; of: PaymentView }) {
@@ -34,7 +34,7 @@ function Sum(props: { detail: Detail; view: InvoiceView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail, view } = props;
-  const amount = confided<Money>(detail, view.record, "amount");
+  const amount = useBilled(detail);
   const left = toPay(detail, view);
   if (!amount) return <p className="sr-soft sr-tight">{t("orders.amount-closed")}</p>;
   const part = left && left.amount > 0 && left.amount < amount.amount && view.standing !== "settled";

@@ -70,7 +70,7 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
   if (!view.contract) return null;
   const opened = contract.data?.view;
   const clauses = opened?.type === "contract" ? opened.clauses : [];
-  const running = clauses.filter((clause) => clause.now.outcome.share > 0);
+  const running = clauses.filter((clause) => clause.met > 0 || clause.now.outcome.share > 0);
   const value = valueIn(detail);
   return (
     <Section title={t("types.contract")} id="order-contract">
@@ -80,7 +80,7 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
           {contract.data && <RowStates row={contract.data.row} />}
         </li>
         {running.map((clause, n) => {
-          const { share } = clause.now.outcome;
+          const share = clause.now.outcome.share || clause.met;
           return (
             <li key={n}>
               <span>{f.local(clause.title)}</span>

@@ -2,6 +2,7 @@
 
 import { useTranslation } from "react-i18next";
 import type { Delivery, Detail, JsonValue, Money, Periods } from "../../api/generated";
+import { useCall } from "../../api/hooks";
 import { Banner, Facts, Section } from "../../components/Blocks";
 import { PriceTable } from "../../shared/Confided";
 import { pricedBy } from "../../shared/form/prices";
@@ -46,15 +47,25 @@ export function PricesClosed(props: { by: string }) {
   );
 }
 
+/** What an invoice asks for. Who lent money on it reads that in the request for the loan. */
+export function useBilled(detail: Detail | null): Money | undefined {
+  const view = invoiceOf({ detail });
+  const own = confided<Money>(detail, view?.record, "amount");
+  const loan = useCall(
+    { call: "open", subject: view?.pledged ?? "" },
+    { enabled: !own && Boolean(view?.pledged) },
+  ).data;
+  return own ?? (loan?.timeline[0]?.private?.amount as Money | undefined);
+}
+
 /** What an invoice asks for, above what is answered to it. */
 export function Asked(props: AroundProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail } = props.from;
   const view = invoiceOf(props.from);
+  const amount = useBilled(detail);
   if (!view || !detail) return props.children;
-  const amount = confided<Money>(detail, view.record, "amount");
-  // Who lent money on it reads what was paid, and not always what was asked for.
   const paid = confided<Money>(detail, props.said.payment as string | undefined, "amount");
   return (
     <>

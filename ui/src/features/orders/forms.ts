@@ -1,10 +1,11 @@
 // What can be said about orders, from the first question to the goods receipt, as forms. Invoices, payments and returns: settling.ts.
 
-import type { ListingView, Quantity } from "../../api/generated";
-import { inDays, nowHere } from "../../shared/form/assemble";
+import type { Change, ListingView, Prices, Quantity } from "../../api/generated";
+import { assemblePrivate, inDays, nowHere } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import type { Field, Form, Start, Values } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
+import { byValue, weighed } from "../../shared/value";
 import { answer, answerOf, change, changeOf } from "./Change";
 import { amountText, type Count, came, countedProducts } from "./Counted";
 import { AT, DELIVERY, LINES, NOTE, PERIODS, PRICES } from "./fields";
@@ -139,13 +140,22 @@ const changed: Form = {
   home: HOME,
   fields: [{ path: "change", type: "own", own: change }],
   private: [{ ...PRICES, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE],
+  beside: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
     const prices = pricesOf(from.detail, view) as unknown as Body | undefined;
     if (!view) return {};
-    return { change: changeOf(view), ...(prices && fill([PRICES], { prices } as Body, standing(from))) };
+    const contract = from.beside?.view;
+    const weighs = contract?.type === "contract" && contract.clauses.some(({ clause }) => byValue(clause));
+    return { change: changeOf(view), weighs, ...(prices && fill([PRICES], { prices } as Body, standing(from))) };
   },
-  fixed: about,
+  // Where the contract reckons by the value of goods, new lines say theirs.
+  fixed(from, values) {
+    const next = change.make(values.change, "change").value as unknown as Change | undefined;
+    if (!values.weighs || !next || !("lines" in next)) return about(from);
+    const prices = assemblePrivate([PRICES], values, next as unknown as Body).body.prices as unknown as Prices;
+    return { ...about(from), change: { lines: weighed(next.lines, prices) } } as unknown as Body;
+  },
 };
 
 const answered: Form = {

@@ -2,10 +2,10 @@
 
 import type { Detail, Money, OrderView, ReturnView } from "../../api/generated";
 import { present } from "../../shared/clock";
-import { inDays, nowHere, typed } from "../../shared/form/assemble";
+import { assemble, inDays, nowHere, typed } from "../../shared/form/assemble";
 import { less } from "../../shared/form/numbers";
 import type { Field, Form, Start, Values } from "../../shared/form/spec";
-import { typedMoney } from "../../shared/money";
+import { partOf, typedMoney } from "../../shared/money";
 import type { Body } from "../../shared/payload";
 import { amountText, type Count, goesBack } from "./Counted";
 import { AT, NOTE } from "./fields";
@@ -152,29 +152,32 @@ const agreed: Form = {
   Around: AskedBack,
 };
 
-/** What the goods of a return cost. */
-function refund(from: Start): Money | undefined {
+const REFUND: Field = { path: "refund", type: "share" };
+
+/** The chosen part of what the goods of the chosen return cost. */
+function refund(from: Start, values: Values): Money | undefined {
   const view = orderOf(from);
-  const back = view?.returns.find(isOpen);
+  const back = view?.returns.find((one) => one.record === values.request);
+  const share = assemble([REFUND], values).body.refund;
   const prices = pricesOf(from.detail, view);
-  if (!view || !back || !prices) return undefined;
+  if (!view || !back || !prices || typeof share !== "number") return undefined;
   const part = (line: OrderView["lines"][number]) => {
     const one = back.lines.find((given) => given.product === line.product);
     return one ? count(one.quantity) : 0;
   };
-  return { amount: worth(view, prices, part), currency: prices.currency };
+  return partOf({ amount: worth(view, prices, part), currency: prices.currency }, share);
 }
+
+const withRefund = (from: Start, values: Values): Values => ({ ...values, amount: money(refund(from, values)) });
 
 const refunded: Form = {
   kind: "marketplace.return-closed",
   home: ORDERS,
-  fields: [
-    requested(),
-    { path: "refund", type: "share" },
-    { path: "shipment", type: "subject", from: ["shipments"], optional: true },
-  ],
+  fields: [requested(), REFUND, { path: "shipment", type: "subject", from: ["shipments"], optional: true }],
   private: [{ ...AMOUNT, optional: true }],
-  start: (from) => ({ request: request(from), refund: "100", amount: money(refund(from)) }),
+  start: (from) => withRefund(from, { request: request(from), refund: "100" }),
+  follow: (from, before, next) =>
+    before.request === next.request && before.refund === next.refund ? next : withRefund(from, next),
   fixed: about,
   Around: AskedBack,
 };

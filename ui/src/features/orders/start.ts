@@ -5,7 +5,7 @@ import { minuteHere } from "../../shared/form/assemble";
 import { less } from "../../shared/form/numbers";
 import type { Start } from "../../shared/form/spec";
 import { partOf } from "../../shared/money";
-import { valueIn } from "../../shared/value";
+import { byValue, valueIn } from "../../shared/value";
 
 export const orderOf = (from: { detail: Detail | null }): OrderView | null =>
   from.detail?.view.type === "order" ? from.detail.view : null;
@@ -45,7 +45,8 @@ function takenOff({ detail, beside }: Start): number {
   const [contract, value] = [beside?.view, valueIn(detail)];
   if (contract?.type !== "contract" || !value) return 0;
   const off = contract.clauses.filter(({ clause, debtor }) => "due" in clause.when === (debtor === contract.buyer));
-  return off.reduce((sum, { met }) => sum + partOf(value, met).amount, 0);
+  // Goods that were not taken are not billed: their value does not go off a second time.
+  return off.filter(({ clause }) => !byValue(clause)).reduce((sum, { met }) => sum + partOf(value, met).amount, 0);
 }
 
 /** What is still to be invoiced: for the goods that were taken, before any came for all of them, with the freight. */

@@ -159,10 +159,14 @@ const inspected: Form = {
     { ...PLACE, optional: true },
     AT,
     { path: "inspector", type: "who", optional: true },
+    { path: "contract", type: "subject", from: ["contracts"], optional: true },
     { path: "note", type: "long", optional: true },
     { path: "certificate", type: "group", optional: true, of: CERTIFICATE },
   ],
-  start: (from) => ({ about: from.detail?.row.subject, at: nowHere() }),
+  start: ({ detail }) => ({
+    [detail?.view.type === "contract" ? "contract" : "about"]: detail?.row.subject,
+    at: nowHere(),
+  }),
 };
 
 const corrected: Form = {

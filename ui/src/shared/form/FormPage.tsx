@@ -267,7 +267,7 @@ function FormBody(props: BodyProps) {
   };
   useKeys({ "ctrl+enter": toReview }, !review);
   const change = (next: Values, files = attached) => {
-    setValues(next);
+    setValues(form.follow?.(start, values, next) ?? next);
     setAttached(files);
     setDirty(true);
     // What was refused is no longer what stands here.

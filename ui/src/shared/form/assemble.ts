@@ -132,7 +132,7 @@ function manyOf(field: Field, value: unknown): Made {
   const order = field.options;
   const list = order ? order.filter((option) => given.includes(option)) : [...new Set(given)].sort();
   // No subjects are none, and mostly not an empty list of them.
-  return list.length || field.empty || (field.optional && field.type !== "subjects") ? { value: [...list] } : {};
+  return list.length || field.empty ? { value: [...list] } : {};
 }
 
 function wordsOf(field: Field, value: unknown): Made {

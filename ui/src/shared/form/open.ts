@@ -1,5 +1,6 @@
 // Ways to the page of a form.
 
+import type { HomeEntry } from "../../api/generated";
 import type { Body } from "../payload";
 import { go, to } from "../route";
 
@@ -11,6 +12,12 @@ export const openPrepared = (kind: string, said: Body, from: PreparedFrom = {}):
   const { confided, ...rest } = from;
   go(["form", kind], { ...rest, said: JSON.stringify(said), confided: confided && JSON.stringify(confided) });
 };
+
+/** What a step of the sample's thread says. */
+export const threadKind = (step: HomeEntry): string => (step.values.kind ?? "").replace(/\.\d+$/, "");
+/** Opens its form as the story has it: the next steps look for its numbers. */
+export const openThread = (step: HomeEntry): void =>
+  go(["form", threadKind(step)], { about: step.subject, said: step.values.body, confided: step.values.private });
 
 export interface PreparedFrom {
   /** The subject it is about. */

@@ -312,7 +312,9 @@ export function LocalField(c: Control & { long?: boolean }) {
   const f = useFormats();
   const given = (c.value ?? {}) as Record<string, string>;
   const others = ["en", "zh", "de"].filter((tag) => tag !== f.language);
-  const [more, setMore] = useState(others.some((tag) => given[tag]));
+  const [more, setMore] = useState(false);
+  // Nothing is signed unseen, also after the language of the screen has changed.
+  if (!more && others.some((tag) => given[tag])) setMore(true);
   const put = (tag: string, text: string) => c.set({ ...given, [tag]: text });
   return (
     <div className="sr-stack">

@@ -144,6 +144,8 @@ export interface Form {
   beside?(detail: Detail): string | null | undefined;
   /** What stands in it at first, in the private fields too. */
   start?(from: Start): Values;
+  /** What stands in it after a change, where one field follows from others. */
+  follow?(from: Start, before: Values, next: Values): Values;
   /** Members that nobody types: the shipment it is about, the offer it answers. */
   fixed?(from: Start, values: Values): Body;
   /** Stands around the fields, and may say something beside each (`BesideContext`). */

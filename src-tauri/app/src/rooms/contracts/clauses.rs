@@ -30,9 +30,12 @@ pub(crate) fn templates(app: &App, order: &str) -> Result<Vec<Template>, UserErr
         .into_iter()
         .filter(|party| party.profile.roles.contains(&Role::Inspector))
         .filter_map(|party| party.party?.parse::<Party>().ok());
-    // Neither side inspects its own goods. Where nobody else is known, somebody stands there to be changed.
+    // Nobody inspects its own goods. Where no inspector is known the buyer stands there, to be changed.
     let stranger = inspectors.find(|party| !sides.contains(&Who::Party(*party)));
-    let inspector = stranger.unwrap_or_else(|| firm.party());
+    let inspector = stranger.unwrap_or_else(|| match sides[0] {
+        Who::Party(buyer) => buyer,
+        Who::Partner(_) => firm.party(),
+    });
     Ok(templates::templates(firm.clock.now(), by, inspector))
 }
 

@@ -1,5 +1,6 @@
 //! What a contract, and what is said under it, can cost and bring.
 
+use super::weights;
 use crate::call::Consequence;
 use crate::error::UserError;
 use crate::firm::Firm;
@@ -11,7 +12,7 @@ use systems::contracts::reckon::outcome;
 use systems::contracts::records::{Claimed, Clause, Condition, Owes, Side};
 use systems::contracts::state::{ContractState, Term};
 use systems::contracts::wording;
-use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Delivery};
+use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered};
 use systems::shared::goods::{LocalText, Who};
 use systems::shared::money::{Bps, Money};
 use systems::{Payload, State};
@@ -24,10 +25,14 @@ pub(crate) fn follows(firm: &Firm, us: &Party, payload: &Payload) -> Result<Vec<
     let subject = match payload {
         Payload::ContractOffered(record) => {
             let deal = Deal::of(firm, us, &record.order, [&record.buyer, &record.seller])?;
-            return Ok(deal.promised(record.clauses.iter(), record.by));
+            let mut lines = deal.promised(record.clauses.iter(), record.by);
+            let (counts, priced) = (weights::of(&record.lines), weights::priced(firm, &record.order)?);
+            lines.extend(weights::told(firm, record.clauses.iter(), &counts, priced)?);
+            return Ok(lines);
         }
         Payload::ContractAccepted(record) => record.contract.clone(),
         Payload::ContractClaimed(record) => record.contract.clone(),
+        Payload::ObligationMet(record) => record.contract.clone(),
         Payload::SettlementOffered(record) => record.contract.clone(),
         Payload::SettlementAccepted(record) => record.contract.clone(),
         _ => {
@@ -47,8 +52,10 @@ pub(crate) fn follows(firm: &Firm, us: &Party, payload: &Payload) -> Result<Vec<
         return Ok(Vec::new());
     };
     let deal = Deal::of(firm, us, order, [&contract.buyer, &contract.seller])?;
+    let clauses = || contract.terms.iter().map(|term| &term.clause);
     let said = match payload {
         Payload::ContractClaimed(record) => deal.claimed(contract, record, firm.clock.now()),
+        Payload::ObligationMet(record) => deal.met(contract, record.clause, firm.clock.now()),
         Payload::SettlementOffered(record) => contract.terms.iter().find_map(|term| {
             let claim = term.claim.as_ref().filter(|claim| claim.record == record.claim);
             claim.map(|_| deal.offered(term, record.share))
@@ -58,29 +65,33 @@ pub(crate) fn follows(firm: &Firm, us: &Party, payload: &Payload) -> Result<Vec<
             let offer = offer.filter(|offer| offer.record == record.offer)?;
             Some(deal.settled(term, offer.share))
         }),
-        Payload::ChangeOffered(_) | Payload::ChangeAnswered(_) => {
-            changed(payload).and_then(|(_, next)| deal.postponed(contract, next.by, firm.clock.now()))
-        }
+        Payload::ChangeAnswered(ChangeAnswered {
+            offer,
+            agreed: Some(Change::Lines(lines)),
+            ..
+        }) => weights::told(firm, clauses(), &weights::of(lines), Some(*offer))?,
+        Payload::ChangeOffered(_) | Payload::ChangeAnswered(_) => match changed(payload) {
+            Some((_, Change::Delivery(next))) => deal.postponed(contract, next.by, firm.clock.now()),
+            _ => None,
+        },
         _ => {
-            let clauses = contract.terms.iter().map(|term| &term.clause);
-            return Ok(deal.promised(clauses, contract.by));
+            let (mut lines, priced) = (deal.promised(clauses(), contract.by), weights::priced(firm, order)?);
+            lines.extend(weights::told(firm, clauses(), &contract.goods.shares, priced)?);
+            return Ok(lines);
         }
     };
     Ok(said.into_iter().collect())
 }
 
-/// The order whose delivery is to change, and to what.
-const fn changed(payload: &Payload) -> Option<(&Subject, &Delivery)> {
+/// The order that is to change, and how.
+const fn changed(payload: &Payload) -> Option<(&Subject, &Change)> {
     match payload {
-        Payload::ChangeOffered(ChangeOffered {
-            order,
-            change: Change::Delivery(next),
-        })
+        Payload::ChangeOffered(ChangeOffered { order, change })
         | Payload::ChangeAnswered(ChangeAnswered {
             order,
-            agreed: Some(Change::Delivery(next)),
+            agreed: Some(change),
             ..
-        }) => Some((order, next)),
+        }) => Some((order, change)),
         _ => None,
     }
 }
@@ -169,6 +180,18 @@ impl Deal {
         }
         let until = now.plus_millis(i64::from(contract.dispute_days) * DAY);
         Some(line("consequence.claim-open", [party, amount]).at("until", until))
+    }
+
+    /// What we say that we have, or let go.
+    fn met(&self, contract: &ContractState, clause: u8, now: Time) -> Option<Consequence> {
+        let term = contract.terms.get(usize::from(clause))?;
+        let amount = self.part(left(term, contract.to_meet(clause, now)?));
+        let values = [
+            ("clause", wording::title(&term.clause.when)),
+            ("party", self.party.clone()),
+            ("amount", amount),
+        ];
+        Some(line("consequence.clause-met", values))
     }
 
     /// A later day takes the place of the old one for what has run up by then too; only what both have settled on stays.

@@ -18,10 +18,10 @@ pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<C
     let subject = names::subject(contract)?;
     let unknown = || UserError::new("unknown-subject").at("contract").with("value", &subject);
     let entry = firm.node.entry(&subject)?.ok_or_else(unknown)?;
-    let (height, time) = as_of(&firm, height)?;
     // What is confirmed while we read is not in this entry.
     let mut heard = timeline::history(&firm, &subject)?;
     heard.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
+    let (height, time) = as_of(&firm, height, &heard)?;
     let Folded { records, then, now } = fold(&firm, &subject, &heard, height)?;
     let (then, now) = then.zip(now).ok_or_else(unknown)?;
     let told: Vec<Told<'_>> = heard.iter().take(records.len()).map(Heard::told).collect();
@@ -39,13 +39,19 @@ pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<C
     })
 }
 
-/// A height with its witnessed time.
-fn as_of(firm: &Firm, height: Option<u32>) -> Result<(u64, Time), UserError> {
+/// A height with its witnessed time. A member's desktop does not keep every header: there it is that of the contract's last record until then.
+fn as_of(firm: &Firm, height: Option<u32>, heard: &[Heard]) -> Result<(u64, Time), UserError> {
     let newest = firm.node.head().map_or(0, |head| head.height);
     let height = height.map_or(newest, u64::from);
     let unknown = || UserError::new("unknown-block").at("height").with("value", height);
-    let block = firm.node.block(height)?.ok_or_else(unknown)?;
-    Ok((height, block.header.time))
+    if let Some(block) = firm.node.block(height)? {
+        return Ok((height, block.header.time));
+    }
+    let last = heard
+        .iter()
+        .rfind(|heard| heard.stored.height <= height && height <= newest);
+    last.map(|last| (last.stored.height, last.stored.time))
+        .ok_or_else(unknown)
 }
 
 /// What records make of a contract.

@@ -5,6 +5,7 @@ use crate::firm::Firm;
 use crate::timeline::{self, Heard};
 use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -57,7 +58,8 @@ impl File {
     fn open(firm: &Firm, party: Party) -> Result<Self, UserError> {
         let subject = subject(&party)?;
         let kept = firm.node.folded(&subject, &code()).unwrap_or_default();
-        let Some(mut kept) = kept.and_then(|body| serde_json::from_slice::<Self>(&body).ok()) else {
+        let Some(mut kept) = kept.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
+        else {
             return Ok(Self::new(party));
         };
         let last = firm.node.history(&subject, kept.count.saturating_sub(1), 1)?;
@@ -198,15 +200,33 @@ impl<'a> AsOfBlock<'a> {
         if let Some(known) = self.partners.borrow().get(party) {
             return known.clone();
         }
-        let partners = match self.file(party) {
-            Ok(file) => file.profile.partners(),
-            Err(error) => {
-                self.failed.borrow_mut().get_or_insert(error);
-                Vec::new()
-            }
-        };
+        let partners = self.settled_with(party).unwrap_or_else(|error| {
+            self.failed.borrow_mut().get_or_insert(error);
+            Vec::new()
+        });
         self.partners.borrow_mut().insert(*party, partners.clone());
         partners
+    }
+
+    /// Of others a score needs only this, so it is kept apart, under the party: a long file is not opened until it has grown.
+    fn settled_with(&self, party: &Party) -> Result<Vec<Party>, UserError> {
+        let (node, key) = (&self.firm.node, Subject::party(party));
+        let entry = node.entry(&subject(party)?)?;
+        let Some(entry) = entry.filter(|entry| entry.count >= FEW && entry.changed <= self.height) else {
+            return Ok(self.file(party)?.profile.partners());
+        };
+        let code = format!("{} {} {}", code(), entry.count, entry.changed);
+        let kept = node.folded(&key, &code).unwrap_or_default();
+        if let Some(partners) = kept.and_then(|body| serde_json::from_slice(&body).ok()) {
+            return Ok(partners);
+        }
+        let file = self.file(party)?;
+        let partners = file.profile.partners();
+        if file.missing.is_empty() && file.count == entry.count {
+            // What cannot be kept is found again.
+            let _kept = node.keep_folded(&key, &code, json!(partners).to_string().as_bytes());
+        }
+        Ok(partners)
     }
 
     /// What was needed and is not here; what was needed first comes first.

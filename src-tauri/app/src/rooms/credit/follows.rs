@@ -6,10 +6,11 @@ use crate::error::UserError;
 use crate::firm::Firm;
 use crate::papers::values;
 use crate::rooms::follows::{billed, line, worth};
+use crate::rooms::paper::confided;
 use crate::{detail, names};
 use ledger::{Subject, Time};
 use systems::Payload;
-use systems::credit::records::FinanceAccepted;
+use systems::credit::records::{FinanceAccepted, FinanceOffered};
 use systems::shared::goods::{LocalText, Who};
 use systems::shared::money::Bps;
 
@@ -32,6 +33,21 @@ pub(crate) fn follows(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>
             let values = called(firm, &guarantor, &record.contract, view.cap)?;
             Ok(vec![line("consequence.guarantee-accepted", values).at("until", until)])
         }
+        Payload::GuaranteeCalled(record) => {
+            let (Some(View::Guarantee(view)), Some(guarantor)) =
+                (detail::view_ahead(firm, &record.guarantee)?, record.guarantee.owner())
+            else {
+                return Ok(Vec::new());
+            };
+            let values = called(
+                firm,
+                &Who::Party(guarantor),
+                &names::subject(&view.contract)?,
+                record.share,
+            )?;
+            Ok(vec![line("consequence.guarantee-called", values)])
+        }
+        Payload::FinanceOffered(record) => offered(firm, record),
         Payload::FinanceAccepted(record) => taken(firm, record),
         _ => Ok(Vec::new()),
     }
@@ -46,6 +62,20 @@ fn called(firm: &Firm, with: &Who, contract: &Subject, cap: Bps) -> Result<[(&'s
         ("party", names::who(firm, with)?),
         ("amount", values::part(cap, value.as_ref())),
     ])
+}
+
+/// What a lender offers, of the amount that the request passes on.
+fn offered(firm: &Firm, record: &FinanceOffered) -> Result<Vec<Consequence>, UserError> {
+    let asked = super::report::founding(firm, &record.finance)?;
+    let amount = asked
+        .map(|asked| confided(firm, &asked.id(), "amount"))
+        .transpose()?
+        .flatten();
+    let told = amount.map(|amount| {
+        let [advance, fee] = [record.advance, record.fee].map(|share| values::part(share, Some(&amount)));
+        line("consequence.loan-offered", [("amount", advance), ("fee", fee)])
+    });
+    Ok(told.into_iter().collect())
 }
 
 /// A lender's offer is taken.

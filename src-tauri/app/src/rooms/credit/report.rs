@@ -103,7 +103,7 @@ fn asked(firm: &Firm, inquiry: &Subject) -> Result<(Party, AsOf), UserError> {
 
 /// A report to give away, which nobody can take back: there is none as long as something that it rests on is still to come. All of that is
 /// asked for, a few at a time.
-pub(super) fn whole(firm: &Firm, party: &Party, as_of: AsOf) -> Result<CreditReport, UserError> {
+pub(crate) fn whole(firm: &Firm, party: &Party, as_of: AsOf) -> Result<CreditReport, UserError> {
     let (report, mut missing) = reckon(firm, party, as_of)?;
     let count = u32::try_from(missing.len()).unwrap_or(u32::MAX);
     missing.truncate(FOLLOWED as usize);
@@ -193,7 +193,7 @@ pub(crate) fn made(firm: &Firm, payload: &Payload) -> Result<Private, UserError>
 }
 
 /// The record that founded a subject, confirmed or not.
-fn founding(firm: &Firm, subject: &Subject) -> Result<Option<Record>, UserError> {
+pub(super) fn founding(firm: &Firm, subject: &Subject) -> Result<Option<Record>, UserError> {
     if let Some(first) = firm.node.history(subject, 0, 1)?.into_iter().next() {
         return Ok(Some(first.record));
     }

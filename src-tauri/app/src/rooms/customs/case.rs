@@ -1,5 +1,7 @@
 //! What speaks against a consignment: the same for who declares it and for who decides.
 
+use super::enclosed::Enclosed;
+use super::filings::{earlier, filings, undecided};
 use super::papers::{self, Carried, Side};
 use crate::App;
 use crate::call::{
@@ -49,24 +51,19 @@ pub(crate) fn check(
         (Some(typed), _) => Ok(vec![of_typed(&firm, typed)?]),
         (None, Some(filing)) => {
             let view = super::find(&firm, filing)?;
-            let theirs = papers::filings(&firm, &view.owner)?;
+            let theirs = filings(&firm, &view.owner)?;
             Ok(vec![of_filing(&firm, &view, &theirs, true)?])
         }
-        (None, None) => waiting(&firm, &papers::filings(&firm, "")?),
+        (None, None) => waiting(&firm, &filings(&firm, "")?),
     }
 }
 
 /// The cases on which we have to say something, the gravest first; of equal ones those that have waited longest. The newest filings tell of
-/// appeals against what was decided, and of what the same firms declared before.
+/// what the same firms declared before.
 fn waiting(firm: &Firm, newest: &[FilingView]) -> Result<Vec<CustomsCase>, UserError> {
     let us = firm.acting().party;
-    let undecided = papers::undecided(firm, &us)?;
-    let appealed = newest.iter().filter(|view| {
-        let ours = view.declaration.authority == Some(us);
-        ours && super::has_ended(view) && !super::open_appeals(view).is_empty()
-    });
     let mut cases = Vec::new();
-    for view in undecided.iter().chain(appealed) {
+    for view in &undecided(firm, &us)? {
         cases.push(of_filing(firm, view, newest, false)?);
     }
     let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
@@ -86,9 +83,10 @@ fn of_typed(firm: &Firm, typed: &FilingTyped) -> Result<CustomsCase, UserError> 
     declared.date = Some(today);
     let side = declared.regime.map_or(Side::Europe, Side::of);
     let us = firm.acting().party.to_string();
-    let ours = papers::filings(firm, &us)?;
-    let mut papers = Carried::find(firm, typed.shipment.as_str(), side)?.with(firm, declared)?;
-    papers.earlier = papers::earlier(firm, &ours, &us, side)?;
+    let ours = filings(firm, &us)?;
+    let earlier = earlier(firm, &declared, &ours, &us, None)?;
+    let papers = Carried::find(firm, typed.shipment.as_str(), side, &Enclosed::default())?.with(firm, declared)?;
+    let papers = Papers { earlier, ..papers };
     let findings = findings(&papers);
     let choices = typed.landing.clone().unwrap_or_default();
     Ok(CustomsCase {
@@ -143,10 +141,17 @@ pub(super) fn second_look(firm: &Firm, payload: &Payload, private: Option<&Priva
 /// The papers of a filing, with what the same firm declared before.
 pub(super) fn papers_of(firm: &Firm, view: &FilingView, all: &[FilingView]) -> Result<(Carried, Papers), UserError> {
     let side = Side::of(view.declaration.regime);
-    let carried = Carried::find(firm, &view.shipment, side)?;
-    let mut papers = carried.with(firm, papers::declared(firm, view)?)?;
-    papers.earlier = papers::earlier(firm, all, &view.owner, side)?;
-    Ok((carried, papers))
+    let carried = Carried::find(firm, &view.shipment, side, &Enclosed::with(firm, view)?)?;
+    let (declared, made) = (papers::declared(firm, view)?, view.versions.last());
+    let earlier = earlier(
+        firm,
+        &declared,
+        all,
+        &view.owner,
+        made.map(|version| version.at.as_str()),
+    )?;
+    let papers = carried.with(firm, declared)?;
+    Ok((carried, Papers { earlier, ..papers }))
 }
 
 fn of_filing(firm: &Firm, view: &FilingView, all: &[FilingView], whole: bool) -> Result<CustomsCase, UserError> {
@@ -232,7 +237,7 @@ fn file(firm: &Firm, view: &FilingView, carried: &Carried, papers: Papers) -> Re
 fn landed(papers: &Papers, choices: &LandingChoices, day: Day) -> Option<Landed> {
     let mut papers = papers.clone();
     let declaration = papers.declaration.as_mut()?;
-    if let Some(rate) = choices.euro.filter(|_| declaration.currency.as_deref() != Some("EUR")) {
+    if let Some(rate) = declaration.in_euros(1.into()) {
         let totals = declaration.lines.iter_mut().map(|line| &mut line.total);
         for amount in totals.chain([&mut declaration.goods, &mut declaration.freight]) {
             *amount = amount.map(|amount| amount.times(rate));
@@ -249,7 +254,10 @@ fn landed(papers: &Papers, choices: &LandingChoices, day: Day) -> Option<Landed>
     for line in &mut consignment.goods {
         line.rate = choices.rates.get(&line.tariff).copied();
     }
-    Some(duty::landed(&consignment, day, Packs::shipped()))
+    let packs = Packs::shipped();
+    consignment
+        .enters_the_union(packs)
+        .then(|| duty::landed(&consignment, day, packs))
 }
 
 /// A certificate of this ledger as it stood when the goods were declared, and as it stands now.
@@ -344,6 +352,18 @@ mod tests {
         let cases = waiting(&app.firm().unwrap(), &[]).unwrap();
         let rows = cases.iter().flat_map(|case| &case.row);
         let numbers: Vec<&str> = rows.map(|row| row.number.as_str()).collect();
-        assert_eq!(json!(numbers), json!([drawn["body"]["number"]]));
+        assert_eq!(
+            json!(numbers),
+            json!([drawn["body"]["number"], "RB-0117"]),
+            "the second is appealed"
+        );
+        // Nor is the one that has used its waybill, which is not to blame for that.
+        let again = |at: usize| {
+            cases[at]
+                .findings
+                .iter()
+                .any(|found| found.finding.check == "transport")
+        };
+        assert_eq!([again(0), again(1)], [true, false]);
     }
 }

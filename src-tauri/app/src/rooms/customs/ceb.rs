@@ -28,7 +28,7 @@ pub(crate) fn export(app: &App, filing: &str, given: Option<Particulars>) -> Res
         Some(given) => {
             let at = firm.clock.now();
             let given = Particulars { at, ..given };
-            firm.desk.put(SPACE, KEPT, &json!(given))?;
+            remember(&firm, &given)?;
             given
         }
         None => proposed(&firm, &carried, &papers)?,
@@ -52,6 +52,11 @@ pub(crate) fn export(app: &App, filing: &str, given: Option<Particulars>) -> Res
         problems,
         files,
     })
+}
+
+/// These are proposed the next time.
+pub(crate) fn remember(firm: &Firm, particulars: &Particulars) -> Result<(), UserError> {
+    Ok(firm.desk.put(SPACE, KEPT, &json!(particulars))?)
 }
 
 fn file(document: Document) -> FileMade {

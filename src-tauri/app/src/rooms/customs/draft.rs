@@ -1,17 +1,20 @@
 //! A declaration drawn from order, shipment and trace, so that nothing is typed twice. Each cell says where it comes from, and what nobody has
 //! said yet is named.
 
-use super::goods::Goods;
+use super::enclosed::Enclosed;
+use super::filings::filings;
+use super::goods::{Goods, founding};
 use super::papers::{self, Carried, Side, named};
 use crate::App;
 use crate::call::{DrawnCell, ExportWays, FilingDraft};
 use crate::error::UserError;
 use crate::firm::Firm;
-use crate::names;
 use crate::rooms::paper::confided;
+use crate::{names, timeline};
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
+use systems::Payload;
 use systems::customs::duty::modes::{Sale, choose};
 use systems::customs::formats;
 use systems::customs::packs::{Buyer, Packs};
@@ -35,6 +38,8 @@ struct Drawing<'a> {
     carried: Carried,
     regime: Regime,
     side: Side,
+    /// The newest record that packed goods.
+    packing: Option<Hash>,
     cells: Vec<DrawnCell>,
     missing: Vec<String>,
 }
@@ -47,9 +52,12 @@ pub(crate) fn draft(app: &App, shipment: &str, regime: Option<Regime>) -> Result
         Some(regime) => Side::of(regime),
         None => home(&firm, &us)?,
     };
-    let carried = Carried::find(&firm, shipment, side)?;
+    let carried = Carried::find(&firm, shipment, side, &Enclosed::default())?;
     let regime = regime.unwrap_or_else(|| fitting(&carried, side));
+    let heard = timeline::history(&firm, &names::subject(shipment)?)?;
+    let packing = heard.iter().rfind(|heard| matches!(heard.payload, Payload::Packed(_)));
     let mut drawing = Drawing {
+        packing: packing.map(|heard| heard.stored.record.id()),
         firm: &firm,
         carried,
         regime,
@@ -159,7 +167,7 @@ impl Drawing<'_> {
 
     /// The persons of our earlier filings, newest first: what was typed there once.
     fn remembered(&self, us: &Party) -> Result<Vec<Persons>, UserError> {
-        let ours = papers::filings(self.firm, &us.to_string())?;
+        let ours = filings(self.firm, &us.to_string())?;
         let same = ours
             .iter()
             .filter(|filing| Side::of(filing.declaration.regime) == self.side);
@@ -179,6 +187,7 @@ impl Drawing<'_> {
         );
         let mut person = |who: &Who, cell: &str, pick: fn(&Persons) -> Option<&Named>| {
             let mut person = named(self.firm, who, self.side)?;
+            let (said, addressed) = (founding(self.firm, &names::subject_of(who))?, person.address.is_some());
             let before = remembered
                 .iter()
                 .filter_map(pick)
@@ -188,8 +197,12 @@ impl Drawing<'_> {
                 person.phone = person.phone.or(before.phone);
                 person.address = person.address.or(before.address);
             }
-            self.cell(&format!("{cell}.name"), None, person.name.is_some());
-            self.cell(&format!("{cell}.address"), None, person.address.is_some());
+            self.cell(&format!("{cell}.name"), said, person.name.is_some());
+            self.cell(
+                &format!("{cell}.address"),
+                said.filter(|_| addressed),
+                person.address.is_some(),
+            );
             Ok::<_, UserError>(person)
         };
         let exporter = person(&consignor, "exporter", |persons| persons.exporter.as_ref())?;
@@ -198,6 +211,7 @@ impl Drawing<'_> {
             exporter: Some(exporter),
             consignee: Some(consignee),
             consumer: Some(matches!(self.regime, Regime::EuH7 | Regime::Cn9610)),
+            euro: None,
             ioss: remembered
                 .iter()
                 .find_map(|persons| persons.ioss.clone())
@@ -249,8 +263,8 @@ impl Drawing<'_> {
         let packed: Option<i64> = self.carried.goods.iter().map(|line| line.gross).sum();
         let gross = waybill.gross.and_then(|gross| gross.minor(3)).or(packed);
         self.cell("transport_document", waybill.record, waybill.number.is_some());
-        self.cell("packages", waybill.record, waybill.packages.is_some());
-        self.cell("gross", waybill.record, gross.is_some());
+        self.cell("packages", self.packing, waybill.packages.is_some());
+        self.cell("gross", self.packing, gross.is_some());
         // Where there is one authority there is no choice.
         let authority = match authorities {
             [only] => Some(only.to_string()),
@@ -286,7 +300,7 @@ impl Drawing<'_> {
             .papers
             .certificates
             .iter()
-            .filter(|paper| covers(paper, &product.subject));
+            .filter(|paper| paper.holds(Day::of(self.firm.clock.now())) && covers(paper, &product.subject));
         let mut certificates: Vec<String> = valid.filter_map(|paper| paper.number.clone()).collect();
         certificates.sort_unstable();
         certificates.truncate(CERTIFICATES);
@@ -295,9 +309,9 @@ impl Drawing<'_> {
             ("tariff", defined, product.hs.is_some()),
             ("description", defined, !description.is_empty()),
             ("origin", made.or(listed), line.origin.is_some()),
-            ("quantity", made, true),
+            ("quantity", self.packing.or(made), true),
             ("net", defined, line.net.is_some()),
-            ("gross", made, line.gross.is_some()),
+            ("gross", self.packing, line.gross.is_some()),
             ("merchant", listed.or(defined), true),
             ("manufacturer", listed, identifiers.manufacturer.is_some()),
         ];
@@ -360,7 +374,7 @@ fn description(name: &LocalText, more: Option<&LocalText>, side: Side) -> String
 /// A certificate of this ledger that the line can name.
 fn covers(paper: &Certificate, product: &str) -> bool {
     let number = paper.number.as_deref().unwrap_or_default();
-    let ours = number.starts_with("certificate:") && paper.revoked != Some(true);
+    let ours = number.starts_with("certificate:");
     ours && paper.covers.iter().any(|covered| covered == product)
 }
 

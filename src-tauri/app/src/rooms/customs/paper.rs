@@ -1,7 +1,8 @@
 //! A customs case as a paper: with the evidence in it, it is all that an officer without a network needs.
 
 use super::case::{findings, origins, papers_of};
-use super::papers::{filings, id};
+use super::filings::filings;
+use super::papers::id;
 use crate::call::View;
 use crate::error::UserError;
 use crate::firm::Firm;
@@ -30,7 +31,7 @@ pub(crate) fn case(firm: &Firm, view: &FilingView) -> Result<Filled, UserError> 
             .get("filing")
             .is_some_and(|about| *about == view.subject);
         let shown = match &heard.payload {
-            Payload::FilingMade(_) | Payload::FilingAmended(_) => vec!["persons", "values"],
+            Payload::FilingMade(_) | Payload::FilingAmended(_) => vec![crate::private::ENCLOSED, "persons", "values"],
             Payload::DocumentSupplied(_) => vec!["note"],
             _ if ours => Vec::new(),
             _ => continue,

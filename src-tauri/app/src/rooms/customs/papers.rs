@@ -1,6 +1,7 @@
 //! The papers of a consignment as the ledger has them, each apart: the ground of checks, forms and exports. What is confided to others is
 //! left out.
 
+use super::enclosed::Enclosed;
 use super::goods::{self, Goods, country, founding};
 use crate::call::View;
 use crate::error::UserError;
@@ -8,33 +9,19 @@ use crate::firm::Firm;
 use crate::rooms::paper::confided;
 use crate::words::Language;
 use crate::{detail, names, timeline};
-use ledger::{Hash, Party, Subject, Time};
-use node::RowQuery;
+use ledger::{Hash, Subject, Time};
+use std::collections::BTreeSet;
+use systems::Payload;
 use systems::customs::papers::{
-    Certificate, Day, Decimal, Declared, Earlier, Named, Order, OrderLine, Packed, Papers, Payment, Waybill,
+    Certificate, Day, Decimal, Declared, Named, Order, OrderLine, Packed, Papers, Payment, Waybill,
 };
 use systems::customs::records::Regime;
-use systems::customs::view::{FilingStatus, FilingView};
+use systems::customs::view::FilingView;
 use systems::logistics::view::ShipmentView;
 use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::{Quantity, Who};
 use systems::shared::money::{Money, Prices, minor_digits};
 use systems::view::OrderView;
-use systems::{Payload, State};
-
-/// Filings looked through at once, also for earlier ones of the same firm, and how many of these are compared.
-const FILINGS: u32 = 200;
-const EARLIER: usize = 50;
-/// Where an authority has not had its last word …
-const OPEN: [FilingStatus; 5] = [
-    FilingStatus::Waiting,
-    FilingStatus::Requested,
-    FilingStatus::Inspected,
-    FilingStatus::Held,
-    FilingStatus::Detained,
-];
-/// … and how many cases of each it has on its desk at a time.
-const CASES: usize = 100;
 
 /// At which border a declaration is made: papers name firms by the registers of that side.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -106,23 +93,15 @@ pub(super) fn named(firm: &Firm, who: &Who, side: Side) -> Result<Named, UserErr
 }
 
 impl Carried {
-    pub(super) fn find(firm: &Firm, shipment: &str, side: Side) -> Result<Self, UserError> {
+    pub(super) fn find(firm: &Firm, shipment: &str, side: Side, enclosed: &Enclosed) -> Result<Self, UserError> {
         let subject = names::subject(shipment)?;
         let Some(View::Shipment(shipment)) = detail::view(firm, &subject)? else {
             return Err(UserError::new("unknown-subject").at("shipment").with("value", subject));
         };
-        let told = firm.node.entry(&subject)?.map(|entry| entry.state.tells().to_vec());
-        let told = told
-            .into_iter()
-            .flatten()
-            .filter(|told| told.as_str().starts_with("order:"));
-        let (mut orders, mut papers) = (Vec::new(), Papers::default());
-        for order in told {
-            if let Some(View::Order(view)) = detail::view(firm, &order)? {
-                papers.orders.push(ordered(firm, &order, &view, side)?);
-                papers.payments.extend(payments(firm, &view, side)?);
-                orders.push(view);
-            }
+        let (orders, mut papers) = (orders(firm, &subject)?, Papers::default());
+        for order in &orders {
+            papers.orders.push(ordered(firm, order, side, enclosed)?);
+            papers.payments.extend(payments(firm, order, side, enclosed)?);
         }
         papers.waybill = Some(waybill(firm, &subject, &shipment, &orders, side)?);
         let mut goods = goods::packed(firm, &shipment.packages)?;
@@ -130,12 +109,7 @@ impl Carried {
         if goods.is_empty() {
             goods = goods::ordered(firm, &orders)?;
         }
-        for line in &goods {
-            let product = names::subject(&line.product.view.subject)?;
-            for covered in std::iter::once(&product).chain(&line.lots) {
-                certificates(firm, covered, &product, &mut papers.certificates)?;
-            }
-        }
+        papers.certificates = certified(firm, &goods)?;
         Ok(Self {
             shipment,
             orders,
@@ -167,11 +141,23 @@ impl Carried {
     }
 }
 
+/// The orders whose goods a shipment carries.
+pub(super) fn orders(firm: &Firm, shipment: &Subject) -> Result<Vec<OrderView>, UserError> {
+    let (state, mut orders) = (firm.state(shipment), Vec::new());
+    let told = state.iter().flat_map(|state| state.tells());
+    for order in told.filter(|told| told.as_str().starts_with("order:")) {
+        if let Some(View::Order(view)) = detail::view(firm, order)? {
+            orders.push(view);
+        }
+    }
+    Ok(orders)
+}
+
 /// What was ordered, and for how much.
-fn ordered(firm: &Firm, subject: &Subject, order: &OrderView, side: Side) -> Result<Order, UserError> {
+fn ordered(firm: &Firm, order: &OrderView, side: Side, enclosed: &Enclosed) -> Result<Order, UserError> {
     let record = order.prices.as_deref().and_then(id);
     let prices: Option<Prices> = record
-        .map(|record| confided(firm, &record, "prices"))
+        .map(|record| enclosed.read(firm, &record, "prices"))
         .transpose()?
         .flatten();
     let sum = |pick: fn(&Prices) -> i64| prices.as_ref().map(|prices| money(pick(prices), &prices.currency));
@@ -194,7 +180,7 @@ fn ordered(firm: &Firm, subject: &Subject, order: &OrderView, side: Side) -> Res
     Ok(Order {
         record: match record {
             Some(record) => Some(record),
-            None => founding(firm, subject)?,
+            None => founding(firm, &names::subject(&order.subject)?)?,
         },
         number: Some(order.number.clone()),
         buyer: Some(named(firm, &order.buyer, side)?),
@@ -209,11 +195,11 @@ fn ordered(firm: &Firm, subject: &Subject, order: &OrderView, side: Side) -> Res
 }
 
 /// What the buyer says to have paid.
-fn payments(firm: &Firm, order: &OrderView, side: Side) -> Result<Vec<Payment>, UserError> {
+fn payments(firm: &Firm, order: &OrderView, side: Side, enclosed: &Enclosed) -> Result<Vec<Payment>, UserError> {
     let mut found = Vec::new();
     let reported = order.invoices.iter().flat_map(|invoice| &invoice.payments);
     for record in reported.filter_map(|payment| id(payment.record.as_deref()?)) {
-        let paid: Option<Money> = confided(firm, &record, "amount")?;
+        let paid: Option<Money> = enclosed.read(firm, &record, "amount")?;
         found.push(Payment {
             record: Some(record),
             order: Some(order.number.clone()),
@@ -269,28 +255,53 @@ fn packed(line: &Goods) -> Packed {
     }
 }
 
-/// Certificates of a product or lot, from what was said of it.
-fn certificates(
-    firm: &Firm,
-    goods: &Subject,
-    product: &Subject,
-    found: &mut Vec<Certificate>,
-) -> Result<(), UserError> {
-    let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
-        let product = product.to_string();
-        match found.iter_mut().find(|known| known.number.as_ref() == Some(&number)) {
-            Some(known) if known.covers.contains(&product) => {}
-            Some(known) => known.covers.push(product),
-            None => found.push(Certificate {
-                record: Some(record),
-                number: Some(number),
-                standard: Some(standard.to_owned()),
-                from: Some(Day::of(from)),
-                until: Some(Day::of(until)),
-                revoked: None,
-                covers: vec![product],
-            }),
+/// Certificates of the goods. One of a lot speaks for its product only where each other lot of it has one by the same standard.
+fn certified(firm: &Firm, goods: &[Goods]) -> Result<Vec<Certificate>, UserError> {
+    let (today, mut found) = (Day::of(firm.clock.now()), Vec::<Certificate>::new());
+    let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
+    for product in products {
+        let lines = goods.iter().filter(|line| line.product.view.subject == *product);
+        let lots = lines.flat_map(|line| &line.lots).map(|lot| certificates(firm, lot));
+        let lots = lots.collect::<Result<Vec<_>, _>>()?;
+        for paper in certificates(firm, &names::subject(product)?)?
+            .iter()
+            .chain(of_all(&lots, today))
+        {
+            match found.iter_mut().find(|known| known.number == paper.number) {
+                Some(known) if known.covers.contains(product) => {}
+                Some(known) => known.covers.push(product.clone()),
+                None => found.push(Certificate {
+                    covers: vec![product.clone()],
+                    ..paper.clone()
+                }),
+            }
         }
+    }
+    Ok(found)
+}
+
+/// Of the certificates of lots those beside which no lot is without: it has the same, or one as good.
+fn of_all(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<Item = &Certificate> {
+    lots.iter().flatten().filter(move |paper| {
+        let as_good = |other: &Certificate| {
+            other.number == paper.number || (other.standard == paper.standard && other.holds(today))
+        };
+        lots.iter().all(|lot| lot.iter().any(as_good))
+    })
+}
+
+/// Certificates of a product or lot, from what was said of it.
+fn certificates(firm: &Firm, goods: &Subject) -> Result<Vec<Certificate>, UserError> {
+    let mut found = Vec::new();
+    let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
+        found.push(Certificate {
+            record: Some(record),
+            number: Some(number),
+            standard: Some(standard.to_owned()),
+            from: Some(Day::of(from)),
+            until: Some(Day::of(until)),
+            ..Certificate::default()
+        });
     };
     let mut revoked = Vec::new();
     for heard in timeline::history(firm, goods)? {
@@ -311,12 +322,12 @@ fn certificates(
             _ => {}
         }
     }
-    for known in found.iter_mut() {
+    for known in &mut found {
         if known.number.as_ref().is_some_and(|number| revoked.contains(number)) {
             known.revoked = Some(true);
         }
     }
-    Ok(())
+    Ok(found)
 }
 
 /// A certificate that is not of the goods packed.
@@ -334,71 +345,6 @@ fn other_certificate(firm: &Firm, subject: &str) -> Result<Option<Certificate>, 
         revoked: Some(view.revoked.is_some()),
         covers: view.scope,
     }))
-}
-
-/// A page of filings, by when something last happened to them.
-fn page(firm: &Firm, query: RowQuery) -> Result<Vec<Subject>, UserError> {
-    let query = RowQuery {
-        types: vec!["filing".to_owned()],
-        sort: "at".to_owned(),
-        limit: FILINGS,
-        now: firm.clock.now().to_string(),
-        ..query
-    };
-    let rows = firm.node.rows(&query)?.rows;
-    rows.iter().map(|row| names::subject(&row.subject)).collect()
-}
-
-fn filing(firm: &Firm, subject: &Subject) -> Result<Option<FilingView>, UserError> {
-    Ok(match detail::view(firm, subject)? {
-        Some(View::Filing(view)) => Some(*view),
-        _ => None,
-    })
-}
-
-/// The newest filings of a party (did:key), or of all where it is empty.
-pub(super) fn filings(firm: &Firm, by: &str) -> Result<Vec<FilingView>, UserError> {
-    let newest = RowQuery {
-        by: by.to_owned(),
-        descending: true,
-        ..RowQuery::default()
-    };
-    let mut found = Vec::new();
-    for subject in page(firm, newest)? {
-        found.extend(filing(firm, &subject)?);
-    }
-    Ok(found)
-}
-
-/// Filings on which an authority has something to say, the quietest first: whatever else moves, none of them is forgotten.
-pub(super) fn undecided(firm: &Firm, authority: &Party) -> Result<Vec<FilingView>, UserError> {
-    let mut found = Vec::new();
-    for status in OPEN {
-        let (mut offset, most) = (0, found.len() + CASES);
-        loop {
-            let quietest = RowQuery {
-                chip: status.word(),
-                offset,
-                ..RowQuery::default()
-            };
-            let subjects = page(firm, quietest)?;
-            for subject in &subjects {
-                // Whoever keeps whole blocks has the cases of every authority.
-                let ours = firm.state(subject).is_some_and(|state| match &*state {
-                    State::Filing(filing) => filing.authority == Some(*authority),
-                    _ => false,
-                });
-                if ours && found.len() < most {
-                    found.extend(filing(firm, subject)?);
-                }
-            }
-            if found.len() == most || subjects.len() < FILINGS as usize {
-                break;
-            }
-            offset += FILINGS;
-        }
-    }
-    Ok(found)
 }
 
 /// What a filing declares, with what of it is confided to us.
@@ -421,30 +367,25 @@ pub(super) fn declared(firm: &Firm, filing: &FilingView) -> Result<Declared, Use
     })
 }
 
-/// What the same firm declared before at the same border, among these, newest first.
-pub(super) fn earlier(
-    firm: &Firm,
-    filings: &[FilingView],
-    declarant: &str,
-    side: Side,
-) -> Result<Vec<Earlier>, UserError> {
-    let stands = |filing: &&FilingView| {
-        let ended = matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused);
-        filing.owner == declarant && !ended && Side::of(filing.declaration.regime) == side
-    };
-    let mut found = Vec::new();
-    for filing in filings.iter().filter(stands).take(EARLIER) {
-        let said = declared(firm, filing)?;
-        let euros = said.goods.filter(|_| said.currency.as_deref() == Some("EUR"));
-        found.push(Earlier {
-            record: said.record,
-            number: said.number,
-            date: said.date,
-            transport_document: said.transport_document,
-            order: None,
-            consignee: said.consignee,
-            euros,
-        });
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn one_certified_lot_does_not_speak_for_the_others() {
+        let paper = |number, standard, until| json!({"number": number, "standard": standard, "until": until});
+        let good = paper("A", "EN 71-3", "2027-01-01");
+        for (other, speaks) in [
+            (json!([good]), true),
+            (json!([paper("B", "EN 71-3", "2027-01-01")]), true),
+            (json!([]), false),
+            (json!([paper("B", "ISO 9001", "2027-01-01")]), false),
+            (json!([paper("B", "EN 71-3", "2026-01-01")]), false),
+        ] {
+            let lots: Vec<Vec<Certificate>> = serde_json::from_value(json!([[good], other])).unwrap();
+            let mut found = of_all(&lots, Day::parse("2026-12-01").unwrap());
+            assert_eq!(found.any(|paper| *paper == lots[0][0]), speaks, "{other}");
+        }
     }
-    Ok(found)
 }

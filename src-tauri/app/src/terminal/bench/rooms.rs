@@ -58,6 +58,7 @@ fn measure(path: &Path) -> Result<Value, UserError> {
         "lone_five_rooms_ms": rounded(lone_heard),
         "lone_ratio": rounded(lone_heard / lone_plain),
         "subjects_moved": arrivals.moved,
+        "score_unread_ms": rounded(score.first[0]),
         "score_ms": rounded(median(score.first)),
         "score_again_ms": rounded(median(score.again)),
         "score_settled": score.settled,
@@ -103,7 +104,7 @@ impl Journeys {
     }
 }
 
-/// The same kind of record with and without hearers, in turns. What one costs is the whole way through a node: signature, rules, states, index, disk.
+/// The same kind of record with and without hearers, in turns. What one costs is the whole way through a node: canonical check, signature, rules, states, index, disk.
 fn arrivals(node: &Node, traffic: &mut Traffic) -> Result<Arrivals, UserError> {
     let mut found = Arrivals::default();
     for round in 0..ROUNDS {
@@ -127,13 +128,12 @@ fn arrivals(node: &Node, traffic: &mut Traffic) -> Result<Arrivals, UserError> {
         let order = [round % 2, 1 - round % 2];
         for _ in 0..LONE {
             for which in order {
-                let lone = journeys[which].arrivals.pop().into_iter().collect();
-                found.lone[which].push(submitted(node, lone)?);
+                let lone = journeys[which].arrivals.pop();
+                found.lone[which].push(submitted(node, lone.as_slice())?);
             }
         }
         for which in order {
-            let block = std::mem::take(&mut journeys[which].arrivals);
-            found.together[which].push(submitted(node, block)?);
+            found.together[which].push(submitted(node, &journeys[which].arrivals)?);
         }
         for journeys in journeys {
             confirmed(node.submit(journeys.after)?)?;
@@ -142,17 +142,18 @@ fn arrivals(node: &Node, traffic: &mut Traffic) -> Result<Arrivals, UserError> {
     Ok(found)
 }
 
-/// From handing over records to their certificate. Tables and search, which follow by themselves, have caught up before.
-fn submitted(node: &Node, records: Vec<Record>) -> Result<f64, UserError> {
+/// From the bytes of records to their certificate. Tables and search, which follow by themselves, have caught up before.
+fn submitted(node: &Node, records: &[Record]) -> Result<f64, UserError> {
     node.views_ready();
     let start = Instant::now();
-    confirmed(node.submit(records)?)?;
+    let read = records.iter().map(|record| Record::parse(record.bytes()));
+    confirmed(node.submit(read.collect::<Result<_, _>>().map_err(broken)?)?)?;
     Ok(milliseconds(start))
 }
 
 /// What `credit score` takes, …
 struct Scored {
-    /// … which opens the ledger and reads the whole file, …
+    /// … just after the ledger is opened, the first time with all records still to be read, …
     first: Vec<f64>,
     /// … and what a page takes on which it stands already.
     again: Vec<f64>,
@@ -228,4 +229,48 @@ fn consignment() -> Value {
             "lines": lines(declared)},
         "packed": lines(packed),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rooms::credit::report;
+    use crate::terminal::Temporary;
+    use systems::credit::score::AsOf;
+
+    #[test]
+    fn a_score_from_what_was_kept_is_the_score_from_the_records() {
+        let folder = Temporary::make().unwrap();
+        let bench = found(&folder.0).unwrap();
+        let mut traffic = founded(&bench.node, Mix::Rooms).unwrap();
+        let seller = traffic.operators(FIRMS)[SELLER];
+        // To a buyer that is borne out only later, when it sells to who governs.
+        for number in 0..8 {
+            confirmed(bench.node.submit(traffic.trade(number, SELLER, 2).unwrap()).unwrap()).unwrap();
+        }
+        let later = traffic.trade(8, SELLER + 2, FIRMS - 3).unwrap();
+        let earlier = bench.node.head().unwrap().height;
+        confirmed(bench.node.submit(later).unwrap()).unwrap();
+        bench.node.views_ready();
+        drop(bench);
+        let scored = |heights: &[u64]| {
+            let app = App::open(Options {
+                data: Some(folder.0.clone()),
+            })
+            .unwrap();
+            let firm = app.firm().unwrap();
+            let time = firm.node.head().unwrap().time;
+            let whole = |height: &u64| json!(report::whole(&firm, &seller, AsOf { height: *height, time }).unwrap());
+            heights.iter().map(whole).collect::<Vec<_>>()
+        };
+        let read = scored(&[earlier, earlier + 1]);
+        assert_ne!(
+            read[0]["merchant"]["score"]["parts"],
+            read[1]["merchant"]["score"]["parts"]
+        );
+        let views = rusqlite::Connection::open(folder.0.join("views.db")).unwrap();
+        let kept = views.query_row("SELECT count(*) FROM folded", [], |row| row.get::<_, u32>(0));
+        assert_eq!(kept, Ok(3), "two files, and the buyer's partners");
+        assert_eq!(scored(&[earlier, earlier + 1]), read);
+    }
 }

@@ -166,7 +166,7 @@ pub(super) fn proposed_deposit() -> Option<i64> {
     propose(&trade).map(|proposal| proposal.deposit)
 }
 
-/// What stands in private fields and nowhere else: texts, and numbers too long to be found by chance. Firms are named in clear as well.
+/// What stands in private fields and nowhere else: texts, and numbers too long to be found by chance. Firms are named and numbered in clear as well.
 pub(super) fn secrets(value: &Value, found: &mut BTreeSet<String>) {
     match value {
         Value::String(text) if text.len() > 3 => found.extend([text.clone()]),
@@ -175,7 +175,9 @@ pub(super) fn secrets(value: &Value, found: &mut BTreeSet<String>) {
         }
         Value::Array(list) => list.iter().for_each(|one| secrets(one, found)),
         Value::Object(members) => {
-            let members = members.iter().filter(|(name, _)| *name != "name");
+            let members = members
+                .iter()
+                .filter(|(name, _)| !["name", "number"].contains(&name.as_str()));
             members.for_each(|(_, one)| secrets(one, found));
         }
         _ => {}

@@ -89,6 +89,25 @@ fn lines_count_by_their_share_of_the_value() {
 }
 
 #[test]
+fn an_invoice_that_the_buyer_denies_runs_up_nothing_by_itself() {
+    let clause = json!({"when": {"unpaid": {"grace": 3}}, "owes": {"per-day": {"share": 10, "cap": 100}}});
+    let owes = |owed: bool| {
+        let body = json!({"invoice": "invoice:@M:I1", "owed": owed, "amount": ledger::Hash::of(b"amount")});
+        says(&format!("owed {owed}"), "B", "marketplace.invoice-answered", body)
+    };
+    let denied = |then| all(vec![vec![invoices("I1", "20"), owes(false)], then]);
+    check(
+        &clause,
+        vec![
+            ("denied", denied(vec![]), "25", 0),
+            ("and owed after all", denied(vec![owes(true)]), "25", 20),
+            ("and paid after all", denied(vec![pays("I1", "25")]), "31", 20),
+            ("beside one that is not", denied(vec![invoices("I2", "21")]), "25", 10),
+        ],
+    );
+}
+
+#[test]
 fn invoices_are_paid_when_the_seller_has_the_money() {
     let clause = json!({"when": {"unpaid": {"grace": 3}}, "owes": {"per-day": {"share": 10, "cap": 100}}});
     check(

@@ -30,6 +30,7 @@ fn full(clauses: &[Clause], lines: usize) -> ContractState {
         shipment: mark.clone(),
     };
     let invoice = Invoice {
+        denied: true,
         due: now,
         invoice: mark.clone(),
         paid: Some(word),

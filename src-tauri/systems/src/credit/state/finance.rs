@@ -21,7 +21,7 @@ pub enum FinanceStage {
     Sent,
     /// The seller has it.
     Drawn,
-    /// The seller has paid it back.
+    /// The lender has it back: from the seller, or because the buyer has paid the invoice.
     Repaid,
     /// Nothing came of it.
     Ended,
@@ -106,6 +106,7 @@ impl Stand for FinanceState {
             Payload::FinanceDrawn(_) if self.is_lender(said.party) => next.stage = FinanceStage::Sent,
             Payload::FinanceDrawn(_) => next.stage = FinanceStage::Drawn,
             Payload::FinanceRepaid(_) => next.stage = FinanceStage::Repaid,
+            Payload::PaymentConfirmed(record) if record.whole => next.stage = FinanceStage::Repaid,
             Payload::FinanceEnded(_) => next.stage = FinanceStage::Ended,
             _ => {}
         }

@@ -17,7 +17,7 @@ pub(super) fn needed(desk: &mut Desk<'_>, Case { declaration, day, .. }: Case<'_
         for need in packs.eu.certificates.iter().filter(wants) {
             let does = |certificate: &Certificate| {
                 let standard = words(certificate.standard.as_deref().unwrap_or_default());
-                invalid(certificate, day).is_none()
+                certificate.holds(day)
                     && covers(certificate, line)
                     && need.standards.iter().any(|name| says(&standard, &words(name)))
             };

@@ -97,7 +97,10 @@ fn same_buyer(one: &Named, other: &Named) -> bool {
     known && alike(one, other) == Likeness::Same && (reached || !moved)
 }
 
-/// The value of all goods, if it is declared in euros.
+/// The value of all goods, if it is declared in euros or with their rate.
 pub(super) fn euros(declaration: &Declared) -> Option<Decimal> {
-    goods(declaration).filter(|_| money(declaration).as_deref() == Some("EUR"))
+    match money(declaration).as_deref() {
+        Some("EUR") => goods(declaration),
+        _ => declaration.in_euros(goods(declaration)?),
+    }
 }

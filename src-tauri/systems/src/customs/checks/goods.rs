@@ -2,7 +2,7 @@
 
 use super::Desk;
 use super::compare::chinese;
-use super::pairs::{Pair, amounts, number, sum};
+use super::pairs::{Pair, amounts, counted, number, sum};
 use crate::customs::papers::{Decimal, Declared};
 
 pub(super) fn check(desk: &mut Desk<'_>) {
@@ -94,11 +94,11 @@ fn carried(desk: &mut Desk<'_>, declaration: &Declared) {
 
 type Amount<'a> = Option<(Decimal, Option<&'a str>)>;
 
-/// Both numbers, if they differ and count the same unit.
+/// Both numbers, if they differ and can be said in the unit of the first.
 fn differ(one: Amount<'_>, other: Amount<'_>) -> Option<(Decimal, Decimal)> {
     let ((one, unit), (other, other_unit)) = (one?, other?);
-    let comparable = unit == other_unit || unit.is_none() || other_unit.is_none();
-    (comparable && one != other).then_some((one, other))
+    let other = counted(other, other_unit.or(unit), unit.or(other_unit))?;
+    (one != other).then_some((one, other))
 }
 
 /// What is in the packages is declared, no more and no less. Only where nobody knows what is in them the order has a say.

@@ -2,6 +2,7 @@
 
 use super::compare::chinese;
 use super::earlier::euros;
+use super::money::{goods, money};
 use super::pairs::number;
 use super::{Case, Desk, certificates};
 use crate::customs::packs::{Beside, Digits, ProductNumbers};
@@ -127,12 +128,18 @@ fn vat(desk: &mut Desk<'_>, case: Case<'_>) {
 fn low_value(desk: &mut Desk<'_>, case: Case<'_>) {
     let declaration = case.declaration;
     let limit = desk.packs.eu.low_value.iter().find(|limit| limit.rule.holds(case.day));
-    let (Some(limit), Some(euros)) = (limit, euros(declaration)) else {
+    let simple = case.regime == Regime::EuH7 || has(declaration, "F48") || has(declaration, "F49");
+    let Some(limit) = limit.filter(|_| simple) else { return };
+    let most = Decimal::of_minor(limit.cents, 2);
+    let Some(euros) = euros(declaration) else {
+        if let Some(currency) = money(declaration).filter(|currency| currency != "EUR" && goods(declaration).is_some())
+        {
+            let draft = desk.missing("procedure.rate", "declaration.euro").by(&limit.rule.id);
+            draft.with("currency", currency).with("most", most);
+        }
         return;
     };
-    let most = Decimal::of_minor(limit.cents, 2);
-    let simple = case.regime == Regime::EuH7 || has(declaration, "F48") || has(declaration, "F49");
-    if euros > most && simple {
+    if euros > most {
         let draft = desk
             .wrong("procedure.value", "declaration.regime")
             .against("declaration.goods");

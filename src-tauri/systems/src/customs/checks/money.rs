@@ -1,7 +1,7 @@
 //! What was ordered, what was paid, and what is declared.
 
 use super::compare::chinese;
-use super::pairs::{Pair, amounts, number, sum};
+use super::pairs::{Pair, amounts, counted, number, sum};
 use super::sums::{coin, smallest};
 use super::{Desk, Draft};
 use crate::customs::papers::{Decimal, Declared, Order, Papers};
@@ -230,10 +230,11 @@ fn expected(papers: &Papers, declaration: &Declared, pair: &Pair) -> Option<(Dec
     let ordered = orders()
         .map(|line| value(line.total, line.quantity, line.price))
         .sum::<Option<Decimal>>()?;
-    match (sum(amounts!(lines())), sum(amounts!(orders()))) {
-        (Some((part, one)), Some((whole, other))) if one == other => Some((declared, ordered.share(part, whole))),
+    let both = sum(amounts!(lines())).zip(sum(amounts!(orders())));
+    match both.and_then(|((part, one), (whole, other))| Some((part, counted(whole, other, one)?))) {
+        Some((part, whole)) => Some((declared, ordered.share(part, whole))),
         // Sold by the piece and declared by the kilogram: only the whole can be compared.
-        _ => Some((declared, ordered)),
+        None => Some((declared, ordered)),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Which lines of the papers speak of the same goods.
 
 use crate::customs::papers::{Decimal, DeclaredLine, Order, OrderLine, Papers};
+use crate::shared::goods::Unit;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Lines about the same goods, by their place in the papers.
@@ -92,17 +93,26 @@ macro_rules! amounts {
 }
 pub(super) use amounts;
 
-/// The sum of quantities, if all are there and in one unit.
+/// A quantity in another unit: the same one, or both are of mass.
+pub(super) fn counted(quantity: Decimal, from: Option<&str>, to: Option<&str>) -> Option<Decimal> {
+    let grams = |unit: Option<&str>| {
+        let unit: Unit = serde_json::from_value(unit?.into()).ok()?;
+        Some(Decimal::of_minor(unit.grams()?, 0))
+    };
+    match from == to {
+        true => Some(quantity),
+        false => Some(quantity.share(grams(from)?, grams(to)?)),
+    }
+}
+
+/// The sum of quantities, if all are there and can be said in the unit of the first.
 pub(super) fn sum<'a>(
     quantities: impl Iterator<Item = (Option<Decimal>, Option<&'a str>)>,
 ) -> Option<(Decimal, Option<&'a str>)> {
     let mut sum: Option<(Decimal, Option<&str>)> = None;
     for (quantity, unit) in quantities {
         let (so_far, same) = sum.unwrap_or((Decimal::ZERO, unit));
-        if same != unit {
-            return None;
-        }
-        sum = Some((so_far + quantity?, unit));
+        sum = Some((so_far + counted(quantity?, unit, same)?, same));
     }
     sum
 }

@@ -73,7 +73,6 @@ fn each_number_names_its_rule() {
             => 8320 "eu-item-duty 600, eu-vat-ioss 1320, fr-small-parcels 400";
         "two packages to Romania": "2026-12-01" destination: "RO", packages: 2
             => 3763 "eu-item-duty 300, eu-vat-ioss 483, ro-parcel-fee 980";
-        "a country outside": "2026-12-01" destination: "CH" => 2300 "eu-item-duty 300, eu-vat-ioss ?";
     };
     for (name, day, cells, total, charges) in cases {
         let landed = landed(&consignment(&cells), Day::parse(day).unwrap(), Packs::shipped());
@@ -83,6 +82,12 @@ fn each_number_names_its_rule() {
             "{name}"
         );
     }
+}
+
+#[test]
+fn what_goes_to_a_country_outside_is_none_of_the_union() {
+    let enters = |country| consignment(&json!({"destination": country})).enters_the_union(Packs::shipped());
+    assert_eq!(["DE", "CH", "GB"].map(enters), [true, false, false]);
 }
 
 #[test]

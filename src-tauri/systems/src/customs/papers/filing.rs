@@ -44,6 +44,7 @@ impl Declared {
         if let Some(persons) = persons {
             self.exporter.clone_from(&persons.exporter);
             self.consignee.clone_from(&persons.consignee);
+            self.euro = persons.euro;
             self.consumer = persons.consumer;
             self.ioss.clone_from(&persons.ioss);
         }

@@ -22,6 +22,14 @@ pub struct Line {
     pub share: Option<Bps>,
 }
 
+impl Line {
+    /// What it counts for beside the other lines.
+    #[must_use]
+    pub fn weight(&self) -> u32 {
+        self.share.map_or(1, |share| share.0)
+    }
+}
+
 /// Rules for delivery by their three letters (Incoterms 2020; the texts are the ICC's).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub enum Incoterm {

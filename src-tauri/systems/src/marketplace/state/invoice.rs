@@ -22,7 +22,7 @@ pub struct InvoiceState {
     pub begun: bool,
     /// Last moment to pay.
     pub due: Time,
-    /// Its order, which hears what happens to it.
+    /// Its order.
     pub links: Vec<Subject>,
     /// What the payer says: that it owes it, or not.
     pub owed: Option<bool>,
@@ -34,6 +34,8 @@ pub struct InvoiceState {
     pub pledged: Option<Pledge>,
     /// Nothing is left to pay.
     pub settled: bool,
+    /// Who hears what happens to it: the loan that it is pledged for, and its order.
+    pub tells: Vec<Subject>,
 }
 
 /// The loan that an invoice stands for.
@@ -62,6 +64,7 @@ impl InvoiceState {
             payer,
             pledged: None,
             settled: false,
+            tells: vec![record.order.clone()],
         })
     }
 
@@ -95,6 +98,8 @@ impl InvoiceState {
             Payload::FinanceEnded(record) => next.free(&record.finance),
             _ => {}
         }
+        let loan = next.pledged.iter().map(|pledge| &pledge.finance);
+        next.tells = loan.chain(&next.links).cloned().collect();
         next
     }
 
@@ -125,7 +130,7 @@ impl Stand for InvoiceState {
     }
 
     fn tells(&self) -> &[Subject] {
-        &self.links
+        &self.tells
     }
 
     fn invoice(&self) -> Option<InvoiceFacts<'_>> {

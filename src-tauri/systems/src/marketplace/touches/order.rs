@@ -40,17 +40,8 @@ pub(super) fn lines(lines: &[Line], field: &str) -> Result<(), Violation> {
     once(lines.iter().map(|line| &line.product), field)?;
     for (i, line) in lines.iter().enumerate() {
         check::some(&line.quantity, &format!("{field}.{i}.quantity"))?;
-        if let Some(share) = line.share {
-            money::share(share, 1, 10_000, &format!("{field}.{i}.share"))?;
-        }
     }
-    let shares: Vec<u32> = lines
-        .iter()
-        .filter_map(|line| line.share)
-        .map(|share| share.0)
-        .collect();
-    let whole = shares.len() == lines.len() && shares.iter().sum::<u32>() == 10_000;
-    demand(shares.is_empty() || whole, "marketplace.shares", field)
+    money::parts(lines.iter().map(|line| line.share), field)
 }
 
 fn delivery(delivery: &Delivery, field: &str) -> Result<(), Violation> {

@@ -44,6 +44,10 @@ fn sales() -> Vec<Story> {
             "orders.0.currency": "USD", "payments.0.currency": "USD", "declaration.rate": "0.87",
             "declaration.goods": "17360", "declaration.lines.0.total": "17360",
         } => [];
+        "ordered in tonnes, and half of it sent in kilograms": container {
+            "orders.0.lines.0.quantity": "2", "orders.0.lines.0.unit": "TNE", "packed.0.unit": "KGM", "declaration.lines.0.unit": "KGM",
+            "declaration.goods": "10000", "declaration.lines.0.total": "10000",
+        } => [];
         "yuan are renminbi": retail {"payments.0.currency": "RMB"} => [];
         "a name in Chinese and in Latin letters": parcel {"waybill.consignee.name": "安娜·穆勒"} => [];
     }

@@ -64,6 +64,9 @@ fn goods() -> Vec<Story> {
             "packed.+": {"item": "PH-2", "quantity": "1", "unit": "H87"},
         } => ["quantity.hidden"];
         "fewer declared than packed": parcel {"packed.0.quantity": "8"} => ["quantity.packed"];
+        "tonnes are packed, as many kilograms declared": container {
+            "packed.0.unit": "TNE", "declaration.lines.0.unit": "KGM", "orders.0.lines.0.unit": "KGM",
+        } => ["quantity.packed"];
         "declared and not sent": parcel {"packed": [{"item": "TS-1", "quantity": "5"}]} => ["quantity.absent"];
         "more declared than ordered": retail {
             "declaration.lines.0.quantity": "4", "declaration.lines.0.price": null,
@@ -155,6 +158,14 @@ fn law() -> Vec<Story> {
         "IOSS with another number": parcel {"declaration.ioss": "DE123456789"} => ["procedure.ioss-form"];
         "low value of EUR 20,000": container {
             "declaration.regime": "eu-h7", "declaration.procedures": ["F53"],
+        } => ["procedure.value"];
+        "the same in dollars, without a rate": container {
+            "declaration.regime": "eu-h7", "declaration.procedures": ["F53"],
+            "declaration.currency": "USD", "orders.0.currency": "USD", "payments.0.currency": "USD",
+        } => ["procedure.rate"];
+        "and with one": container {
+            "declaration.regime": "eu-h7", "declaration.procedures": ["F53"],
+            "declaration.currency": "USD", "orders.0.currency": "USD", "payments.0.currency": "USD", "declaration.euro": "0.87",
         } => ["procedure.value"];
         "a mode that is none": retail {"declaration.mode": "0101"} => ["procedure.mode"];
         "no order": retail {"orders": []} => ["papers.order"];
