@@ -173,9 +173,9 @@ async fn take(
         let open = "return decodeURIComponent(location.hash.split('/').pop())";
         let subject = known(firms, who)?.desktop.page().execute(open, Vec::new()).await?;
         let subject = subject.as_str().unwrap_or_default();
-        return known(firms, rest)?
-            .search(subject, &id(&format!("hit-{subject}")))
-            .await;
+        let told = known(firms, rest)?;
+        told.search(subject, &id(&format!("hit-{subject}"))).await?;
+        return told.desktop.wait_for(&format!("detail-{subject}")).await.map(|_| ());
     }
     let firm = known(firms, who)?;
     if verb == "proves" {
@@ -242,8 +242,11 @@ impl Firm {
         let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
         match verb {
             "opens" => {
-                let hit = format!("[data-testid^=\"hit-{first}:\"][data-testid$=\":{more}\"]");
-                self.search(more, &hit).await
+                let [hit, page] = ["hit", "detail"]
+                    .map(|part| format!("[data-testid^=\"{part}-{first}:\"][data-testid$=\":{more}\"]"));
+                self.search(more, &hit).await?;
+                // Until it is loaded the page before is still there, with buttons of its own.
+                desktop.find(&page).await.map(|_| ())
             }
             "finds" => self.search(more, &id(&format!("hit-{first}"))).await,
             "says" => self.begin(rest).await,
@@ -269,6 +272,10 @@ impl Firm {
             "misses" => desktop.wait_count(&id(rest), 0).await,
             "scans" => desktop.scan(rest).await,
             "presses" => desktop.keys(rest.chars()).await,
+            "hears" => {
+                let entry = format!("{} {}", id(&format!("entry-{rest}")), id("state-confirmed"));
+                desktop.find(&entry).await.map(|_| ())
+            }
             "sees" if more.is_empty() => desktop.find(&id(first)).await.map(|_| ()),
             "sees" => desktop.wait_for_text(first, more).await.map(|_| ()),
             "shows" => {
