@@ -27,7 +27,7 @@ pub(crate) struct Firm {
     /// What records say to some only, as far as it is open here.
     pub(crate) private: Arc<PrivateFields>,
     /// Credit files that were read.
-    pub(crate) credit: Files,
+    pub(crate) credit: Arc<Files>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) reviews: Mutex<sign::Reviews>,
     pub(crate) imports: Mutex<import::Imports>,
@@ -238,10 +238,10 @@ impl Firm {
             }));
         }));
         Arc::new(Self {
+            credit: Files::following(&opened.node),
             node: opened.node,
             path: place.folder().path().to_path_buf(),
             private: Arc::new(PrivateFields::new(acting.party, Arc::clone(&desk))),
-            credit: Files::default(),
             desk,
             clock: place.clock(),
             reviews: Mutex::default(),

@@ -221,9 +221,36 @@ impl FromStr for Subject {
     type Err = IdError;
 
     fn from_str(text: &str) -> Result<Self, IdError> {
-        split(text)?;
-        Ok(Self(text.into()))
+        READ.with_borrow_mut(|read| {
+            read.resize(SLOTS, None);
+            match &mut read[slot(text)] {
+                Some(known) if known.as_str() == text => Ok(known.clone()),
+                other => {
+                    split(text)?;
+                    Ok(other.insert(Self(text.into())).clone())
+                }
+            }
+        })
     }
+}
+
+/// Subjects that a thread remembers having read, each in place of another: about 110 KiB.
+const SLOTS: usize = 1024;
+
+thread_local! {
+    /// The records of a trade name the same few subjects again and again. Read once they are checked once and lie in memory once, for all
+    /// records and states that name them. This changes only how long the answer takes.
+    static READ: RefCell<Vec<Option<Subject>>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Where a text would be remembered (multiplicative hashing; Knuth, TAOCP 3, 6.4). Who makes texts collide only has them read anew.
+fn slot(text: &str) -> usize {
+    let bytes = text.as_bytes();
+    let words = bytes.as_chunks::<8>().0.iter().chain(bytes.last_chunk());
+    let mixed = words.fold(0_u64, |mixed, word| {
+        (mixed.rotate_left(26) ^ u64::from_le_bytes(*word)).wrapping_mul(0x9E37_79B9_7F4A_7C15)
+    });
+    usize::try_from(mixed >> (u64::BITS - SLOTS.ilog2())).unwrap_or_default()
 }
 
 crate::text::serde_as_text!(Subject, "a subject");
@@ -404,4 +431,22 @@ pub(crate) fn form_number(text: &str) -> Option<u16> {
     let digits =
         (1..=3).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0');
     if digits { text.parse().ok() } else { None }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{IdError, SLOTS, Subject};
+
+    #[test]
+    fn what_was_read_before_changes_no_answer() {
+        // More than are remembered, so that good and bad ones meet in every slot.
+        for number in (0..4 * SLOTS).chain(0..4 * SLOTS).flat_map(|number| [number; 2]) {
+            let good = format!("container:{number}");
+            assert_eq!(good.parse::<Subject>().unwrap().as_str(), good);
+            assert_eq!(
+                format!("container:{number} ").parse::<Subject>(),
+                Err(IdError::Character)
+            );
+        }
+    }
 }

@@ -10,7 +10,7 @@ use crate::limits::SIBLINGS;
 use crate::text::{integer, positive};
 
 mod tree;
-pub use tree::{Child, IndexStore, Lookup, NibblePath, Node, NodeError, UpdateBatch, prove, root, update};
+pub use tree::{IndexStore, Lookup, NibblePath, Node, NodeError, UpdateBatch, prove, root, update};
 
 /// Root of a subtree without leaves.
 pub const EMPTY: Hash = Hash(*b"SPARSE_MERKLE_PLACEHOLDER_HASH__");

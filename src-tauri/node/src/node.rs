@@ -467,7 +467,9 @@ impl Node {
     pub fn close(&self) {
         lock(&self.submissions).take();
         self.views.stop();
-        for thread in lock(&self.threads).drain(..) {
+        // A listener may be the last to hold the node, and its thread cannot wait for itself.
+        let other = |thread: &JoinHandle<()>| thread.thread().id() != std::thread::current().id();
+        for thread in lock(&self.threads).drain(..).filter(other) {
             // The check loop ends when its door is shut, and tells the driver. A thread that panicked has said so already.
             let _ended = thread.join();
         }

@@ -180,7 +180,7 @@ impl<'a> ser::Serializer for &'a mut Writer {
         if value.unsigned_abs() > MAX_INTEGER {
             return Err(Error);
         }
-        write!(self.out, "{value}")
+        self.put(itoa::Buffer::new().format(value))
     }
 
     fn serialize_str(self, text: &str) -> Done {

@@ -7,115 +7,122 @@ use std::ops::Range;
 use super::{EMPTY, IndexProof, OtherLeaf, inner_hash, leaf_hash};
 use crate::hash::Hash;
 
-/// Where a node hangs: the first nibbles (4 bits each) of the keys under it; the root's is empty.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct NibblePath(Vec<u8>);
+/// Where a node hangs: the first nibbles (4 bits each) of the keys under it; the root's is empty. Ordered as its bytes are.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct NibblePath {
+    /// How many: at most 64, one for each of a key's.
+    depth: u8,
+    /// Two a byte, then zeros.
+    nibbles: [u8; 32],
+}
 
 impl NibblePath {
-    /// The nibbles, each 0–15.
-    #[must_use]
-    pub fn nibbles(&self) -> &[u8] {
-        &self.0
-    }
-
     /// The key to store a node under: the number of nibbles in one byte, then two nibbles a byte.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        // At most 64 nibbles, one for each of the key's.
-        let mut bytes = vec![u8::try_from(self.0.len()).unwrap_or(u8::MAX)];
-        bytes.extend(
-            self.0
-                .chunks(2)
-                .map(|pair| pair[0] << 4 | pair.get(1).copied().unwrap_or(0)),
-        );
-        bytes
+        [&[self.depth], &self.nibbles[..usize::from(self.depth.div_ceil(2))]].concat()
     }
 
-    fn child(&self, nibble: usize) -> Self {
-        let mut nibbles = self.0.clone();
-        nibbles.extend(u8::try_from(nibble));
-        Self(nibbles)
-    }
-}
-
-/// One of a node's sixteen children.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Child {
-    /// No subject under here.
-    #[default]
-    Empty,
-    /// Exactly one subject.
-    Leaf {
-        /// Its index key.
-        key: Hash,
-        /// Its value's hash.
-        value: Hash,
-    },
-    /// Two or more subjects: a node of its own.
-    Inner {
-        /// The root of that subtree.
-        hash: Hash,
-    },
-}
-
-impl Child {
-    fn hash(&self) -> Hash {
-        match self {
-            Self::Empty => EMPTY,
-            Self::Leaf { key, value } => leaf_hash(key, value),
-            Self::Inner { hash } => *hash,
+    /// Under which child of the node at this path a key stands, 0–15.
+    fn towards(&self, key: &Hash) -> u8 {
+        let byte = key.0[usize::from(self.depth / 2)];
+        if self.depth.is_multiple_of(2) {
+            byte >> 4
+        } else {
+            byte & 15
         }
     }
+
+    fn child(mut self, at: u8) -> Self {
+        self.nibbles[usize::from(self.depth / 2)] |= if self.depth.is_multiple_of(2) { at << 4 } else { at };
+        self.depth += 1;
+        self
+    }
+}
+
+/// What hangs under one of a node's sixteen children, or under several of them together.
+#[derive(Clone, Copy)]
+enum Subtree {
+    /// No subject.
+    Empty,
+    /// Exactly one, with its index key and its value's hash.
+    Leaf { key: Hash, value: Hash },
+    /// Two or more; under one child they have a node of their own.
+    Inner,
 }
 
 /// A node of the stored index.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Node([Child; 16]);
+#[derive(Clone, Debug, Default)]
+pub struct Node {
+    /// Which children hold something; child 0 is the greatest bit.
+    held: u16,
+    /// Which of them are leaves.
+    leaves: u16,
+    /// In the order of the children: key and value of a leaf, the root of an inner one.
+    hashes: Vec<Hash>,
+    /// The root over each four children, where it is known already. Most blocks change one child of most nodes: then six hashes are made
+    /// anew instead of fifteen. It is not stored.
+    quarters: [Option<Hash>; 4],
+}
+
+impl PartialEq for Node {
+    fn eq(&self, other: &Self) -> bool {
+        (self.held, self.leaves, &self.hashes) == (other.held, other.leaves, &other.hashes)
+    }
+}
+
+impl Eq for Node {}
 
 /// Stored bytes that are not a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("stored bytes are not an index node")]
 pub struct NodeError;
 
-/// What a range of a node's children is as a binary subtree.
-enum Subtree {
-    Empty,
-    Leaf { key: Hash, value: Hash },
-    Inner,
+/// The bits of some children.
+fn bits(children: &Range<u8>) -> u16 {
+    let from = |first: u8| u16::MAX.unbounded_shr(u32::from(first));
+    from(children.start) & !from(children.end)
 }
 
 impl Node {
-    /// The sixteen children.
-    #[must_use]
-    pub const fn children(&self) -> &[Child; 16] {
-        &self.0
-    }
-
     /// The root of the subtree under this node.
     #[must_use]
     pub fn hash(&self) -> Hash {
         self.range_hash(0..16)
     }
 
-    fn subtree(&self, range: Range<usize>) -> Subtree {
-        let mut held = self.0[range].iter().filter(|child| **child != Child::Empty);
-        match (held.next(), held.next()) {
-            (None, _) => Subtree::Empty,
-            (Some(Child::Leaf { key, value }), None) => Subtree::Leaf {
-                key: *key,
-                value: *value,
-            },
+    /// How many of the hashes belong to the children before this one.
+    fn before(&self, at: u8) -> usize {
+        let earlier = bits(&(0..at));
+        ((self.held & earlier).count_ones() + (self.leaves & earlier).count_ones()) as usize
+    }
+
+    fn subtree(&self, range: &Range<u8>) -> Subtree {
+        match self.held & bits(range) {
+            0 => Subtree::Empty,
+            one if one.is_power_of_two() && self.leaves & one != 0 => {
+                let place = self.before(range.start);
+                Subtree::Leaf {
+                    key: self.hashes[place],
+                    value: self.hashes[place + 1],
+                }
+            }
             _ => Subtree::Inner,
         }
     }
 
-    fn range_hash(&self, range: Range<usize>) -> Hash {
-        match self.subtree(range.clone()) {
+    fn range_hash(&self, range: Range<u8>) -> Hash {
+        if range.len() == 4
+            && let Some(known) = self.quarters[usize::from(range.start / 4)]
+        {
+            return known;
+        }
+        match self.subtree(&range) {
             Subtree::Empty => EMPTY,
             Subtree::Leaf { key, value } => leaf_hash(&key, &value),
-            Subtree::Inner if range.len() == 1 => self.0[range.start].hash(),
+            Subtree::Inner if range.len() == 1 => self.hashes[self.before(range.start)],
             Subtree::Inner => {
-                let middle = range.start + range.len() / 2;
+                let middle = range.start.midpoint(range.end);
                 inner_hash(
                     &self.range_hash(range.start..middle),
                     &self.range_hash(middle..range.end),
@@ -124,28 +131,41 @@ impl Node {
         }
     }
 
+    /// As [`Node::hash`], and remembers what it can for the next time.
+    fn hash_anew(&mut self) -> Hash {
+        for quarter in 0..4 {
+            self.quarters[usize::from(quarter)] = Some(self.range_hash(4 * quarter..4 * quarter + 4));
+        }
+        self.hash()
+    }
+
+    /// Makes a child a leaf, given as key and value, or an inner one, given as its root.
+    fn set(&mut self, at: u8, child: &[Hash]) {
+        let (place, bit) = (self.before(at)..self.before(at + 1), bits(&(at..at + 1)));
+        self.hashes.splice(place, child.iter().copied());
+        self.held |= bit;
+        self.leaves = if child.len() == 2 {
+            self.leaves | bit
+        } else {
+            self.leaves & !bit
+        };
+        self.quarters[usize::from(at / 4)] = None;
+    }
+
+    /// How many bytes [`Node::to_bytes`] gives.
+    #[must_use]
+    pub const fn size(&self) -> usize {
+        4 + 32 * self.hashes.len()
+    }
+
     /// Which children are held (16 bits, child 0 the greatest), which of them are leaves (16 bits), then in order 64 bytes of
     /// key and value for a leaf and 32 bytes of hash for an inner child.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        let (mut held, mut leaves, mut rest) = (0_u16, 0_u16, Vec::with_capacity(512));
-        for (at, child) in self.0.iter().enumerate() {
-            let flag = 0x8000 >> at;
-            match child {
-                Child::Empty => {}
-                Child::Leaf { key, value } => {
-                    held |= flag;
-                    leaves |= flag;
-                    rest.extend_from_slice(key.as_bytes());
-                    rest.extend_from_slice(value.as_bytes());
-                }
-                Child::Inner { hash } => {
-                    held |= flag;
-                    rest.extend_from_slice(hash.as_bytes());
-                }
-            }
-        }
-        [&held.to_be_bytes()[..], &leaves.to_be_bytes(), &rest].concat()
+        let mut bytes = Vec::with_capacity(self.size());
+        bytes.extend([self.held, self.leaves].into_iter().flat_map(u16::to_be_bytes));
+        self.hashes.iter().for_each(|hash| bytes.extend_from_slice(&hash.0));
+        bytes
     }
 
     /// Reads what [`Node::to_bytes`] wrote.
@@ -154,28 +174,15 @@ impl Node {
     /// If the bytes are not that.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, NodeError> {
         let ([a, b, c, d], rest) = bytes.split_first_chunk::<4>().ok_or(NodeError)?;
-        let (held, leaves) = (u16::from_be_bytes([*a, *b]), u16::from_be_bytes([*c, *d]));
         let (hashes, over) = rest.as_chunks::<32>();
-        let mut hashes = hashes.iter().map(|hash| Hash(*hash));
-        let mut next = || hashes.next().ok_or(NodeError);
-        let mut node = Self::default();
-        for (at, child) in node.0.iter_mut().enumerate() {
-            let flag = 0x8000 >> at;
-            *child = match (held & flag != 0, leaves & flag != 0) {
-                (false, false) => Child::Empty,
-                (true, true) => Child::Leaf {
-                    key: next()?,
-                    value: next()?,
-                },
-                (true, false) => Child::Inner { hash: next()? },
-                (false, true) => return Err(NodeError),
-            };
-        }
-        if hashes.next().is_none() && over.is_empty() {
-            Ok(node)
-        } else {
-            Err(NodeError)
-        }
+        let node = Self {
+            held: u16::from_be_bytes([*a, *b]),
+            leaves: u16::from_be_bytes([*c, *d]),
+            hashes: hashes.iter().map(|hash| Hash(*hash)).collect(),
+            quarters: [None; 4],
+        };
+        let fits = node.leaves & !node.held == 0 && node.before(16) == hashes.len() && over.is_empty();
+        fits.then_some(node).ok_or(NodeError)
     }
 }
 
@@ -209,12 +216,6 @@ pub struct UpdateBatch {
     pub nodes: Vec<(NibblePath, Node)>,
 }
 
-/// The nibble of `key` at `depth`, 0–15.
-fn nibble(key: &Hash, depth: usize) -> usize {
-    let byte = key.0[depth / 2];
-    usize::from(if depth.is_multiple_of(2) { byte >> 4 } else { byte & 15 })
-}
-
 /// The root of the stored index.
 ///
 /// # Errors
@@ -241,7 +242,7 @@ pub fn update<S: IndexStore>(store: &S, changes: &[(Hash, Hash)]) -> Result<Upda
             nodes: Vec::new(),
         });
     }
-    let mut nodes = Vec::new();
+    let mut nodes = Vec::with_capacity(2 * changes.len());
     let path = NibblePath::default();
     let node = store.get(&path)?.unwrap_or_default();
     let root = apply(store, path, node, &changes, &mut nodes)?;
@@ -256,40 +257,28 @@ fn apply<S: IndexStore>(
     changes: &[(Hash, Hash)],
     nodes: &mut Vec<(NibblePath, Node)>,
 ) -> Result<Hash, S::Error> {
-    let depth = path.0.len();
-    for group in changes.chunk_by(|(a, _), (b, _)| nibble(a, depth) == nibble(b, depth)) {
-        let at = nibble(&group[0].0, depth);
+    for group in changes.chunk_by(|(a, _), (b, _)| path.towards(a) == path.towards(b)) {
+        let at = path.towards(&group[0].0);
         let below = path.child(at);
-        node.0[at] = match (node.0[at], group) {
-            (Child::Empty, [(key, value)]) => Child::Leaf {
-                key: *key,
-                value: *value,
-            },
-            (Child::Leaf { key: held, .. }, [(key, value)]) if held == *key => Child::Leaf {
-                key: *key,
-                value: *value,
-            },
-            (Child::Empty, _) => Child::Inner {
-                hash: apply(store, below, Node::default(), group, nodes)?,
-            },
-            (Child::Leaf { key, value }, _) => {
+        match (node.subtree(&(at..at + 1)), group) {
+            (Subtree::Empty, [(key, value)]) => node.set(at, &[*key, *value]),
+            (Subtree::Leaf { key: held, .. }, [(key, value)]) if held == *key => node.set(at, &[*key, *value]),
+            (Subtree::Empty, _) => node.set(at, &[apply(store, below, Node::default(), group, nodes)?]),
+            (Subtree::Leaf { key, value }, _) => {
                 // The subject that stood here alone moves down with those that join it.
-                let mut joined = BTreeMap::from([(key, value)]);
-                joined.extend(group.iter().copied());
-                let joined: Vec<(Hash, Hash)> = joined.into_iter().collect();
-                Child::Inner {
-                    hash: apply(store, below, Node::default(), &joined, nodes)?,
+                let mut joined = group.to_vec();
+                if let Err(place) = group.binary_search_by_key(&key, |(key, _)| *key) {
+                    joined.insert(place, (key, value));
                 }
+                node.set(at, &[apply(store, below, Node::default(), &joined, nodes)?]);
             }
-            (Child::Inner { .. }, _) => {
+            (Subtree::Inner, _) => {
                 let held = store.get(&below)?.unwrap_or_default();
-                Child::Inner {
-                    hash: apply(store, below, held, group, nodes)?,
-                }
+                node.set(at, &[apply(store, below, held, group, nodes)?]);
             }
-        };
+        }
     }
-    let hash = node.hash();
+    let hash = node.hash_anew();
     nodes.push((path, node));
     Ok(hash)
 }
@@ -312,18 +301,18 @@ pub fn prove<S: IndexStore>(store: &S, key: &Hash) -> Result<Lookup, S::Error> {
     let mut path = NibblePath::default();
     let mut end = Subtree::Empty;
     while let Some(node) = store.get(&path)? {
-        let at = nibble(key, path.0.len());
+        let at = path.towards(key);
         let mut range = 0..16;
-        end = node.subtree(range.clone());
+        end = node.subtree(&range);
         while range.len() > 1 && matches!(end, Subtree::Inner) {
-            let middle = range.start + range.len() / 2;
+            let middle = range.start.midpoint(range.end);
             let (ours, beside) = if at < middle {
                 (range.start..middle, middle..range.end)
             } else {
                 (middle..range.end, range.start..middle)
             };
             siblings.push(node.range_hash(beside));
-            end = node.subtree(ours.clone());
+            end = node.subtree(&ours);
             range = ours;
         }
         if !matches!(end, Subtree::Inner) {

@@ -1,5 +1,6 @@
 //! What validators send each other over their link: one tag byte and what it says. Bounded before it is read.
 
+use crate::store::lines;
 use consensus::Message;
 use ledger::{CommitCertificate, Hash, Header, Record, Time};
 
@@ -210,8 +211,7 @@ pub fn records(bytes: &[u8]) -> Result<Vec<Record>, Unreadable> {
     if bytes.is_empty() {
         return Ok(Vec::new());
     }
-    let lines = bytes.split(|byte| *byte == b'\n');
-    lines
+    lines(bytes)
         .map(|line| Record::parse(line).map_err(|_| Unreadable("record")))
         .collect()
 }

@@ -332,7 +332,7 @@ impl Store {
                 .get_ref(1)?
                 .as_blob()
                 .map_err(|error| NodeError::damaged(LEDGER, error))?;
-            for (number, line) in (piece_first..).zip(body.split(|byte| *byte == b'\n')) {
+            for (number, line) in (piece_first..).zip(lines(body)) {
                 if number >= first && number < first.saturating_add(count) {
                     each(number, line);
                 }
@@ -375,6 +375,12 @@ impl Store {
         };
         Ok((unsigned(first.unwrap_or(0)), unsigned(end.unwrap_or(0))))
     }
+}
+
+/// The records of a piece, or of a message.
+pub fn lines(joined: &[u8]) -> impl Iterator<Item = &[u8]> {
+    let ends = memchr::memchr_iter(b'\n', joined).chain([joined.len()]);
+    ends.scan(0, |start, end| joined.get(std::mem::replace(start, end + 1)..end))
 }
 
 fn parse_record(number: u64, line: &[u8]) -> Result<Record, NodeError> {

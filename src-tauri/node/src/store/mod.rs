@@ -13,7 +13,7 @@ mod subjects;
 mod tree;
 mod votes;
 
-pub use blocks::{BlockRow, Stored, StoredBlock};
+pub use blocks::{BlockRow, Stored, StoredBlock, lines};
 pub use exchange::{Aside, Rival};
 pub use light::Place;
 pub use subjects::SubjectRow;

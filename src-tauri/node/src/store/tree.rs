@@ -14,22 +14,22 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 use std::num::NonZeroUsize;
 
-/// Nodes kept in memory; one is about 300 bytes there, as it is stored.
+/// Nodes kept in memory; one is about 500 bytes there.
 const CLEAN: NonZeroUsize = match NonZeroUsize::new(49_152) {
     Some(many) => many,
     None => NonZeroUsize::MIN,
 };
-/// Changed nodes are written when they take so many bytes …
+/// Changed nodes are written when they take so many bytes as they are stored …
 const DIRTY_BYTES: usize = 32 << 20;
 /// … or after this many records, which bounds what a start after a crash must apply again. Keys come in no order, so whatever is written
 /// touches nearly all pages: the seldomer, the less for a record.
 const RECORDS: u64 = 131_072;
 
-/// Nodes in memory, as they are stored: those read, and those changed and not yet written.
+/// Nodes in memory: those read, and those changed and not yet written.
 #[derive(Debug)]
 pub struct TreeCache {
-    clean: RefCell<LruCache<Vec<u8>, Box<[u8]>>>,
-    dirty: HashMap<Vec<u8>, Box<[u8]>, lru::DefaultHasher>,
+    clean: RefCell<LruCache<NibblePath, Node>>,
+    dirty: HashMap<NibblePath, Box<Node>, lru::DefaultHasher>,
     dirty_bytes: usize,
     records: u64,
 }
@@ -44,18 +44,17 @@ impl IndexStore for View<'_> {
     type Error = NodeError;
 
     fn get(&self, path: &NibblePath) -> Result<Option<Node>, NodeError> {
-        let key = path.to_bytes();
-        if let Some(node) = self.cache.dirty.get(&key) {
-            return read(node).map(Some);
+        if let Some(node) = self.cache.dirty.get(path) {
+            return Ok(Some(Node::clone(node)));
         }
-        if let Some(node) = self.cache.clean.borrow_mut().get(&key) {
-            return read(node).map(Some);
+        if let Some(node) = self.cache.clean.borrow_mut().get(path) {
+            return Ok(Some(node.clone()));
         }
-        let Some(bytes) = self.store.tree_bytes(&key)? else {
+        let Some(bytes) = self.store.tree_bytes(&path.to_bytes())? else {
             return Ok(None);
         };
-        let node = read(&bytes)?;
-        self.cache.clean.borrow_mut().put(key, bytes);
+        let node = Node::from_bytes(&bytes).map_err(|error| NodeError::damaged(LEDGER, error))?;
+        self.cache.clean.borrow_mut().put(*path, node.clone());
         Ok(Some(node))
     }
 }
@@ -84,12 +83,13 @@ impl TreeCache {
     pub fn keep(&mut self, batch: UpdateBatch, records: u64) {
         let clean = self.clean.get_mut();
         for (path, node) in batch.nodes {
-            let key = path.to_bytes();
-            clean.pop(&key);
-            let bytes = node.to_bytes().into_boxed_slice();
-            self.dirty_bytes += bytes.len();
-            let before = self.dirty.insert(key, bytes);
-            self.dirty_bytes -= before.map_or(0, |before| before.len());
+            self.dirty_bytes += node.size();
+            if let Some(before) = self.dirty.get_mut(&path) {
+                self.dirty_bytes -= std::mem::replace(&mut **before, node).size();
+            } else {
+                clean.pop(&path);
+                self.dirty.insert(path, Box::new(node));
+            }
         }
         self.records += records;
     }
@@ -130,12 +130,10 @@ impl TreeCache {
         let mut insert = store
             .connection
             .prepare_cached("INSERT OR REPLACE INTO tree VALUES(?1, ?2)")?;
-        let mut keys: Vec<&Vec<u8>> = self.dirty.keys().collect();
-        keys.sort_unstable(); // neighbours share pages
-        for key in keys {
-            if let Some(node) = self.dirty.get(key) {
-                insert.execute(params![key, node])?;
-            }
+        let mut nodes: Vec<_> = self.dirty.iter().collect();
+        nodes.sort_unstable_by_key(|(path, _)| *path); // neighbours share pages
+        for (path, node) in nodes {
+            insert.execute(params![path.to_bytes(), node.to_bytes()])?;
         }
         store.set_meta("tree", &signed(height).to_be_bytes())
     }
@@ -143,15 +141,11 @@ impl TreeCache {
     /// What was written is committed.
     pub fn written(&mut self) {
         let clean = self.clean.get_mut();
-        for (key, node) in self.dirty.drain() {
-            clean.put(key, node);
+        for (path, node) in self.dirty.drain() {
+            clean.put(path, *node);
         }
         (self.records, self.dirty_bytes) = (0, 0);
     }
-}
-
-fn read(bytes: &[u8]) -> Result<Node, NodeError> {
-    Node::from_bytes(bytes).map_err(|error| NodeError::damaged(LEDGER, error))
 }
 
 impl Store {

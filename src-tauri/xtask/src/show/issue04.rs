@@ -111,6 +111,7 @@ pub const CHECKS: &[Check] = &[
         judges: &[
             Judge::AtMost("/ratio", 2.0),
             Judge::AtMost("/score_ms", 50.0),
+            Judge::AtMost("/score_first_look_ms", 50.0),
             Judge::AtMost("/check_ms", 200.0),
         ],
         ..PLAIN
@@ -137,11 +138,15 @@ pub const CHECKS: &[Check] = &[
     },
     Check {
         name: "9-mixed",
-        promise: "Four validators commit real records of all rooms, mixed, at no less than four fifths of what issue 03 asked for: half of what \
-                  the machine bears.",
-        command: "cargo run --quiet --release -p app --bin sealroad -- bench network --validators 4 --seconds 60 --rooms --json",
+        promise: "Four validators commit real records of all rooms, mixed, at no less than four fifths of what issue 03 asked for.",
+        command: "cargo run --quiet --release -p app --bin sealroad -- bench network --validators 4 --seconds 120 --rooms --json",
         minutes: 60,
-        judges: &[Judge::AtLeast("/bound_ratio", 0.4), Judge::AtLeast("/kinds", 20.0)],
+        judges: &[
+            Judge::AtLeast("/committed_per_s", 8_000.0),
+            Judge::AtLeast("/kinds", 20.0),
+            Judge::AtLeast("/checked/fsck_clean", 1.0),
+            Judge::AtLeast("/checked/roots_equal", 1.0),
+        ],
         ..PLAIN
     },
 ];

@@ -4,6 +4,7 @@ use crate::error::UserError;
 use crate::firm::Firm;
 use crate::timeline::{self, Heard};
 use ledger::{Hash, Party, Subject};
+use node::{Committed, Node};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::cell::RefCell;
@@ -17,10 +18,64 @@ use systems::credit::score::{Missing, Profile, code};
 const PAGE: u32 = 500;
 /// Records that are read again at the next start rather than that the whole file is kept anew.
 const FEW: u64 = 100;
+/// So many files are held in memory before anybody has looked at them: as many as a desktop follows. A validator hears of everybody's.
+const AHEAD: usize = 64;
 
 /// The files that were read since the ledger was opened.
 #[derive(Default)]
 pub(crate) struct Files(Mutex<BTreeMap<Party, Arc<File>>>);
+
+impl Files {
+    /// Long files are read on as their records come, so that the first look at one takes no longer than the next.
+    pub(crate) fn following(node: &Arc<Node>) -> Arc<Self> {
+        let files = Arc::new(Self::default());
+        let (following, weak) = (Arc::clone(&files), Arc::downgrade(node));
+        node.on_commit(Box::new(move |committed: &Committed| {
+            let Some(node) = weak.upgrade() else { return };
+            for subject in committed
+                .subjects
+                .iter()
+                .filter(|one| one.as_str().starts_with("credit:"))
+            {
+                // What cannot be read now is read, or said, when somebody looks.
+                let _later = following.read_ahead(&node, subject);
+            }
+        }));
+        files
+    }
+
+    fn read_ahead(&self, node: &Node, subject: &Subject) -> Result<(), UserError> {
+        let (Some(party), Some(head)) = (subject.owner(), node.head()) else {
+            return Ok(());
+        };
+        let has_room = {
+            let files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            files.len() < AHEAD || files.contains_key(&party)
+        };
+        if has_room && node.entry(subject)?.is_some_and(|entry| entry.count >= FEW) {
+            self.read(node, &party, head.height)?;
+        }
+        Ok(())
+    }
+
+    /// A party's file, read at least up to a height.
+    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<File>, UserError> {
+        let mut files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let kept = match files.entry(*party) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(Arc::new(File::open(node, *party)?)),
+        };
+        if kept.is_outdated(node)? {
+            *kept = Arc::new(File::new(*party));
+        }
+        if kept.height <= height {
+            let file = Arc::make_mut(kept);
+            file.read(node, height)?;
+            file.keep(node, &subject(party)?);
+        }
+        Ok(Arc::clone(kept))
+    }
+}
 
 /// A file as far as it was read.
 #[derive(Clone, Serialize, Deserialize)]
@@ -55,40 +110,40 @@ impl File {
     }
 
     /// As it was kept, or an empty one. What was kept of another ledger's records is not gone on with.
-    fn open(firm: &Firm, party: Party) -> Result<Self, UserError> {
+    fn open(node: &Node, party: Party) -> Result<Self, UserError> {
         let subject = subject(&party)?;
-        let kept = firm.node.folded(&subject, &code()).unwrap_or_default();
+        let kept = node.folded(&subject, &code()).unwrap_or_default();
         let Some(mut kept) = kept.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
         else {
             return Ok(Self::new(party));
         };
-        let last = firm.node.history(&subject, kept.count.saturating_sub(1), 1)?;
+        let last = node.history(&subject, kept.count.saturating_sub(1), 1)?;
         kept.kept = kept.count;
         let fits = last.first().is_some_and(|last| last.height == kept.height);
         Ok(if fits { kept } else { Self::new(party) })
     }
 
     /// Keeps it for the next start, if much is new. Where it cannot be kept it is read again.
-    fn keep(&mut self, firm: &Firm, subject: &Subject) {
+    fn keep(&mut self, node: &Node, subject: &Subject) {
         if self.count >= self.kept + FEW
             && let Ok(body) = serde_json::to_vec(self)
-            && firm.node.keep_folded(subject, &code(), &body).is_ok()
+            && node.keep_folded(subject, &code(), &body).is_ok()
         {
             self.kept = self.count;
         }
     }
 
     /// Goes on to the last record up to a height.
-    fn read(&mut self, firm: &Firm, height: u64) -> Result<(), UserError> {
+    fn read(&mut self, node: &Node, height: u64) -> Result<(), UserError> {
         let subject = subject(self.profile.party())?;
         loop {
-            let page = firm.node.history(&subject, self.count, PAGE)?;
+            let page = node.history(&subject, self.count, PAGE)?;
             let last = page.len() < PAGE as usize;
             for stored in page {
                 if stored.height > height {
                     return Ok(());
                 }
-                self.add(firm, &timeline::hear(stored)?);
+                self.add(node, &timeline::hear(stored)?);
             }
             if last {
                 return Ok(());
@@ -96,9 +151,9 @@ impl File {
         }
     }
 
-    fn add(&mut self, firm: &Firm, heard: &Heard) {
+    fn add(&mut self, node: &Node, heard: &Heard) {
         let look = |id: &Hash| {
-            let stored = firm.node.record(id).ok().flatten()?;
+            let stored = node.record(id).ok().flatten()?;
             Payload::parse(stored.record.kind(), stored.record.body_json()).ok()
         };
         if let Err(Missing(id)) = self.profile.add(&heard.told(), look) {
@@ -109,9 +164,9 @@ impl File {
     }
 
     /// Whether something has come without which deals were left out.
-    fn is_outdated(&self, firm: &Firm) -> Result<bool, UserError> {
+    fn is_outdated(&self, node: &Node) -> Result<bool, UserError> {
         for id in self.missing.keys() {
-            if firm.node.record(id)?.is_some() {
+            if node.record(id)?.is_some() {
                 return Ok(true);
             }
         }
@@ -161,26 +216,15 @@ impl<'a> AsOfBlock<'a> {
 
     /// A party's file; an empty one if it has none.
     pub(super) fn file(&self, party: &Party) -> Result<Arc<File>, UserError> {
-        let mut files = self.firm.credit.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let kept = match files.entry(*party) {
-            Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(Arc::new(File::open(self.firm, *party)?)),
-        };
-        if kept.is_outdated(self.firm)? {
-            *kept = Arc::new(File::new(*party));
-        }
-        let file = if kept.height > self.height {
+        let file = match self.firm.credit.read(&self.firm.node, party, self.height)? {
             // It was read further than to here, and nothing can be taken out of it.
-            let mut earlier = File::new(*party);
-            earlier.read(self.firm, self.height)?;
-            Arc::new(earlier)
-        } else {
-            let file = Arc::make_mut(kept);
-            file.read(self.firm, self.height)?;
-            file.keep(self.firm, &subject(party)?);
-            Arc::clone(kept)
+            further if further.height > self.height => {
+                let mut earlier = File::new(*party);
+                earlier.read(&self.firm.node, self.height)?;
+                Arc::new(earlier)
+            }
+            file => file,
         };
-        drop(files);
         file.missing.values().cloned().for_each(|holder| self.miss(holder));
         // What happens to our own firm is always here.
         if self.light && file.count == 0 && *party != self.firm.party() {

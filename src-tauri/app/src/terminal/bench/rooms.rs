@@ -3,7 +3,7 @@
 use super::grown::milliseconds;
 use super::measure::{quantile, rounded};
 use super::mix::Mix;
-use super::network::broken;
+use super::network::{PATIENCE, broken};
 use super::solo::{confirmed, found, founded, scratch};
 use super::traffic::{FIRMS, Traffic};
 use crate::{App, Options, UserError};
@@ -11,12 +11,15 @@ use ledger::{Party, Record};
 use node::Node;
 use serde_json::{Value, json};
 use std::path::Path;
+use std::sync::mpsc::{Receiver, channel};
 use std::time::Instant;
 use systems::customs::checks;
 use systems::customs::formats::{self, eu};
 use systems::customs::papers::Papers;
 
-/// Arrivals are measured in so many rounds, …
+/// Arrivals are measured on so many ledgers, …
+const LEDGERS: usize = 3;
+/// … on each in so many rounds, …
 const ROUNDS: usize = 15;
 /// … in each so many one by one, which is a block each, …
 const LONE: usize = 8;
@@ -39,26 +42,29 @@ pub fn run() -> Result<Value, UserError> {
     outcome
 }
 
-fn measure(path: &Path) -> Result<Value, UserError> {
-    let bench = found(path)?;
-    let mut traffic = founded(&bench.node, Mix::Rooms)?;
-    let seller = traffic.operators(FIRMS)[SELLER];
-    let arrivals = arrivals(&bench.node, &mut traffic)?;
-    bench.node.views_ready();
-    drop(bench);
+fn measure(folder: &Path) -> Result<Value, UserError> {
+    let mut arrivals = Arrivals::default();
+    for other in 1..LEDGERS {
+        arrivals.on_new_ledger(&folder.join(other.to_string()))?;
+    }
+    let path = &folder.join("scored");
+    let seller = arrivals.on_new_ledger(path)?;
     let score = score(path, &seller)?;
+    let (first_look, _) = look(&having_followed(path)?, &seller)?;
     let check = check()?;
+    let [ratio, lone_ratio] = [&arrivals.together, &arrivals.lone].map(ratio);
     let [plain, heard] = arrivals.together.map(|found| median(found) * 1000.0 / TOGETHER as f64);
     let [lone_plain, lone_heard] = arrivals.lone.map(median);
     Ok(json!({
         "plain_us": rounded(plain),
         "five_rooms_us": rounded(heard),
-        "ratio": rounded(heard / plain),
+        "ratio": rounded(ratio),
         "lone_plain_ms": rounded(lone_plain),
         "lone_five_rooms_ms": rounded(lone_heard),
-        "lone_ratio": rounded(lone_heard / lone_plain),
+        "lone_ratio": rounded(lone_ratio),
         "subjects_moved": arrivals.moved,
         "score_unread_ms": rounded(score.first[0]),
+        "score_first_look_ms": rounded(first_look),
         "score_ms": rounded(median(score.first)),
         "score_again_ms": rounded(median(score.again)),
         "score_settled": score.settled,
@@ -66,6 +72,11 @@ fn measure(path: &Path) -> Result<Value, UserError> {
         "check_lines": LINES,
         "check_findings": check.findings,
     }))
+}
+
+/// Of each two that were measured one right after the other: a machine that others use too changes its pace from second to second.
+fn ratio([plain, heard]: &[Vec<f64>; 2]) -> f64 {
+    median(heard.iter().zip(plain).map(|(heard, plain)| heard / plain).collect())
 }
 
 fn median(mut found: Vec<f64>) -> f64 {
@@ -82,6 +93,17 @@ struct Arrivals {
     together: [Vec<f64>; 2],
     /// How many subjects one of the second kind writes.
     moved: usize,
+}
+
+impl Arrivals {
+    /// Measures more of them; gives who sold most there.
+    fn on_new_ledger(&mut self, path: &Path) -> Result<Party, UserError> {
+        let bench = found(path)?;
+        let mut traffic = founded(&bench.node, Mix::Rooms)?;
+        arrivals(&bench.node, &mut traffic, self)?;
+        bench.node.views_ready();
+        Ok(traffic.operators(FIRMS)[SELLER])
+    }
 }
 
 /// Records of many shipments or trades: up to the last arrival of each, that arrival, and what comes after it.
@@ -105,20 +127,13 @@ impl Journeys {
 }
 
 /// The same kind of record with and without hearers, in turns. What one costs is the whole way through a node: canonical check, signature, rules, states, index, disk.
-fn arrivals(node: &Node, traffic: &mut Traffic) -> Result<Arrivals, UserError> {
-    let mut found = Arrivals::default();
+fn arrivals(node: &Node, traffic: &mut Traffic, found: &mut Arrivals) -> Result<(), UserError> {
     for round in 0..ROUNDS {
         let mut journeys = [Journeys::default(), Journeys::default()];
         for place in 0..LONE + TOGETHER {
             let number = round * (LONE + TOGETHER) + place;
-            // One trade in four is among others: who trades with one firm only is borne out by nobody.
-            let seller = if number.is_multiple_of(4) {
-                number / 4 % FIRMS
-            } else {
-                SELLER
-            };
             journeys[0].add(traffic.shipment(ALONE + number)?)?;
-            journeys[1].add(traffic.trade(number, seller, 1 + number % (FIRMS - 3))?)?;
+            journeys[1].add(trade(traffic, number)?)?;
         }
         for journeys in &mut journeys {
             confirmed(node.submit(std::mem::take(&mut journeys.before))?)?;
@@ -139,7 +154,17 @@ fn arrivals(node: &Node, traffic: &mut Traffic) -> Result<Arrivals, UserError> {
             confirmed(node.submit(journeys.after)?)?;
         }
     }
-    Ok(found)
+    Ok(())
+}
+
+/// One trade in four is among others: who trades with one firm only is borne out by nobody.
+fn trade(traffic: &mut Traffic, number: usize) -> Result<Vec<Record>, UserError> {
+    let seller = if number.is_multiple_of(4) {
+        number / 4 % FIRMS
+    } else {
+        SELLER
+    };
+    traffic.trade(number, seller, 1 + number % (FIRMS - 3))
 }
 
 /// From the bytes of records to their certificate. Tables and search, which follow by themselves, have caught up before.
@@ -153,7 +178,7 @@ fn submitted(node: &Node, records: &[Record]) -> Result<f64, UserError> {
 
 /// What `credit score` takes, …
 struct Scored {
-    /// … just after the ledger is opened, the first time with all records still to be read, …
+    /// … just after the ledger is opened, the first time with all records still to be read, since no application saw them come, …
     first: Vec<f64>,
     /// … and what a page takes on which it stands already.
     again: Vec<f64>,
@@ -168,18 +193,55 @@ fn score(path: &Path, party: &Party) -> Result<Scored, UserError> {
         settled: Value::Null,
     };
     for _ in 0..LOOKS {
-        let app = App::open(Options {
-            data: Some(path.to_path_buf()),
-        })?;
+        let app = open(path)?;
         for found in [&mut scored.first, &mut scored.again] {
-            let start = Instant::now();
-            let page = app.call(json!({ "call": "credit", "about": party.to_string() }));
-            let page = page.map_err(|error| UserError::new("bench.call").with("what", error))?;
-            found.push(milliseconds(start));
-            scored.settled = page["report"]["merchant"]["facts"]["settled"].clone();
+            let took;
+            (took, scored.settled) = look(&app, party)?;
+            found.push(took);
         }
     }
     Ok(scored)
+}
+
+fn open(path: &Path) -> Result<App, UserError> {
+    App::open(Options {
+        data: Some(path.to_path_buf()),
+    })
+}
+
+/// How many milliseconds the page of a firm's credit takes, and how much is settled by it.
+fn look(app: &App, party: &Party) -> Result<(f64, Value), UserError> {
+    let start = Instant::now();
+    let page = app.call(json!({ "call": "credit", "about": party.to_string() }));
+    let page = page.map_err(|error| UserError::new("bench.call").with("what", error))?;
+    Ok((
+        milliseconds(start),
+        page["report"]["merchant"]["facts"]["settled"].clone(),
+    ))
+}
+
+/// An application that was open while all records came, and has done with them. They come again when what was derived is gone.
+fn having_followed(path: &Path) -> Result<App, UserError> {
+    std::fs::remove_file(path.join("views.db")).map_err(broken)?;
+    let app = open(path)?;
+    let firm = app.firm()?;
+    all_told(&firm.node, &blocks_told(&firm.node))?;
+    Ok(app)
+}
+
+/// The heights of which listeners are told from now on. They are told in their order: so when those before have done.
+fn blocks_told(node: &Node) -> Receiver<u64> {
+    let (tell, told) = channel();
+    node.on_commit(Box::new(move |committed| {
+        let _gone = tell.send(committed.height);
+    }));
+    told
+}
+
+/// Waits for the newest block.
+fn all_told(node: &Node, told: &Receiver<u64>) -> Result<(), UserError> {
+    while told.recv_timeout(PATIENCE).map_err(broken)? < node.views_progress().1 {}
+    Ok(())
 }
 
 /// What `customs check` takes.
@@ -234,9 +296,10 @@ fn consignment() -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rooms::credit::report;
+    use crate::rooms::credit::{Files, report};
     use crate::terminal::Temporary;
-    use systems::credit::score::AsOf;
+    use ledger::Subject;
+    use systems::credit::score::{AsOf, code};
 
     #[test]
     fn a_score_from_what_was_kept_is_the_score_from_the_records() {
@@ -272,5 +335,28 @@ mod tests {
         let kept = views.query_row("SELECT count(*) FROM folded", [], |row| row.get::<_, u32>(0));
         assert_eq!(kept, Ok(3), "two files, and the buyer's partners");
         assert_eq!(scored(&[earlier, earlier + 1]), read);
+    }
+
+    #[test]
+    fn a_long_file_is_read_as_its_records_come_and_a_short_one_left_alone() {
+        let folder = Temporary::make().unwrap();
+        let bench = found(&folder.0).unwrap();
+        let mut traffic = founded(&bench.node, Mix::Rooms).unwrap();
+        let _files = Files::following(&bench.node);
+        let told = blocks_told(&bench.node);
+        for number in 0..8 {
+            let trade = traffic.trade(number, SELLER, 1 + number).unwrap();
+            confirmed(bench.node.submit(trade).unwrap()).unwrap();
+        }
+        all_told(&bench.node, &told).unwrap();
+        let is_kept = |party: &Party| {
+            let file = Subject::owned("credit", party, "self").unwrap();
+            bench.node.folded(&file, &code()).unwrap().is_some()
+        };
+        let firms = traffic.operators(FIRMS);
+        assert_eq!(
+            firms.iter().filter(|party| is_kept(party)).collect::<Vec<_>>(),
+            [&firms[SELLER]]
+        );
     }
 }
