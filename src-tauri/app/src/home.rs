@@ -13,6 +13,7 @@ use node::{RowPage, RowQuery};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::parties::state::Mandate;
 use systems::shared::goods::{LocalText, Who};
+use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::InspectionView;
 use systems::view::Row;
 use systems::{Payload, State};
@@ -219,8 +220,17 @@ fn goods(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
     for row in newest(firm, &["product", "lot", "item"], "recalled")? {
         let subject = names::subject(&row.subject)?;
         if had(firm, &subject)? || had_some(firm, &subject, &lots)? {
-            home.watch
-                .push(entry("recall", Some(row.clone()), Some(row.at.clone()), &[]));
+            let recalls = match detail::view(firm, &subject)? {
+                Some(View::Product(view)) => view.recalls,
+                Some(View::Lot(view)) => view.recalls,
+                Some(View::Item(view)) => view.recalls,
+                _ => Vec::new(),
+            };
+            let mut line = entry("recall", Some(row.clone()), Some(row.at.clone()), &[]);
+            if recalls.iter().any(|recall| recall.hazard == Hazard::Serious) {
+                line.values.insert("hazard".to_owned(), "serious".to_owned());
+            }
+            home.watch.push(line);
         }
     }
     for row in lots {

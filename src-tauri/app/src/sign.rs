@@ -220,7 +220,7 @@ fn show(firm: &Firm, record: &Record, enclosed: Option<&Enclosed>, salted: &Salt
 }
 
 /// What can be done about a mistake once it is signed: only some kinds have a correction (the rules of the two `corrected`
-/// records), others are said anew, replaced or ended.
+/// records, and a count that is said again), others are said anew, replaced or ended.
 fn stays(payload: &Payload) -> &'static str {
     match payload {
         Payload::LotMade(_)
@@ -230,14 +230,17 @@ fn stays(payload: &Payload) -> &'static str {
         | Payload::Packed(_)
         | Payload::Departed(_)
         | Payload::Arrived(_)
-        | Payload::Delivered(_) => "consequence.permanent",
+        | Payload::Delivered(_)
+        | Payload::GoodsReceived(_) => "consequence.permanent",
         Payload::ProductDefined(_) | Payload::PartnerNamed(_) | Payload::ShipmentPlanned(_) => "consequence.anew",
         Payload::Registered(_) | Payload::Updated(_) => "consequence.replaced",
+        Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => "consequence.page-replaced",
         Payload::FilingMade(_) | Payload::FilingAmended(_) => "consequence.amended",
         Payload::MandateGranted(_)
         | Payload::Recalled(_)
         | Payload::HandoverOffered(_)
         | Payload::ExceptionRaised(_)
+        | Payload::Certified(_)
         | Payload::RecoveryNamed(_) => "consequence.ended",
         Payload::MemberVoted(_) | Payload::ValidatorsProposed(_) | Payload::ValidatorsVoted(_) => "consequence.voted",
         _ => "consequence.final",
@@ -277,6 +280,9 @@ fn consequences(firm: &Firm, party: &ledger::Party, payload: &Payload) -> Result
         Payload::MandateGranted(grant) => {
             list.push(one("consequence.may-speak", &[("label", grant.label.clone())]));
         }
+        Payload::PartnerLinked(linked) => list.push(about("consequence.may-confirm", &Who::Party(linked.party))?),
+        Payload::CertificateRevoked(_) => list.push(one("consequence.backing-ends", &[])),
+        Payload::ClaimDisputed(_) => list.push(one("consequence.claim-halted", &[])),
         Payload::MandateRevoked(_) => list.push(one("consequence.key-ends", &[])),
         Payload::RootReplaced(_) => list.push(one("consequence.root-changes", &[])),
         Payload::RecoveryNamed(_) => list.push(one("consequence.kit-changes", &[])),

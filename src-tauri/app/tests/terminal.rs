@@ -67,7 +67,7 @@ fn demo_makes_evidence_that_verify_judges_with_the_right_exit_codes() {
     let (out, data) = (folder.at("out"), folder.at("data"));
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
-    assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: delivers JL-0117"));
+    assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: reports the delivery of JL-0117"));
     let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
     let accepted = sealroad(&["verify", &evidence, "--anchor", &anchor, "--json"]);
     let report = json(&accepted);

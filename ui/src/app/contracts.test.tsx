@@ -59,7 +59,7 @@ describe("a contract", () => {
     const made = claim({ claimed: 350 });
     show([late({ claim: made })], { as: SELLER });
     const clause = within(await first());
-    expect(await clause.findByText(/Claimed were 3.5% \(EUR 350.00\).*2.5% \(EUR 250.00\) is left/)).toBeTruthy();
+    expect(await clause.findByText(/The claim was 3.5% \(EUR 350.00\).*2.5% \(EUR 250.00\) is left/)).toBeTruthy();
     expect(clause.getByText(/can be disputed until/)).toBeTruthy();
     fireEvent.click(clause.getByTestId("step-contracts.disputed"));
     expect(((await screen.findByTestId("choice-0")) as HTMLInputElement).checked).toBe(true);

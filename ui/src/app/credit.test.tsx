@@ -126,7 +126,7 @@ describe("our own credit file", () => {
     await user.click(seller.getByRole("button", { name: /Late: 1/ }));
     expect(await seller.findByTestId("dispute")).toHaveAttribute("href", page(order.subject));
     expect(await screen.findByTestId("asked")).toHaveTextContent(/Silk Bank.*Before an order or a contract/);
-    expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. In time they count for you.");
+    expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. On time, they count for you.");
     expect(screen.queryByTestId("missing")).toBeNull();
     expect(await violations()).toEqual([]);
   });

@@ -137,6 +137,7 @@ describe("the officer's desk", () => {
     expect(screen.getByTestId("points").textContent).toBe("33 points");
     expect(screen.getByText("valid when declared")).toBeTruthy();
     expect(screen.getByText("now revoked")).toBeTruthy();
+    expect(screen.getByText("not named in the declaration")).toBeTruthy();
     expect(await violations()).toEqual([]);
   });
 
@@ -172,10 +173,14 @@ describe("messages for China's customs", () => {
     open({ as: { ...READY, party: ME }, regime: "cn9710", more: { "ceb-export": answer } });
     fireEvent.click(await screen.findByTestId("ceb-open"));
     const sheet = within(await screen.findByTestId("ceb"));
-    expect(sheet.getByText("Customs ask for this, and it is not there.")).toBeTruthy();
+    expect(sheet.queryByText("Customs ask for this, and it is not there."), "nothing was tried yet").toBeNull();
+    expect(sheet.getByLabelText("Line 1 · Duvet covers of cotton")).toHaveProperty("value", "无品牌");
+    fireEvent.click(sheet.getByTestId("ceb-make"));
+    expect(await sheet.findByText("Customs ask for this, and it is not there.")).toBeTruthy();
+    expect(sheet.getByText(/Nothing saved/)).toBeTruthy();
     fireEvent.change(sheet.getByLabelText(/Port of destination/), { target: { value: "2314" } });
     fireEvent.click(sheet.getByTestId("ceb-make"));
-    expect(await sheet.findByTestId("ceb-made")).toBeTruthy();
+    expect(await sheet.findByText(/1 message saved/)).toBeTruthy();
     expect(saved).toEqual(["CEB603-S-7-unsigned.xml"]);
     expect(sheet.queryByText("Customs ask for this, and it is not there.")).toBeNull();
   });

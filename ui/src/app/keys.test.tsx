@@ -42,7 +42,7 @@ describe("the page of the keys", () => {
       "Former root key",
     ]);
     expect(within(lines[0] as HTMLElement).getByTestId("state-expiring")).toHaveTextContent("Ends soon");
-    expect(within(lines[1] as HTMLElement).getByTestId("state-expired")).toHaveTextContent("Ended");
+    expect(within(lines[1] as HTMLElement).getByTestId("state-expired")).toHaveTextContent("Expired");
     expect(lines[2]).toHaveTextContent("block 1,234");
     expect(lines[2]).toHaveTextContent("marked as suspect");
     expect(screen.getByTestId("key-ends")).toHaveTextContent("Nobody is locked out");

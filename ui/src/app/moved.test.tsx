@@ -55,13 +55,13 @@ describe("what a record moved", () => {
     const part = await screen.findByTestId("moved");
     const says = (type: string) => within(part).getAllByTestId(`moved-${type}`)[0];
     expect(says("shipment")).toHaveTextContent("Under way → At Duisburg · Open exceptions: 1 → 0");
-    expect(says("order")).toHaveTextContent("Not there yet → There, 5 days late");
+    expect(says("order")).toHaveTextContent("Not there yet → Arrived 5 days late");
     expect(says("contract")).toHaveTextContent("2.5% of the value owed, growing → 2.5% of the value owed");
     expect(says("invoice")).toHaveTextContent("New: Not answered");
     expect(says("credit")).toHaveTextContent("Kept for its score");
     expect(within(part).getByTestId("answer")).toHaveTextContent("Noted, unchanged");
     const drawn = within(part).getByTestId("trace-flow");
-    expect(within(drawn).getByTestId(`trace-${ORDER.subject}`)).toHaveTextContent("There, 5 days late");
+    expect(within(drawn).getByTestId(`trace-${ORDER.subject}`)).toHaveTextContent("Arrived 5 days late");
     // The record to five subjects, and the order to the answer.
     expect(drawn.querySelectorAll("path")).toHaveLength(6);
     expect(asked(door, "consequences")).toEqual([{ call: "consequences", record: ENTRY.id }]);

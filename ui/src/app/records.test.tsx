@@ -1,5 +1,5 @@
 import { QueryClientProvider } from "@tanstack/react-query";
-import { render } from "@testing-library/react";
+import { render, screen } from "@testing-library/react";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { JsonValue, TimelineEntry } from "../api/generated";
 import { newClient } from "../api/hooks";
@@ -7,14 +7,18 @@ import { enterBy } from "../api/host";
 import { ENTRY, mockDoor, READY } from "../api/mock";
 import { RECORDS } from "../api/mock-records";
 import { Confided } from "../shared/Confided";
-import { bodyOf, kindOf } from "../shared/payload";
+import { bodyOf, kindOf, payload } from "../shared/payload";
+import { Referred } from "../shared/Referred";
 import { FormsContext, Said } from "../shared/Said";
 import { SessionProvider } from "../shared/session";
+import { Timeline } from "../shared/Timeline";
 import { i18next, type Language, learn } from "./i18n";
 import { FORMS } from "./Pages";
 
-function shown(inside: React.ReactNode): HTMLElement {
-  enterBy(mockDoor(READY));
+function shown(inside: React.ReactNode, own: object = {}): HTMLElement {
+  const door = mockDoor(READY);
+  Object.assign(door.own, own);
+  enterBy(door);
   return render(
     <QueryClientProvider client={newClient()}>
       <SessionProvider session={READY}>
@@ -72,5 +76,40 @@ describe("what a record says to some only", () => {
     const page = shown(<Confided entry={entry({ private_closed: ["prices"] })} names={{}} />);
     expect(page).toHaveTextContent("still on its way from Jilin Textiles: Prices");
     expect(shown(<Confided entry={ENTRY} names={{}} />)).toBeEmptyDOMElement();
+  });
+});
+
+describe("an answer", () => {
+  const about = { order: "order:did:key:z6Mk:A1", request: "cd".repeat(32) };
+
+  it("is signed with the refund in sight that it answers", async () => {
+    const closed = payload("marketplace.return-closed", { ...about, refund: 10_000 });
+    const entry = { ...ENTRY, payload: closed, private: { amount: { amount: 4_200, currency: "EUR" }, note: "Shown" } };
+    const said = payload("marketplace.refund-answered", { ...about, came: true });
+    shown(<Referred payload={said} names={{}} shown={["note"]} />, {
+      open: () => ({ timeline: [entry] }),
+      record: ({ id }: { id: string }) =>
+        id === entry.id ? { entry, subjects: [] } : Promise.reject({ code: "gone" }),
+    });
+    const referred = await screen.findByTestId("review-referred");
+    expect(referred).toHaveTextContent("By Jilin Textiles");
+    expect(referred).toHaveTextContent("EUR 42.00");
+    expect(referred).not.toHaveTextContent("Shown");
+  });
+
+  it.each([
+    ["invoice-answered", { owed: false }, "Disputed"],
+    ["return-answered", { agreed: true }, "The goods may go back"],
+    ["refund-answered", { came: false }, "The money has not come"],
+  ])("says yes or no on the time line: %s", (kind, body, words) => {
+    const entry = { ...ENTRY, payload: payload(`marketplace.${kind}`, body) };
+    expect(shown(<Timeline entries={[entry]} names={{}} />)).toHaveTextContent(words);
+  });
+
+  it("names a clause by its title", async () => {
+    const view = { type: "contract", clauses: [{ title: { en: "Late delivery" } }] };
+    const said = payload("contracts.met", { contract: "contract:did:key:z6Mk:V1", clause: 0 });
+    shown(<Said payload={said} names={{}} without={["contract"]} />, { open: () => ({ view }) });
+    expect(await screen.findByText("1. Late delivery")).toBeVisible();
   });
 });

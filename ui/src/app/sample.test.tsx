@@ -1,8 +1,10 @@
-import { screen, waitFor } from "@testing-library/react";
+import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { HomeEntry, PartyView, Session } from "../api/generated";
 import { READY } from "../api/mock";
+import * as M from "../api/mock-orders";
+import { go, parse } from "../shared/route";
 import { asked, start, violations } from "./test-start";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBan";
@@ -56,4 +58,32 @@ it("follows the thread: whose step it is, how far one is, and the form with what
     '{"number":"R1"}',
     "{}",
   ]);
+});
+
+const PREPARED = { said: '{"number":"R1"}', confided: "{}" };
+
+it.each([
+  ["with the thread's step if that is ours", us, PREPARED],
+  ["without the thread's step if that is another firm's", BANK, {}],
+])("opens the form from the subject's own page %s", async (_, shoes, prepared) => {
+  const kind = "marketplace.invoiced";
+  const thread: HomeEntry = {
+    code: "thread.invoice",
+    subject: M.ORDER,
+    row: null,
+    draft: null,
+    time: null,
+    names: { party: { en: shoes === us ? "Jilin Textiles" : "Elbufer Trade Bank" } },
+    values: { shoes, place: "13", of: "27", kind: `${kind}.1`, body: PREPARED.said, private: PREPARED.confided },
+  };
+  const sold = { buyer: { party: M.SELLER }, seller: { party: us }, invoices: [] };
+  const order = M.order(sold, { actions: [{ kind, refused: null }] });
+  start(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread }), open: () => order });
+  // By way of the home page, so that an empty form cannot mean that the thread had not come yet.
+  await screen.findByTestId("thread");
+  act(() => go(["subject", M.ORDER]));
+  await userEvent.click(await screen.findByTestId(`action-${kind}`));
+  const { parts, query } = parse(window.location.hash);
+  expect(parts).toEqual(["form", kind]);
+  expect(Object.fromEntries(query)).toEqual({ about: M.ORDER, ...prepared });
 });

@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import citations from "../features/customs/citations.json";
+import { cited } from "../features/customs/names";
 import listed from "../words/same-in-all.json";
 import { i18next, type Language, learn, words } from "./i18n";
 import { FORMS } from "./Pages";
@@ -165,6 +167,15 @@ describe("words", () => {
     expect(needed.filter((key) => !exists(key))).toEqual([]);
     const formless = kinds.filter((kind) => !UNTYPED.includes(kind) && !FORMS.some((form) => form.kind === kind));
     expect(formless).toEqual([]);
+  });
+
+  it("cites the source of every charge, way out of China and decision in all languages", () => {
+    const pack = (name: string) => JSON.parse(readFileSync(join(ROOT, `assets/rules/${name}.json`), "utf8"));
+    const { duties, vat_schemes, fees } = pack("eu-import");
+    const rules: Array<{ source: string }> = [duties, vat_schemes, fees, pack("cn-export"), pack("decisions")].flat();
+    expect(new Set(Object.keys(citations))).toEqual(new Set(rules.map((rule) => rule.source)));
+    expect(cited("Regulation (EU) No 952/2013, Article 188", "de")).toBe("Verordnung (EU) Nr. 952/2013, Artikel 188");
+    expect(cited("Article 5 of our own", "zh")).toBe("Article 5 of our own");
   });
 
   it("has every word the screens ask for", () => {

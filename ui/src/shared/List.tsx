@@ -226,6 +226,7 @@ function useRows(
 }
 
 function Chips(props: {
+  table: TableName;
   chips: readonly string[];
   now: string;
   counts: { [key in string]?: number };
@@ -233,11 +234,13 @@ function Chips(props: {
 }) {
   const { t } = useTranslation();
   const f = useFormats();
+  // A chip says what the rows under it say: a shipment is late, an invoice overdue.
+  const type = props.table.replace(/s$/, "");
   return (
     <fieldset className="sr-chips" aria-label={t("lists.chips")}>
       {props.chips.map((chip) => {
         const count = props.counts[chip] ?? 0;
-        const label = chip === "all" ? t("lists.all") : t(`states.${chip}`);
+        const label = chip === "all" ? t("lists.all") : t([`states.${type}.${chip}`, `states.${chip}`]);
         return (
           <FilterChip
             key={chip}
@@ -296,6 +299,7 @@ export function List(props: ListProps) {
       <div className="sr-list">
         <div className="sr-list-tools">
           <Chips
+            table={props.table}
             chips={props.chips}
             now={chip}
             counts={answer?.chips ?? {}}

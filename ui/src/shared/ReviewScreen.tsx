@@ -21,6 +21,7 @@ import { ConfidedFacts, useSealed } from "./Confided";
 import { Enclosed } from "./Documents";
 import { isRead, useFormats } from "./format";
 import { kindOf } from "./payload";
+import { Referred } from "./Referred";
 import { go, to } from "./route";
 import { type Names, Said, useCodeText } from "./Said";
 import { useSession } from "./session";
@@ -114,10 +115,11 @@ function RecordToSign(props: { record: ReviewRecord; names: Names }) {
   const [raw, setRaw] = useState(false);
   const names = { ...props.names, ...Object.fromEntries(record.subjects.map((row) => [row.subject, row])) };
   const sealed = useSealed({ payload: record.payload, written: record.subjects, names });
+  const shown = Object.keys({ ...sealed?.fields });
   return (
     <article className="sr-card" data-testid="review-record">
       <h2>{t(`kinds.${kindOf(record.payload)}`, record.payload.kind)}</h2>
-      <Said payload={record.payload} names={names} without={Object.keys({ ...sealed?.fields })} />
+      <Said payload={record.payload} names={names} without={shown} />
       {sealed && (
         <div className="sr-above" data-testid="review-sealed">
           <ConfidedFacts {...sealed} />
@@ -129,6 +131,7 @@ function RecordToSign(props: { record: ReviewRecord; names: Names }) {
           <Enclosed of={record.documents} />
         </Section>
       )}
+      <Referred payload={record.payload} names={names} shown={shown} />
       {record.consequences.length > 0 && (
         <Section title={t("review.follows")}>
           <Consequences record={record} />

@@ -75,9 +75,11 @@ const PLACE = ["name", "country", "locode", "gln", "point"];
 const isPlace = (value: object) => has(value, "name") && Object.keys(value).every((key) => PLACE.includes(key));
 const isSubject = (text: string) => /^[a-z]+:did:key:/.test(text) || text.startsWith("did:key:");
 
+const comma = (f: Formats) => (f.language === "zh" ? "，" : ", ");
+
 function PlaceText(props: { place: Place; f: Formats }) {
   const { place, f } = props;
-  const country = place.country ? `, ${f.country(place.country)}` : "";
+  const country = place.country ? comma(f) + f.country(place.country) : "";
   return <>{`${f.place(place)}${country}`}</>;
 }
 
@@ -85,6 +87,10 @@ function PlaceText(props: { place: Place; f: Formats }) {
 const RECORDS = (
   "offer record recall exception proposal quotation request payment claim decision appeal declaration" as const
 ).split(" ");
+const isRecord = (name: string, value: unknown) => RECORDS.includes(name) && /^[0-9a-f]{64}$/.test(String(value));
+/** The ids of the records that a body names. */
+export const recordsIn = (body: Body): string[] =>
+  Object.entries(body).flatMap(([name, value]) => (isRecord(name, value) ? [String(value)] : []));
 /** Members that repeat what another record has sealed: whoever accepts it accepts that. */
 const SEALED = ["prices", "amount"];
 
@@ -134,14 +140,14 @@ function TextValue(props: { name: string; text: string; names: Names; kind: stri
       </time>
     );
   const pack = name === "rules" && /^([a-z]{2})-(\d{4}-\d\d-\d\d)$/.exec(text);
-  if (pack) return <span title={text}>{`${f.country((pack[1] ?? "").toUpperCase())}, ${f.day(pack[2])}`}</span>;
+  if (pack) return <span title={text}>{f.country((pack[1] ?? "").toUpperCase()) + comma(f) + f.day(pack[2])}</span>;
   if ((name === "hs" || name === "tariff") && /^\d{6,}$/.test(text)) return <TariffCode code={text} />;
   if (name === "unit" && i18n.exists(`units.${text}`)) return <>{t(`units.${text}`)}</>;
   for (const key of [`values.${name}.${text}`, `values.${name === "kind" ? "package" : name}.${text}`]) {
     if (i18n.exists(key)) return <>{t(key)}</>;
   }
   if (["country", "origin", "law"].includes(name)) return <>{`${f.country(text)} (${text})`}</>;
-  if (RECORDS.includes(name) && /^[0-9a-f]{64}$/.test(text)) return <RecordName id={text} />;
+  if (isRecord(name, text)) return <RecordName id={text} />;
   if (SEALED.includes(name) && /^[0-9a-f]{64}$/.test(text)) return <span title={text}>{t("records.sealed")}</span>;
   if (/^[0-9a-f]{64}$/.test(text)) return <span className="sr-mono">{text}</span>;
   if (name === "event") return <pre className="sr-raw">{text}</pre>;
@@ -163,9 +169,19 @@ interface ValueProps {
 
 function numberText(name: string, value: number, f: Formats): string {
   if (name.endsWith("grams")) return f.mass(value);
-  // People count clauses from one.
-  if (name === "clause") return f.number(value + 1);
   return SHARES.includes(name) ? f.share(value) : f.number(value);
+}
+
+const useView = (subject: unknown) =>
+  useCall({ call: "open", subject: String(subject ?? "") }, { enabled: typeof subject === "string" }).data?.view;
+
+/** A clause as people count, from one, with its title once its contract is here. A guarantee knows its contract. */
+function ClauseName(props: { place: number; of: Body | undefined }) {
+  const f = useFormats();
+  const guarantee = useView(props.of?.guarantee);
+  const contract = useView(guarantee?.type === "guarantee" ? guarantee.contract : props.of?.contract);
+  const title = contract?.type === "contract" && f.local(contract.clauses[props.place]?.title);
+  return <>{[f.number(props.place + 1), title].filter(Boolean).join(". ")}</>;
 }
 
 /** Members that are basis points of something. */
@@ -180,6 +196,7 @@ export function Value(props: ValueProps): ReactNode {
   if (Show) return <Show value={value} of={props.of ?? {}} />;
   if (typeof value === "string")
     return <TextValue name={name} text={value} names={names} kind={kind} day={field?.type === "day"} />;
+  if (name === "clause" && typeof value === "number") return <ClauseName place={value} of={props.of} />;
   if (typeof value === "number") return <span className="sr-num">{numberText(name, value, f)}</span>;
   if (typeof value === "boolean") {
     const option = field?.options?.[value ? 0 : 1];
@@ -269,9 +286,11 @@ export function SaidBody(props: {
   kind: string;
   fields: readonly Field[];
   path?: string;
+  /** The body with the members that stand elsewhere. */
+  whole?: Body;
 }) {
   const { t, i18n } = useTranslation();
-  const { body, fields } = props;
+  const { body, fields, whole = body } = props;
   // What nobody types stands first, and of that the shipment it is about.
   const place = (name: string) => {
     const at = fields.findIndex((field) => field.path === name);
@@ -282,7 +301,7 @@ export function SaidBody(props: {
     .sort(([a], [b]) => place(a) - place(b));
   const path = (name: string) => (props.path ? `${props.path}.${name}` : name);
   // That a member is left out can say something too.
-  const leftOut = fields.filter((one) => !(one.path in body) && i18n.exists(`values.${one.path}.left-out`));
+  const leftOut = fields.filter((one) => !(one.path in whole) && i18n.exists(`values.${one.path}.left-out`));
   const word = (name: string) => t([`fields.${props.kind}.${name}`, `fields.${path(name)}`, `fields.${name}`], name);
   const silent = leftOut.map((one): [string, ReactNode] => [word(one.path), t(`values.${one.path}.left-out`)]);
   return (
@@ -297,7 +316,7 @@ export function SaidBody(props: {
             names={props.names}
             kind={props.kind}
             field={fields[place(name)]}
-            of={body}
+            of={whole}
             path={path(name)}
           />,
         ]),
@@ -318,9 +337,17 @@ export function Said(props: {
   const kind = kindOf(props.payload);
   const form = useContext(FormsContext).find((f) => f.kind === kind);
   const { above, without = [] } = props;
-  const body = Object.entries(bodyOf(props.payload));
-  const rest = body.filter(([name, value]) => !without.includes(name) && (!above || value !== above));
-  return <SaidBody body={Object.fromEntries(rest)} names={props.names} kind={kind} fields={form?.fields ?? []} />;
+  const whole = bodyOf(props.payload);
+  const rest = Object.entries(whole).filter(([name, value]) => !without.includes(name) && (!above || value !== above));
+  return (
+    <SaidBody
+      body={Object.fromEntries(rest)}
+      whole={whole}
+      names={props.names}
+      kind={kind}
+      fields={form?.fields ?? []}
+    />
+  );
 }
 
 /** Members of a payload in the order of its form, and the words over one of them. */

@@ -234,7 +234,7 @@ export function RowStates(props: { row: Row; brief?: boolean }) {
     <>
       <StateChip state={standing(row)} of={row.type} place={alone ? f.own(f.local(row.place)) : undefined} />
       {(props.brief ? besides.slice(0, 1) : besides).map((state) => (
-        <StateChip key={state} state={state} />
+        <StateChip key={state} state={state} of={row.type} />
       ))}
     </>
   );

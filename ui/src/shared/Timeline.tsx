@@ -12,6 +12,9 @@ import { recordPage } from "./route";
 import { type Names, Said } from "./Said";
 import { RecordState, Sources, StateChip } from "./State";
 
+/** Members that are the yes or no of an answer. */
+const ANSWERS = ["owed", "agreed", "came"];
+
 function brief(entry: TimelineEntry, f: ReturnType<typeof useFormats>, t: TFunction): string {
   const body = bodyOf(entry.payload) as Record<string, never>;
   const place = body.place as Place | undefined;
@@ -20,8 +23,11 @@ function brief(entry: TimelineEntry, f: ReturnType<typeof useFormats>, t: TFunct
   const money = prices ? { amount: totalOf(prices), currency: prices.currency } : amount;
   const note = (body.note ?? body.remark ?? told) as string | undefined;
   const decided = kindOf(entry.payload) === "customs.decided" && t(`values.decision.${body.decision}`);
+  const answer = ANSWERS.find((name) => typeof body[name] === "boolean");
   return [
     decided,
+    kindOf(entry.payload) === "customs.requested" && f.local(body.what),
+    answer && t(`records.answer.${answer}-${body[answer] ? "yes" : "no"}`),
     place?.name && f.town(place),
     quantity && f.quantity(quantity),
     money && f.money(money),

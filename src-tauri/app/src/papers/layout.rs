@@ -97,8 +97,9 @@ pub(super) fn pages(sheet: &Sheet, foot: &[String; 2], faces: &Faces) -> Vec<Pag
         let strips = strips(&[super::page::left(0.7), super::page::right(0.3)]);
         let row = pen.cut(&strips, &foot.each_ref().map(filled), false);
         std::mem::swap(&mut pen.page, &mut pen.done[number]);
-        pen.y = FOOT;
+        pen.y = FOOT - PADDING;
         pen.rule(false);
+        pen.y = FOOT;
         pen.draw(None, &strips, &mut slices(&row), SIZE[1]);
         std::mem::swap(&mut pen.page, &mut pen.done[number]);
     }

@@ -48,6 +48,8 @@ pub struct PackedGoods {
     pub number: Option<String>,
     /// Number of the lot, or of each piece.
     pub marked: Vec<String>,
+    /// Whether that is the number of a lot.
+    pub is_lot: bool,
     /// Tariff code.
     pub hs: Option<String>,
     /// How much.
@@ -101,10 +103,8 @@ impl PackingList {
             |grams: Option<i64>| Cell::new(Style::Strong, grams.map(|grams| f.kilograms(grams)).unwrap_or_default());
         let mut row = vec![Cell::default(); 8];
         row[1] = Cell::new(Style::Strong, f.label("total"));
-        row[3] = Cell::new(
-            Style::Strong,
-            format!("{}: {}", f.label("packages"), self.packages.len()),
-        );
+        let packages = format!("{}: {}", f.word("packages"), self.packages.len());
+        row[3] = Cell::new(Style::Strong, packages).and(Style::Soft, f.english("packages"));
         [row[6], row[7]] = [mass(net), mass(gross)];
         row
     }
@@ -118,7 +118,8 @@ impl Package {
             let mark = Cell::new(if line == 0 { Style::Plain } else { Style::Soft }, self.mark.as_str());
             let number = content.number.as_ref();
             let number = number.map(|number| f.say("item-number", &[("number", number)]));
-            let marked = f.say("number", &[("number", &content.marked.join(", "))]);
+            let called = if content.is_lot { "lot-number" } else { "number" };
+            let marked = f.say(called, &[("number", &content.marked.join(", "))]);
             let gross = self.gross_grams.map(|grams| f.kilograms(grams));
             vec![
                 first((place + 1).to_string()),

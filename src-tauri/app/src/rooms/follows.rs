@@ -9,10 +9,10 @@ use crate::error::UserError;
 use crate::firm::Firm;
 use ledger::{Hash, Party, Subject, Time};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::goods::LocalText;
 use systems::shared::money::{Money, Prices};
 use systems::view::{InvoiceView, OrderView};
+use systems::{Payload, State};
 
 /// What each room says of its own records. `private` are the fields that `us` is about to confide.
 pub(crate) fn follows(
@@ -23,11 +23,38 @@ pub(crate) fn follows(
 ) -> Result<Vec<Consequence>, UserError> {
     let rooms = [
         orders::follows(firm, us, payload, private)?,
-        contracts::follows(firm, us, payload)?,
-        credit::follows(firm, payload)?,
+        contracts::follows(firm, us, payload, private)?,
+        credit::follows(firm, us, payload)?,
         customs::follows(firm, payload, private)?,
+        overdue(firm, payload)?,
     ];
     Ok(rooms.concat())
+}
+
+/// A day of delivery that is past is allowed, as trade is often written down afterwards; but nobody is to agree to it unawares.
+fn overdue(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
+    let by = match payload {
+        Payload::Quoted(record) => Some(record.delivery.by),
+        Payload::Ordered(record) => Some(record.delivery.by),
+        Payload::OrderAccepted(record) => order(firm, &record.order)?.and_then(|order| Some(order.delivery?.by)),
+        Payload::ContractOffered(record) => Some(record.by),
+        Payload::ContractAccepted(record) => {
+            let entry = firm.node.expected(&record.contract)?;
+            match entry.as_ref().map(|entry| &*entry.state) {
+                Some(State::Contract(contract)) => Some(contract.by),
+                _ => None,
+            }
+        }
+        _ => None,
+    };
+    let past = by.filter(|by| *by < firm.clock.now());
+    let told = past.map(|by| line("consequence.delivery-past", []).at("by", by));
+    Ok(told.into_iter().collect())
+}
+
+/// The prices that are about to be confided.
+pub(super) fn typed(private: Option<&Private>) -> Option<Prices> {
+    serde_json::from_value(private?.get("prices")?.clone()).ok()
 }
 
 /// A sentence with its values in every language.

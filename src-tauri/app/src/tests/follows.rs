@@ -60,12 +60,12 @@ impl Deal {
     fn reads(&self, who: &str, kind: &str, body: &Value, told: &[&str]) {
         ask(&self.app, json!({ "call": "step-into", "party": who }));
         let payload = json!({ "kind": format!("{kind}.1"), "body": body });
-        // Only an order has a price that is typed with it.
-        let prices = json!({ "prices": { "currency": "EUR", "freight": 5_000, "lines": [40_000] } });
-        let private = if kind == "marketplace.ordered" {
-            prices
-        } else {
-            json!({})
+        // Only an order and other lines for it have prices that are typed with them.
+        let prices = |lines: &[i64]| json!({ "prices": { "currency": "EUR", "freight": 5_000, "lines": lines } });
+        let private = match kind {
+            "marketplace.ordered" => prices(&[40_000]),
+            _ if body["change"]["lines"].is_array() => prices(&[20_000, 20_000]),
+            _ => json!({}),
         };
         let review = json!({ "call": "review", "payloads": [payload], "private": [private] });
         assert_eq!(follows(&ask(&self.app, review)), told, "{kind}");
@@ -96,6 +96,7 @@ fn ordering(deal: &Deal) {
         &[
             "From now on you are bound to deliver: to Duisburg Intermodal Terminal (DEDUI), by ….",
             "Rheinbett Trading Ltd. is bound to pay EUR 6,195.60 for it.",
+            PAST,
         ],
     );
 }
@@ -119,6 +120,7 @@ fn contracting(deal: &Deal) {
             "Deposit: you owe EUR 1,363.03 by ….",
             "Jilin Xuerong Home Textiles Co., Ltd. may owe you up to EUR 1,548.90 under these clauses.",
             WEIGHED,
+            PAST,
         ],
     );
     deal.reads(
@@ -126,11 +128,12 @@ fn contracting(deal: &Deal) {
         "contracts.accepted",
         &accepted,
         &[
-            "Late delivery: each day that begins after … costs you EUR 30.98, EUR 309.78 at most.",
+            "Late delivery: each day that begins after … costs you EUR 30.98, up to EUR 309.78 in all.",
             "Missing goods: it costs you in proportion to these goods, EUR 1,239.12 at most.",
             "All in all you can come to owe EUR 1,548.90 by this contract.",
             "Rheinbett Trading Ltd. may owe you up to EUR 1,363.03 under these clauses.",
             WEIGHED,
+            PAST,
         ],
     );
 }
@@ -149,6 +152,14 @@ fn postponing(deal: &Deal) {
     );
 }
 
+/// Who offers other lines is told what becomes public, as who answers is.
+fn changing(deal: &Deal) {
+    let mut pillows = deal.lines()[0].clone();
+    pillows["product"] = json!(format!("product:{}:PC-8080", deal.seller));
+    let change = json!({ "order": deal.order, "change": { "lines": [deal.lines()[0], pillows] } });
+    deal.reads(&deal.seller, "marketplace.change-offered", &change, &[WEIGHED]);
+}
+
 /// A bank stands in for the seller; it is no side of the contract and does not know its prices.
 fn guaranteeing(deal: &Deal) {
     let lender = in_role(&deal.app, "lender");
@@ -164,6 +175,15 @@ fn guaranteeing(deal: &Deal) {
         "credit.guarantee-accepted",
         &json!({ "guarantee": format!("guarantee:{lender}:EH-2041"), "contract": deal.contract }),
         &["You can call up to EUR 309.78 from Elbufer Trade Bank AG until …."],
+    );
+    deal.reads(
+        &deal.buyer,
+        "credit.guarantee-released",
+        &json!({ "guarantee": format!("guarantee:{lender}:EH-2041") }),
+        &[
+            "You give up the guarantee: Elbufer Trade Bank AG owes you nothing under it any more, \
+           not even what you have called and not yet received.",
+        ],
     );
 }
 
@@ -184,12 +204,14 @@ fn deciding(deal: &Deal) {
     deal.reads(&authority, "customs.decided", &decided("release"), &released);
 }
 
+const PAST: &str =
+    "Take care: the day of delivery (…) is already past. If a penalty for delay is agreed, it can be owed at once.";
 const WEIGHED: &str = "Missing or rejected goods count by their line's part of the value. Everybody on the ledger can read these parts, but no price.";
 
 #[test]
 fn a_review_says_what_a_signature_costs_and_binds_to() {
     let deal = Deal::open();
-    for part in [ordering, contracting, postponing, guaranteeing, deciding] {
+    for part in [ordering, contracting, postponing, changing, guaranteeing, deciding] {
         part(&deal);
     }
 }

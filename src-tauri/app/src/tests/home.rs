@@ -76,5 +76,8 @@ fn who_had_goods_is_told_of_their_recall_and_of_papers_that_end() {
         };
         let found = (told("recall"), told("certificate-expiring"));
         assert_eq!(found, (had, had), "{role}: {:#}", home["watch"]);
+        let mut watched = home["watch"].as_array().unwrap().iter();
+        let serious = watched.any(|entry| entry["values"]["hazard"] == "serious");
+        assert_eq!(serious, had, "{role}");
     }
 }

@@ -39,7 +39,7 @@ fn taken_off(app: &App) -> Vec<(String, i64)> {
 }
 
 /// What the buyer, the seller and the bank read before they sign: of the contract's EUR 6,195.60 and the invoice's EUR 4,770.61.
-const FOLLOWS: [(&str, &[&str]); 5] = [
+const FOLLOWS: [(&str, &[&str]); 7] = [
     (
         "thread.claim",
         &["You claim EUR 92.93. Jilin Xuerong Home Textiles Co., Ltd. can dispute it until …; after that it is owed."],
@@ -63,6 +63,19 @@ const FOLLOWS: [(&str, &[&str]); 5] = [
             "If the buyer has not paid by …, you have to pay Elbufer Trade Bank AG back.",
         ],
     ),
+    (
+        "thread.advance",
+        &[
+            "You declare that you have paid Jilin Xuerong Home Textiles Co., Ltd. EUR 3,816.49. \
+           The seller can no longer take the pledge back.",
+        ],
+    ),
+    (
+        "thread.drawn",
+        &[
+            "You confirm that you have received EUR 3,816.49 from Elbufer Trade Bank AG. From now on you owe this advance.",
+        ],
+    ),
 ];
 
 #[test]
@@ -83,7 +96,7 @@ fn every_step_of_the_trade_can_be_taken_by_whose_turn_it_is() {
         assert_eq!(told[step], sentences, "{step}");
     }
     for sentence in [
-        "Late delivery: you have EUR 61.96 from Jilin Xuerong Home Textiles Co., Ltd., or waive it.",
+        "Late delivery: you have received EUR 61.96 from Jilin Xuerong Home Textiles Co., Ltd., or waive it.",
         "If the offer is taken you advance EUR 3,816.49, for a fee of EUR 57.25.",
     ] {
         assert!(told.values().flatten().any(|told| told == sentence), "{told:#?}");

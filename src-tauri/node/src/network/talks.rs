@@ -45,6 +45,8 @@ struct Rounds {
     open: BTreeMap<PublicKey, JoinHandle<()>>,
     /// With whom a conversation was going on when there was something new: they may not have been told of it.
     again: BTreeSet<PublicKey>,
+    /// When there last was something new.
+    rung: Instant,
     /// Whoever ends says so.
     ended: (Sender<Ended>, Receiver<Ended>),
 }
@@ -68,6 +70,7 @@ pub fn start(node: Weak<Node>, net: Arc<Net>, desks: Arc<Desks>, most: usize) ->
         begun: BTreeMap::new(),
         open: BTreeMap::new(),
         again: BTreeSet::new(),
+        rung: Instant::now(),
         ended: channel(),
     };
     std::thread::Builder::new()
@@ -93,6 +96,7 @@ pub fn start(node: Weak<Node>, net: Arc<Net>, desks: Arc<Desks>, most: usize) ->
 impl Rounds {
     /// Somebody rang: everybody is due.
     fn all_due(&mut self) {
+        self.rung = Instant::now();
         self.due.clear();
         self.again.extend(self.open.keys());
     }
@@ -149,10 +153,11 @@ impl Rounds {
             desks: Arc::clone(&self.talking.desks),
         };
         let talking = Arc::clone(&self.talking);
+        let fresh = self.rung.elapsed() < EASY;
         let begun = std::thread::Builder::new().name("talk".to_owned()).spawn(move || {
             let mut ends = ends;
             // What cannot be read or written now can be at the next look.
-            ends.rest = match talking.talk(&node, &contact) {
+            ends.rest = match talking.talk(&node, &contact, fresh) {
                 Ok(Some(true)) => EAGER,
                 Ok(Some(false)) => EASY,
                 Ok(None) | Err(_) => LATER,
@@ -186,8 +191,9 @@ impl Drop for Ends {
 }
 
 impl Talking {
-    /// One conversation. True: something was new; none: it cannot be reached.
-    fn talk(&self, node: &Node, contact: &Contact) -> Result<Option<bool>, NodeError> {
+    /// One conversation. True: something was new; none: it cannot be reached. While `fresh`, an opening that is shown counts as new: a
+    /// reader whom its record does not name, as the lender of a paid invoice, can judge it only once the block has come.
+    fn talk(&self, node: &Node, contact: &Contact, fresh: bool) -> Result<Option<bool>, NodeError> {
         let mut answer = Exchanged::default();
         let mut wanted: Vec<Subject> = Vec::new();
         let (mut any, mut judges) = (false, false);
@@ -208,6 +214,7 @@ impl Talking {
             if turn > 0 && (say.is_empty() || begun.elapsed() > CONVERSATION) {
                 break;
             }
+            any |= fresh && !say.openings.is_empty();
             let body = say.to_bytes().map_err(|error| NodeError::Unknown(error.to_string()))?;
             let told = match self
                 .net

@@ -211,6 +211,13 @@ impl Draft {
         self.with_words(name, LocalText::everywhere(&value.to_string()))
     }
 
+    /// An amount, mass or quantity. To a German reader 1.250 kg are more than a tonne, so there it has a comma.
+    fn with_figure(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
+        let mut words = LocalText::everywhere(&value.to_string());
+        words.de = words.de.map(|figure| figure.replace('.', ","));
+        self.with_words(name, words)
+    }
+
     /// A country, by its name where its code is one.
     fn with_country(&mut self, name: &'static str, code: &str) -> &mut Self {
         self.with_words(

@@ -30,7 +30,10 @@ function Gauge(props: { clause: ClauseView; amount(share: number): string }) {
   const f = useFormats();
   const cap = capOf(props.clause);
   const { share, grows } = props.clause.now.outcome;
-  const text = t(grows ? "contracts.growing" : "contracts.so-far", { share: props.amount(share), cap: f.share(cap) });
+  const values = { share: props.amount(share), cap: f.share(cap) };
+  // A deposit is one sum, so there is no limit to name.
+  const whole = "due" in props.clause.clause.when && share === cap;
+  const text = whole ? values.share : t(grows ? "contracts.growing" : "contracts.so-far", values);
   return (
     <div className="sr-gauge">
       <div

@@ -26,7 +26,7 @@ export function ContractFacts({ view, names }: { view: ContractView; names: Name
   );
 }
 
-/** All that a contract says, where it is concluded as it stands. */
+/** All that a contract says, where it is concluded or declined as it stands. */
 export function Concluding({ from: { detail }, children }: AroundProps) {
   const f = useFormats();
   if (detail?.view.type !== "contract") return children;

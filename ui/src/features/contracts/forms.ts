@@ -81,7 +81,7 @@ const accepted: Form = {
   Around: Concluding,
 };
 
-const declined: Form = { kind: "contracts.declined", home: HOME, fields: [], fixed: about };
+const declined: Form = { kind: "contracts.declined", home: HOME, fields: [], fixed: about, Around: Concluding };
 
 /** A form about a clause, claim or offer, which begins with the first that it can be about. */
 function chosen(kind: string, path: string, more: Partial<Form> = {}): Form {

@@ -6,13 +6,13 @@ import { useTranslation } from "react-i18next";
 import { wordError } from "../../api/errors";
 import type { GuaranteeView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Shape } from "../../components/Blocks";
+import { Facts, Shape } from "../../components/Blocks";
 import { CreditReportView } from "../../shared/CreditReport";
-import type { OwnProps } from "../../shared/form/spec";
+import type { OwnProps, Start } from "../../shared/form/spec";
 import { nameOf, useFormats } from "../../shared/format";
 import { Problem } from "../../shared/Problem";
 import type { Callable } from "./forms";
-import { useContract, useWorth } from "./worth";
+import { amountOf, useContract, useWorth } from "./worth";
 
 interface Option {
   value: string;
@@ -81,6 +81,24 @@ export function Answer(props: OwnProps) {
         {props.value === "yes" && view && <Preview inquiry={view.subject} />}
       </Choice>
     </>
+  );
+}
+
+/** What is lent on. It can come after the form was opened, so it is asked for here. */
+export function Invoiced(props: { from: Start }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const subject = props.from.detail?.row.subject;
+  const detail = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== undefined });
+  const amount = amountOf(detail.data ?? props.from.detail);
+  return (
+    <div className="sr-card" style={{ marginTop: 16 }} role="status" data-testid="finance-amount">
+      {amount ? (
+        <Facts of={[[t("credit.invoiced"), f.money(amount)]]} />
+      ) : (
+        <p className="sr-warn sr-tight">{t("consequences.loan-unknown")}</p>
+      )}
+    </div>
   );
 }
 

@@ -75,7 +75,7 @@ export function Finance(props: DetailProps & { view: FinanceView }) {
       />
       <div className="sr-line sr-detail-states">
         <StateChip state={view.stage} of="finance" />
-        {view.arrears > 0 && <StateChip state="late" />}
+        {view.arrears > 0 && <StateChip state="late" of="finance" />}
       </div>
       <Actions detail={detail} />
       <div className="sr-detail-top">

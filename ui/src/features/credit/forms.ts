@@ -140,6 +140,7 @@ const lent: Form = {
   fields: [{ path: "advance", type: "share" }, { path: "fee", type: "share" }, UNTIL],
   start: () => ({ until: inDays(7) }),
   fixed: finance,
+  Extra: lazy(async () => ({ default: (await import("./Choices")).Invoiced })),
 };
 
 const taken: Form = {

@@ -7,7 +7,7 @@ import { useFormats } from "../../shared/format";
 import { recordPage } from "../../shared/route";
 import { type Names, SubjectLink } from "../../shared/Said";
 import { printed, TariffCode } from "../../shared/Tariff";
-import { useCellName, useHours } from "./names";
+import { cited, useCellName, useHours } from "./names";
 
 /** The goods as they are declared now. */
 export function Lines(props: { view: FilingView; values: Prices | undefined; names: Names }) {
@@ -115,7 +115,7 @@ export function Standing(props: { view: FilingView }) {
         ]),
         [t("customs.decided"), last && `${t(`values.decision.${last.decision}`)} · ${f.when(last.at)}`],
         [t("fields.reason"), last && f.local(last.reason)],
-        [t("fields.basis"), last?.basis],
+        [t("fields.basis"), last && cited(last.basis, f.language)],
         [t("customs.fault"), last?.at_fault && t("common.yes")],
         [
           t("customs.appeal"),
@@ -139,8 +139,10 @@ function Then(props: { of: CaseCertificate["declared"] }) {
 export function Certificates(props: { file: CaseFile }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { certificates, names } = props.file;
+  const { certificates, names, papers } = props.file;
   if (!certificates.length) return null;
+  // The file has all certificates of the goods; only one that is named can contradict the declaration.
+  const named = papers.declaration?.lines.flatMap((line) => line.certificates) ?? [];
   return (
     <Section title={t("tables.certificates")} id="case-certificates">
       <ul className="sr-plain">
@@ -151,6 +153,7 @@ export function Certificates(props: { file: CaseFile }) {
             <span className="sr-soft">
               <SubjectLink id={one.issuer} names={names} />
             </span>
+            {!named.includes(one.subject) && <span>{t("customs.not-named")}</span>}
             <Then of={one.declared} />
             {one.today !== one.declared && (
               <strong>{t("customs.now", { state: t(`customs.validity.${one.today}`) })}</strong>

@@ -6,6 +6,7 @@ import { useTranslation } from "react-i18next";
 import type { CustomsCase, Decision, DecisionBasis, JsonValue } from "../../api/generated";
 import { openPrepared } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
+import { cited } from "./names";
 
 const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
 /** Checks whose sentences tell nothing that is sealed: a reason stands in clear. */
@@ -43,7 +44,7 @@ export function Decide(props: { of: CustomsCase; filing: string }) {
               {bases.map((basis) => (
                 <Menu.Item key={basis.id} onClick={() => decide(decision, basis)} data-testid={`basis-${basis.id}`}>
                   {f.local(basis.about)}
-                  <small className="sr-soft sr-block">{basis.source}</small>
+                  <small className="sr-soft sr-block">{cited(basis.source, f.language)}</small>
                 </Menu.Item>
               ))}
             </Menu.Dropdown>

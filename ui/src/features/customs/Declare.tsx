@@ -12,7 +12,7 @@ import { useFormats } from "../../shared/format";
 import { Problem } from "../../shared/Problem";
 import type { Body } from "../../shared/payload";
 import { go } from "../../shared/route";
-import { useCellName } from "./names";
+import { cited, useCellName } from "./names";
 
 type Ask = Extract<Call, { call: "filing-draft" }>;
 const EU: Regime[] = ["eu-h7", "eu-h1"];
@@ -111,7 +111,11 @@ function OutOfChina({ draft, choose }: WaysProps) {
             key={mode.id}
             title={`${f.local(mode.name)} (${mode.code})`}
             why={f.local(mode.about)}
-            under={[mode.source, list === true && t("customs.list-does"), list === false && t("customs.list-not")]
+            under={[
+              cited(mode.source, f.language),
+              list === true && t("customs.list-does"),
+              list === false && t("customs.list-not"),
+            ]
               .filter(Boolean)
               .join(" · ")}
             regime={mode.regime}

@@ -1,16 +1,16 @@
 // Files that a declarant hands on to customs: data elements for the EU, messages for China's customs client. Nothing of ours sends them.
 
-import { Button } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { wordError } from "../../api/errors";
-import type { Call, CebExport, CebParticulars, FilingView, JsonValue, UserError } from "../../api/generated";
+import type { Call, CebExport, CebParticulars, FilingView, UserError } from "../../api/generated";
 import { useAsk, useCall } from "../../api/hooks";
 import { Section, Shape } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { assemble } from "../../shared/form/assemble";
-import { Fields } from "../../shared/form/Fields";
+import { Fields, problemAt } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
 import type { Field } from "../../shared/form/spec";
 import { Problem } from "../../shared/Problem";
@@ -35,58 +35,87 @@ const FIELDS: Field[] = [
   text("port"),
   text("leaves"),
   { path: "transport", type: "select", options: ["rail", "truck", "vessel", "barge", "air"], words: "values.mode" },
-  { path: "simplified", type: "yes-no", options: ["list", "full"] },
+  { path: "simplified", type: "yes-no", options: ["list", "full"], wide: true },
   ...["sender", "platform", "carrier", "agent", "producer"].map(firm),
-  { path: "models", type: "list", of: [text("model")] },
 ];
 
-/** Each line's model stands in a field of its own. */
-const shown = ({ models, ...rest }: CebParticulars): Body => ({
-  ...(rest as unknown as Body),
-  models: models.map((model) => ({ model })),
-});
-
 /** What is left empty is said as empty: customs' own rules tell what may be. */
-function typed(body: Body, at: string): CebParticulars {
+function typed(body: Body, models: string[], at: string): CebParticulars {
   const texts = Object.fromEntries(["exchange", "office", "border", "port", "leaves"].map((name) => [name, ""]));
-  const models = ((body.models ?? []) as Array<{ model?: string }>).map((one) => one.model ?? "");
-  return { ...texts, ...body, models: models as JsonValue, at } as unknown as CebParticulars;
+  return { ...texts, ...body, models: models.map((model) => model.trim()), at } as unknown as CebParticulars;
 }
 
-/** `particulars.models.0` is the field `models.0.model`. */
 function placed(problem: UserError): UserError {
-  const field = problem.field?.replace(/^particulars\./, "").replace(/^(models\.\d+)$/, "$1.model") ?? null;
-  return { ...problem, field };
+  return { ...problem, field: problem.field?.replace(/^particulars\./, "") ?? null };
 }
 
-function Particulars(props: { filing: string; first: CebExport }) {
+/** What customs miss at first is asked for, and so stands open with its asterisk: nobody has made a mistake yet. */
+function wanted(fields: Field[], missed: UserError[], prefix = ""): Field[] {
+  return fields.map((field) => {
+    const path = `${prefix}${field.path}`;
+    if (field.of) return { ...field, of: wanted(field.of, missed, `${path}.`) };
+    return problemAt(missed, path, true) ? { ...field, optional: false } : field;
+  });
+}
+
+/** One field for each line of the declaration, called by its goods. */
+function Models(props: { view: FilingView; of: string[]; problems: UserError[]; set(models: string[]): void }) {
+  const { t } = useTranslation();
+  const { lines } = props.view.declaration;
+  const put = (at: number, model: string) => props.set(lines.map((_, n) => (n === at ? model : (props.of[n] ?? ""))));
+  return (
+    <fieldset className="sr-list-field sr-above">
+      <legend>{t("fields.ceb.models")}</legend>
+      <div className="sr-fields">
+        {lines.map((line, n) => {
+          const problem = problemAt(props.problems, `models.${n}`, true);
+          return (
+            <TextInput
+              key={n}
+              className="sr-field sr-wide"
+              label={`${t("customs.line", { number: n + 1 })} · ${line.description}`}
+              placeholder={t("fields.ceb.model")}
+              value={props.of[n] ?? ""}
+              error={problem && wordError(t, problem)}
+              onChange={(e) => put(n, e.currentTarget.value)}
+            />
+          );
+        })}
+      </div>
+    </fieldset>
+  );
+}
+
+function Particulars(props: { view: FilingView; first: CebExport }) {
   const { t } = useTranslation();
   const { party } = useSession();
   const name = useCellName();
   const { particulars } = props.first;
-  const [values, setValues] = useState(() => fill(FIELDS, shown(particulars)));
+  const [values, setValues] = useState(() => fill(FIELDS, particulars as unknown as Body));
+  const [models, setModels] = useState(particulars.models);
   const ask = useAsk<Extract<Call, { call: "ceb-export" }>>((made) => {
     for (const file of made.files) saveFile(file.name, file.content);
   });
-  const made = ask.data ?? props.first;
-  const problems = made.problems.map(placed);
-  const here = (problem: UserError) => FIELDS.some((field) => problem.field?.split(".")[0] === field.path);
+  const problems = ask.data?.problems.map(placed) ?? [];
+  const here = ({ field }: UserError) =>
+    field?.startsWith("models.") || FIELDS.some(({ path }) => field?.split(".")[0] === path);
   const run = () => {
     const body = assemble(FIELDS, values).body;
-    ask.mutate({ call: "ceb-export", filing: props.filing, particulars: typed(body, particulars.at) });
+    ask.mutate({ call: "ceb-export", filing: props.view.subject, particulars: typed(body, models, particulars.at) });
   };
   return (
     <div data-testid="ceb">
       <p className="sr-soft sr-tight">{t("customs.ceb-why")}</p>
       <Fields
         kind="ceb"
-        fields={FIELDS}
+        fields={wanted(FIELDS, props.first.problems.map(placed))}
         values={values}
         problems={problems}
         detail={null}
         me={party ?? ""}
         set={setValues}
       />
+      <Models view={props.view} of={models} problems={problems} set={setModels} />
       <ul className="sr-plain sr-above">
         {problems
           .filter((problem) => !here(problem))
@@ -104,7 +133,7 @@ function Particulars(props: { filing: string; first: CebExport }) {
         </Button>
         {ask.data && (
           <span role="status" className="sr-soft" data-testid="ceb-made">
-            {t("customs.ceb-made", { count: ask.data.files.length })}
+            {ask.data.files.length ? t("customs.ceb-made", { count: ask.data.files.length }) : t("customs.ceb-unsaved")}
           </span>
         )}
       </div>
@@ -112,12 +141,12 @@ function Particulars(props: { filing: string; first: CebExport }) {
   );
 }
 
-function Messages(props: { filing: string }) {
+function Messages(props: { view: FilingView }) {
   const { t } = useTranslation();
-  const first = useCall({ call: "ceb-export", filing: props.filing, particulars: null });
+  const first = useCall({ call: "ceb-export", filing: props.view.subject, particulars: null });
   if (first.isError) return <Problem error={first.error} />;
   if (!first.data) return <Shape label={t("common.loading")} />;
-  return <Particulars filing={props.filing} first={first.data} />;
+  return <Particulars view={props.view} first={first.data} />;
 }
 
 export function Files(props: { view: FilingView }) {
@@ -143,7 +172,7 @@ export function Files(props: { view: FilingView }) {
         </Button>
       )}
       {ask.isError && <Problem error={ask.error} />}
-      {open && <Messages filing={subject} />}
+      {open && <Messages view={props.view} />}
     </Section>
   );
 }

@@ -7,6 +7,7 @@ import { Section } from "../../components/Blocks";
 import { decimal } from "../../shared/form/numbers";
 import { useFormats } from "../../shared/format";
 import { printed } from "../../shared/Tariff";
+import { cited } from "./names";
 
 /** Ways to pay value added tax, by their procedure codes: with the purchase, to the carrier, at the border. */
 const VAT = ["F48", "F49", "F53"];
@@ -35,7 +36,7 @@ function ChargeRow(props: { of: Charge; asked: boolean }) {
       <th scope="row">
         {f.local(of.what)} <span className="sr-soft">{how.filter(Boolean).join(" · ")}</span>
         <small className="sr-soft sr-block">
-          {of.source} · {known.filter(Boolean).join(" · ")}
+          {cited(of.source, f.language)} · {known.filter(Boolean).join(" · ")}
         </small>
       </th>
       <td>

@@ -64,6 +64,11 @@ export const rate: Own = {
     const [whole, part = ""] = String(value).split(".");
     return plain(Number(whole + part), part.length);
   },
+  Show({ value }) {
+    const f = useFormats();
+    const number = decimal(String(value));
+    return <span className="sr-num">{number ? f.digits(number) : String(value)}</span>;
+  },
 };
 
 /** The authorities that the alliance has voted for. */

@@ -1,7 +1,16 @@
-// What cells of a declaration are called on the screen.
+// What cells of a declaration and sources of law are called on the screen.
 
 import { useTranslation } from "react-i18next";
+import type { LocalText } from "../../api/generated";
+import { local } from "../../shared/format";
 import { CALLED, fieldOf, paperOf } from "./cells";
+import citations from "./citations.json";
+
+const CITED = new Map<string, LocalText>(Object.entries(citations));
+
+/** Packs and records cite in English. Only a whole citation is translated: what an officer wrote otherwise stays as it was signed. */
+export const cited = (source: string, language: string): string =>
+  local({ ...CITED.get(source), en: source }, language);
 
 /** How long something takes, in whole hours. */
 export function useHours(): (minutes: number) => string {

@@ -71,6 +71,7 @@ interface Typed {
 }
 
 function Entry(props: { entry: HomeEntry }) {
+  const { t } = useTranslation();
   const f = useFormats();
   const typed = useTypedName();
   const sentence = useSentence();
@@ -80,6 +81,7 @@ function Entry(props: { entry: HomeEntry }) {
     <>
       {entry.code === "recall" && <StateChip state="recalled" />}
       <span className="sr-todo-text">{sentence(entry)}</span>
+      {entry.values.hazard && <strong className="sr-todo-text">{t(`values.hazard.${entry.values.hazard}`)}</strong>}
       <span className="sr-soft sr-todo-under">
         {entry.row && <span>{entry.row.number}</span>}
         {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}

@@ -75,7 +75,7 @@ export function Claims(props: { of: Claim[]; worth: ClaimView[]; names: Names })
                 {t(`market.claim.${view.standing}`)}
               </Chip>
               <div>
-                <span className="sr-soft">{t(`values.about.${claim.about}`)}:</span>{" "}
+                <span className="sr-soft">{t(`values.about.${claim.about}`) + t("market.colon")}</span>{" "}
                 <strong>{f.local(claim.text)}</strong>
                 <Under claim={claim} view={view} names={props.names} />
               </div>

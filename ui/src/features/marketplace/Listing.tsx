@@ -90,7 +90,7 @@ function Missing(props: { view: ListingView }) {
       <ul className="sr-missing">
         {missing.map(({ what, law }) => (
           <li key={what}>
-            {t(`market.gap.${what}`)} <small className="sr-soft">{law}</small>
+            {t(`market.gap.${what}`)} <small className="sr-soft">{t(`market.law.${what}`, law)}</small>
           </li>
         ))}
       </ul>
@@ -122,7 +122,7 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
         {page.text && <p className="sr-market-text">{f.local(page.text)}</p>}
         {page.warnings && (
           <p className="sr-warn" data-testid="warnings">
-            <strong>{t("fields.warnings")}:</strong> {f.local(page.warnings)}
+            <strong>{t("fields.warnings") + t("market.colon")}</strong> {f.local(page.warnings)}
           </p>
         )}
       </div>

@@ -104,7 +104,7 @@ function Invoice(props: { detail: Detail; of: InvoiceView }) {
     <li>
       <SubjectLink id={of.subject} names={detail.names} />
       <StateChip state={of.standing} />
-      {of.overdue && <StateChip state="late" />}
+      {of.overdue && <StateChip state="late" of="invoice" />}
       {of.standing !== "settled" && <span className="sr-soft">{t("orders.due", { time: f.zoned(of.due) })}</span>}
       {amount && <span className="sr-num">{f.money(amount)}</span>}
     </li>

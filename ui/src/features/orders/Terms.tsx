@@ -67,6 +67,12 @@ export function Asked(props: AroundProps) {
   const amount = useBilled(detail);
   if (!view || !detail) return props.children;
   const paid = confided<Money>(detail, props.said.payment as string | undefined, "amount");
+  // Left out in silence, the invoice's amount would be taken for the one that was paid.
+  const reported = paid ? (
+    <strong data-testid="invoice-reported">{f.money(paid)}</strong>
+  ) : (
+    Boolean(props.said.payment) && t("orders.reported-closed")
+  );
   return (
     <>
       <section className="sr-card" data-testid="invoice-asked">
@@ -76,7 +82,7 @@ export function Asked(props: AroundProps) {
               t("fields.amount"),
               amount ? <strong key="a">{f.money(amount)}</strong> : !paid && t("orders.amount-closed"),
             ],
-            [t("orders.reported"), paid && <strong key="r">{f.money(paid)}</strong>],
+            [t("orders.reported"), reported],
             [t("fields.marketplace.invoiced.due"), f.zoned(view.due)],
             [t("orders.owes"), <WhoName key="b" who={view.buyer} names={detail.names} />],
             [t("orders.payee"), <SubjectLink key="p" id={view.lender ?? view.seller} names={detail.names} />],

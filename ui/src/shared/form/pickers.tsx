@@ -195,9 +195,14 @@ function useRows(from: readonly Table[], text: string): Row[] {
 }
 
 export function useRowLabel(): (row: Row) => string {
+  const { t } = useTranslation();
   const f = useFormats();
   return (row) =>
-    [isRead(row.number) && row.number, f.local(row.name), row.type === "lot" ? f.quantity(row.quantity) : ""]
+    [
+      isRead(row.number) && row.number,
+      f.local(row.name),
+      row.type === "lot" && row.quantity && t("forms.lot-left", { quantity: f.quantity(row.quantity) }),
+    ]
       .filter(Boolean)
       .join(" · ");
 }

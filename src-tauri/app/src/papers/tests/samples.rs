@@ -153,6 +153,7 @@ fn package(place: usize) -> Package {
             name: goods.name,
             number: Some(goods.number),
             marked: vec![format!("L-26-{line:03}")],
+            is_lot: true,
             hs: goods.hs,
             quantity: pieces(20),
             net_grams: Some(24_500),

@@ -2,11 +2,13 @@
 
 use super::weights;
 use crate::call::Consequence;
+use crate::compose::Private;
 use crate::error::UserError;
 use crate::firm::Firm;
 use crate::names;
 use crate::papers::values;
-use crate::rooms::follows::{line, order, worth};
+use crate::rooms::follows::{line, order, typed, worth};
+use crate::rooms::paper::confided;
 use ledger::{Party, Subject, Time};
 use systems::contracts::reckon::outcome;
 use systems::contracts::records::{Claimed, Clause, Condition, Owes, Side};
@@ -21,13 +23,18 @@ use systems::{Payload, State};
 const TOLD: usize = 3;
 const DAY: i64 = 24 * 60 * 60 * 1000;
 
-pub(crate) fn follows(firm: &Firm, us: &Party, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
+pub(crate) fn follows(
+    firm: &Firm,
+    us: &Party,
+    payload: &Payload,
+    private: Option<&Private>,
+) -> Result<Vec<Consequence>, UserError> {
     let subject = match payload {
         Payload::ContractOffered(record) => {
             let deal = Deal::of(firm, us, &record.order, [&record.buyer, &record.seller])?;
             let mut lines = deal.promised(record.clauses.iter(), record.by);
             let (counts, priced) = (weights::of(&record.lines), weights::priced(firm, &record.order)?);
-            lines.extend(weights::told(firm, record.clauses.iter(), &counts, priced)?);
+            lines.extend(weights::told(record.clauses.iter(), &counts, priced));
             return Ok(lines);
         }
         Payload::ContractAccepted(record) => record.contract.clone(),
@@ -69,14 +76,18 @@ pub(crate) fn follows(firm: &Firm, us: &Party, payload: &Payload) -> Result<Vec<
             offer,
             agreed: Some(Change::Lines(lines)),
             ..
-        }) => weights::told(firm, clauses(), &weights::of(lines), Some(*offer))?,
+        }) => weights::told(clauses(), &weights::of(lines), confided(firm, offer, "prices")?),
+        Payload::ChangeOffered(ChangeOffered {
+            change: Change::Lines(lines),
+            ..
+        }) => weights::told(clauses(), &weights::of(lines), typed(private)),
         Payload::ChangeOffered(_) | Payload::ChangeAnswered(_) => match changed(payload) {
             Some((_, Change::Delivery(next))) => deal.postponed(contract, next.by, firm.clock.now()),
             _ => None,
         },
         _ => {
             let (mut lines, priced) = (deal.promised(clauses(), contract.by), weights::priced(firm, order)?);
-            lines.extend(weights::told(firm, clauses(), &contract.goods.shares, priced)?);
+            lines.extend(weights::told(clauses(), &contract.goods.shares, priced));
             return Ok(lines);
         }
     };

@@ -15,27 +15,25 @@ pub(super) fn of(lines: &[Line]) -> Vec<u32> {
     lines.iter().map(Line::weight).collect()
 }
 
-/// The record that names the prices of an order.
-pub(super) fn priced(firm: &Firm, subject: &Subject) -> Result<Option<Hash>, UserError> {
-    Ok(order(firm, subject)?.and_then(|order| order.prices?.parse().ok()))
+/// The prices of an order, where they are open to us.
+pub(super) fn priced(firm: &Firm, subject: &Subject) -> Result<Option<Prices>, UserError> {
+    let record = order(firm, subject)?.and_then(|order| order.prices?.parse::<Hash>().ok());
+    record.map_or(Ok(None), |record| confided(firm, &record, "prices"))
 }
 
-/// What is to be said of these weights beside the prices in a record; nothing where no clause reckons with them.
+/// What is to be said of these weights beside the prices; nothing where no clause reckons with them.
 pub(super) fn told<'a>(
-    firm: &Firm,
     mut clauses: impl Iterator<Item = &'a Clause>,
     weights: &[u32],
-    priced: Option<Hash>,
-) -> Result<Option<Consequence>, UserError> {
+    prices: Option<Prices>,
+) -> Option<Consequence> {
     if weights.len() < 2 || !clauses.any(|clause| matches!(clause.owes, Owes::InProportion { .. })) {
-        return Ok(None);
+        return None;
     }
-    let prices = priced.map(|record| confided::<Prices>(firm, &record, "prices"));
-    let prices = prices.transpose()?.flatten();
-    Ok(Some(match prices.is_some_and(|prices| fit(weights, &prices)) {
+    Some(match prices.is_some_and(|prices| fit(weights, &prices)) {
         true => line("consequence.lines-weighed", []),
         false => line("consequence.lines-misweighed", []),
-    }))
+    })
 }
 
 /// Whether each line counts as it costs, but for rounding: a basis point for each line there is.

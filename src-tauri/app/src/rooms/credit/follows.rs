@@ -8,13 +8,14 @@ use crate::papers::values;
 use crate::rooms::follows::{billed, line, worth};
 use crate::rooms::paper::confided;
 use crate::{detail, names};
-use ledger::{Subject, Time};
+use ledger::{Party, Subject, Time};
 use systems::Payload;
 use systems::credit::records::{FinanceAccepted, FinanceOffered};
+use systems::credit::view::GuaranteeStage;
 use systems::shared::goods::{LocalText, Who};
-use systems::shared::money::Bps;
+use systems::shared::money::{Bps, Money};
 
-pub(crate) fn follows(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
+pub(crate) fn follows(firm: &Firm, us: &Party, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
     match payload {
         Payload::GuaranteeOffered(record) => {
             let creditor = Who::Party(record.creditor);
@@ -47,8 +48,14 @@ pub(crate) fn follows(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>
             )?;
             Ok(vec![line("consequence.guarantee-called", values)])
         }
+        Payload::GuaranteeReleased(record) => released(firm, &record.guarantee),
         Payload::FinanceOffered(record) => offered(firm, record),
         Payload::FinanceAccepted(record) => taken(firm, record),
+        Payload::FinanceDrawn(record) if record.finance.owner() == Some(*us) => {
+            moved(firm, us, &record.finance, "consequence.loan-drawn")
+        }
+        Payload::FinanceDrawn(record) => moved(firm, us, &record.finance, "consequence.loan-sent"),
+        Payload::FinanceRepaid(record) => moved(firm, us, &record.finance, "consequence.loan-repaid"),
         _ => Ok(Vec::new()),
     }
 }
@@ -64,18 +71,59 @@ fn called(firm: &Firm, with: &Who, contract: &Subject, cap: Bps) -> Result<[(&'s
     ])
 }
 
-/// What a lender offers, of the amount that the request passes on.
+/// Before a guarantee is accepted there is nothing to give up.
+fn released(firm: &Firm, guarantee: &Subject) -> Result<Vec<Consequence>, UserError> {
+    match (detail::view_ahead(firm, guarantee)?, guarantee.owner()) {
+        (Some(View::Guarantee(view)), Some(guarantor)) if view.stage == GuaranteeStage::Standing => {
+            let party = names::who(firm, &Who::Party(guarantor))?;
+            Ok(vec![line("consequence.guarantee-released", [("party", party)])])
+        }
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// A sentence about the amount that a request passes on. A lender has the request first: the amount comes from the seller's desktop, and
+/// is believed only once the invoice has come from the validators.
+fn of_amount(
+    firm: &Firm,
+    finance: &Subject,
+    tell: impl FnOnce(&Money) -> Consequence,
+) -> Result<Vec<Consequence>, UserError> {
+    let asked = super::report::founding(firm, finance)?;
+    let amount = asked.map(|asked| confided::<Money>(firm, &asked.id(), "amount"));
+    Ok(vec![match amount.transpose()?.flatten() {
+        Some(amount) => tell(&amount),
+        None => line("consequence.loan-unknown", []),
+    }])
+}
+
+/// What a lender offers.
 fn offered(firm: &Firm, record: &FinanceOffered) -> Result<Vec<Consequence>, UserError> {
-    let asked = super::report::founding(firm, &record.finance)?;
-    let amount = asked
-        .map(|asked| confided(firm, &asked.id(), "amount"))
-        .transpose()?
-        .flatten();
-    let told = amount.map(|amount| {
-        let [advance, fee] = [record.advance, record.fee].map(|share| values::part(share, Some(&amount)));
+    of_amount(firm, &record.finance, |amount| {
+        let [advance, fee] = [record.advance, record.fee].map(|share| values::part(share, Some(amount)));
         line("consequence.loan-offered", [("amount", advance), ("fee", fee)])
-    });
-    Ok(told.into_iter().collect())
+    })
+}
+
+/// The advance has gone from one side to the other.
+fn moved(firm: &Firm, us: &Party, subject: &Subject, code: &str) -> Result<Vec<Consequence>, UserError> {
+    let Some(View::Finance(finance)) = detail::view_ahead(firm, subject)? else {
+        return Ok(Vec::new());
+    };
+    let Some(offer) = finance.offers.first() else {
+        return Ok(Vec::new());
+    };
+    let mut sides = [&finance.seller, &offer.lender]
+        .into_iter()
+        .filter_map(|side| who(side));
+    let Some(other) = sides.find(|side| *side != Who::Party(*us)) else {
+        return Ok(Vec::new());
+    };
+    let party = names::who(firm, &other)?;
+    of_amount(firm, subject, |amount| {
+        let advance = values::part(offer.advance, Some(amount));
+        line(code, [("party", party), ("amount", advance)])
+    })
 }
 
 /// A lender's offer is taken.

@@ -5,14 +5,13 @@ use crate::compose::Private;
 use crate::error::UserError;
 use crate::firm::Firm;
 use crate::papers::values;
-use crate::rooms::follows::{billed, line, order, price, total, worth};
+use crate::rooms::follows::{billed, line, order, price, total, typed, worth};
 use crate::rooms::who;
 use crate::{detail, names};
 use ledger::{Party, Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::{InvoiceAnswered, Ordered};
 use systems::shared::goods::Who;
-use systems::shared::money::Prices;
 
 pub(crate) fn follows(
     firm: &Firm,
@@ -35,9 +34,7 @@ fn ordered(
     record: &Ordered,
     private: Option<&Private>,
 ) -> Result<Vec<Consequence>, UserError> {
-    let ours = private.and_then(|private| private.get("prices").cloned());
-    let ours = ours.and_then(|prices| serde_json::from_value::<Prices>(prices).ok());
-    let amount = match (ours, Subject::owned("order", us, &record.number)) {
+    let amount = match (typed(private), Subject::owned("order", us, &record.number)) {
         (Some(prices), _) => Some(total(prices)),
         (None, Ok(subject)) => worth(firm, &subject)?,
         _ => None,

@@ -183,7 +183,7 @@ fn words_are_there_in_three_languages() {
     }
     let explanation = propose(&cheap).unwrap().explanation.de.unwrap();
     assert!(
-        explanation.contains("50,0\u{A0}%") && explanation.contains("166,6\u{A0}%"),
+        explanation.contains(" 50\u{A0}%") && explanation.contains("166,6\u{A0}%"),
         "{explanation}"
     );
     // Said here too, the deposit would be rounded in two ways on one screen.

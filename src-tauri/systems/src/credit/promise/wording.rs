@@ -14,11 +14,14 @@ fn words(en: String, zh: String, de: String) -> LocalText {
     }
 }
 
-/// Millionths as a percentage with one digit behind the point: in English and Chinese, and in German.
+/// Millionths as a percentage with at most one digit behind the point: in English and Chinese, and in German.
 fn percent(millionths: i64) -> [String; 2] {
     let tenths = millionths / 1_000;
-    let (whole, part) = (tenths / 10, tenths % 10);
-    [format!("{whole}.{part}%"), format!("{whole},{part}\u{A0}%")]
+    let number = match (tenths / 10, tenths % 10) {
+        (whole, 0) => whole.to_string(),
+        (whole, part) => format!("{whole}.{part}"),
+    };
+    [format!("{number}%"), format!("{}\u{A0}%", number.replace('.', ","))]
 }
 
 /// Why it is kept or broken. `at_risk` is later trade, in millionths of what one trade is worth. How much the deposit is stands beside it on
@@ -30,7 +33,7 @@ pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
             format!(
                 "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth {later} of it at risk. It will be kept without a deposit."
             ),
-            format!("违约可立即多得单笔交易价值的{half}，但会危及相当于其{later}的后续交易。无需保证金也会守约。"),
+            format!("违约可立即多得单笔交易价值的{half}，但会危及相当于其{later}的后续交易。无需预付也会守约。"),
             format!(
                 "Wer sein Wort bricht, gewinnt sofort {half_de} vom Wert eines Geschäfts und setzt künftige Geschäfte im Wert von {later_de} davon aufs Spiel. Er wird es halten, auch ohne Anzahlung."
             ),
@@ -40,7 +43,9 @@ pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
         format!(
             "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth only {later} of it at risk. Only a deposit makes it worth keeping."
         ),
-        format!("违约可立即多得单笔交易价值的{half}，而仅危及相当于其{later}的后续交易。缴纳保证金后，守约才更有利。"),
+        format!(
+            "违约可立即多得单笔交易价值的{half}，而仅危及相当于其{later}的后续交易。只有预付一笔款项，守约才更有利。"
+        ),
         format!(
             "Wer sein Wort bricht, gewinnt sofort {half_de} vom Wert eines Geschäfts und setzt künftige Geschäfte im Wert von nur {later_de} davon aufs Spiel. Erst mit einer Anzahlung lohnt es sich, das Wort zu halten."
         ),

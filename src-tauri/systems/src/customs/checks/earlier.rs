@@ -82,8 +82,8 @@ fn split(desk: &mut Desk<'_>, declaration: &Declared, earlier: &[(usize, &Earlie
             .against(format!("earlier.{at}.euros"))
             .by(&limit.rule.id)
             .with("count", near.len() + 1)
-            .with("sum", sum)
-            .with("most", most)
+            .with_figure("sum", sum)
+            .with_figure("most", most)
             .with("days", limit.days);
     }
 }

@@ -32,7 +32,7 @@ fn masses(desk: &mut Desk<'_>, declaration: &Declared) {
             let draft = desk
                 .wrong("mass.net", format!("{path}.net"))
                 .against(format!("{path}.gross"));
-            draft.with("net", net).with("gross", gross);
+            draft.with_figure("net", net).with_figure("gross", gross);
         }
     }
     let net = || declaration.lines.iter().filter_map(|line| line.net).sum::<Decimal>();
@@ -45,8 +45,8 @@ fn masses(desk: &mut Desk<'_>, declaration: &Declared) {
         // Lines are weighed and rounded by themselves.
         if sum > whole + whole.share(1.into(), 20.into()) + Decimal::of_minor(10, 3) {
             desk.wrong("mass.sum", format!("declaration.{field}"))
-                .with("sum", sum)
-                .with("whole", whole);
+                .with_figure("sum", sum)
+                .with_figure("whole", whole);
             return;
         }
     }
@@ -74,8 +74,8 @@ fn carried(desk: &mut Desk<'_>, declaration: &Declared) {
             };
             draft
                 .against("waybill.gross")
-                .with("waybill", carried)
-                .with("declared", declared);
+                .with_figure("waybill", carried)
+                .with_figure("declared", declared);
         }
     }
     // Two pallets may hold forty cartons.
@@ -118,8 +118,8 @@ fn quantity(desk: &mut Desk<'_>, declaration: &Declared, pair: &Pair) {
                 .against(format!("packed.{lot}.quantity"));
             draft
                 .with("line", line)
-                .with("declared", declared)
-                .with("packed", packed);
+                .with_figure("declared", declared)
+                .with_figure("packed", packed);
         }
     } else if !papers.packed.is_empty() && !pair.item.is_empty() {
         desk.wrong("quantity.absent", field).with("line", line);
@@ -136,8 +136,8 @@ fn quantity(desk: &mut Desk<'_>, declaration: &Declared, pair: &Pair) {
             let draft = draft.against(format!("orders.{order}.lines.{at}.quantity"));
             draft
                 .with("line", line)
-                .with("declared", declared)
-                .with("ordered", ordered);
+                .with_figure("declared", declared)
+                .with_figure("ordered", ordered);
         }
     }
 }
@@ -214,8 +214,8 @@ fn measures(desk: &mut Desk<'_>, declaration: &Declared) {
                 )
                 .against(format!("declaration.lines.{at}.quantity"))
                 .with("line", number(line.number, at))
-                .with("one", one)
-                .with("other", other)
+                .with_figure("one", one)
+                .with_figure("other", other)
                 .with("unit", unit);
             }
             known.push(next);

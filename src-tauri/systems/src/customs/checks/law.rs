@@ -135,7 +135,7 @@ fn low_value(desk: &mut Desk<'_>, case: Case<'_>) {
         if let Some(currency) = money(declaration).filter(|currency| currency != "EUR" && goods(declaration).is_some())
         {
             let draft = desk.missing("procedure.rate", "declaration.euro").by(&limit.rule.id);
-            draft.with("currency", currency).with("most", most);
+            draft.with("currency", currency).with_figure("most", most);
         }
         return;
     };
@@ -143,7 +143,10 @@ fn low_value(desk: &mut Desk<'_>, case: Case<'_>) {
         let draft = desk
             .wrong("procedure.value", "declaration.regime")
             .against("declaration.goods");
-        draft.by(&limit.rule.id).with("value", euros).with("most", most);
+        draft
+            .by(&limit.rule.id)
+            .with_figure("value", euros)
+            .with_figure("most", most);
     }
 }
 

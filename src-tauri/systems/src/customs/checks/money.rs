@@ -66,7 +66,10 @@ fn paid(desk: &mut Desk<'_>) {
     } else {
         desk.look("amount.less", "payments.0.amount")
     };
-    draft.against("orders.0.total").with("paid", paid).with("due", due);
+    draft
+        .against("orders.0.total")
+        .with_figure("paid", paid)
+        .with_figure("due", due);
 }
 
 /// What the buyer has to pay, as far as the order says it.
@@ -91,7 +94,7 @@ fn unordered(desk: &mut Desk<'_>) {
         let draft = desk
             .wrong("amount.declared", "declaration.goods")
             .against("payments.0.amount");
-        draft.with("paid", paid).with("declared", all);
+        draft.with_figure("paid", paid).with_figure("declared", all);
     }
 }
 
@@ -119,7 +122,7 @@ fn carriage(desk: &mut Desk<'_>) {
                 desk.look("amount.carriage", field)
             };
             let draft = draft.against(format!("waybill.{name}"));
-            draft.with("waybill", carried).with("declared", declared);
+            draft.with_figure("waybill", carried).with_figure("declared", declared);
         }
     }
 }
@@ -177,7 +180,7 @@ fn currencies_differ<'a>(
     field: &str,
 ) -> &'a mut Draft {
     let draft = match same {
-        Some(amount) => desk.wrong("currency.same", field).with("amount", amount),
+        Some(amount) => desk.wrong("currency.same", field).with_figure("amount", amount),
         None => desk.look(code, field),
     };
     draft.against("orders.0.currency")
@@ -200,8 +203,8 @@ fn worth(desk: &mut Desk<'_>, declaration: &Declared, rate: Decimal) {
             desk.wrong("amount.line", format!("declaration.lines.{at}.total"))
                 .against(format!("orders.{order}.lines.{line}.total"))
                 .with("line", number(declaration.lines[*at].number, *at))
-                .with("declared", declared)
-                .with("ordered", ordered.times(rate));
+                .with_figure("declared", declared)
+                .with_figure("ordered", ordered.times(rate));
         }
     }
     let ordered = papers.orders.iter().map(|order| order.goods).sum::<Option<Decimal>>();
@@ -212,7 +215,9 @@ fn worth(desk: &mut Desk<'_>, declaration: &Declared, rate: Decimal) {
         let draft = desk
             .wrong("amount.goods", "declaration.goods")
             .against("orders.0.goods");
-        draft.with("declared", declared).with("ordered", ordered.times(rate));
+        draft
+            .with_figure("declared", declared)
+            .with_figure("ordered", ordered.times(rate));
     }
 }
 

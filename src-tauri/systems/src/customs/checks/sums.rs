@@ -43,8 +43,8 @@ pub(super) fn check(desk: &mut Desk<'_>) {
         let near = |sum: &Decimal| sum.apart(total) <= smallest(order.currency.as_deref());
         if !sums.iter().any(near) {
             desk.wrong("arithmetic.paid", format!("orders.{at}.total"))
-                .with("sum", sums[0])
-                .with("total", total);
+                .with_figure("sum", sums[0])
+                .with_figure("total", total);
         }
     }
     not_positive(desk);
@@ -118,7 +118,7 @@ fn line(desk: &mut Desk<'_>, account: &Account<'_>, at: usize, row: &Row<'_>) {
         if value < Decimal::ZERO || (value == Decimal::ZERO && name == "quantity") {
             desk.wrong("zero.line", format!("{path}.{name}"))
                 .with("line", number)
-                .with("value", value);
+                .with_figure("value", value);
         } else if value == Decimal::ZERO && name == "total" && account.declared {
             desk.missing("zero.gift", format!("{path}.{name}")).with("line", number);
         }
@@ -131,10 +131,10 @@ fn line(desk: &mut Desk<'_>, account: &Account<'_>, at: usize, row: &Row<'_>) {
             desk.wrong("arithmetic.line", format!("{path}.total"))
                 .against(format!("{path}.price"))
                 .with("line", number)
-                .with("quantity", quantity)
-                .with("price", price)
-                .with("right", right)
-                .with("total", total);
+                .with_figure("quantity", quantity)
+                .with_figure("price", price)
+                .with_figure("right", right)
+                .with_figure("total", total);
         }
     }
 }
@@ -153,8 +153,8 @@ fn total(desk: &mut Desk<'_>, account: &Account<'_>) {
     let sums = [Decimal::ZERO, account.discount].map(|more| [goods + more, goods + more + account.tax]);
     if !sums.into_iter().flatten().any(near) {
         desk.wrong("arithmetic.sum", format!("{}.goods", account.path))
-            .with("sum", sum)
-            .with("total", goods);
+            .with_figure("sum", sum)
+            .with_figure("total", goods);
     }
 }
 
@@ -181,7 +181,7 @@ fn not_positive(desk: &mut Desk<'_>) {
     }
     for (field, value) in cells {
         if let Some(value) = value.filter(|value| *value <= Decimal::ZERO) {
-            desk.wrong("zero.cell", field).with("value", value);
+            desk.wrong("zero.cell", field).with_figure("value", value);
         }
     }
 }

@@ -163,7 +163,7 @@ fn an_order_of_several_products_says_so() {
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let last = about(&world, &subject)[0].record;
     let row = row(&subject, &world.entries[&subject], last, &lookup);
-    assert_eq!((row.name.en.as_deref(), row.quantity), (Some("Cover + 1"), None));
+    assert_eq!((row.name.en.as_deref(), row.quantity), (Some("Cover (+1)"), None));
 }
 
 #[test]

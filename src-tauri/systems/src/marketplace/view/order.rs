@@ -292,11 +292,11 @@ fn return_view(order: &OrderState, told: &Told<'_>, record: &ReturnAsked) -> Ret
     }
 }
 
-/// The first of several, and how many more there are: a number that needs no words.
+/// The first of several, and how many more there are: a number that needs no words, in brackets lest it be read as part of a size.
 fn and_more(first: LocalText, more: usize) -> LocalText {
     let text = |text: Option<String>| match more {
         0 => text,
-        _ => text.map(|text| format!("{text} + {more}")),
+        _ => text.map(|text| format!("{text} (+{more})")),
     };
     LocalText {
         en: text(first.en),

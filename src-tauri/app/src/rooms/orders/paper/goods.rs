@@ -109,6 +109,7 @@ pub(super) fn packed(firm: &Firm, packages: &[records::Package]) -> Result<Vec<P
                 name: product.map(|product| product.name.clone()).unwrap_or_default(),
                 number: product.map(|product| product.number.clone()),
                 marked: vec![serial.unwrap_or(&marked).to_owned()],
+                is_lot: content.subject.as_str().starts_with("lot:"),
                 hs: product.and_then(|product| product.hs.clone()),
                 quantity: content.quantity.clone(),
                 net_grams: product.and_then(|product| net(product, &content.quantity)),
