@@ -1,3 +1,4 @@
+import { MantineProvider } from "@mantine/core";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { render, screen } from "@testing-library/react";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -9,8 +10,10 @@ import { RECORDS } from "../api/mock-records";
 import { Confided } from "../shared/Confided";
 import { bodyOf, kindOf, payload } from "../shared/payload";
 import { Referred } from "../shared/Referred";
+import { ReviewScreen } from "../shared/ReviewScreen";
 import { FormsContext, Said } from "../shared/Said";
 import { SessionProvider } from "../shared/session";
+import { SigningProvider } from "../shared/signing";
 import { Timeline } from "../shared/Timeline";
 import { i18next, type Language, learn } from "./i18n";
 import { FORMS } from "./Pages";
@@ -95,6 +98,21 @@ describe("an answer", () => {
     expect(referred).toHaveTextContent("By Jilin Textiles");
     expect(referred).toHaveTextContent("EUR 42.00");
     expect(referred).not.toHaveTextContent("Shown");
+  });
+
+  it("shows on the page where it is signed who said what it answers", async () => {
+    const said = payload("marketplace.return-answered", { ...about, agreed: true });
+    const record = { payload: said, text: "", subjects: [], consequences: [], documents: [] };
+    const review = { review: "r1", records: [record], fingerprint: "", problems: [] };
+    shown(
+      <MantineProvider env="test">
+        <SigningProvider>
+          <ReviewScreen review={review} names={{}} kind={kindOf(said)} draft={null} after={[]} onBack={() => {}} />
+        </SigningProvider>
+      </MantineProvider>,
+      { record: () => ({ entry: ENTRY, subjects: [] }) },
+    );
+    expect(await screen.findByTestId("review-referred")).toHaveTextContent("By Jilin Textiles");
   });
 
   it.each([
