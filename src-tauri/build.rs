@@ -1,5 +1,5 @@
-//! Hands the window's configuration to Tauri.
-//! Cargo runs this in the root folder, because the desktop package's Cargo.toml lies there.
+//! Build script that passes the window configuration to Tauri. Cargo runs it in the repository root, where the desktop
+//! package's Cargo.toml is.
 
 use std::{error::Error, fs, path::Path};
 

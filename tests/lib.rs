@@ -1,4 +1,4 @@
-//! Shared pieces of the tests.
+//! Test support shared by the integration tests: port allocation, a simulated alliance and the fuzz targets.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -11,10 +11,10 @@ mod tests {
     use std::net::{Ipv4Addr, UdpSocket};
 
     #[test]
-    fn a_port_that_another_test_has_is_passed_over() {
-        let next = super::ports::row(1) + 1;
-        // Taken here or by another: then it is another's.
-        let _theirs = UdpSocket::bind((Ipv4Addr::LOCALHOST, next));
-        assert_ne!(super::ports::row(1), next);
+    fn skips_port_reserved_by_another_test() {
+        let next = super::ports::reserve_range(1) + 1;
+        // Whether this bind succeeds or another process holds the port, it is taken.
+        let _reserved = UdpSocket::bind((Ipv4Addr::LOCALHOST, next));
+        assert_ne!(super::ports::reserve_range(1), next);
     }
 }

@@ -1,57 +1,57 @@
-//! An alliance in one thread: the drivers of real nodes on real folders, with made-up wires and one made-up clock.
+//! Runs an alliance in one thread: real node drivers on real folders, with a simulated network and clock.
 
 use app::terminal::bench::traffic::Traffic;
 use ledger::{
     Clock as GenesisClock, Genesis, Hash, Profile, PublicKey, Record, SecretKey, Time, Validator, ValidatorSet,
 };
 use node::Clock;
-use node::stepped::{Action, Candidate, Driver, Event, Now, Parts, Patience, Said, To};
+use node::stepped::{BftAction, BftEvent, Candidate, Driver, DriverConfig, Now, PeerMessage, Recipient, Timeouts};
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Four bear one that is faulty.
+/// Four validators tolerate one fault.
 pub const VALIDATORS: usize = 4;
 /// 2026-09-21T14:13:20Z.
-const START: i64 = 1_790_000_000_000;
-/// Longer than anything takes that happens at all, in simulated milliseconds.
-const PATIENCE: u64 = 600_000;
+const START_MILLIS: i64 = 1_790_000_000_000;
+/// Upper bound for awaited events, in simulated milliseconds.
+const TIMEOUT_MILLIS: u64 = 600_000;
 
 /// The simulated time, in milliseconds since the founding.
 #[derive(Clone, Default)]
-struct World(Arc<AtomicU64>);
+struct SimClock(Arc<AtomicU64>);
 
-impl World {
+impl SimClock {
     fn millis(&self) -> u64 {
         self.0.load(Ordering::Relaxed)
     }
 }
 
-impl Clock for World {
+impl Clock for SimClock {
     fn now(&self) -> Time {
         let passed = i64::try_from(self.millis()).unwrap();
-        Time::from_millis(START + passed).unwrap()
+        Time::from_millis(START_MILLIS + passed).unwrap()
     }
 }
 
-/// The key with which a validator votes.
+/// A validator's vote key.
 #[must_use]
 pub fn vote_key(at: usize) -> SecretKey {
     SecretKey::from_seed(&[u8::try_from(at).unwrap() + 10; 32])
 }
 
-fn name(at: usize) -> PublicKey {
+fn node_id(at: usize) -> PublicKey {
     SecretKey::from_seed(&[u8::try_from(at).unwrap() + 110; 32]).public()
 }
 
-/// Records of the firms that validate, signed for this network.
+/// A generator of the validators' companies' records, signed for this network.
 #[must_use]
 pub fn traffic(network: Hash) -> Traffic {
-    Traffic::new(network, Time::from_millis(START).unwrap(), 1).unwrap()
+    Traffic::new(network, Time::from_millis(START_MILLIS).unwrap(), 1).unwrap()
 }
 
-/// What they found.
+/// The alliance's genesis document.
 #[must_use]
 pub fn genesis() -> Genesis {
     // The parties do not depend on the network, so they are known before it.
@@ -62,23 +62,23 @@ pub fn genesis() -> Genesis {
         weight: 1,
     });
     let set = ValidatorSet::new(set.collect()).unwrap();
-    let start = Time::from_millis(START).unwrap();
+    let start = Time::from_millis(START_MILLIS).unwrap();
     Genesis::new("Power", Profile::Alliance, GenesisClock::Simulated, start, [3; 16], set).unwrap()
 }
 
-/// Where a validator's files lie, below the folder of all.
+/// A validator's folder, relative to the root folder.
 #[must_use]
 pub fn folder(at: usize) -> String {
     format!("v{at}")
 }
 
-/// What happens that somebody outside may see.
-pub enum Seen<'a> {
-    /// A validator says this to others.
-    Says(usize, &'a Said),
-    /// A validator keeps a block.
-    Keeps {
-        /// Which one.
+/// An externally visible event.
+pub enum SimEvent<'a> {
+    /// A validator sends a message.
+    MessageSent(usize, &'a PeerMessage),
+    /// A validator stores a block.
+    BlockStored {
+        /// The validator's index.
         by: usize,
         /// Height of the block.
         height: u64,
@@ -87,128 +87,128 @@ pub enum Seen<'a> {
     },
 }
 
-/// Validators, some of which may not run, and what is on its way between them.
+/// The validators, some of which may be stopped, and the messages in flight between them.
 pub struct Alliance<'a> {
     root: PathBuf,
-    world: World,
+    clock: SimClock,
     drivers: Vec<Option<(Driver, u64)>>,
-    wires: VecDeque<(usize, usize, Vec<u8>)>,
-    seen: Box<dyn FnMut(Seen<'_>) + 'a>,
-    lost: fn(usize, &Said) -> bool,
+    in_flight: VecDeque<(usize, usize, Vec<u8>)>,
+    observer: Box<dyn FnMut(SimEvent<'_>) + 'a>,
+    drop_filter: fn(usize, &PeerMessage) -> bool,
 }
 
 impl<'a> Alliance<'a> {
-    /// None runs yet; `since` milliseconds after the founding.
-    pub fn new(root: &Path, since: u64, seen: impl FnMut(Seen<'_>) + 'a) -> Self {
+    /// Creates an alliance with no validator running, at `since` milliseconds after the founding.
+    pub fn new(root: &Path, since: u64, observer: impl FnMut(SimEvent<'_>) + 'a) -> Self {
         Self {
             root: root.to_path_buf(),
-            world: World(Arc::new(AtomicU64::new(since))),
+            clock: SimClock(Arc::new(AtomicU64::new(since))),
             drivers: (0..VALIDATORS).map(|_| None).collect(),
-            wires: VecDeque::new(),
-            seen: Box::new(seen),
-            lost: |_, _| false,
+            in_flight: VecDeque::new(),
+            observer: Box::new(observer),
+            drop_filter: |_, _| false,
         }
     }
 
-    /// Whatever this names, and to whom, does not arrive.
-    pub fn lose(&mut self, lost: fn(usize, &Said) -> bool) {
-        self.lost = lost;
+    /// Drops every message for which `lost(recipient, message)` is true.
+    pub fn drop_messages(&mut self, lost: fn(usize, &PeerMessage) -> bool) {
+        self.drop_filter = lost;
     }
 
     /// Milliseconds since the founding.
     #[must_use]
     pub fn millis(&self) -> u64 {
-        self.world.millis()
+        self.clock.millis()
     }
 
     /// Opens a validator.
     pub fn start(&mut self, at: usize) {
-        let driver = Driver::open(Parts {
+        let driver = Driver::open(DriverConfig {
             folder: self.root.join(folder(at)),
-            vote: Some(Arc::new(vote_key(at))),
-            clock: Arc::new(self.world.clone()),
-            probe: None,
-            patience: Patience::default(),
-            follows: false,
+            vote_key: Some(Arc::new(vote_key(at))),
+            clock: Arc::new(self.clock.clone()),
+            failpoint: None,
+            timeouts: Timeouts::default(),
+            follow_only: false,
         });
         self.drivers[at] = Some((driver.unwrap(), self.millis()));
     }
 
-    /// Closes one.
+    /// Stops one validator.
     pub fn stop_one(&mut self, at: usize) {
         self.drivers[at] = None;
     }
 
-    /// Closes them in good order.
+    /// Stops all validators cleanly.
     pub fn stop(&mut self) {
         self.drivers.iter_mut().for_each(|driver| *driver = None);
     }
 
-    /// One that answers what a light node asks.
-    pub fn answering(&mut self, at: usize) -> &mut Driver {
+    /// Returns a validator's driver mutably, to serve light-client requests.
+    pub fn driver_mut(&mut self, at: usize) -> &mut Driver {
         &mut self.drivers[at].as_mut().unwrap().0
     }
 
-    /// A validator that runs.
+    /// Returns a running validator's driver.
     #[must_use]
     pub fn driver(&self, at: usize) -> &Driver {
         &self.drivers[at].as_ref().unwrap().0
     }
 
-    /// Whether a record stands in a block of a validator.
+    /// Returns whether a validator has the record in a block.
     #[must_use]
-    pub fn holds(&self, at: usize, record: &Record) -> bool {
+    pub fn has_record(&self, at: usize, record: &Record) -> bool {
         let driver = self.driver(at);
         (1..=driver.height())
             .rev()
             .any(|height| driver.records(height).unwrap().contains(record))
     }
 
-    /// Authors bring records to a validator.
-    pub fn bring(&mut self, at: usize, records: &[Record]) {
+    /// Submits records to a validator.
+    pub fn submit(&mut self, at: usize, records: &[Record]) {
         let candidates = records.iter().map(|record| Arc::new(Candidate::read(record.clone())));
-        let event = Event::Records {
+        let event = BftEvent::Records {
             from: None,
             candidates: candidates.collect(),
         };
         self.handle(at, event);
     }
 
-    /// Lets things happen until this is so.
-    pub fn until(&mut self, what: &str, is_so: impl Fn(&Self) -> bool) {
-        let last = self.millis() + PATIENCE;
-        while !is_so(self) {
-            assert!(self.millis() < last, "{what} has not come about");
-            self.go_on();
+    /// Runs the simulation until the condition holds.
+    pub fn run_until(&mut self, awaited: &str, condition: impl Fn(&Self) -> bool) {
+        let last = self.millis() + TIMEOUT_MILLIS;
+        while !condition(self) {
+            assert!(self.millis() < last, "{awaited} timed out");
+            self.step();
         }
     }
 
-    /// All that is on its way arrives, and what is said to it; no time passes.
-    pub fn arrive_all(&mut self) {
-        while !self.wires.is_empty() {
-            self.go_on();
+    /// Delivers all messages in flight and their responses, without advancing time.
+    pub fn deliver_all(&mut self) {
+        while !self.in_flight.is_empty() {
+            self.step();
         }
     }
 
-    /// The next thing: what is on its way arrives, or else time passes until somebody wakes.
-    pub fn go_on(&mut self) {
-        if let Some((from, to, bytes)) = self.wires.pop_front() {
-            return self.arrive(from, to, &bytes);
+    /// Delivers the next message or, if there is none, advances time to the next wake-up.
+    pub fn step(&mut self) {
+        if let Some((from, to, bytes)) = self.in_flight.pop_front() {
+            return self.deliver(from, to, &bytes);
         }
-        let wakes = (0..VALIDATORS).filter_map(|at| Some((self.wake(at)?, at)));
+        let wakes = (0..VALIDATORS).filter_map(|at| Some((self.next_wake(at)?, at)));
         let (wake, at) = wakes.min().unwrap();
-        self.world.0.store(wake, Ordering::Relaxed);
-        self.handle(at, Event::Tick);
+        self.clock.0.store(wake, Ordering::Relaxed);
+        self.handle(at, BftEvent::Tick);
     }
 
     fn now(&self, started: u64) -> Now {
         Now {
-            time: self.world.now(),
+            time: self.clock.now(),
             millis: self.millis() - started,
         }
     }
 
-    fn wake(&self, at: usize) -> Option<u64> {
+    fn next_wake(&self, at: usize) -> Option<u64> {
         let (driver, started) = self.drivers[at].as_ref()?;
         let now = self.now(*started);
         let rest = driver
@@ -217,47 +217,50 @@ impl<'a> Alliance<'a> {
         Some(self.millis() + rest.clamp(1, 1_000))
     }
 
-    fn arrive(&mut self, from: usize, to: usize, bytes: &[u8]) {
+    fn deliver(&mut self, from: usize, to: usize, bytes: &[u8]) {
         let read = |records: Vec<Record>| -> Vec<Arc<Candidate>> {
             records
                 .into_iter()
                 .map(|record| Arc::new(Candidate::read(record)))
                 .collect()
         };
-        let event = match Said::parse(bytes).unwrap() {
-            Said::Records(records) => Event::Records {
-                from: Some(name(from)),
+        let event = match PeerMessage::parse(bytes).unwrap() {
+            PeerMessage::Records(records) => BftEvent::Records {
+                from: Some(node_id(from)),
                 candidates: read(records),
             },
-            Said::Block(decided) => Event::Block {
-                from: name(from),
+            PeerMessage::Block(decided) => BftEvent::Block {
+                from: node_id(from),
                 header: Box::new(decided.header),
                 certificate: decided.certificate,
                 candidates: read(decided.records),
-                good: true,
+                signatures_valid: true,
             },
-            said => Event::Said { from: name(from), said },
+            message => BftEvent::Message {
+                from: node_id(from),
+                message,
+            },
         };
         self.handle(to, event);
     }
 
-    fn handle(&mut self, at: usize, event: Event) {
+    fn handle(&mut self, at: usize, event: BftEvent) {
         let Some((driver, started)) = &mut self.drivers[at] else {
-            return; // nobody hears it
+            return; // the validator is stopped
         };
         let started = *started;
         let before = driver.height();
         let now = Now {
-            time: self.world.now(),
-            millis: self.world.millis() - started,
+            time: self.clock.now(),
+            millis: self.clock.millis() - started,
         };
         let actions = driver.handle(now, event);
         assert_eq!(driver.halt, None, "validator {at}");
         let after = driver.height();
         if after != before {
-            driver.turn(now).unwrap();
+            driver.update_mode(now).unwrap();
             let block = driver.block(after).unwrap().unwrap().header.id();
-            (self.seen)(Seen::Keeps {
+            (self.observer)(SimEvent::BlockStored {
                 by: at,
                 height: after,
                 block,
@@ -265,22 +268,22 @@ impl<'a> Alliance<'a> {
         }
         for action in actions {
             match action {
-                Action::Say(to, said) => self.say(at, to, &said),
-                Action::Offence(proof) => panic!("{at} says that {} voted twice", proof.key()),
-                Action::Blame(who, what) => panic!("{at} blames {who}: {what}"),
-                Action::Settled(_) => {}
+                BftAction::Send(to, message) => self.send(at, to, &message),
+                BftAction::Offence(proof) => panic!("{at} reports that {} voted twice", proof.key()),
+                BftAction::Blame(who, reason) => panic!("{at} blames {who}: {reason}"),
+                BftAction::Settled(_) => {}
             }
         }
     }
 
-    fn say(&mut self, at: usize, to: To, said: &Said) {
-        (self.seen)(Seen::Says(at, said));
+    fn send(&mut self, at: usize, to: Recipient, message: &PeerMessage) {
+        (self.observer)(SimEvent::MessageSent(at, message));
         let others = (0..VALIDATORS).filter(|other| *other != at);
         let to = others.filter(|other| match to {
-            To::All => true,
-            To::One(one) => name(*other) == one,
+            Recipient::All => true,
+            Recipient::One(one) => node_id(*other) == one,
         });
-        let to = to.filter(|to| !(self.lost)(*to, said));
-        self.wires.extend(to.map(|to| (at, to, said.to_bytes())));
+        let to = to.filter(|to| !(self.drop_filter)(*to, message));
+        self.in_flight.extend(to.map(|to| (at, to, message.to_bytes())));
     }
 }

@@ -1,4 +1,4 @@
-//! `sealroad`, built for these tests: what they read from it is what a user of the terminal gets.
+//! The `sealroad` CLI, built as a binary of the test package so that tests see exactly what users get.
 
 fn main() -> std::process::ExitCode {
     app::terminal::run()

@@ -1,4 +1,5 @@
-//! The house rules. Each rule is a function over the sources and carries an example that it must reject; both are tests.
+//! Repository lint rules. Each rule is a function over the sources with an example that it must reject; both run as
+//! tests.
 
 mod tidy {
     pub mod architecture;
@@ -17,7 +18,7 @@ use tidy::{
 };
 
 fn assert_holds(rule: fn(&Tree) -> Vec<Offence>) {
-    let offences = rule(Tree::house());
+    let offences = rule(Tree::repository());
     let lines: Vec<String> = offences.iter().map(ToString::to_string).collect();
     assert!(lines.is_empty(), "{} places:\n{}", lines.len(), lines.join("\n"));
 }

@@ -1,4 +1,4 @@
-//! A ledger that four validators keep, each a process of its own, founded and governed by the terminal as the guide does it.
+//! An end-to-end fixture of four validator processes, founded and governed through the CLI as in the user guide.
 
 use std::{
     error::Error,
@@ -8,20 +8,20 @@ use std::{
     process::{Command, Output, Stdio},
 };
 
-use crate::processes::Group;
+use crate::processes::ProcessGroup;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 const VALIDATORS: usize = 4;
 
-/// The validators end with it.
+/// A running alliance; its validators stop on drop.
 pub struct Alliance {
-    lane: PathBuf,
-    validators: Vec<Group>,
+    dir: PathBuf,
+    validators: Vec<ProcessGroup>,
 }
 
-/// The terminal program, which cargo builds beside the window.
-fn terminal() -> Result<Command> {
+/// Returns a command for the CLI binary, which cargo builds next to the desktop binary.
+fn cli_command() -> Result<Command> {
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop")).with_file_name("sealroad");
     if !program.exists() {
         let why = "is missing: `cargo build --package app --bin sealroad`, or test the whole workspace";
@@ -36,7 +36,7 @@ fn terminal() -> Result<Command> {
     Ok(command)
 }
 
-/// Runs it to its end, which must be a good one.
+/// Runs a command to completion and fails unless it succeeds.
 fn run(command: &mut Command) -> Result<Output> {
     let output = command.output()?;
     if output.status.success() {
@@ -47,92 +47,96 @@ fn run(command: &mut Command) -> Result<Output> {
 }
 
 impl Alliance {
-    /// Founds it and waits until each validator has said that it is ready.
-    pub fn found(folder: &Path) -> Result<Self> {
-        let lane = folder.join("lane");
-        let words = ["network", "new", "--name", "Rail lane", "--country", "DE"];
-        let here = ["--validators", "4", "--port", "0", "--dir"];
-        run(terminal()?.args(words).args(here).arg(&lane))?;
+    /// Founds the alliance and waits until every validator is ready.
+    pub fn create(folder: &Path) -> Result<Self> {
+        let dir = folder.join("lane");
+        let args = ["network", "new", "--name", "Rail lane", "--country", "DE"];
+        let local_args = ["--validators", "4", "--port", "0", "--dir"];
+        run(cli_command()?.args(args).args(local_args).arg(&dir))?;
         let mut alliance = Self {
-            lane,
+            dir,
             validators: Vec::new(),
         };
         alliance.start()?;
         Ok(alliance)
     }
 
-    /// Starts the validators and waits until each has said that it is ready.
+    /// Starts the validators and waits until each is ready.
     pub fn start(&mut self) -> Result<()> {
         for number in 1..=VALIDATORS {
-            let log = fs::File::options().create(true).append(true).open(self.log(number))?;
-            let mut command = terminal()?;
-            command.args(["validator", "--data"]).arg(data(&self.lane, number));
+            let log = fs::File::options()
+                .create(true)
+                .append(true)
+                .open(self.log_path(number))?;
+            let mut command = cli_command()?;
+            command.args(["validator", "--data"]).arg(data_dir(&self.dir, number));
             self.validators
-                .push(Group::start(command.stdout(Stdio::piped()).stderr(log))?);
+                .push(ProcessGroup::start(command.stdout(Stdio::piped()).stderr(log))?);
         }
         for at in 0..VALIDATORS {
             let mut ready = String::new();
-            BufReader::new(self.validators[at].output()?).read_line(&mut ready)?;
+            BufReader::new(self.validators[at].take_stdout()?).read_line(&mut ready)?;
             if !ready.contains("url") {
-                let said = fs::read_to_string(self.log(at + 1))?;
-                return Err(format!("validator {} is not ready: {ready}{said}", at + 1).into());
+                let log_text = fs::read_to_string(self.log_path(at + 1))?;
+                return Err(format!("validator {} is not ready: {ready}{log_text}", at + 1).into());
             }
         }
         Ok(())
     }
 
-    /// Ends all of them: nobody has a validator in reach.
+    /// Stops all validators.
     pub fn stop(&mut self) {
         self.validators.clear();
     }
 
-    fn log(&self, number: usize) -> PathBuf {
-        self.lane.join(format!("{number}.log"))
+    fn log_path(&self, number: usize) -> PathBuf {
+        self.dir.join(format!("{number}.log"))
     }
 
-    /// Where the validators have their databases and logs.
+    /// The folder with the validators' databases and logs.
     pub fn folder(&self) -> &Path {
-        &self.lane
+        &self.dir
     }
 
-    /// What a newcomer is handed.
+    /// The invitation file for new members.
     pub fn invitation(&self) -> PathBuf {
-        self.lane.join("invitation.json")
+        self.dir.join("invitation.json")
     }
 
-    /// Two of four validators vote that a party may speak.
+    /// Admits a party with two of four votes.
     pub fn admit(&self, party: &str) -> Result<()> {
         for number in [1, 2] {
-            run(&mut self.vote(number, party)?)?;
+            run(&mut self.vote_command(number, party)?)?;
         }
         Ok(())
     }
 
-    /// Three of four vote that a member is an authority.
-    pub fn empower(&self, party: &str) -> Result<()> {
+    /// Makes a member an authority with three of four votes.
+    pub fn grant_authority(&self, party: &str) -> Result<()> {
         for number in [1, 2, 3] {
-            run(self.vote(number, party)?.arg("--authority"))?;
+            run(self.vote_command(number, party)?.arg("--authority"))?;
         }
         Ok(())
     }
 
-    fn vote(&self, number: usize, party: &str) -> Result<Command> {
-        let mut command = terminal()?;
-        let words = ["network", "admit", party, "--reason", "founding member", "--data"];
-        command.args(words).arg(data(&self.lane, number));
+    fn vote_command(&self, number: usize, party: &str) -> Result<Command> {
+        let mut command = cli_command()?;
+        let args = ["network", "admit", party, "--reason", "founding member", "--data"];
+        command.args(args).arg(data_dir(&self.dir, number));
         Ok(command)
     }
 
-    /// A stranger with the anchor of this network checks a file; gives what the terminal says to what it accepts.
+    /// Verifies a file against this network's anchor, as a third party would, and returns the CLI's output. Fails
+    /// unless the file is accepted.
     pub fn verify(&self, evidence: &Path) -> Result<String> {
-        let anchor = self.lane.join("anchor.json");
-        let (words, own) = (["export", "--as", "anchor", "--out"], data(&self.lane, 4));
-        run(terminal()?.args(words).arg(&anchor).arg("--data").arg(own))?;
-        let checked = run(terminal()?.arg("verify").arg(evidence).arg("--anchor").arg(&anchor))?;
+        let anchor = self.dir.join("anchor.json");
+        let (args, validator_dir) = (["export", "--as", "anchor", "--out"], data_dir(&self.dir, 4));
+        run(cli_command()?.args(args).arg(&anchor).arg("--data").arg(validator_dir))?;
+        let checked = run(cli_command()?.arg("verify").arg(evidence).arg("--anchor").arg(&anchor))?;
         Ok(String::from_utf8(checked.stdout)?)
     }
 }
 
-fn data(lane: &Path, number: usize) -> PathBuf {
-    lane.join(format!("validator-{number}"))
+fn data_dir(dir: &Path, number: usize) -> PathBuf {
+    dir.join(format!("validator-{number}"))
 }

@@ -1,4 +1,4 @@
-//! One open window and what a person can do with it. Parts of the page are named by their `data-testid`.
+//! Drives one desktop window through WebDriver. Elements are addressed by their `data-testid`.
 
 use std::{
     error::Error,
@@ -19,11 +19,11 @@ use crate::screen::{Display, Driver, Renderer};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-/// How long a person would wait before calling it broken.
-pub const PATIENCE: Duration = Duration::from_secs(20);
+/// How long a user would wait before considering the app broken.
+pub const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// How often the page is looked at while it is waited for.
-pub const POLL: Duration = Duration::from_millis(50);
+/// Polling interval while waiting for the page.
+pub const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The three languages of the product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub enum Language {
 impl Language {
     pub const ALL: [Self; 3] = [Self::En, Self::Zh, Self::De];
 
-    /// As the page names it.
+    /// The tag used by the language switch.
     pub fn tag(self) -> &'static str {
         match self {
             Self::En => "en",
@@ -45,8 +45,8 @@ impl Language {
         }
     }
 
-    /// As the page declares itself to be written in.
-    fn page(self) -> &'static str {
+    /// The value of the page's `lang` attribute.
+    fn html_lang(self) -> &'static str {
         match self {
             Self::En => "en-GB",
             Self::Zh => "zh-CN",
@@ -55,13 +55,13 @@ impl Language {
     }
 }
 
-/// The real program in a real window; its processes end with it.
+/// The real program in a real window; its processes end on drop.
 pub struct Desktop {
     page: Client,
     downloads: PathBuf,
-    /// Where pictures go.
-    pictures: PathBuf,
-    // Fields are dropped in this order: the window first, then the screen it stands on.
+    /// The folder for screenshots.
+    screenshots: PathBuf,
+    // Fields are dropped in this order: the window first, then its display.
     driver: Driver,
     _display: Display,
 }
@@ -72,21 +72,21 @@ impl Desktop {
         Self::start_for("02", data).await
     }
 
-    /// As `start`; its pictures go to `target/show/ISSUE`.
-    pub async fn start_for(issue: &str, data: &Path) -> Result<Self> {
+    /// Like `start`; screenshots go to `target/show/SUBFOLDER`.
+    pub async fn start_for(subfolder: &str, data: &Path) -> Result<Self> {
         let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop"));
-        Self::open(issue, data, program, Renderer::Pictured).await
+        Self::open(subfolder, data, program, Renderer::Capturable).await
     }
 
-    /// Opens the window of a program as a user's machine draws it; no picture can be taken of it.
+    /// Opens a program's window with the renderer that users get, which cannot take screenshots.
     pub async fn start_plain(program: &Path, data: &Path) -> Result<Self> {
-        Self::open("none", data, program, Renderer::Frugal).await
+        Self::open("none", data, program, Renderer::Production).await
     }
 
-    async fn open(issue: &str, data: &Path, program: &Path, renderer: Renderer) -> Result<Self> {
+    async fn open(subfolder: &str, data: &Path, program: &Path, renderer: Renderer) -> Result<Self> {
         let display = Display::start()?;
         let driver = Driver::start(&display, &data.join("window"), renderer)?;
-        listening(&driver.address).await?;
+        wait_until_listening(&driver.address).await?;
         let browser = json!({
             "webkitgtk:browserOptions": {
                 "binary": program,
@@ -98,109 +98,111 @@ impl Desktop {
         };
         let connector = hyper_util::client::legacy::connect::HttpConnector::new();
         let mut builder = ClientBuilder::new(connector);
-        let door = format!("http://{}", driver.address);
-        let page = builder.capabilities(capabilities).connect(&door);
-        let page = time::timeout(PATIENCE * 3, page)
+        let url = format!("http://{}", driver.address);
+        let page = builder.capabilities(capabilities).connect(&url);
+        let page = time::timeout(TIMEOUT * 3, page)
             .await
             .map_err(|_| "the window did not open")??;
         Ok(Self {
             page,
             downloads: driver.downloads.clone(),
-            pictures: Path::new(env!("CARGO_MANIFEST_DIR")).join("target/show").join(issue),
+            screenshots: Path::new(env!("CARGO_MANIFEST_DIR"))
+                .join("target/show")
+                .join(subfolder),
             driver,
             _display: display,
         })
     }
 
-    /// The page as its driver sees it.
+    /// The WebDriver client of the page.
     pub fn page(&self) -> &Client {
         &self.page
     }
 
-    /// The driver's process, of which those of the window descend.
+    /// The driver's process id; the window's processes descend from it.
     pub fn driver(&self) -> u32 {
-        self.driver.process()
+        self.driver.pid()
     }
 
-    /// Chooses the language with the switch that every page has.
-    pub async fn speak(&self, language: Language) -> Result<()> {
+    /// Selects the language with the switch on every page.
+    pub async fn set_language(&self, language: Language) -> Result<()> {
         self.click("language-switch").await?;
-        // The list of choices has no name of its own: each choice carries its language.
+        // The option list has no test id; each option carries its language tag.
         self.find(&format!("[role=option][value={}]", language.tag()))
             .await?
             .click()
             .await?;
-        self.find(&format!("html[lang={}]", language.page())).await?;
+        self.find(&format!("html[lang={}]", language.html_lang())).await?;
         Ok(())
     }
 
-    /// Waits until the part is there and gives it back.
+    /// Waits for an element and returns it.
     pub async fn wait_for(&self, testid: &str) -> Result<Element> {
         self.find(&format!("[data-testid=\"{testid}\"]")).await
     }
 
-    /// As `wait_for`, for what only a CSS selector can name.
+    /// Like `wait_for`, with a CSS selector.
     pub async fn find(&self, selector: &str) -> Result<Element> {
-        let end = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
-            // What is drawn anew while it is looked for is looked for again.
+            // Retry if the page re-renders during the lookup.
             let found = self.page.find(Locator::Css(selector)).await;
             match found {
                 Ok(element) => return Ok(element),
-                Err(error) if Instant::now() >= end => {
-                    let shown = self.everything().await;
+                Err(error) if Instant::now() >= deadline => {
+                    let shown = self.page_text().await;
                     return Err(format!("no {selector} on the page ({error}); it shows: {shown}").into());
                 }
-                Err(_) => time::sleep(POLL).await,
+                Err(_) => time::sleep(POLL_INTERVAL).await,
             }
         }
     }
 
-    /// Waits until exactly so many parts of the page fit the selector.
+    /// Waits until exactly `wanted` elements match the selector.
     pub async fn wait_count(&self, selector: &str, wanted: usize) -> Result<()> {
-        let end = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let found = self.count(selector).await?;
             if found == wanted {
                 return Ok(());
             }
-            if Instant::now() >= end {
-                let shown = self.everything().await;
+            if Instant::now() >= deadline {
+                let shown = self.page_text().await;
                 return Err(format!("{found} x {selector}, not {wanted}; the page shows: {shown}").into());
             }
-            time::sleep(POLL).await;
+            time::sleep(POLL_INTERVAL).await;
         }
     }
 
-    /// How many parts of the page fit the selector at this moment.
+    /// Counts the elements that match the selector now.
     pub async fn count(&self, selector: &str) -> Result<usize> {
         let count = "return document.querySelectorAll(arguments[0]).length";
         let found = self.page.execute(count, vec![json!(selector)]).await?;
         Ok(usize::try_from(found.as_u64().ok_or("a count is a number")?)?)
     }
 
-    /// The words of a part. They are read in one step with it: a page draws its parts anew at any time.
+    /// Returns an element's text. Lookup and read are one step, because the page may re-render at any time.
     pub async fn text(&self, testid: &str) -> Result<String> {
         self.wait_for(testid).await?;
-        let words = "return document.querySelector(arguments[0])?.textContent ?? ''";
+        let script = "return document.querySelector(arguments[0])?.textContent ?? ''";
         let found = self
             .page
-            .execute(words, vec![json!(format!("[data-testid=\"{testid}\"]"))]);
+            .execute(script, vec![json!(format!("[data-testid=\"{testid}\"]"))]);
         Ok(found.await?.as_str().unwrap_or_default().to_owned())
     }
 
-    /// Waits until the words of a part contain `words`.
-    pub async fn wait_for_text(&self, testid: &str, words: &str) -> Result<String> {
-        let end = Instant::now() + PATIENCE;
+    /// Waits until an element's text contains `expected`.
+    pub async fn wait_for_text(&self, testid: &str, expected: &str) -> Result<String> {
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let text = self.text(testid).await?;
-            if text.contains(words) {
+            if text.contains(expected) {
                 return Ok(text);
             }
-            if Instant::now() >= end {
-                return Err(format!("{testid:?} never says {words:?}; it says {text:?}").into());
+            if Instant::now() >= deadline {
+                return Err(format!("{testid:?} never says {expected:?}; it says {text:?}").into());
             }
-            time::sleep(POLL).await;
+            time::sleep(POLL_INTERVAL).await;
         }
     }
 
@@ -208,11 +210,11 @@ impl Desktop {
         self.click_on(&self.wait_for(testid).await?).await
     }
 
-    /// Scrolls first: the driver would click on a part that is half hidden.
-    pub async fn click_on(&self, part: &Element) -> Result<()> {
+    /// Scrolls the element into view, then clicks; the driver would otherwise click a half-hidden element.
+    pub async fn click_on(&self, element: &Element) -> Result<()> {
         let scroll = "arguments[0].scrollIntoView({ block: 'nearest' })";
-        self.page.execute(scroll, vec![serde_json::to_value(part)?]).await?;
-        Ok(part.click().await?)
+        self.page.execute(scroll, vec![serde_json::to_value(element)?]).await?;
+        Ok(element.click().await?)
     }
 
     /// Types into a field.
@@ -220,12 +222,12 @@ impl Desktop {
         Ok(self.wait_for(testid).await?.send_keys(text).await?)
     }
 
-    /// Types into a field with a list, and takes the entry that says `wanted`.
+    /// Types into a combobox and selects the option that contains `wanted`.
     pub async fn choose(&self, testid: &str, typed: &str, wanted: &str) -> Result<()> {
         let field = self.wait_for(testid).await?;
         self.click_on(&field).await?;
         field.send_keys(typed).await?;
-        // Found and clicked in one step: the list is drawn anew with every answer to what was typed.
+        // Find and click in one step: the list re-renders with every response to the typed text.
         let script = "const [field, wanted] = arguments;
             const list = document.getElementById(field.getAttribute('aria-controls'));
             const entry = [...(list?.querySelectorAll('[role=option]') ?? [])].find(
@@ -233,13 +235,13 @@ impl Desktop {
             entry?.click();
             return entry !== undefined;";
         let handle = serde_json::to_value(&field)?;
-        let end = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while self.page.execute(script, vec![handle.clone(), json!(wanted)]).await? != Value::Bool(true) {
-            if Instant::now() >= end {
-                let shown = self.everything().await;
+            if Instant::now() >= deadline {
+                let shown = self.page_text().await;
                 return Err(format!("{testid} never offers {wanted:?}; the page shows: {shown}").into());
             }
-            time::sleep(POLL).await;
+            time::sleep(POLL_INTERVAL).await;
         }
         self.find(&format!("[data-testid=\"{testid}\"]:not([aria-expanded=true])"))
             .await?;
@@ -263,7 +265,7 @@ impl Desktop {
         Ok(self.page.perform_actions(keys).await?)
     }
 
-    /// Drops a file on a part, with the events a person's drag makes.
+    /// Drops a file on an element, with the events of a real drag.
     pub async fn drop_file(&self, testid: &str, file: &Path) -> Result<()> {
         let target = self.wait_for(testid).await?;
         let name = file
@@ -286,14 +288,14 @@ impl Desktop {
         Ok(())
     }
 
-    /// Waits for a file that the window has saved, whose name ends so, and gives its bytes back.
+    /// Waits for a download whose name has this ending and returns its bytes.
     pub async fn downloaded(&self, ending: &str) -> Result<Vec<u8>> {
-        Ok(fs::read(self.saved(ending).await?)?)
+        Ok(fs::read(self.download_path(ending).await?)?)
     }
 
-    /// As `downloaded`; where it stands.
-    pub async fn saved(&self, ending: &str) -> Result<PathBuf> {
-        let end = Instant::now() + PATIENCE;
+    /// Like `downloaded`, but returns the path.
+    pub async fn download_path(&self, ending: &str) -> Result<PathBuf> {
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             for entry in fs::read_dir(&self.downloads)? {
                 let file = entry?.path();
@@ -302,17 +304,19 @@ impl Desktop {
                     return Ok(file);
                 }
             }
-            if Instant::now() >= end {
+            if Instant::now() >= deadline {
                 return Err(format!("no *{ending} was saved in {}", self.downloads.display()).into());
             }
-            time::sleep(POLL).await;
+            time::sleep(POLL_INTERVAL).await;
         }
     }
 
-    /// Rolls the page until the part stands at its top.
-    pub async fn roll_to(&self, testid: &str) -> Result<()> {
-        let part = serde_json::to_value(self.wait_for(testid).await?)?;
-        self.page.execute("arguments[0].scrollIntoView()", vec![part]).await?;
+    /// Scrolls until the element is at the top of the page.
+    pub async fn scroll_to(&self, testid: &str) -> Result<()> {
+        let element = serde_json::to_value(self.wait_for(testid).await?)?;
+        self.page
+            .execute("arguments[0].scrollIntoView()", vec![element])
+            .await?;
         Ok(())
     }
 
@@ -321,42 +325,42 @@ impl Desktop {
         Ok(self.page.execute_async(script, Vec::new()).await?)
     }
 
-    /// Writes a picture of the page to `target/show/ISSUE/NAME.png`.
-    pub async fn picture(&self, name: &str) -> Result<PathBuf> {
-        // What stands in the page is on the screen one frame later, in its own letters once the fonts are there.
+    /// Writes a screenshot to `target/show/SUBFOLDER/NAME.png`.
+    pub async fn screenshot(&self, name: &str) -> Result<PathBuf> {
+        // DOM changes are painted one frame later, and in the right fonts only once those have loaded.
         let painted = "const done = arguments[arguments.length - 1];
             document.fonts.ready.then(() => requestAnimationFrame(() => requestAnimationFrame(() => done(true))));";
         self.evaluate(painted).await?;
-        self.keep(&format!("{name}.png"), &self.page.screenshot().await?)
+        self.save_artifact(&format!("{name}.png"), &self.page.screenshot().await?)
     }
 
-    /// Writes a file to `target/show/ISSUE`.
-    pub fn keep(&self, name: &str, bytes: &[u8]) -> Result<PathBuf> {
-        let file = self.pictures.join(name);
+    /// Writes a file to `target/show/SUBFOLDER`.
+    pub fn save_artifact(&self, name: &str, bytes: &[u8]) -> Result<PathBuf> {
+        let file = self.screenshots.join(name);
         fs::create_dir_all(file.parent().ok_or("a file is in a folder")?)?;
         fs::write(&file, bytes)?;
         Ok(file)
     }
 
-    /// Closes the window as a person does, so that the program ends by itself.
+    /// Closes the window as a user does, so that the program exits by itself.
     pub async fn close(self) -> Result<()> {
         Ok(self.page.clone().close().await?)
     }
 
-    /// All words that the page shows.
-    pub async fn everything(&self) -> String {
+    /// Returns all visible text of the page.
+    pub async fn page_text(&self) -> String {
         let body = self.page.execute("return document.body.innerText", Vec::new()).await;
         body.ok()
-            .and_then(|words| words.as_str().map(str::to_owned))
+            .and_then(|text| text.as_str().map(str::to_owned))
             .unwrap_or_else(|| "nothing".to_owned())
     }
 }
 
-/// The driver says nothing when it is ready, so its door is tried until it opens.
-async fn listening(address: &str) -> Result<()> {
-    let end = Instant::now() + PATIENCE;
+/// Polls the driver's port, because the driver prints nothing when it is ready.
+async fn wait_until_listening(address: &str) -> Result<()> {
+    let deadline = Instant::now() + TIMEOUT;
     while TcpStream::connect(address).await.is_err() {
-        if Instant::now() >= end {
+        if Instant::now() >= deadline {
             return Err(format!("WebKitWebDriver never listened on {address}").into());
         }
         time::sleep(Duration::from_millis(20)).await;

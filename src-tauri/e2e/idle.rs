@@ -1,4 +1,4 @@
-//! What a window that is left alone costs: processor time and memory of all its processes, beside an empty Tauri window.
+//! Measures the CPU time and memory of an idle window's processes against an empty Tauri window.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,18 +17,18 @@ use crate::{
     alliance::Alliance,
     desktop::Desktop,
     processes::Folder,
-    windows::{enter_firm, open_invitation, party, registered},
+    windows::{admission_party, fill_company_form, open_invitation, wait_until_registered},
 };
 
-/// After opening nothing is counted for so long: caches are filled, and what was drawn is let go.
-const SETTLE: Duration = Duration::from_secs(15);
-/// And then it is watched.
-const WATCHED: Duration = Duration::from_secs(60);
+/// Warm-up before measuring, while caches fill and rendering memory is released.
+const WARM_UP: Duration = Duration::from_secs(15);
+/// Length of the measurement.
+const MEASUREMENT_TIME: Duration = Duration::from_secs(60);
 
-const FIRM: &str = "Rheinbett Trading";
+const COMPANY_NAME: &str = "Rheinbett Trading";
 
 #[tokio::test]
-async fn a_window_left_alone_beside_an_empty_one() -> Outcome {
+async fn measures_idle_window_against_empty_window() -> Outcome {
     if env::var_os("SEALROAD_LONG").is_none() {
         println!("SEALROAD_LONG is not set: what an idle window costs is not measured");
         return Ok(());
@@ -40,64 +40,64 @@ async fn a_window_left_alone_beside_an_empty_one() -> Outcome {
         let how = "cargo build --package sealroad-desktop --example empty-window";
         return Err(format!("{} is missing: {how}", empty.display()).into());
     }
-    // One after the other: windows that are open together share memory.
+    // Measure sequentially: windows that are open together share memory.
     let window = Desktop::start_plain(&empty, &folder.path().join("empty")).await?;
     window.wait_for("empty").await?;
-    let bare = watch(&window).await?;
+    let baseline = measure(&window).await?;
     window.close().await?;
-    let alliance = Alliance::found(folder.path())?;
+    let alliance = Alliance::create(folder.path())?;
     let desktop = Desktop::start_plain(program, &folder.path().join("desktop")).await?;
     open_invitation(&desktop, &alliance).await?;
-    enter_firm(&desktop, FIRM, "DE").await?;
+    fill_company_form(&desktop, COMPANY_NAME, "DE").await?;
     desktop.click("set-up").await?;
-    alliance.admit(&party(&desktop).await?)?;
-    registered(&desktop, FIRM).await?;
+    alliance.admit(&admission_party(&desktop).await?)?;
+    wait_until_registered(&desktop, COMPANY_NAME).await?;
     desktop.close().await?;
-    // The next morning.
+    // Reopen the app, as on the next working day.
     let desktop = Desktop::start_plain(program, &folder.path().join("desktop")).await?;
     desktop.click("unlock-open").await?;
     desktop.fill("field-passphrase", "only to try it out").await?;
     desktop.click("unlock").await?;
     desktop.wait_count("[data-testid=unlock-open]", 0).await?;
-    let ours = watch(&desktop).await?;
+    let measured = measure(&desktop).await?;
     desktop.close().await?;
-    let told = json!({
-        "seconds": WATCHED.as_secs(),
-        "cpu_percent": rounded(ours.cpu_percent),
-        "cpu_percent_by_process": ours.cpu_by_process,
-        "pss_mib": rounded(ours.pss_mib),
-        "pss_mib_by_process": ours.pss_by_process,
-        "pss_mib_by_kind": ours.pss_by_kind,
-        "empty_cpu_percent": rounded(bare.cpu_percent),
-        "empty_pss_mib": rounded(bare.pss_mib),
-        "empty_pss_mib_by_process": bare.pss_by_process,
-        "empty_pss_mib_by_kind": bare.pss_by_kind,
-        "above_empty_mib": rounded(ours.pss_mib - bare.pss_mib),
+    let report = json!({
+        "seconds": MEASUREMENT_TIME.as_secs(),
+        "cpu_percent": rounded(measured.cpu_percent),
+        "cpu_percent_by_process": measured.cpu_by_process,
+        "pss_mib": rounded(measured.pss_mib),
+        "pss_mib_by_process": measured.pss_by_process,
+        "pss_mib_by_kind": measured.pss_by_kind,
+        "empty_cpu_percent": rounded(baseline.cpu_percent),
+        "empty_pss_mib": rounded(baseline.pss_mib),
+        "empty_pss_mib_by_process": baseline.pss_by_process,
+        "empty_pss_mib_by_kind": baseline.pss_by_kind,
+        "above_empty_mib": rounded(measured.pss_mib - baseline.pss_mib),
     });
-    println!("{told}");
+    println!("{report}");
     Ok(())
 }
 
-/// What the processes of a window cost.
-struct Cost {
-    /// Of one core.
+/// Resource usage of a window's processes.
+struct ResourceUsage {
+    /// Percent of one core.
     cpu_percent: f64,
     cpu_by_process: BTreeMap<String, f64>,
-    /// Proportional set size: what is shared counts for each by its share.
+    /// Proportional set size: shared pages are divided among the processes that map them.
     pss_mib: f64,
     pss_by_process: BTreeMap<String, f64>,
-    /// Of a process: its own memory (`Anon`), pages of programs and libraries (`File`), and what processes hand each other (`Shmem`).
+    /// Per process: private memory (`Anon`), pages of programs and libraries (`File`) and shared memory (`Shmem`).
     pss_by_kind: BTreeMap<String, BTreeMap<&'static str, f64>>,
 }
 
-/// Leaves it alone for a while.
-async fn watch(window: &Desktop) -> Result<Cost, Box<dyn Error>> {
-    time::sleep(SETTLE).await;
-    let begun = Instant::now();
-    let before = family(window.driver())?;
+/// Leaves the window idle and measures its resource usage.
+async fn measure(window: &Desktop) -> Result<ResourceUsage, Box<dyn Error>> {
+    time::sleep(WARM_UP).await;
+    let started = Instant::now();
+    let before = descendants(window.driver())?;
     let busy = cpu_seconds(&before)?;
-    time::sleep(WATCHED).await;
-    let after = family(window.driver())?;
+    time::sleep(MEASUREMENT_TIME).await;
+    let after = descendants(window.driver())?;
     if before.is_empty() || before != after {
         return Err(format!("its processes were {before:?} and are {after:?}").into());
     }
@@ -106,11 +106,11 @@ async fn watch(window: &Desktop) -> Result<Cost, Box<dyn Error>> {
         .map(|(process, seconds)| {
             (
                 process,
-                (seconds - busy[&process]) / begun.elapsed().as_secs_f64() * 100.0,
+                (seconds - busy[&process]) / started.elapsed().as_secs_f64() * 100.0,
             )
         })
         .collect();
-    let mut cost = Cost {
+    let mut usage = ResourceUsage {
         cpu_percent: spent.values().sum(),
         cpu_by_process: BTreeMap::new(),
         pss_mib: 0.0,
@@ -120,19 +120,19 @@ async fn watch(window: &Desktop) -> Result<Cost, Box<dyn Error>> {
     for (process, name) in &after {
         let rollup = fs::read_to_string(format!("/proc/{process}/smaps_rollup"))?;
         let pss = mib(&rollup, "Pss")?;
-        let kinds = cost.pss_by_kind.entry(name.clone()).or_default();
+        let kinds = usage.pss_by_kind.entry(name.clone()).or_default();
         for (kind, line) in [("anon", "Pss_Anon"), ("file", "Pss_File"), ("shmem", "Pss_Shmem")] {
             *kinds.entry(kind).or_default() += rounded(mib(&rollup, line)?);
         }
-        cost.pss_mib += pss;
-        *cost.pss_by_process.entry(name.clone()).or_default() += rounded(pss);
-        *cost.cpu_by_process.entry(name.clone()).or_default() += rounded(spent[process]);
+        usage.pss_mib += pss;
+        *usage.pss_by_process.entry(name.clone()).or_default() += rounded(pss);
+        *usage.cpu_by_process.entry(name.clone()).or_default() += rounded(spent[process]);
     }
-    Ok(cost)
+    Ok(usage)
 }
 
-/// The processes that descend from one, without itself, by number, with their names (Linux, `proc(5)`).
-fn family(root: u32) -> Result<BTreeMap<u32, String>, Box<dyn Error>> {
+/// Returns the names of a process's descendants by pid (Linux, `proc(5)`).
+fn descendants(root: u32) -> Result<BTreeMap<u32, String>, Box<dyn Error>> {
     let mut parents = BTreeMap::new();
     for entry in fs::read_dir("/proc")? {
         let Some(process) = entry?.file_name().to_str().and_then(|name| name.parse::<u32>().ok()) else {
@@ -162,10 +162,10 @@ fn family(root: u32) -> Result<BTreeMap<u32, String>, Box<dyn Error>> {
         .collect())
 }
 
-/// Name, parent and processor time in clock ticks of a process: the second, fourth, and the sum of the 14th and 15th field.
+/// Returns a process's name, parent and CPU time in clock ticks: fields 2, 4, and 14 plus 15.
 fn stat(process: u32) -> Result<(String, u32, u64), Box<dyn Error>> {
     let text = fs::read_to_string(format!("/proc/{process}/stat"))?;
-    // The name stands in brackets and may hold spaces and brackets.
+    // The name is in parentheses and may contain spaces and parentheses.
     let (head, tail) = text.rsplit_once(')').ok_or("a stat without a name")?;
     let name = head.split_once('(').ok_or("a stat without a name")?.1.to_owned();
     let fields: Vec<&str> = tail.split_whitespace().collect();
@@ -177,13 +177,13 @@ fn stat(process: u32) -> Result<(String, u32, u64), Box<dyn Error>> {
     ))
 }
 
-/// Linux counts in hundredths of a second for user programs on every machine we build for.
+/// Returns CPU seconds by pid. A clock tick is 1/100 s on every Linux target we build for.
 fn cpu_seconds(processes: &BTreeMap<u32, String>) -> Result<BTreeMap<u32, f64>, Box<dyn Error>> {
     let seconds = |process: &u32| Ok((*process, stat(*process)?.2 as f64 / 100.0));
     processes.keys().map(seconds).collect()
 }
 
-/// One line of `smaps_rollup`, which counts in KiB.
+/// Reads one line of `smaps_rollup` and converts its KiB to MiB.
 fn mib(rollup: &str, line: &str) -> Result<f64, Box<dyn Error>> {
     let found = rollup
         .lines()

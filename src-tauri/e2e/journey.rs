@@ -1,5 +1,5 @@
-//! The first journey: the sample's shipment arrives, changes hands and is delivered, by three parties in one window; its
-//! evidence is handed over and checked, and the same evidence with one bit changed is refused.
+//! End-to-end test of the sample shipment's arrival, handover and delivery, by three parties in one window. Its
+//! exported evidence is accepted, and refused with one bit flipped.
 
 use std::{error::Error, fs, path::Path};
 
@@ -9,45 +9,45 @@ use crate::{
     Outcome,
     desktop::{Desktop, Language},
     processes::Folder,
-    scanner::scan_the_packages,
+    scanner::scan_packages,
 };
 
-/// Whose shoes: the place of each party among the sample's.
+/// Indices of the parties in the sample's identity switcher.
 pub const EXPORTER: usize = 0;
 pub const CARRIER: usize = 2;
 pub const BUYER: usize = 3;
 
-/// A step of the sample's thread.
-struct Step {
-    shoes: usize,
-    /// Its code in the words of the home page.
+/// A step of the sample's guided tour.
+struct TourStep {
+    party_index: usize,
+    /// Its key in the home page's translations.
     code: &'static str,
     kind: &'static str,
     /// How many records of this kind the shipment's page then shows.
     entries: usize,
 }
 
-const STEPS: [Step; 4] = [
-    Step {
-        shoes: CARRIER,
+const STEPS: [TourStep; 4] = [
+    TourStep {
+        party_index: CARRIER,
         code: "arrive",
         kind: "logistics.arrived",
         entries: 3,
     },
-    Step {
-        shoes: CARRIER,
+    TourStep {
+        party_index: CARRIER,
         code: "offer",
         kind: "logistics.handover-offered",
         entries: 3,
     },
-    Step {
-        shoes: BUYER,
+    TourStep {
+        party_index: BUYER,
         code: "accept",
         kind: "logistics.handover-accepted",
         entries: 3,
     },
-    Step {
-        shoes: BUYER,
+    TourStep {
+        party_index: BUYER,
         code: "deliver",
         kind: "logistics.delivered",
         entries: 1,
@@ -55,42 +55,44 @@ const STEPS: [Step; 4] = [
 ];
 
 #[tokio::test]
-async fn the_first_journey_in_english() -> Outcome {
+async fn sample_delivery_in_english() -> Outcome {
     journey(Language::En).await
 }
 
 #[tokio::test]
-async fn the_first_journey_in_chinese() -> Outcome {
+async fn sample_delivery_in_chinese() -> Outcome {
     journey(Language::Zh).await
 }
 
 async fn journey(language: Language) -> Outcome {
     let folder = Folder::new(language.tag())?;
     let desktop = Desktop::start(folder.path()).await?;
-    try_the_sample(&desktop, language).await?;
+    load_sample(&desktop, language).await?;
     if language == Language::En {
-        scan_the_packages(&desktop).await?;
+        scan_packages(&desktop).await?;
     }
     for step in &STEPS {
-        take(&desktop, step, language).await?;
+        perform_step(&desktop, step, language).await?;
     }
     let evidence = export_evidence(&desktop).await?;
     desktop.click("nav-home").await?;
     desktop.wait_for("home-now").await?;
     // The goods are delivered, and the trade goes on.
-    let next = words("home", language, &["home", "entries.thread.count"])?;
+    let next = translation("home", language, &["home", "entries.thread.count"])?;
     desktop.wait_for_text("thread", &next).await?;
-    honest_file_is_accepted(&desktop, folder.path(), &evidence, language).await?;
-    desktop.picture(&format!("journey-{}", language.tag())).await?;
-    flipped_file_is_refused(&desktop, folder.path(), evidence, language).await?;
-    desktop.picture(&format!("journey-refused-{}", language.tag())).await?;
+    assert_evidence_accepted(&desktop, folder.path(), &evidence, language).await?;
+    desktop.screenshot(&format!("journey-{}", language.tag())).await?;
+    assert_tampered_evidence_refused(&desktop, folder.path(), evidence, language).await?;
+    desktop
+        .screenshot(&format!("journey-refused-{}", language.tag()))
+        .await?;
     desktop.close().await
 }
 
-/// First run, in the language chosen on the screen, to the home page.
-pub async fn try_the_sample(desktop: &Desktop, language: Language) -> Outcome {
+/// Loads the sample from the first-run screen in the given language and waits for the home page.
+pub async fn load_sample(desktop: &Desktop, language: Language) -> Outcome {
     desktop.wait_for("first-run-sample").await?;
-    desktop.speak(language).await?;
+    desktop.set_language(language).await?;
     desktop.click("first-run-sample").await?;
     desktop.wait_for("app").await?;
     desktop.wait_for("sample-banner").await?;
@@ -99,21 +101,21 @@ pub async fn try_the_sample(desktop: &Desktop, language: Language) -> Outcome {
 }
 
 /// Acts as one of the sample's parties.
-pub async fn step_into(desktop: &Desktop, shoes: usize) -> Outcome {
+pub async fn act_as(desktop: &Desktop, party_index: usize) -> Outcome {
     desktop.click("shoes").await?;
-    desktop.click(&format!("shoes-{shoes}")).await?;
+    desktop.click(&format!("shoes-{party_index}")).await?;
     desktop
-        .find(&format!("[data-testid=shoes][data-at=\"{shoes}\"]"))
+        .find(&format!("[data-testid=shoes][data-at=\"{party_index}\"]"))
         .await?;
     Ok(())
 }
 
-/// Home asks for the step; the form is filled in by it, looked over and signed by one key.
-async fn take(desktop: &Desktop, step: &Step, language: Language) -> Outcome {
-    step_into(desktop, step.shoes).await?;
+/// Opens a tour step from the home page, reviews the prefilled form and signs with one keystroke.
+async fn perform_step(desktop: &Desktop, step: &TourStep, language: Language) -> Outcome {
+    act_as(desktop, step.party_index).await?;
     desktop.click("nav-home").await?;
-    let asked = words("home", language, &["home", &format!("entries.thread.{}", step.code)])?;
-    desktop.wait_for_text("thread", &asked).await?;
+    let prompt = translation("home", language, &["home", &format!("entries.thread.{}", step.code)])?;
+    desktop.wait_for_text("thread", &prompt).await?;
     desktop.click("thread-go").await?;
     desktop.wait_for(&format!("form-{}", step.kind)).await?;
     desktop.click("review").await?;
@@ -124,7 +126,7 @@ async fn take(desktop: &Desktop, step: &Step, language: Language) -> Outcome {
     );
     desktop.press('s').await?;
     desktop.wait_for("signing-waiting").await?;
-    // One key is all it takes, and it is seen once; after that nobody waits for the ten seconds of grace.
+    // Only one step checks that the keystroke alone signs; the others skip the ten-second grace period.
     if step.code != "arrive" || language != Language::En {
         desktop.click("sign-now").await?;
     }
@@ -143,18 +145,21 @@ pub async fn export_evidence(desktop: &Desktop) -> Result<Vec<u8>, Box<dyn Error
     desktop.downloaded(".evidence.json").await
 }
 
-async fn honest_file_is_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> Outcome {
-    let said = check(desktop, folder, "evidence.json", evidence, "accepted").await?;
-    let accepted = words("verify", language, &["check", "verdict.accepted"])?;
-    assert!(said.starts_with(&accepted), "{said:?} does not begin with {accepted:?}");
+async fn assert_evidence_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> Outcome {
+    let verdict_text = verify_file(desktop, folder, "evidence.json", evidence, "accepted").await?;
+    let accepted = translation("verify", language, &["check", "verdict.accepted"])?;
+    assert!(
+        verdict_text.starts_with(&accepted),
+        "{verdict_text:?} does not begin with {accepted:?}"
+    );
     let passed = desktop.count(PASSED).await?;
     assert!(passed >= 8, "only {passed} checks hold");
     assert_eq!(desktop.count(FAILED).await?, 0, "a check does not hold");
     Ok(())
 }
 
-/// One bit turns three packages into two.
-async fn flipped_file_is_refused(
+/// One flipped bit turns three packages into two.
+async fn assert_tampered_evidence_refused(
     desktop: &Desktop,
     folder: &Path,
     mut evidence: Vec<u8>,
@@ -164,9 +169,9 @@ async fn flipped_file_is_refused(
     let at = evidence.windows(three.len()).position(|found| found == three);
     let digit = at.ok_or("the evidence names no packages")? + three.len() - 1;
     evidence[digit] ^= 1;
-    let said = check(desktop, folder, "flipped.json", &evidence, "refused").await?;
-    let accepted = words("verify", language, &["check", "verdict.accepted"])?;
-    assert!(!said.contains(&accepted), "{said:?}");
+    let verdict_text = verify_file(desktop, folder, "flipped.json", &evidence, "refused").await?;
+    let accepted = translation("verify", language, &["check", "verdict.accepted"])?;
+    assert!(!verdict_text.contains(&accepted), "{verdict_text:?}");
     assert_eq!(desktop.count(FAILED).await?, 1, "one check says what is wrong");
     Ok(())
 }
@@ -174,8 +179,8 @@ async fn flipped_file_is_refused(
 const PASSED: &str = "[data-testid^=verify-check-][data-state=passed]";
 const FAILED: &str = "[data-testid^=verify-check-][data-state=failed]";
 
-/// Drops a file on the Verify page and gives back what the page says of it.
-pub async fn check(
+/// Drops a file on the Verify page and returns the verdict text.
+pub async fn verify_file(
     desktop: &Desktop,
     folder: &Path,
     name: &str,
@@ -191,8 +196,8 @@ pub async fn check(
     Ok(sentence.prop("textContent").await?.unwrap_or_default())
 }
 
-/// The words the page is made of, so that what is asked for is what stands there in that language.
-fn words(feature: &str, language: Language, path: &[&str]) -> Result<String, Box<dyn Error>> {
+/// Looks up a UI translation, so that assertions match the page in that language.
+fn translation(feature: &str, language: Language, path: &[&str]) -> Result<String, Box<dyn Error>> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("ui/src/features")
         .join(feature)

@@ -1,4 +1,5 @@
-//! What a person does who has no mouse: Tab and Shift+Tab to what is wanted, Enter and Space to press it, arrows through what is offered.
+//! Drives the window by keyboard only: Tab and Shift+Tab move the focus, Enter and Space activate, arrows move through
+//! options.
 
 use std::{error::Error, time::Instant};
 
@@ -6,11 +7,11 @@ use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use serde_json::{Value, json};
 use tokio::time;
 
-use crate::desktop::{Desktop, PATIENCE, POLL};
+use crate::desktop::{Desktop, POLL_INTERVAL, TIMEOUT};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-/// Keys without a letter, as WebDriver writes them (W3C WebDriver, section 15.4.2).
+/// WebDriver codes of non-printing keys (W3C WebDriver, section 15.4.2).
 pub const TAB: char = '\u{E004}';
 pub const ENTER: char = '\u{E007}';
 pub const SHIFT: char = '\u{E008}';
@@ -18,8 +19,9 @@ pub const CONTROL: char = '\u{E009}';
 pub const UP: char = '\u{E013}';
 pub const DOWN: char = '\u{E015}';
 
-/// Presses of Tab, backwards if negative, from what has the focus to the part or the first thing in it that can have it.
-const AWAY: &str = "const [selector] = arguments;
+/// A script that counts the Tab presses, negative for backwards, from the focus to an element or its first focusable
+/// descendant.
+const TAB_DISTANCE_SCRIPT: &str = "const [selector] = arguments;
     const part = document.querySelector(selector);
     if (!part) return 'none';
     const able = (one) => one.tabIndex >= 0 && !one.disabled && one.getClientRects().length > 0 && !one.closest('[inert]');
@@ -38,8 +40,8 @@ const AWAY: &str = "const [selector] = arguments;
     const before = all.filter((one) => one !== here && one.compareDocumentPosition(here) & Node.DOCUMENT_POSITION_FOLLOWING).length;
     return all.includes(here) || to < before ? to - before : to - before + 1;";
 
-/// The entry that the arrow keys have come to in the list of a field, and whether there is one that says what is wanted.
-const OFFERED: &str = "const [selector, wanted] = arguments;
+/// A script that reports whether a combobox offers the wanted option and whether that option is highlighted.
+const OPTION_STATE_SCRIPT: &str = "const [selector, wanted] = arguments;
     const field = document.querySelector(selector);
     const list = document.getElementById(field?.getAttribute('aria-controls') ?? '');
     const all = [...(list?.querySelectorAll('[role=option]') ?? [])].filter((one) => one.offsetParent !== null);
@@ -48,7 +50,7 @@ const OFFERED: &str = "const [selector, wanted] = arguments;
 
 impl Desktop {
     /// Presses keys one after the other, wherever the focus is.
-    pub async fn keys(&self, keys: impl IntoIterator<Item = char>) -> Result<()> {
+    pub async fn press_keys(&self, keys: impl IntoIterator<Item = char>) -> Result<()> {
         let mut actions = KeyActions::new("keyboard".to_owned());
         for value in keys {
             actions = actions.then(KeyAction::Down { value }).then(KeyAction::Up { value });
@@ -68,90 +70,90 @@ impl Desktop {
             .await?)
     }
 
-    /// Moves the focus to the part that a selector names, or into it.
-    pub async fn reach(&self, selector: &str) -> Result<()> {
+    /// Moves the focus by Tab to, or into, the element that matches a selector.
+    pub async fn tab_to(&self, selector: &str) -> Result<()> {
         self.find(selector).await?;
-        let end = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
-            let away = self.page().execute(AWAY, vec![json!(selector)]).await?;
-            match away.as_i64() {
+            let distance = self.page().execute(TAB_DISTANCE_SCRIPT, vec![json!(selector)]).await?;
+            match distance.as_i64() {
                 Some(0) => return Ok(()),
-                Some(away) => {
-                    let times = usize::try_from(away.unsigned_abs())?;
-                    if away > 0 {
-                        self.keys([TAB].repeat(times)).await?;
+                Some(distance) => {
+                    let times = usize::try_from(distance.unsigned_abs())?;
+                    if distance > 0 {
+                        self.press_keys([TAB].repeat(times)).await?;
                     } else {
                         self.chord(SHIFT, TAB, times).await?;
                     }
                 }
-                None => time::sleep(POLL).await,
+                None => time::sleep(POLL_INTERVAL).await,
             }
-            if Instant::now() >= end {
-                let shown = self.everything().await;
-                return Err(format!("{selector} cannot be reached by Tab: {away}; the page shows: {shown}").into());
+            if Instant::now() >= deadline {
+                let shown = self.page_text().await;
+                return Err(format!("{selector} cannot be reached by Tab: {distance}; the page shows: {shown}").into());
             }
         }
     }
 
     /// Moves the focus there and presses Enter.
-    pub async fn enter(&self, selector: &str) -> Result<()> {
-        self.reach(selector).await?;
-        self.keys([ENTER]).await
+    pub async fn activate(&self, selector: &str) -> Result<()> {
+        self.tab_to(selector).await?;
+        self.press_keys([ENTER]).await
     }
 
-    /// Types into a field, in place of what stands there.
-    pub async fn write(&self, selector: &str, text: &str) -> Result<()> {
-        self.reach(selector).await?;
+    /// Replaces a field's content by typing.
+    pub async fn type_into(&self, selector: &str, text: &str) -> Result<()> {
+        self.tab_to(selector).await?;
         self.chord(CONTROL, 'a', 1).await?;
-        self.keys(text.chars()).await
+        self.press_keys(text.chars()).await
     }
 
-    /// Moves the focus to a field and puts a text there at once, as people paste it.
+    /// Focuses a field and inserts a text at once, like pasting.
     pub async fn paste(&self, selector: &str, text: &str) -> Result<()> {
-        self.reach(selector).await?;
+        self.tab_to(selector).await?;
         let paste = "document.execCommand('insertText', false, arguments[0])";
         self.page().execute(paste, vec![json!(text)]).await?;
         Ok(())
     }
 
-    /// Types into a field with a list, and goes down to the entry that says `wanted`.
-    pub async fn pick(&self, selector: &str, typed: &str, wanted: &str) -> Result<()> {
-        self.reach(selector).await?;
+    /// Types into a combobox and selects the option that contains `wanted` with the arrow keys.
+    pub async fn pick_option(&self, selector: &str, typed: &str, wanted: &str) -> Result<()> {
+        self.tab_to(selector).await?;
         if typed.is_empty() {
-            self.keys([DOWN]).await?;
+            self.press_keys([DOWN]).await?;
         } else {
             self.chord(CONTROL, 'a', 1).await?;
-            self.keys(typed.chars()).await?;
+            self.press_keys(typed.chars()).await?;
         }
-        let end = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let offered = self
                 .page()
-                .execute(OFFERED, vec![json!(selector), json!(wanted)])
+                .execute(OPTION_STATE_SCRIPT, vec![json!(selector), json!(wanted)])
                 .await?;
             match offered.as_str() {
-                Some("here") => return self.keys([ENTER]).await,
-                Some("elsewhere") => self.keys([DOWN]).await?,
-                _ => time::sleep(POLL).await,
+                Some("here") => return self.press_keys([ENTER]).await,
+                Some("elsewhere") => self.press_keys([DOWN]).await?,
+                _ => time::sleep(POLL_INTERVAL).await,
             }
-            if Instant::now() >= end {
-                let shown = self.everything().await;
+            if Instant::now() >= deadline {
+                let shown = self.page_text().await;
                 return Err(format!("{selector} never offers {wanted:?}; the page shows: {shown}").into());
             }
         }
     }
 
-    /// Goes down a menu that is open, to the entry that a selector names, and presses it.
+    /// Moves down an open menu to the item that matches a selector and activates it.
     pub async fn choose_in_menu(&self, selector: &str) -> Result<()> {
         self.find(selector).await?;
-        let end = Instant::now() + PATIENCE;
-        let there = "return document.querySelector(arguments[0]) === document.activeElement";
-        while self.page().execute(there, vec![json!(selector)]).await? != Value::Bool(true) {
-            self.keys([DOWN]).await?;
-            if Instant::now() >= end {
+        let deadline = Instant::now() + TIMEOUT;
+        let is_focused = "return document.querySelector(arguments[0]) === document.activeElement";
+        while self.page().execute(is_focused, vec![json!(selector)]).await? != Value::Bool(true) {
+            self.press_keys([DOWN]).await?;
+            if Instant::now() >= deadline {
                 return Err(format!("the arrow keys never come to {selector}").into());
             }
         }
-        self.keys([ENTER]).await
+        self.press_keys([ENTER]).await
     }
 }

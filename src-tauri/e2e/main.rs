@@ -1,4 +1,4 @@
-//! The real window, driven as a person would: under its own X server, through WebKit's own driver.
+//! End-to-end tests that drive the real window as a user would, on their own X server, through WebKitWebDriver.
 
 mod alliance;
 #[expect(dead_code, reason = "the tests of the buyer's page need more of it")]
@@ -24,19 +24,19 @@ use desktop::Desktop;
 type Outcome = Result<(), Box<dyn Error>>;
 
 #[tokio::test]
-async fn the_window_opens_on_an_empty_folder() -> Outcome {
+async fn window_opens_on_empty_folder() -> Outcome {
     let folder = processes::Folder::new("opens")?;
     let desktop = Desktop::start(folder.path()).await?;
     desktop.wait_for("first-run-sample").await?;
     desktop.wait_for("first-run-setup").await?;
-    assert!(!desktop.text("first-run").await?.trim().is_empty(), "no words");
-    let picture = desktop.picture("window-en").await?;
+    assert!(!desktop.text("first-run").await?.trim().is_empty(), "no text");
+    let picture = desktop.screenshot("window-en").await?;
     assert!(picture.metadata()?.len() > 5_000, "{} is blank", picture.display());
     desktop.close().await
 }
 
 #[tokio::test]
-async fn a_page_from_elsewhere_is_not_fetched() -> Outcome {
+async fn csp_blocks_fetch_from_other_origin() -> Outcome {
     let folder = processes::Folder::new("csp")?;
     let desktop = Desktop::start(folder.path()).await?;
     desktop.wait_for("first-run").await?;

@@ -1,4 +1,5 @@
-//! The main job on a firm's own spreadsheets, without a mapping, and within the number of actions that users are promised.
+//! End-to-end tests of the main workflows on a company's own spreadsheets, without a column mapping and within the
+//! promised number of user actions.
 
 use std::cell::Cell;
 use std::error::Error;
@@ -11,7 +12,7 @@ use crate::journey::export_evidence;
 use crate::keyboard::CONTROL;
 use crate::processes::Folder;
 
-/// A person at the window. Each click and each filled field counts as an action.
+/// A simulated user. Each click and each filled field counts as an action.
 struct User {
     desktop: Desktop,
     actions: Cell<usize>,
@@ -21,7 +22,7 @@ fn project_file(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
-fn row(number: &str) -> String {
+fn row_selector(number: &str) -> String {
     format!("[data-testid^=row-][data-testid$=':{number}']")
 }
 
@@ -29,7 +30,7 @@ impl User {
     async fn set_up(folder: &Folder, language: Language, name: &str) -> Result<Self, Box<dyn Error>> {
         let desktop = Desktop::start_for("own-files", folder.path()).await?;
         desktop.wait_for("first-run-setup").await?;
-        desktop.speak(language).await?;
+        desktop.set_language(language).await?;
         desktop.click("first-run-setup").await?;
         desktop.fill("field-name", name).await?;
         if language == Language::Zh {
@@ -43,22 +44,22 @@ impl User {
         Ok(Self { desktop, actions })
     }
 
-    fn act(&self) -> &Desktop {
+    fn count_action(&self) -> &Desktop {
         self.actions.set(self.actions.get() + 1);
         &self.desktop
     }
 
-    /// Ends a task, which may have taken so many actions at most.
-    fn done(&self, task: &str, goal: usize) {
+    /// Ends a task and asserts that it took at most `goal` actions.
+    fn finish_task(&self, task: &str, goal: usize) {
         let actions = self.actions.take();
         println!("{task}: {actions} actions, goal {goal}");
         assert!(actions <= goal, "{task} took {actions} actions, not {goal}");
     }
 
     async fn click(&self, testid: &str) -> Outcome {
-        let clicked = self.act().click(testid).await;
+        let clicked = self.count_action().click(testid).await;
         if clicked.is_err() {
-            self.desktop.picture("failed").await?;
+            self.desktop.screenshot("failed").await?;
         }
         Ok(clicked.map_err(|error| format!("{testid}: {error}"))?)
     }
@@ -71,20 +72,20 @@ impl User {
 
     async fn import(&self, file: &str) -> Outcome {
         let file = project_file("tests/fixtures/import/values").join(file);
-        self.act().drop_file("import-drop", &file).await?;
+        self.count_action().drop_file("import-drop", &file).await?;
         self.desktop.wait_for("import-start").await?;
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
-        self.desktop.picture(&name).await?;
+        self.desktop.screenshot(&name).await?;
         self.click("import-start").await?;
         self.desktop.wait_for("status-imported").await?;
         self.desktop.wait_for("list-filter").await?;
         Ok(())
     }
 
-    /// Changes one field of a row of the list that is open.
+    /// Edits one field of a row in the open list.
     async fn edit(&self, number: &str, field: &str, text: &str) -> Outcome {
-        let button = format!("{} [data-testid=row-edit]", row(number));
-        self.act().click_on(&self.desktop.find(&button).await?).await?;
+        let button = format!("{} [data-testid=row-edit]", row_selector(number));
+        self.count_action().click_on(&self.desktop.find(&button).await?).await?;
         self.retype(&format!("field-details.{field}"), text).await?;
         self.save().await
     }
@@ -102,24 +103,24 @@ impl User {
         Ok(())
     }
 
-    /// Opens the only row that the filter leaves, on a page of its own.
+    /// Filters the list to one row and opens its page.
     async fn open(&self, text: &str, number: &str) -> Outcome {
         self.retype("list-filter", text).await?;
         self.desktop.wait_count("[role=row][data-testid^=row-]", 1).await?;
-        self.act().find(&row(number)).await?.click().await?;
+        self.count_action().find(&row_selector(number)).await?.click().await?;
         self.desktop.wait_for("timeline").await?;
         Ok(())
     }
 
-    async fn shows(&self, texts: &[&str]) -> Outcome {
+    async fn wait_for_texts(&self, texts: &[&str]) -> Outcome {
         for text in texts {
             self.desktop.wait_for_text("app", text).await?;
         }
         Ok(())
     }
 
-    /// Starts a step of what is open, from its button or from the menu.
-    async fn step(&self, kind: &str) -> Outcome {
+    /// Starts an action on the open subject, from its button or the menu.
+    async fn start_action(&self, kind: &str) -> Outcome {
         let button = format!("action-{kind}");
         self.desktop.wait_for("action-more").await?;
         if self.desktop.count(&format!("[data-testid='{button}']")).await? == 0 {
@@ -130,23 +131,23 @@ impl User {
 }
 
 #[tokio::test]
-async fn an_exporter_ships_a_lot_and_a_phone_shows_its_origin() -> Outcome {
+async fn exporter_ships_lot_and_phone_shows_origin() -> Outcome {
     let folder = Folder::new("own-exporter")?;
     let user = User::set_up(&folder, Language::Zh, "宁波明辉照明").await?;
     user.click("begin-import").await?;
     user.import("exporter-products.xlsx").await?;
     user.edit("MH-B5", "name", "LED球泡 5W").await?;
     user.edit("MH-B7", "hs", "9405210090").await?;
-    user.done("import products, correct a name and an HS code", 10);
-    user.shows(&["LED球泡 5W"]).await?;
-    user.desktop.picture("products").await?;
+    user.finish_task("import products, correct a name and an HS code", 10);
+    user.wait_for_texts(&["LED球泡 5W"]).await?;
+    user.desktop.screenshot("products").await?;
     user.open("7W", "MH-B7").await?;
     user.desktop.wait_for_text("changes", "9405 21 00 90").await?;
 
     user.open("球泡", "MH-B5").await?;
-    make_a_lot(&user).await?;
-    ship_it(&user).await?;
-    add_what_comes_later(&user).await?;
+    create_lot(&user).await?;
+    ship_lot(&user).await?;
+    add_shipping_details(&user).await?;
 
     user.click("nav-goods").await?;
     user.click("tab-lots").await?;
@@ -154,43 +155,49 @@ async fn an_exporter_ships_a_lot_and_a_phone_shows_its_origin() -> Outcome {
     let evidence = folder.path().join("lot.json");
     std::fs::write(&evidence, export_evidence(&user.desktop).await?)?;
     user.desktop.close().await?;
-    read_on_a_phone(&folder, &evidence).await
+    verify_on_phone(&folder, &evidence).await
 }
 
-async fn make_a_lot(user: &User) -> Outcome {
-    user.step("supply-chain.lot-made").await?;
+async fn create_lot(user: &User) -> Outcome {
+    user.start_action("supply-chain.lot-made").await?;
     user.retype("field-number", "L2612").await?;
     user.retype("field-quantity", "2400").await?;
-    user.act().choose("field-origin", "(CN)", "(CN)").await?;
-    user.act().choose("field-place", "宁波", "宁波").await?;
+    user.count_action().choose("field-origin", "(CN)", "(CN)").await?;
+    user.count_action().choose("field-place", "宁波", "宁波").await?;
     user.review_and_sign().await
 }
 
-async fn ship_it(user: &User) -> Outcome {
+async fn ship_lot(user: &User) -> Outcome {
     user.click("nav-goods").await?;
     user.open("L2612", "L2612").await?;
-    user.step("logistics.shipment-planned").await?;
+    user.start_action("logistics.shipment-planned").await?;
     user.retype("field-number", "S-1").await?;
-    user.act().choose("field-consignee", "Nordlicht", "Nordlicht").await?;
+    user.count_action()
+        .choose("field-consignee", "Nordlicht", "Nordlicht")
+        .await?;
     let number = "[data-testid=new-partner] [data-testid=field-number]";
-    user.act().find(number).await?.send_keys("K-1").await?;
-    user.act().choose("field-profile.country", "(DE)", "(DE)").await?;
+    user.count_action().find(number).await?.send_keys("K-1").await?;
+    user.count_action()
+        .choose("field-profile.country", "(DE)", "(DE)")
+        .await?;
     user.click("save-partner").await?;
     user.desktop.wait_count("[data-testid=new-partner]", 0).await?;
-    user.act().choose("field-legs.1.place", "DEHAM", "(DEHAM)").await?;
-    user.desktop.picture("shipment-form").await?;
+    user.count_action()
+        .choose("field-legs.1.place", "DEHAM", "(DEHAM)")
+        .await?;
+    user.desktop.screenshot("shipment-form").await?;
     user.click("save").await?;
-    // The lot and its quantity are in the packing form already.
+    // The packing form is prefilled with the lot and its quantity.
     user.retype("field-packages.0.mark", "S-1-1").await?;
     user.review_and_sign().await?;
     user.desktop.wait_for_text("packages", "2,400").await?;
-    user.step("logistics.departed").await?;
+    user.start_action("logistics.departed").await?;
     user.save().await?;
     user.desktop.wait_for("entry-logistics.departed").await?;
     Ok(())
 }
 
-async fn add_what_comes_later(user: &User) -> Outcome {
+async fn add_shipping_details(user: &User) -> Outcome {
     user.click("nav-shipments").await?;
     user.actions.take();
     let changes = [
@@ -202,36 +209,37 @@ async fn add_what_comes_later(user: &User) -> Outcome {
     ];
     for (field, text) in changes {
         user.edit("S-1", field, text).await?;
-        user.done(field, 4);
+        user.finish_task(field, 4);
     }
     user.open("HAM7001", "S-1").await?;
-    user.shows(&["CSQU3054383", "EVER GIVEN 041W", "2月9日"]).await?;
+    user.wait_for_texts(&["CSQU3054383", "EVER GIVEN 041W", "2月9日"])
+        .await?;
     user.desktop.wait_count("[data-testid=changes]", changes.len()).await?;
     assert_eq!(user.desktop.count("[data-testid=exception-banner]").await?, 0);
-    user.desktop.picture("shipment").await?;
+    user.desktop.screenshot("shipment").await?;
     Ok(())
 }
 
-/// What a buyer without the app reads before scrolling, in German.
-async fn read_on_a_phone(folder: &Folder, evidence: &Path) -> Outcome {
+/// Checks what a buyer without the app sees in German before scrolling.
+async fn verify_on_phone(folder: &Folder, evidence: &Path) -> Outcome {
     let page = project_file("ui/dist/verify.html");
-    let phone = Chromium::open_on_a_phone(&page, &folder.path().join("phone")).await?;
-    phone.choose("#language", "de").await?;
-    phone.give("choose", evidence).await?;
+    let phone = Chromium::open_mobile(&page, &folder.path().join("phone")).await?;
+    phone.select_option("#language", "de").await?;
+    phone.upload("choose", evidence).await?;
     phone.find(".summary").await?;
     let visible = "return [...document.querySelectorAll('.summary :is(h2, p, dd)')]
         .filter((part) => part.getBoundingClientRect().top >= 0 && part.getBoundingClientRect().bottom <= innerHeight)
         .map((part) => part.textContent).join(' | ')";
-    let visible = phone.run(visible).await?.to_string();
+    let visible = phone.run_script(visible).await?.to_string();
     for answer in ["LED bulb 5W", "Ningbo Minghui Lighting", "China", "Rückruf"] {
         assert!(visible.contains(answer), "{answer} is not in {visible}");
     }
-    phone.picture("phone-de").await?;
+    phone.save_screenshot("phone-de").await?;
     phone.close().await
 }
 
 #[tokio::test]
-async fn a_forwarder_imports_its_sheet_twice_and_works_with_it() -> Outcome {
+async fn forwarder_reimports_sheet_and_edits_shipments() -> Outcome {
     let folder = Folder::new("own-forwarder")?;
     let user = User::set_up(&folder, Language::En, "Silk Freight Xi'an").await?;
     // The second file moves 41 ETAs, and its one new row has a wrong check digit.
@@ -243,15 +251,15 @@ async fn a_forwarder_imports_its_sheet_twice_and_works_with_it() -> Outcome {
         user.click("import").await?;
         user.import(&format!("{file}.xlsx")).await?;
         user.desktop.wait_for_text("chip-active", "60").await?;
-        user.shows(&[eta]).await?;
-        user.done(file, 5);
+        user.wait_for_texts(&[eta]).await?;
+        user.finish_task(file, 5);
     }
-    user.desktop.picture("shipments").await?;
+    user.desktop.screenshot("shipments").await?;
     for part in ["3054383", "XIADUI2612014", "457002"] {
         user.open(part, "SF26-1003").await?;
-        user.done("find a shipment", 2);
+        user.finish_task("find a shipment", 2);
     }
-    user.step("logistics.departed").await?;
+    user.start_action("logistics.departed").await?;
     user.save().await?;
     user.desktop.wait_for("entry-logistics.departed").await?;
     correct_cancel_and_reroute(&user).await?;
@@ -267,18 +275,18 @@ async fn correct_cancel_and_reroute(user: &User) -> Outcome {
     user.retype("field-details.container", "TSTU1000019").await?;
     user.save().await?;
     user.desktop.wait_for_text("changes", "TSTU1000019").await?;
-    // The click that chose the row counts for each task.
-    user.done("correct a container number", 4 - 1);
+    // The click that selected the row counts towards each task.
+    user.finish_task("correct a container number", 4 - 1);
     user.click(edit).await?;
     let via = "field-details.legs.via.place";
-    user.act().choose(via, "Khorgos", "(CNHRS)").await?;
+    user.count_action().choose(via, "Khorgos", "(CNHRS)").await?;
     user.save().await?;
     user.desktop.wait_count("[data-testid=route-strip] li", 3).await?;
-    user.done("reroute", 4 - 1);
-    user.desktop.picture("rerouted").await?;
-    user.step("cancelled").await?;
+    user.finish_task("reroute", 4 - 1);
+    user.desktop.screenshot("rerouted").await?;
+    user.start_action("cancelled").await?;
     user.save().await?;
     user.desktop.wait_for_text("timeline", "Shipment cancelled").await?;
-    user.done("cancel", 4 - 1);
+    user.finish_task("cancel", 4 - 1);
     Ok(())
 }

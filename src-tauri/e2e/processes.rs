@@ -1,4 +1,4 @@
-//! The processes a test needs, each ended with the test, and a folder for its data.
+//! Child processes and temporary folders that are cleaned up with their test.
 
 use std::{
     env, fs, io,
@@ -8,15 +8,15 @@ use std::{
     sync::atomic::{AtomicU32, Ordering},
 };
 
-/// A child that leads its own process group. A shell watches over the group and ends it when its own input closes: when
-/// this is dropped, and also when the test itself is killed.
-pub struct Group {
+/// A child in its own process group. A watchdog shell kills the group when its standard input closes: on drop, and also
+/// when the test process is killed.
+pub struct ProcessGroup {
     child: Child,
-    watch: Child,
+    watchdog: Child,
 }
 
-impl Group {
-    /// Starts it without standard input.
+impl ProcessGroup {
+    /// Spawns the command without standard input.
     pub fn start(command: &mut Command) -> io::Result<Self> {
         let program = command.get_program().to_string_lossy().into_owned();
         let child = command.stdin(Stdio::null()).process_group(0).spawn();
@@ -25,45 +25,45 @@ impl Group {
         let script = "read -r _; kill -KILL -$0 2>/dev/null";
         let mut shell = Command::new("sh");
         shell.args(["-c", script, &child.id().to_string()]).process_group(0);
-        let watch = shell
+        let watchdog = shell
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()?;
-        Ok(Self { child, watch })
+        Ok(Self { child, watchdog })
     }
 
-    /// Its number.
-    pub fn process(&self) -> u32 {
+    /// The child's process id.
+    pub fn pid(&self) -> u32 {
         self.child.id()
     }
 
-    /// What it writes, where the command pipes it.
-    pub fn output(&mut self) -> io::Result<ChildStdout> {
+    /// Takes the child's standard output, if it is piped.
+    pub fn take_stdout(&mut self) -> io::Result<ChildStdout> {
         let none = || io::Error::other("its output is not piped");
         self.child.stdout.take().ok_or_else(none)
     }
 }
 
-impl Drop for Group {
+impl Drop for ProcessGroup {
     fn drop(&mut self) {
-        drop(self.watch.stdin.take());
-        // Both can only say that the process has already been waited for.
-        let _watched = self.watch.wait();
+        drop(self.watchdog.stdin.take());
+        // Either call fails only if the process was already reaped.
+        let _watched = self.watchdog.wait();
         let _ended = self.child.wait();
     }
 }
 
-/// A folder that is removed with the test that made it.
+/// A temporary folder, removed on drop.
 pub struct Folder(PathBuf);
 
 impl Folder {
     pub fn new(name: &str) -> io::Result<Self> {
-        static MADE: AtomicU32 = AtomicU32::new(0);
+        static COUNTER: AtomicU32 = AtomicU32::new(0);
         let unique = format!(
             "sealroad-{name}-{}-{}",
             process::id(),
-            MADE.fetch_add(1, Ordering::Relaxed)
+            COUNTER.fetch_add(1, Ordering::Relaxed)
         );
         let folder = env::temp_dir().join(unique);
         fs::create_dir_all(&folder)?;
@@ -77,7 +77,7 @@ impl Folder {
 
 impl Drop for Folder {
     fn drop(&mut self) {
-        // What the system still holds open it removes by itself later.
+        // The system removes later any files that are still open.
         let _removed = fs::remove_dir_all(&self.0);
     }
 }

@@ -1,25 +1,26 @@
-//! A hand scanner: a keyboard that types a whole label at once and presses Enter.
+//! End-to-end steps for a handheld barcode scanner, which types a whole label at once and presses Enter.
 
 use crate::{
     Outcome,
     desktop::Desktop,
-    journey::{CARRIER, step_into},
+    journey::{CARRIER, act_as},
 };
 
-/// The label of the piece that travels: GTIN and serial number (GS1 General Specifications, application identifiers 01 and 21).
-const PIECE: &str = "010950600015522721DC1101-0014";
+/// The label of the shipped item: GTIN and serial number (GS1 General Specifications, application identifiers 01 and
+/// 21).
+const ITEM_LABEL: &str = "010950600015522721DC1101-0014";
 
-/// The packages of the sample's shipment, as their labels say it (GS1 General Specifications, SSCC).
-const LABELS: [&str; 3] = ["395060000011700011", "395060000011700028", "395060000011700035"];
+/// The SSCCs of the sample shipment's packages (GS1 General Specifications).
+const PACKAGE_LABELS: [&str; 3] = ["395060000011700011", "395060000011700028", "395060000011700035"];
 
-/// The clerk scans a label where nobody is typing: what it is comes up, and opens. Then the packages of the shipment are counted.
-pub async fn scan_the_packages(desktop: &Desktop) -> Outcome {
-    step_into(desktop, CARRIER).await?;
+/// Scans an item label with no field focused and opens the result, then counts the shipment's packages by scanning.
+pub async fn scan_packages(desktop: &Desktop) -> Outcome {
+    act_as(desktop, CARRIER).await?;
     desktop.click("nav-home").await?;
     desktop.wait_for("home-now").await?;
-    desktop.scan(PIECE).await?;
+    desktop.scan(ITEM_LABEL).await?;
     desktop.wait_for_text("scan-ok", "DC1101-0014").await?;
-    desktop.picture("scan-en").await?;
+    desktop.screenshot("scan-en").await?;
     desktop.find("[data-testid=scan-ok] a").await?.click().await?;
     desktop
         .find("[data-testid^='detail-item:'][data-testid$='DC1101-0014']")
@@ -29,7 +30,7 @@ pub async fn scan_the_packages(desktop: &Desktop) -> Outcome {
     desktop.find(row).await?.click().await?;
     desktop.click("count-packages").await?;
     desktop.wait_for_text("scan-count", "of 3").await?;
-    for (counted, label) in LABELS.iter().enumerate() {
+    for (counted, label) in PACKAGE_LABELS.iter().enumerate() {
         // With its application identifier, as a GS1-128 label is read.
         desktop.scan(&format!("00{label}")).await?;
         desktop
@@ -37,11 +38,11 @@ pub async fn scan_the_packages(desktop: &Desktop) -> Outcome {
             .await?;
         desktop.wait_for_text("scan-ok", label).await?;
     }
-    desktop.scan(LABELS[0]).await?;
+    desktop.scan(PACKAGE_LABELS[0]).await?;
     desktop.wait_for("scan-double").await?;
     desktop.scan("395060000011800018").await?;
     desktop.wait_for("scan-unknown").await?;
     desktop.wait_for_text("scan-count", "3 of 3").await?;
-    desktop.picture("scan-count-en").await?;
+    desktop.screenshot("scan-count-en").await?;
     Ok(())
 }

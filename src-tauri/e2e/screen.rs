@@ -1,4 +1,4 @@
-//! The screen of a test and the driver of the window on it.
+//! Starts a test's X display and the WebDriver server for its window.
 
 use std::{
     fs,
@@ -8,25 +8,25 @@ use std::{
     process::{Command, Stdio},
 };
 
-use crate::processes::Group;
+use crate::processes::ProcessGroup;
 
-/// An X server of the test's own, which chose a free display by itself.
+/// A private X server on a free display number.
 pub struct Display {
-    /// As `DISPLAY` wants it: `:99`.
+    /// The value for `DISPLAY`, such as `:99`.
     pub name: String,
-    _server: Group,
+    _server: ProcessGroup,
 }
 
 impl Display {
     pub fn start() -> io::Result<Self> {
-        let mut server = Group::start(
+        let mut server = ProcessGroup::start(
             Command::new("Xvfb")
                 .args(["-displayfd", "1", "-screen", "0", "1440x900x24", "-nolisten", "tcp"])
                 .stdout(Stdio::piped())
                 .stderr(Stdio::null()),
         )?;
         let mut number = String::new();
-        BufReader::new(server.output()?).read_line(&mut number)?;
+        BufReader::new(server.take_stdout()?).read_line(&mut number)?;
         if number.trim().is_empty() {
             return Err(io::Error::other("Xvfb ended without naming a display"));
         }
@@ -37,43 +37,43 @@ impl Display {
     }
 }
 
-/// How WebKit draws where there is no graphics card.
+/// How WebKit renders without a GPU.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Renderer {
-    /// The only one with which the driver's request for a picture is answered (WebKitGTK 2.50.6).
-    Pictured,
-    /// What the program chooses by itself on such a machine.
-    Frugal,
+    /// The only renderer with which the driver can take screenshots (WebKitGTK 2.50.6).
+    Capturable,
+    /// The renderer that the program selects by itself on such a machine.
+    Production,
 }
 
-/// The machine speaks English; any other language is chosen on the screen.
+/// The system locale is English; other languages are selected in the UI.
 const LOCALE: &str = "en_GB.UTF-8";
 
-/// WebKit's driver, listening on this machine only.
+/// A WebKitWebDriver process, listening on loopback only.
 pub struct Driver {
     pub address: String,
-    /// Where the window saves files.
+    /// The window's download folder.
     pub downloads: PathBuf,
-    driver: Group,
+    driver: ProcessGroup,
 }
 
 impl Driver {
-    /// `home` keeps the window's settings apart from those of the user who runs the test.
+    /// Starts the driver. `home` isolates the window's settings from those of the user running the test.
     pub fn start(display: &Display, home: &Path, renderer: Renderer) -> io::Result<Self> {
         let (config, downloads) = (home.join("config"), home.join("downloads"));
         fs::create_dir_all(&config)?;
         fs::create_dir_all(&downloads)?;
-        let places = format!("XDG_DOWNLOAD_DIR=\"{}\"\n", downloads.display());
-        fs::write(config.join("user-dirs.dirs"), places)?;
+        let user_dirs = format!("XDG_DOWNLOAD_DIR=\"{}\"\n", downloads.display());
+        fs::write(config.join("user-dirs.dirs"), user_dirs)?;
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
-        let frugal = if renderer == Renderer::Frugal { "1" } else { "0" };
-        let driver = Group::start(
+        let disable_dmabuf = if renderer == Renderer::Production { "1" } else { "0" };
+        let driver = ProcessGroup::start(
             Command::new("WebKitWebDriver")
                 .args([format!("--port={port}"), "--host=127.0.0.1".to_owned()])
                 .env("DISPLAY", &display.name)
-                // Without it the request for a session is never answered.
+                // Without this the session request is never answered.
                 .env("TAURI_WEBVIEW_AUTOMATION", "true")
-                .env("WEBKIT_DISABLE_DMABUF_RENDERER", frugal)
+                .env("WEBKIT_DISABLE_DMABUF_RENDERER", disable_dmabuf)
                 .env("GDK_BACKEND", "x11")
                 .env("LANG", LOCALE)
                 .env("LANGUAGE", LOCALE)
@@ -93,8 +93,8 @@ impl Driver {
         })
     }
 
-    /// Its process, of which those of the window descend.
-    pub fn process(&self) -> u32 {
-        self.driver.process()
+    /// The driver's process id; the window's processes descend from it.
+    pub fn pid(&self) -> u32 {
+        self.driver.pid()
     }
 }

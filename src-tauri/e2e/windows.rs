@@ -1,5 +1,6 @@
-//! The first journey across an alliance: four validators, and two firms that each see it from a window of their own. The exporter's
-//! speaks Chinese, the buyer's English; everything is said in forms, and nothing is typed that the other window could have shown.
+//! End-to-end test of a shipment across an alliance of four validators, with two companies in their own windows. The
+//! exporter's is in Chinese, the buyer's in English; all input goes through forms, and nothing is typed that the window
+//! should have received from the other.
 
 use std::{error::Error, fs};
 
@@ -7,21 +8,21 @@ use crate::{
     Outcome,
     alliance::Alliance,
     desktop::{Desktop, Language},
-    journey::{check, export_evidence},
+    journey::{export_evidence, verify_file},
     processes::Folder,
 };
 
-/// Where the pictures go: `target/show/03`.
-const ISSUE: &str = "03";
+/// Screenshots go to `target/show/03`.
+const SCREENSHOT_DIR: &str = "03";
 
 const EXPORTER: &str = "吉林家纺有限公司";
 const BUYER: &str = "Rheinbett Trading";
 
-/// The shipment's row and page.
-const ROW: &str = "[data-testid^='row-shipment:'][data-testid$=':JL-0001']";
+/// The selector of the shipment's row.
+const SHIPMENT_ROW: &str = "[data-testid^='row-shipment:'][data-testid$=':JL-0001']";
 
-/// What both windows must show of the shipment in the end.
-const STORY: [&str; 7] = [
+/// The timeline entries that both windows must show at the end.
+const EXPECTED_STEPS: [&str; 7] = [
     "shipment-planned",
     "packed",
     "departed",
@@ -32,41 +33,41 @@ const STORY: [&str; 7] = [
 ];
 
 #[tokio::test]
-async fn the_first_journey_crosses_an_alliance_in_two_windows() -> Outcome {
+async fn shipment_crosses_alliance_between_two_windows() -> Outcome {
     let folder = Folder::new("alliance")?;
-    let alliance = Alliance::found(folder.path())?;
-    let exporter = Firm::join(&folder, &alliance, "exporter", Language::Zh, EXPORTER, "CN").await?;
-    let buyer = Firm::join(&folder, &alliance, "buyer", Language::En, BUYER, "DE").await?;
-    for firm in [&exporter, &buyer] {
-        alliance.admit(&party(&firm.desktop).await?)?;
+    let alliance = Alliance::create(folder.path())?;
+    let exporter = Company::join(&folder, &alliance, "exporter", Language::Zh, EXPORTER, "CN").await?;
+    let buyer = Company::join(&folder, &alliance, "buyer", Language::En, BUYER, "DE").await?;
+    for company in [&exporter, &buyer] {
+        alliance.admit(&admission_party(&company.desktop).await?)?;
     }
-    for firm in [&exporter, &buyer] {
-        registered(&firm.desktop, firm.name).await?;
+    for company in [&exporter, &buyer] {
+        wait_until_registered(&company.desktop, company.name).await?;
     }
-    exporter.makes_the_goods().await?;
-    exporter.plans_the_shipment().await?;
-    exporter.ships_and_offers().await?;
-    buyer.accepts_and_delivers().await?;
-    for firm in [&exporter, &buyer] {
-        firm.sees_the_whole_story().await?;
+    exporter.create_goods().await?;
+    exporter.plan_shipment().await?;
+    exporter.ship_and_offer_handover().await?;
+    buyer.accept_and_deliver().await?;
+    for company in [&exporter, &buyer] {
+        company.assert_full_timeline().await?;
     }
     let evidence = export_evidence(&buyer.desktop).await?;
-    let said = check(&exporter.desktop, folder.path(), "evidence.json", &evidence, "accepted").await?;
-    assert!(!said.trim().is_empty(), "the verdict has no words");
-    exporter.picture("verify").await?;
-    let said = alliance.verify(&folder.path().join("evidence.json"))?;
-    assert!(said.contains("JL-0001"), "{said}");
+    let verdict = verify_file(&exporter.desktop, folder.path(), "evidence.json", &evidence, "accepted").await?;
+    assert!(!verdict.trim().is_empty(), "the verdict has no text");
+    exporter.screenshot("verify").await?;
+    let verdict = alliance.verify(&folder.path().join("evidence.json"))?;
+    assert!(verdict.contains("JL-0001"), "{verdict}");
     let other = folder.path().join("another-number.json");
     fs::write(&other, String::from_utf8(evidence)?.replacen("JL-0001", "JL-0002", 1))?;
     assert!(alliance.verify(&other).is_err(), "a changed number is accepted");
-    for firm in [&exporter, &buyer] {
-        firm.sees_the_network().await?;
+    for company in [&exporter, &buyer] {
+        company.assert_network_page().await?;
     }
     exporter.desktop.close().await?;
     buyer.desktop.close().await
 }
 
-/// From the first run to what joining means.
+/// Goes from the first-run screen to the invitation preview.
 pub async fn open_invitation(desktop: &Desktop, alliance: &Alliance) -> Outcome {
     desktop.click("first-run-join").await?;
     desktop.drop_file("join-drop", &alliance.invitation()).await?;
@@ -74,8 +75,8 @@ pub async fn open_invitation(desktop: &Desktop, alliance: &Alliance) -> Outcome 
     Ok(())
 }
 
-/// Goes on to the form, and fills it in.
-pub async fn enter_firm(desktop: &Desktop, name: &str, country: &str) -> Outcome {
+/// Continues to the company form and fills it in.
+pub async fn fill_company_form(desktop: &Desktop, name: &str, country: &str) -> Outcome {
     let country = format!("({country})");
     desktop.click("join-go").await?;
     desktop.fill("field-name", name).await?;
@@ -83,62 +84,62 @@ pub async fn enter_firm(desktop: &Desktop, name: &str, country: &str) -> Outcome
     desktop.fill("field-passphrase", "only to try it out").await
 }
 
-/// What the window shows to be handed to the validators.
-pub async fn party(desktop: &Desktop) -> Result<String, Box<dyn Error>> {
+/// Returns the party id that the window shows for admission by the validators.
+pub async fn admission_party(desktop: &Desktop) -> Result<String, Box<dyn Error>> {
     Ok(desktop.text("admission-party").await?.trim().to_owned())
 }
 
-/// Once it is admitted the firm registers by itself.
-pub async fn registered(desktop: &Desktop, name: &str) -> Outcome {
+/// Waits until the company has registered, which it does automatically once admitted.
+pub async fn wait_until_registered(desktop: &Desktop, name: &str) -> Outcome {
     desktop.wait_count("[data-testid=admission]", 0).await?;
     desktop.wait_for_text("status-key", name).await?;
     Ok(())
 }
 
-/// A firm at its window.
-struct Firm {
+/// A company with its window.
+struct Company {
     desktop: Desktop,
     language: Language,
     name: &'static str,
 }
 
-impl Firm {
-    /// By the form of the first run, with the invitation dropped on it.
+impl Company {
+    /// Joins through the first-run form by dropping the invitation on it.
     async fn join(
         folder: &Folder,
         alliance: &Alliance,
-        place: &str,
+        role: &str,
         language: Language,
         name: &'static str,
         country: &str,
     ) -> Result<Self, Box<dyn Error>> {
-        let desktop = Desktop::start_for(ISSUE, &folder.path().join(place)).await?;
-        let firm = Self {
+        let desktop = Desktop::start_for(SCREENSHOT_DIR, &folder.path().join(role)).await?;
+        let company = Self {
             desktop,
             language,
             name,
         };
-        firm.desktop.wait_for("first-run-join").await?;
-        firm.desktop.speak(language).await?;
-        open_invitation(&firm.desktop, alliance).await?;
-        firm.picture("invitation").await?;
-        enter_firm(&firm.desktop, name, country).await?;
-        firm.picture("join").await?;
-        firm.desktop.click("set-up").await?;
-        firm.desktop.wait_for("admission").await?;
-        firm.picture("admission").await?;
-        Ok(firm)
+        company.desktop.wait_for("first-run-join").await?;
+        company.desktop.set_language(language).await?;
+        open_invitation(&company.desktop, alliance).await?;
+        company.screenshot("invitation").await?;
+        fill_company_form(&company.desktop, name, country).await?;
+        company.screenshot("join").await?;
+        company.desktop.click("set-up").await?;
+        company.desktop.wait_for("admission").await?;
+        company.screenshot("admission").await?;
+        Ok(company)
     }
 
-    async fn picture(&self, name: &str) -> Outcome {
+    async fn screenshot(&self, name: &str) -> Outcome {
         let name = format!("alliance-{name}-{}", self.language.tag());
-        let file = self.desktop.picture(&name).await?;
+        let file = self.desktop.screenshot(&name).await?;
         assert!(file.metadata()?.len() > 20_000, "{} is blank", file.display());
         Ok(())
     }
 
-    /// Opens a page by its name on the rail, and there what makes something new.
-    async fn new_at(&self, page: &str, tab: Option<&str>, kind: &str) -> Outcome {
+    /// Opens a page from the navigation rail, then its creation form.
+    async fn open_new_form(&self, page: &str, tab: Option<&str>, kind: &str) -> Outcome {
         self.desktop.click(&format!("nav-{page}")).await?;
         if let Some(tab) = tab {
             self.desktop.click(&format!("tab-{tab}")).await?;
@@ -151,8 +152,8 @@ impl Firm {
         Ok(())
     }
 
-    /// Opens the form of a step of what is shown.
-    async fn step(&self, kind: &str) -> Outcome {
+    /// Opens the form of an action on the open subject.
+    async fn open_action_form(&self, kind: &str) -> Outcome {
         let button = format!("action-{kind}");
         self.desktop.wait_for("action-more").await?;
         if self.desktop.count(&format!("[data-testid='{button}']")).await? == 0 {
@@ -163,7 +164,7 @@ impl Firm {
         Ok(())
     }
 
-    /// Looks over what stands in the form, signs it, and does not wait for the seconds of grace.
+    /// Reviews and signs the open form, skipping the grace period.
     async fn sign(&self) -> Outcome {
         self.desktop.click("review").await?;
         self.desktop.wait_for("review-record").await?;
@@ -174,27 +175,28 @@ impl Firm {
         Ok(())
     }
 
-    /// A step of the shipment, until its page says that the validators have confirmed it.
-    async fn take(&self, step: &str) -> Outcome {
+    /// Signs a shipment step and waits until the page shows it as confirmed.
+    async fn sign_and_confirm(&self, step: &str) -> Outcome {
         self.sign().await?;
-        self.confirmed(step).await
+        self.wait_until_confirmed(step).await
     }
 
-    async fn confirmed(&self, step: &str) -> Outcome {
+    async fn wait_until_confirmed(&self, step: &str) -> Outcome {
         let entry = format!("[data-testid='entry-logistics.{step}'] [data-testid=state-confirmed]");
         self.desktop.find(&entry).await?;
         Ok(())
     }
 
-    async fn makes_the_goods(&self) -> Outcome {
+    async fn create_goods(&self) -> Outcome {
         let desktop = &self.desktop;
-        self.new_at("goods", Some("products"), "supply-chain.product-defined")
+        self.open_new_form("goods", Some("products"), "supply-chain.product-defined")
             .await?;
         desktop.fill("field-number", "DUVET-220").await?;
         desktop.fill("field-name", "被套 220 × 240").await?;
         self.sign().await?;
         desktop.find("[data-testid^='row-product:']").await?;
-        self.new_at("goods", Some("lots"), "supply-chain.lot-made").await?;
+        self.open_new_form("goods", Some("lots"), "supply-chain.lot-made")
+            .await?;
         desktop.fill("field-number", "L-2026-1101").await?;
         desktop.choose("field-product", "DUVET", "DUVET-220").await?;
         desktop.fill("field-quantity", "480").await?;
@@ -202,79 +204,83 @@ impl Firm {
         desktop.choose("field-place", "CNCGC", "(CNCGC)").await?;
         self.sign().await?;
         desktop.find("[data-testid^='row-lot:']").await?;
-        self.picture("goods").await
+        self.screenshot("goods").await
     }
 
-    async fn plans_the_shipment(&self) -> Outcome {
+    async fn plan_shipment(&self) -> Outcome {
         let desktop = &self.desktop;
-        self.new_at("shipments", None, "logistics.shipment-planned").await?;
+        self.open_new_form("shipments", None, "logistics.shipment-planned")
+            .await?;
         desktop.fill("field-number", "JL-0001").await?;
         desktop.choose("field-consignee", "Rhein", BUYER).await?;
         desktop.choose("field-legs.0.place", "CNCGC", "(CNCGC)").await?;
         desktop.choose("field-legs.1.place", "DEDUI", "(DEDUI)").await?;
-        self.picture("plan").await?;
+        self.screenshot("plan").await?;
         self.sign().await?;
-        desktop.find(ROW).await?.click().await?;
+        desktop.find(SHIPMENT_ROW).await?.click().await?;
         desktop.find("[data-testid=beside] [data-testid=timeline]").await?;
         Ok(())
     }
 
-    async fn ships_and_offers(&self) -> Outcome {
+    async fn ship_and_offer_handover(&self) -> Outcome {
         let desktop = &self.desktop;
-        self.step("logistics.packed").await?;
+        self.open_action_form("logistics.packed").await?;
         desktop.fill("field-packages.0.mark", "JL-0001-1").await?;
         desktop
             .choose("field-packages.0.contents.0.subject", "L-2026", "L-2026-1101")
             .await?;
         desktop.fill("field-packages.0.contents.0.quantity", "480").await?;
-        self.take("packed").await?;
-        // Where and when stands in the forms already.
-        self.step("logistics.departed").await?;
-        self.take("departed").await?;
-        self.step("logistics.arrived").await?;
-        self.take("arrived").await?;
-        self.step("logistics.handover-offered").await?;
+        self.sign_and_confirm("packed").await?;
+        // Place and time are prefilled.
+        self.open_action_form("logistics.departed").await?;
+        self.sign_and_confirm("departed").await?;
+        self.open_action_form("logistics.arrived").await?;
+        self.sign_and_confirm("arrived").await?;
+        self.open_action_form("logistics.handover-offered").await?;
         desktop.choose("field-to", "Rhein", BUYER).await?;
-        self.picture("offer").await?;
-        self.take("handover-offered").await?;
+        self.screenshot("offer").await?;
+        self.sign_and_confirm("handover-offered").await?;
         desktop.wait_for("offer-open").await?;
-        self.picture("offered").await
+        self.screenshot("offered").await
     }
 
-    /// The other window heard of it from the validators, and asks for the answer on its home page.
-    async fn accepts_and_delivers(&self) -> Outcome {
+    /// The buyer's window has received the offer from the validators and lists it on its home page.
+    async fn accept_and_deliver(&self) -> Outcome {
         let desktop = &self.desktop;
         desktop.click("nav-home").await?;
         desktop.wait_for("home-offer-to-accept").await?;
-        self.picture("home").await?;
+        self.screenshot("home").await?;
         desktop
             .find("[data-testid=home-offer-to-accept] a")
             .await?
             .click()
             .await?;
         desktop.wait_for("offer-open").await?;
-        self.step("logistics.handover-accepted").await?;
-        self.take("handover-accepted").await?;
-        self.step("logistics.delivered").await?;
-        self.take("delivered").await
+        self.open_action_form("logistics.handover-accepted").await?;
+        self.sign_and_confirm("handover-accepted").await?;
+        self.open_action_form("logistics.delivered").await?;
+        self.sign_and_confirm("delivered").await
     }
 
     /// Every step is confirmed, and none is missing.
-    async fn sees_the_whole_story(&self) -> Outcome {
-        for step in STORY {
-            self.confirmed(step).await?;
+    async fn assert_full_timeline(&self) -> Outcome {
+        for step in EXPECTED_STEPS {
+            self.wait_until_confirmed(step).await?;
         }
         self.desktop
-            .wait_count("[data-testid=timeline] > li", STORY.len())
+            .wait_count("[data-testid=timeline] > li", EXPECTED_STEPS.len())
             .await?;
         self.desktop
-            .wait_count("[data-testid=timeline] [data-testid=state-confirmed]", STORY.len())
+            .wait_count(
+                "[data-testid=timeline] [data-testid=state-confirmed]",
+                EXPECTED_STEPS.len(),
+            )
             .await?;
-        self.picture("shipment").await
+        self.screenshot("shipment").await
     }
 
-    /// Four validators, a quorum of which agrees; both firms are members; nothing is unsent, and what is known is not old.
-    async fn sees_the_network(&self) -> Outcome {
+    /// Asserts four validators with an agreeing quorum, both companies as members, an empty outbox and up-to-date data.
+    async fn assert_network_page(&self) -> Outcome {
         let desktop = &self.desktop;
         desktop.click("nav-network").await?;
         desktop.wait_count("tr[data-testid^='validator-']", 4).await?;
@@ -288,6 +294,6 @@ impl Firm {
         desktop.wait_count("[data-testid=network-unsent]", 0).await?;
         desktop.wait_count("[data-testid=old]", 0).await?;
         desktop.wait_count("tr[data-testid^='peer-']", 4).await?;
-        self.picture("network").await
+        self.screenshot("network").await
     }
 }

@@ -1,55 +1,57 @@
-//! What a validator or a desktop hears late, or among too much else.
+//! Tests validators and light nodes that receive data late or under heavy load.
 
-use crate::plans::{confirm, prepared};
+use crate::plans::{confirm_batches, prepare_validators};
 use ledger::light::page::PageAsked;
 use ledger::{Hash, Party, Record, RecordDraft, SecretKey, Subject, Time};
-use node::stepped::Said;
-use sealroad_tests::stepped::{Alliance, Seen, VALIDATORS, genesis};
+use node::stepped::PeerMessage;
+use sealroad_tests::stepped::{Alliance, SimEvent, VALIDATORS, genesis};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The last validator gets the records of a block when the three others have decided it: it has signed nothing at that height. Stopped and
-/// started again it is needed at once, since another one is gone.
+/// The last validator receives a block's records only after the other three decided it, so it signed nothing at that
+/// height. After a restart its vote is needed at once, because another validator is down.
 #[test]
-fn who_kept_a_block_without_a_vote_votes_after_a_restart() {
-    let (folder, mut traffic, founding) = prepared("late");
+fn validator_that_skipped_a_vote_votes_after_restart() {
+    let (folder, mut traffic, founding) = prepare_validators("late");
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
     (0..VALIDATORS).for_each(|at| alliance.start(at));
-    confirm(&mut alliance, &founding);
+    confirm_batches(&mut alliance, &founding);
     let (late, batch) = (VALIDATORS - 1, traffic.shipment(0).unwrap());
-    alliance.lose(|to, said| to == VALIDATORS - 1 && matches!(said, Said::Records(_) | Said::Block(_)));
-    alliance.bring(0, &batch);
+    alliance.drop_messages(|to, message| {
+        to == VALIDATORS - 1 && matches!(message, PeerMessage::Records(_) | PeerMessage::Block(_))
+    });
+    alliance.submit(0, &batch);
     let last = batch.last().unwrap();
-    alliance.until("the others have it", |all| (0..late).all(|at| all.holds(at, last)));
-    alliance.arrive_all();
-    assert!(!alliance.holds(late, last));
-    alliance.bring(late, &batch);
-    alliance.until("it has it too", |all| all.holds(late, last));
-    alliance.lose(|_, _| false);
+    alliance.run_until("the others have it", |all| (0..late).all(|at| all.has_record(at, last)));
+    alliance.deliver_all();
+    assert!(!alliance.has_record(late, last));
+    alliance.submit(late, &batch);
+    alliance.run_until("it has it too", |all| all.has_record(late, last));
+    alliance.drop_messages(|_, _| false);
     alliance.stop_one(late);
     alliance.start(late);
     alliance.stop_one(0);
     let batch = traffic.shipment(1).unwrap();
-    alliance.bring(1, &batch);
+    alliance.submit(1, &batch);
     let last = batch.last().unwrap();
-    alliance.until("three go on", |all| (1..VALIDATORS).all(|at| all.holds(at, last)));
+    alliance.run_until("three go on", |all| (1..VALIDATORS).all(|at| all.has_record(at, last)));
 }
 
-/// Who was away hears of all that went into one block, however much it is.
+/// A light node that was offline learns every subject of a block, however large.
 #[test]
-fn of_a_block_with_more_than_an_answer_holds_all_is_named() {
-    let (folder, mut traffic, founding) = prepared("many");
+fn large_block_is_reported_completely_across_pages() {
+    let (folder, mut traffic, founding) = prepare_validators("many");
     let mut alliance = Alliance::new(&folder.0, 0, |_| {});
     (0..VALIDATORS).for_each(|at| alliance.start(at));
-    confirm(&mut alliance, &founding);
-    // A list of goods that somebody has imported: each record has a subject of its own.
+    confirm_batches(&mut alliance, &founding);
+    // An imported product list: each record has its own subject.
     let all: Vec<Record> = (0..2_500)
         .map(|number| traffic.shipment(number).unwrap().remove(0))
         .collect();
-    alliance.bring(0, &all);
+    alliance.submit(0, &all);
     let last = all.last().unwrap();
-    alliance.until("they stand", |one| one.holds(0, last));
-    let driver = alliance.answering(0);
+    alliance.run_until("they stand", |one| one.has_record(0, last));
+    let driver = alliance.driver_mut(0);
     let blocks = (1..=driver.height()).map(|height| (height, driver.records(height).unwrap()));
     let (height, records) = blocks.max_by_key(|(_, records)| records.len()).unwrap();
     let subjects: BTreeSet<Subject> = records
@@ -61,25 +63,25 @@ fn of_a_block_with_more_than_an_answer_holds_all_is_named() {
         .iter()
         .flat_map(|subject| subject.index_key().0.into_iter().take(4))
         .collect();
-    let (mut from, mut after, mut named, mut questions) = (height - 1, None, BTreeSet::new(), 0);
+    let (mut from, mut after, mut named, mut requests) = (height - 1, None, BTreeSet::new(), 0);
     while from < height {
-        let asked = PageAsked {
+        let request = PageAsked {
             after,
             from: Some(from),
             keys: keys.iter().map(|byte| format!("{byte:02x}")).collect(),
             ..PageAsked::default()
         };
-        let heard = driver.page_for(&asked).unwrap().unwrap().heard;
-        after = heard.touched.last().cloned();
-        named.extend(heard.touched);
-        from = heard.until;
-        questions += 1;
-        assert!(questions < 20, "it does not get on");
+        let changes = driver.page_for(&request).unwrap().unwrap().heard;
+        after = changes.touched.last().cloned();
+        named.extend(changes.touched);
+        from = changes.until;
+        requests += 1;
+        assert!(requests < 20, "paging makes no progress");
     }
-    assert!(named == subjects && questions > 1);
+    assert!(named == subjects && requests > 1);
 }
 
-/// As many records as one firm may have waiting, of one that does not belong, each of about so many bytes.
+/// A full per-party mempool quota of records from a non-member, each of about `bytes` bytes.
 fn flood(seed: u8, created: Time, bytes: usize) -> Vec<Record> {
     let key = SecretKey::from_seed(&[seed; 32]);
     let party = Party::of(key.public());
@@ -104,18 +106,18 @@ fn flood(seed: u8, created: Time, bytes: usize) -> Vec<Record> {
     (0..262).map(record).collect()
 }
 
-/// Whoever has keys can call himself many firms: all who do not belong have the room of one.
+/// Keys are free, so all non-members share the mempool quota of one party.
 #[test]
-fn strangers_leave_room_for_members() {
-    let (folder, mut traffic, _) = prepared("strangers");
-    let passed_on: RefCell<BTreeSet<Hash>> = RefCell::default();
+fn non_members_cannot_exhaust_mempool() {
+    let (folder, mut traffic, _) = prepare_validators("strangers");
+    let relayed: RefCell<BTreeSet<Hash>> = RefCell::default();
     let mut alliance = Alliance::new(&folder.0, 0, |seen| {
-        if let Seen::Says(_, Said::Records(records)) = seen {
-            passed_on.borrow_mut().extend(records.iter().map(Record::id));
+        if let SimEvent::MessageSent(_, PeerMessage::Records(records)) = seen {
+            relayed.borrow_mut().extend(records.iter().map(Record::id));
         }
     });
     alliance.start(0);
-    // The small ones take the room that the large ones leave over.
+    // The small records fill the space that the large ones leave.
     for (seed, bytes) in [
         (200, 64_000),
         (201, 64_000),
@@ -124,11 +126,11 @@ fn strangers_leave_room_for_members() {
         (204, 64_000),
         (205, 1),
     ] {
-        alliance.bring(0, &flood(seed, genesis().created(), bytes));
+        alliance.submit(0, &flood(seed, genesis().created(), bytes));
     }
-    assert!(passed_on.borrow().len() > 200);
-    let ours = traffic.shipment(0).unwrap().remove(0);
-    assert!(ours.bytes().len() > flood(205, genesis().created(), 1)[0].bytes().len());
-    alliance.bring(0, std::slice::from_ref(&ours));
-    assert!(passed_on.borrow().contains(&ours.id()));
+    assert!(relayed.borrow().len() > 200);
+    let member_record = traffic.shipment(0).unwrap().remove(0);
+    assert!(member_record.bytes().len() > flood(205, genesis().created(), 1)[0].bytes().len());
+    alliance.submit(0, std::slice::from_ref(&member_record));
+    assert!(relayed.borrow().contains(&member_record.id()));
 }

@@ -1,19 +1,19 @@
-//! Validators as they are run: a folder each, threads, real HTTPS between them on loopback.
+//! Test harness that runs real validators, each with its own data folder and threads, over HTTPS on loopback.
 
 use app::terminal::bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::net::{Address, Limits};
-use node::{Clock, DataFolder, Invitation, Membership, Network, Node, Options, Seat, SystemClock};
+use node::{Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use sealroad_tests::ports::address;
 
-/// How often is looked whether something has happened.
-pub const LOOK: Duration = Duration::from_millis(5);
+/// The polling interval when waiting for a condition.
+pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// A folder that is deleted with what uses it.
+/// A temporary folder that is deleted on drop.
 pub struct Folder(pub PathBuf);
 
 impl Folder {
@@ -41,15 +41,15 @@ pub fn node_key(at: usize) -> SecretKey {
     SecretKey::from_seed(&[u8::try_from(at).unwrap() + 110; 32])
 }
 
-/// A validator that runs.
-pub struct Running {
+/// A running node with its network.
+pub struct RunningNode {
     pub node: Arc<Node>,
     pub network: Network,
     _folder: DataFolder,
 }
 
-impl Running {
-    pub const fn of(node: Arc<Node>, network: Network, folder: DataFolder) -> Self {
+impl RunningNode {
+    pub const fn new(node: Arc<Node>, network: Network, folder: DataFolder) -> Self {
         Self {
             node,
             network,
@@ -71,8 +71,8 @@ impl Running {
 pub struct Alliance {
     folder: Folder,
     pub genesis: Genesis,
-    pub seats: Vec<Seat>,
-    pub validators: Vec<Option<Running>>,
+    pub descriptors: Vec<ValidatorDescriptor>,
+    pub validators: Vec<Option<RunningNode>>,
     pub traffic: Traffic,
 }
 
@@ -93,24 +93,24 @@ impl Alliance {
             .collect();
         let set = ValidatorSet::new(set).unwrap();
         let genesis = Genesis::new(name, Profile::Alliance, GenesisClock::System, now, [3; 16], set).unwrap();
-        let seats = std::iter::repeat_with(address)
+        let descriptors = std::iter::repeat_with(address)
             .zip(&parties)
             .enumerate()
             .map(|(at, (address, party))| {
                 let (vote, node) = (vote_key(at).public(), node_key(at).public());
-                Seat::new(format!("V{at}"), *party, vote, node, vec![Address::from(address)])
+                ValidatorDescriptor::new(format!("V{at}"), *party, vote, node, vec![Address::from(address)])
             });
         let mut alliance = Self {
             folder: Folder::new(name),
             traffic: Traffic::new(genesis.network(), now, 1).unwrap(),
-            seats: seats.collect(),
+            descriptors: descriptors.collect(),
             genesis,
             validators: Vec::new(),
         };
         for at in 0..count {
             let folder = DataFolder::open(alliance.path(at)).unwrap();
             Node::prepare(&folder, &alliance.genesis).unwrap();
-            alliance.invitation().keep(folder.path()).unwrap();
+            alliance.invitation().save(folder.path()).unwrap();
             drop(folder);
             alliance.validators.push(None);
             alliance.start(at);
@@ -118,47 +118,47 @@ impl Alliance {
         alliance
     }
 
-    /// What every folder keeps of the network.
+    /// The invitation that every data folder stores.
     pub fn invitation(&self) -> Invitation {
-        Invitation::new(self.genesis.clone(), self.seats.clone())
+        Invitation::new(self.genesis.clone(), self.descriptors.clone())
     }
 
-    /// A member that is no validator: it keeps the ledger and asks the validators.
+    /// Prepares the data folder of a full node that is not a validator.
     pub fn join(&self, name: &str) -> PathBuf {
         let path = self.folder.0.join(name);
         let folder = DataFolder::open(&path).unwrap();
-        self.invitation().keep(&path).unwrap();
+        self.invitation().save(&path).unwrap();
         Node::prepare(&folder, &self.genesis).unwrap();
         path
     }
 
     /// Runs a member until it has this height, and stops it.
-    pub fn follow(&self, path: &std::path::Path, height: u64) {
+    pub fn sync_full_node(&self, path: &std::path::Path, height: u64) {
         let folder = DataFolder::open(path).unwrap();
-        node::refound(&folder).unwrap();
+        node::recreate_missing_ledger(&folder).unwrap();
         let options = Options {
-            follows: true,
+            follow_only: true,
             ..Options::new(None, Arc::new(SystemClock))
         };
         let node = Arc::new(Node::open_with(&folder, options).unwrap());
-        let membership = Membership {
+        let membership = NetworkConfig {
             key: SecretKey::from_seed(&node::random().unwrap()),
             listen: None,
-            seats: self.seats.clone(),
+            validators: self.descriptors.clone(),
             party: None,
             workers: 1,
             limits: Limits::default(),
         };
         let network = Network::start(&node, membership).unwrap();
-        let running = Running {
+        let running = RunningNode {
             node,
             network,
             _folder: folder,
         };
-        let begun = std::time::Instant::now();
+        let started = std::time::Instant::now();
         while running.height() < height {
-            assert!(begun.elapsed().as_secs() < 60, "it stays at {}", running.height());
-            std::thread::park_timeout(LOOK);
+            assert!(started.elapsed().as_secs() < 60, "it stays at {}", running.height());
+            std::thread::park_timeout(POLL_INTERVAL);
         }
         running.stop();
     }
@@ -167,31 +167,33 @@ impl Alliance {
         self.folder.0.join(format!("v{at}"))
     }
 
-    /// Starts a validator, whatever is left of its folder.
+    /// Starts a validator from whatever remains of its folder.
     pub fn start(&mut self, at: usize) {
-        self.start_among(at, self.seats.clone());
+        self.start_among(at, self.descriptors.clone());
     }
 
-    /// Starts one that knows these seats; without its own it is a desktop.
-    pub fn start_among(&mut self, at: usize, seats: Vec<Seat>) {
+    /// Starts a node that knows these validators; if it is not among them it does not listen.
+    pub fn start_among(&mut self, at: usize, descriptors: Vec<ValidatorDescriptor>) {
         let folder = DataFolder::open(self.path(at)).unwrap();
-        node::refound(&folder).unwrap();
+        node::recreate_missing_ledger(&folder).unwrap();
         let options = Options {
             views: false,
             ..Options::new(Some(vote_key(at)), Arc::new(SystemClock))
         };
         let node = Arc::new(Node::open_with(&folder, options).unwrap());
-        let ours = seats.iter().find(|seat| seat.node == node_key(at).public());
-        let membership = Membership {
+        let own = descriptors
+            .iter()
+            .find(|descriptor| descriptor.node == node_key(at).public());
+        let membership = NetworkConfig {
             key: node_key(at),
-            listen: ours.and_then(|seat| seat.addresses[0].to_string().parse().ok()),
-            seats,
+            listen: own.and_then(|descriptor| descriptor.addresses[0].to_string().parse().ok()),
+            validators: descriptors,
             party: None,
             workers: 1,
             limits: Limits::default(),
         };
         let network = Network::start(&node, membership).unwrap();
-        self.validators[at] = Some(Running {
+        self.validators[at] = Some(RunningNode {
             node,
             network,
             _folder: folder,
@@ -202,7 +204,7 @@ impl Alliance {
         self.validators[at].take().unwrap().stop();
     }
 
-    pub fn running(&self) -> impl Iterator<Item = &Running> {
+    pub fn running(&self) -> impl Iterator<Item = &RunningNode> {
         self.validators.iter().flatten()
     }
 
@@ -219,20 +221,20 @@ impl Alliance {
         }
     }
 
-    /// Waits until all that run have the same height, at least this one; gives it.
-    pub fn level(&self, least: u64) -> u64 {
-        let begun = std::time::Instant::now();
+    /// Waits until all running validators have the same height, at least `min_height`, and returns it.
+    pub fn wait_for_same_height(&self, min_height: u64) -> u64 {
+        let started = std::time::Instant::now();
         loop {
-            let heights: Vec<u64> = self.running().map(Running::height).collect();
+            let heights: Vec<u64> = self.running().map(RunningNode::height).collect();
             let (low, high) = (heights.iter().min().copied(), heights.iter().max().copied());
-            if low == high && low >= Some(least) {
+            if low == high && low >= Some(min_height) {
                 return low.unwrap_or(0);
             }
             assert!(
-                begun.elapsed().as_secs() < 60,
-                "heights stay {heights:?}, awaited {least}"
+                started.elapsed().as_secs() < 60,
+                "heights stay {heights:?}, awaited {min_height}"
             );
-            std::thread::park_timeout(LOOK);
+            std::thread::park_timeout(POLL_INTERVAL);
         }
     }
 }

@@ -1,26 +1,26 @@
-//! One flipped bit anywhere in ledger.db: it is named, or it changes nothing that can be read.
+//! Tests that any single bit flip in `ledger.db` is either detected by fsck or changes nothing readable.
 
 mod light;
 
 use crate::common::{Alliance, Folder};
-use crate::founded;
-use crate::pages::{PAGE, Pages};
+use crate::pages::{PAGE_SIZE, PageMap};
+use crate::start_alliance;
 use rusqlite::Connection;
 use rusqlite::types::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// Where the bits are that are flipped.
+/// Seed for the positions of the flips.
 const SEED: u64 = 20_261_121;
-/// Flips in each class of pages, and rounds over the file's first 100 bytes.
-const FLIPS: usize = 10;
-/// So many times more with `SEALROAD_LONG=1`.
-const LONG: usize = 4;
+/// Flips per kind of page and round.
+const FLIPS_PER_KIND: usize = 10;
+/// The number of rounds with `SEALROAD_LONG=1`.
+const LONG_ROUNDS: usize = 4;
 
 /// SplitMix64 (Steele, Lea and Flood 2014).
-struct Chance(u64);
+struct SplitMix64(u64);
 
-impl Chance {
+impl SplitMix64 {
     fn below(&mut self, end: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -30,25 +30,25 @@ impl Chance {
     }
 }
 
-/// A ledger of four validators that has every kind of page, in a folder of its own.
-fn ledger(alliance: &mut Alliance) {
+/// Grows a four-validator ledger until its file has every kind of page.
+fn grow_ledger(alliance: &mut Alliance) {
     for round in 0..4 {
         let shipments = (round * 8..round * 8 + 8).map(|number| alliance.traffic.shipment(number).unwrap());
         let records: Vec<_> = shipments.collect::<Vec<_>>().concat();
         alliance.confirm(round % 4, records);
     }
-    alliance.level(1);
+    alliance.wait_for_same_height(1);
     alliance.stop(0);
     let file = Connection::open(alliance.path(0).join("ledger.db")).unwrap();
-    // Pages that hold nothing any more.
+    // Create free pages.
     file.execute_batch("CREATE TABLE gone(a); INSERT INTO gone VALUES(zeroblob(20000)); DROP TABLE gone;")
         .unwrap();
     file.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))
         .unwrap();
 }
 
-/// All that can be read: every table, whole and by each of its indexes.
-fn all(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>> {
+/// Reads every table, both directly and through each of its indexes.
+fn dump_tables(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>> {
     let file = Connection::open(folder.join("ledger.db"))?;
     let mut statement = file.prepare("SELECT tbl_name, type, name, coalesce(sql, '') FROM sqlite_schema")?;
     let sources = statement.query_map([], |row| {
@@ -58,7 +58,7 @@ fn all(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>> {
             .map(|(_, condition)| format!(" WHERE {condition}"));
         Ok(match &*kind {
             "table" => format!("{table} NOT INDEXED"),
-            // Of a table without rows of its own the index is the table.
+            // In a table without row ids the index is the table.
             _ if name.starts_with("sqlite_autoindex") && !["subjects", "pending"].contains(&&*table) => table,
             _ => format!("{table} INDEXED BY {name}{}", condition.unwrap_or_default()),
         })
@@ -66,7 +66,7 @@ fn all(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>> {
     sources
         .map(|source| {
             let source = source?;
-            // How far a light node has asked stands nowhere else: where it says less it asks again.
+            // A light node's sync cursor has no redundant copy; if it is too low, the node just fetches again.
             let columns = match source.split(' ').next() {
                 Some("followed") => "subject, at, step, value",
                 Some("meta") => "key, iif(key IN ('offered', 'scanned'), '', value)",
@@ -83,51 +83,51 @@ fn all(folder: &Path) -> rusqlite::Result<BTreeMap<String, Vec<String>>> {
         .collect()
 }
 
-struct Trial<'a> {
-    whole: &'a [u8],
+struct FlipTrial<'a> {
+    intact: &'a [u8],
     folder: &'a Path,
     before: &'a BTreeMap<String, Vec<String>>,
-    named: usize,
+    detected: usize,
     harmless: usize,
 }
 
-impl<'a> Trial<'a> {
-    const fn of(whole: &'a [u8], folder: &'a Path, before: &'a BTreeMap<String, Vec<String>>) -> Self {
+impl<'a> FlipTrial<'a> {
+    const fn new(intact: &'a [u8], folder: &'a Path, before: &'a BTreeMap<String, Vec<String>>) -> Self {
         Self {
-            whole,
+            intact,
             folder,
             before,
-            named: 0,
+            detected: 0,
             harmless: 0,
         }
     }
 
-    /// Flips so many bits in each kind of pages, and says what is wrong with what was found.
-    fn flip_kinds(&mut self, pages: &Pages, flips: usize, chance: &mut Chance) -> Vec<String> {
-        let mut wrong = Vec::new();
+    /// Flips `flips` bits in each kind of page and returns the failures.
+    fn flip_kinds(&mut self, pages: &PageMap, flips: usize, rng: &mut SplitMix64) -> Vec<String> {
+        let mut failures = Vec::new();
         for (kind, of_kind) in &pages.kinds {
             for _ in 0..flips {
-                let page = of_kind[chance.below(of_kind.len())];
-                let (mut within, bit) = (chance.below(PAGE), chance.below(8));
-                // Most of a page that is not full is zero: three times out of four something that is there is hit.
-                for _ in 0..if chance.below(4) == 0 { 0 } else { 64 } {
-                    if self.whole[(page - 1) * PAGE + within] == 0 {
-                        within = chance.below(PAGE);
+                let page = of_kind[rng.below(of_kind.len())];
+                let (mut within, bit) = (rng.below(PAGE_SIZE), rng.below(8));
+                // A partly filled page is mostly zeros, so aim at a non-zero byte three times out of four.
+                for _ in 0..if rng.below(4) == 0 { 0 } else { 64 } {
+                    if self.intact[(page - 1) * PAGE_SIZE + within] == 0 {
+                        within = rng.below(PAGE_SIZE);
                     }
                 }
-                let used = pages.used.get(&page).copied().unwrap_or(0);
+                let used = pages.overflow_bytes.get(&page).copied().unwrap_or(0);
                 let is_record = kind == "bodies overflow" && (4..4 + used).contains(&within);
-                if let Err(what) = self.flip((page - 1) * PAGE + within, bit, is_record) {
-                    wrong.push(format!("{kind}, page {page}, byte {within}, bit {bit}: {what}"));
+                if let Err(failure) = self.flip((page - 1) * PAGE_SIZE + within, bit, is_record) {
+                    failures.push(format!("{kind}, page {page}, byte {within}, bit {bit}: {failure}"));
                 }
             }
         }
-        wrong
+        failures
     }
 
-    /// Flips a bit and says what is wrong with what was found.
+    /// Flips one bit and fails unless the flip is detected or harmless.
     fn flip(&mut self, at: usize, bit: usize, is_record: bool) -> Result<(), String> {
-        let mut bytes = self.whole.to_vec();
+        let mut bytes = self.intact.to_vec();
         bytes[at] ^= 1 << bit;
         let file = self.folder.join("ledger.db");
         for log in ["ledger.db-wal", "ledger.db-shm"] {
@@ -136,27 +136,27 @@ impl<'a> Trial<'a> {
         std::fs::write(&file, bytes).unwrap();
         let report = match node::fsck(self.folder) {
             Ok(report) => report,
-            // A form that no build has written yet: it is refused by name.
+            // An unknown schema version is rejected with the file's name.
             Err(node::NodeError::TooNew { file: "ledger.db", .. }) => {
-                self.named += 1;
+                self.detected += 1;
                 return Ok(());
             }
             Err(error) => return Err(error.to_string()),
         };
         if report.clean {
             self.harmless += 1;
-            return match all(self.folder) {
+            return match dump_tables(self.folder) {
                 Ok(after) if after == *self.before => Ok(()),
                 _ => Err("fsck finds nothing, and other things are read than before".to_owned()),
             };
         }
-        self.named += 1;
-        let of_file = |fault: &&node::Fault| fault.file == "ledger.db" && !fault.what.is_empty();
-        let faults: Vec<&node::Fault> = report.faults.iter().filter(of_file).collect();
+        self.detected += 1;
+        let of_file = |fault: &&node::FsckFault| fault.file == "ledger.db" && !fault.description.is_empty();
+        let faults: Vec<&node::FsckFault> = report.faults.iter().filter(of_file).collect();
         if faults.is_empty() {
             return Err(format!("ledger.db is not named: {:?}", report.faults));
         }
-        let names_record = |fault: &&&node::Fault| fault.height.is_some() && fault.place.is_some();
+        let names_record = |fault: &&&node::FsckFault| fault.height.is_some() && fault.place.is_some();
         match is_record && !faults.iter().any(|fault| names_record(&fault)) {
             true => Err(format!("neither block nor record is named: {faults:?}")),
             false => Ok(()),
@@ -164,22 +164,22 @@ impl<'a> Trial<'a> {
     }
 }
 
-/// A validator's ledger in a folder of its own, with its votes.
-fn copied() -> Folder {
-    let mut alliance = founded("flips");
-    ledger(&mut alliance);
+/// Copies a validator's ledger and votes to a temporary folder.
+fn copy_ledger() -> Folder {
+    let mut alliance = start_alliance("flips");
+    grow_ledger(&mut alliance);
     let scratch = Folder::new("flip");
     std::fs::create_dir_all(&scratch.0).unwrap();
     for name in ["ledger.db", "votes.db"] {
         std::fs::copy(alliance.path(0).join(name), scratch.0.join(name)).unwrap();
     }
     drop(alliance);
-    sort_in(&scratch.0);
+    merge_recent_entries(&scratch.0);
     scratch
 }
 
-/// As it stands when there are many: the newest of what is found by hashes apart from the rest.
-fn sort_in(folder: &Path) {
+/// Moves the older half of the recent hash-index entries to the sorted tables, as in a large ledger.
+fn merge_recent_entries(folder: &Path) {
     let ledger = Connection::open(folder.join("ledger.db")).unwrap();
     for (sorted, recent) in [("records", "recent_records"), ("keys", "recent_keys")] {
         let older = format!("FROM {recent} WHERE number < (SELECT max(number) / 2 FROM {recent})");
@@ -192,16 +192,16 @@ fn sort_in(folder: &Path) {
 }
 
 fn rounds() -> usize {
-    std::env::var("SEALROAD_LONG").map_or(1, |_| LONG)
+    std::env::var("SEALROAD_LONG").map_or(1, |_| LONG_ROUNDS)
 }
 
 #[test]
-fn a_bit_flipped_anywhere_is_named_or_changes_nothing() {
-    let scratch = copied();
+fn any_bit_flip_is_detected_or_harmless() {
+    let scratch = copy_ledger();
     let report = node::fsck(&scratch.0).unwrap();
     assert!(report.clean, "{:?}", report.faults);
-    let whole = std::fs::read(scratch.0.join("ledger.db")).unwrap();
-    let pages = Pages::of(&scratch.0.join("ledger.db"));
+    let intact = std::fs::read(scratch.0.join("ledger.db")).unwrap();
+    let pages = PageMap::from_file(&scratch.0.join("ledger.db"));
     for kind in [
         "bodies overflow",
         "tree interior",
@@ -216,31 +216,36 @@ fn a_bit_flipped_anywhere_is_named_or_changes_nothing() {
     ] {
         assert!(pages.kinds.contains_key(kind), "{kind}: {:?}", pages.kinds.keys());
     }
-    let before = all(&scratch.0).unwrap();
-    let mut trial = Trial::of(&whole, &scratch.0, &before);
+    let before = dump_tables(&scratch.0).unwrap();
+    let mut trial = FlipTrial::new(&intact, &scratch.0, &before);
     let rounds = rounds();
-    let mut chance = Chance(SEED);
-    let mut wrong = Vec::new();
+    let mut rng = SplitMix64(SEED);
+    let mut failures = Vec::new();
     for round in 0..rounds {
         for at in 0..100 {
-            let bit = chance.below(8);
-            if let Err(what) = trial.flip(at, bit, false) {
-                wrong.push(format!("round {round}, header, byte {at}, bit {bit}: {what}"));
+            let bit = rng.below(8);
+            if let Err(failure) = trial.flip(at, bit, false) {
+                failures.push(format!("round {round}, header, byte {at}, bit {bit}: {failure}"));
             }
         }
     }
-    // An empty index that is taken for another kind of page: SQLite's own check passes over it.
-    if let Err(what) = trial.flip((pages.kinds["places_height leaf"][0] - 1) * PAGE, 3, false) {
-        wrong.push(format!("an empty index: {what}"));
+    // An empty index whose page type changes: SQLite's own check misses it.
+    if let Err(failure) = trial.flip((pages.kinds["places_height leaf"][0] - 1) * PAGE_SIZE, 3, false) {
+        failures.push(format!("an empty index: {failure}"));
     }
-    wrong.extend(trial.flip_kinds(&pages, FLIPS * rounds, &mut chance));
+    failures.extend(trial.flip_kinds(&pages, FLIPS_PER_KIND * rounds, &mut rng));
     println!(
         "{} flips in {} kinds of pages: {} named, {} in what nobody reads",
-        trial.named + trial.harmless,
+        trial.detected + trial.harmless,
         pages.kinds.len() + 1,
-        trial.named,
+        trial.detected,
         trial.harmless
     );
-    assert!(wrong.is_empty(), "{} of them:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(trial.named + trial.harmless >= 300, "too few");
+    assert!(
+        failures.is_empty(),
+        "{} of them:\n{}",
+        failures.len(),
+        failures.join("\n")
+    );
+    assert!(trial.detected + trial.harmless >= 300, "too few");
 }

@@ -1,33 +1,34 @@
-//! Which page of an SQLite file is of what: the file format, <https://www.sqlite.org/fileformat2.html>, sections 1.3, 1.5 and 1.6.
+//! Classifies the pages of an SQLite file by table and page type. See <https://www.sqlite.org/fileformat2.html>,
+//! sections 1.3, 1.5 and 1.6.
 
 use rusqlite::Connection;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// A page in bytes.
-pub const PAGE: usize = 8192;
+/// Page size in bytes.
+pub const PAGE_SIZE: usize = 8192;
 
-/// The pages of a file by what they are of, such as `blocks leaf`.
-pub struct Pages {
+/// The pages of a file, grouped by kind, such as `blocks leaf`.
+pub struct PageMap {
     bytes: Vec<u8>,
     pub kinds: BTreeMap<String, Vec<usize>>,
-    /// Of overflow pages: how many bytes of content, after the number of the next.
-    pub used: BTreeMap<usize, usize>,
+    /// Content bytes of each overflow page, not counting the pointer to the next page.
+    pub overflow_bytes: BTreeMap<usize, usize>,
 }
 
 fn varint(bytes: &[u8]) -> (usize, usize) {
     let mut value = 0;
-    for (at, byte) in bytes.iter().take(8).enumerate() {
+    for (offset, byte) in bytes.iter().take(8).enumerate() {
         value = value << 7 | usize::from(byte & 0x7f);
         if byte & 0x80 == 0 {
-            return (value, at + 1);
+            return (value, offset + 1);
         }
     }
     (value << 8 | usize::from(bytes[8]), 9)
 }
 
-impl Pages {
-    pub fn of(file: &Path) -> Self {
+impl PageMap {
+    pub fn from_file(file: &Path) -> Self {
         let connection = Connection::open(file).unwrap();
         let mut statement = connection
             .prepare("SELECT name, rootpage FROM sqlite_schema WHERE rootpage > 0")
@@ -39,93 +40,93 @@ impl Pages {
         let mut pages = Self {
             bytes: std::fs::read(file).unwrap(),
             kinds: BTreeMap::new(),
-            used: BTreeMap::new(),
+            overflow_bytes: BTreeMap::new(),
         };
-        assert_eq!(pages.bytes.len() % PAGE, 0);
-        pages.tree("schema", 1);
+        assert_eq!(pages.bytes.len() % PAGE_SIZE, 0);
+        pages.walk_btree("schema", 1);
         for (name, root) in roots {
-            pages.tree(&name, root as usize);
+            pages.walk_btree(&name, root as usize);
         }
-        pages.free();
+        pages.walk_freelist();
         let known: usize = pages.kinds.values().map(Vec::len).sum();
-        assert_eq!(
-            known,
-            pages.bytes.len() / PAGE,
-            "every page is of something, and of one thing"
-        );
+        assert_eq!(known, pages.bytes.len() / PAGE_SIZE, "every page has exactly one kind");
         pages
     }
 
-    fn number(&self, at: usize) -> usize {
-        u32::from_be_bytes(self.bytes[at..at + 4].try_into().unwrap()) as usize
+    fn read_u32(&self, offset: usize) -> usize {
+        u32::from_be_bytes(self.bytes[offset..offset + 4].try_into().unwrap()) as usize
     }
 
-    fn short(&self, at: usize) -> usize {
-        u16::from_be_bytes(self.bytes[at..at + 2].try_into().unwrap()).into()
+    fn read_u16(&self, offset: usize) -> usize {
+        u16::from_be_bytes(self.bytes[offset..offset + 2].try_into().unwrap()).into()
     }
 
-    fn note(&mut self, name: &str, kind: &str, page: usize) {
+    fn add_page(&mut self, name: &str, kind: &str, page: usize) {
         self.kinds.entry(format!("{name} {kind}")).or_default().push(page);
     }
 
-    fn tree(&mut self, name: &str, page: usize) {
-        let start = (page - 1) * PAGE;
+    fn walk_btree(&mut self, name: &str, page: usize) {
+        let start = (page - 1) * PAGE_SIZE;
         let head = start + if page == 1 { 100 } else { 0 };
         let kind = self.bytes[head];
         let (interior, table) = (matches!(kind, 2 | 5), matches!(kind, 5 | 13));
         assert!(matches!(kind, 2 | 5 | 10 | 13), "page {page} of {name} is a {kind}");
-        self.note(name, if interior { "interior" } else { "leaf" }, page);
-        let cells = self.short(head + 3);
+        self.add_page(name, if interior { "interior" } else { "leaf" }, page);
+        let cells = self.read_u16(head + 3);
         let pointers = head + if interior { 12 } else { 8 };
         for cell in 0..cells {
-            let mut at = start + self.short(pointers + 2 * cell);
+            let mut offset = start + self.read_u16(pointers + 2 * cell);
             if interior {
-                let child = self.number(at);
-                self.tree(name, child);
-                at += 4;
+                let child = self.read_u32(offset);
+                self.walk_btree(name, child);
+                offset += 4;
             }
             if !(interior && table) {
-                let (size, length) = varint(&self.bytes[at..]);
-                at += length;
+                let (size, length) = varint(&self.bytes[offset..]);
+                offset += length;
                 if table {
-                    at += varint(&self.bytes[at..]).1;
+                    offset += varint(&self.bytes[offset..]).1;
                 }
-                self.overflow(name, at, size, table);
+                self.walk_overflow(name, offset, size, table);
             }
         }
         if interior {
-            let child = self.number(head + 8);
-            self.tree(name, child);
+            let child = self.read_u32(head + 8);
+            self.walk_btree(name, child);
         }
     }
 
-    fn overflow(&mut self, name: &str, at: usize, size: usize, table: bool) {
-        let most = if table { PAGE - 35 } else { (PAGE - 12) * 64 / 255 - 23 };
-        if size <= most {
+    fn walk_overflow(&mut self, name: &str, offset: usize, size: usize, table: bool) {
+        let max_local = if table {
+            PAGE_SIZE - 35
+        } else {
+            (PAGE_SIZE - 12) * 64 / 255 - 23
+        };
+        if size <= max_local {
             return;
         }
-        let least = (PAGE - 12) * 32 / 255 - 23;
-        let some = least + (size - least) % (PAGE - 4);
-        let local = if some <= most { some } else { least };
-        let (mut page, mut left) = (self.number(at + local), size - local);
+        let min_local = (PAGE_SIZE - 12) * 32 / 255 - 23;
+        let candidate = min_local + (size - min_local) % (PAGE_SIZE - 4);
+        let local = if candidate <= max_local { candidate } else { min_local };
+        let (mut page, mut remaining) = (self.read_u32(offset + local), size - local);
         while page != 0 {
-            self.note(name, "overflow", page);
-            self.used.insert(page, left.min(PAGE - 4));
-            left -= left.min(PAGE - 4);
-            page = self.number((page - 1) * PAGE);
+            self.add_page(name, "overflow", page);
+            self.overflow_bytes.insert(page, remaining.min(PAGE_SIZE - 4));
+            remaining -= remaining.min(PAGE_SIZE - 4);
+            page = self.read_u32((page - 1) * PAGE_SIZE);
         }
     }
 
-    fn free(&mut self) {
-        let mut trunk = self.number(32);
+    fn walk_freelist(&mut self) {
+        let mut trunk = self.read_u32(32);
         while trunk != 0 {
-            let at = (trunk - 1) * PAGE;
-            self.note("free", "trunk", trunk);
-            for leaf in 0..self.number(at + 4) {
-                let page = self.number(at + 8 + 4 * leaf);
-                self.note("free", "leaf", page);
+            let offset = (trunk - 1) * PAGE_SIZE;
+            self.add_page("free", "trunk", trunk);
+            for leaf in 0..self.read_u32(offset + 4) {
+                let page = self.read_u32(offset + 8 + 4 * leaf);
+                self.add_page("free", "leaf", page);
             }
-            trunk = self.number(at);
+            trunk = self.read_u32(offset);
         }
     }
 }

@@ -1,15 +1,16 @@
-//! A proposer says what it is going to build of before it builds: with that alone the others can vote, and without it too.
+//! Tests pre-proposals, which announce a block's records before it is built. Validators can vote from the pre-proposal
+//! alone, and also without it.
 
 use crate::common::Folder;
 use app::terminal::bench::traffic::Traffic;
 use ledger::Record;
-use node::stepped::Said;
+use node::stepped::PeerMessage;
 use node::{DataFolder, Node};
-use sealroad_tests::stepped::{self, Alliance, Seen, VALIDATORS};
+use sealroad_tests::stepped::{self, Alliance, SimEvent, VALIDATORS};
 use std::cell::Cell;
 
-/// The folders of four validators that have just been founded, and what their firms say first.
-pub fn prepared(name: &str) -> (Folder, Traffic, Vec<Vec<Record>>) {
+/// Prepares the data folders of four new validators and the batches that register their firms.
+pub fn prepare_validators(name: &str) -> (Folder, Traffic, Vec<Vec<Record>>) {
     let folder = Folder::new(name);
     let genesis = stepped::genesis();
     for at in 0..VALIDATORS {
@@ -17,45 +18,46 @@ pub fn prepared(name: &str) -> (Folder, Traffic, Vec<Vec<Record>>) {
         Node::prepare(&folder, &genesis).unwrap();
     }
     let mut traffic = stepped::traffic(genesis.network());
-    let founding = traffic.founding_alliance(VALIDATORS).unwrap();
+    let founding = traffic.alliance_setup_records(VALIDATORS).unwrap();
     (folder, traffic, founding)
 }
 
-/// They are brought one batch after the other, each when the one before stands everywhere.
-pub fn confirm(alliance: &mut Alliance<'_>, batches: &[Vec<Record>]) {
+/// Submits the batches in order, each after all validators have committed the previous one.
+pub fn confirm_batches(alliance: &mut Alliance<'_>, batches: &[Vec<Record>]) {
     for (number, batch) in batches.iter().enumerate() {
-        alliance.bring(number % VALIDATORS, batch);
+        alliance.submit(number % VALIDATORS, batch);
         let last = batch.last().unwrap();
-        alliance.until("a batch stands everywhere", |all| {
-            (0..VALIDATORS).all(|at| all.holds(at, last))
+        alliance.run_until("all validators committed the batch", |all| {
+            (0..VALIDATORS).all(|at| all.has_record(at, last))
         });
     }
 }
 
-/// Four validators agree on two shipments while whatever `lost` names does not arrive; gives how many plans were said.
-fn agree(name: &str, lost: fn(usize, &Said) -> bool) -> usize {
-    let (folder, mut traffic, mut batches) = prepared(name);
+/// Commits two shipments on four validators while dropping the messages that `is_dropped` matches. Returns the number
+/// of pre-proposals sent.
+fn run_consensus(name: &str, is_dropped: fn(usize, &PeerMessage) -> bool) -> usize {
+    let (folder, mut traffic, mut batches) = prepare_validators(name);
     let plans = Cell::new(0);
-    let mut alliance = Alliance::new(&folder.0, 0, |seen| {
-        if let Seen::Says(_, Said::Plan(_)) = seen {
+    let mut alliance = Alliance::new(&folder.0, 0, |event| {
+        if let SimEvent::MessageSent(_, PeerMessage::Preproposal(_)) = event {
             plans.set(plans.get() + 1);
         }
     });
-    alliance.lose(lost);
+    alliance.drop_messages(is_dropped);
     (0..VALIDATORS).for_each(|at| alliance.start(at));
     batches.extend((0..2).map(|number| traffic.shipment(number).unwrap()));
-    confirm(&mut alliance, &batches);
+    confirm_batches(&mut alliance, &batches);
     alliance.stop();
     plans.get()
 }
 
 #[test]
-fn who_has_heard_the_plan_needs_no_list_of_the_blocks_records() {
-    let plans = agree("planned", |_, said| matches!(said, Said::Body { .. }));
+fn preproposal_makes_block_body_message_unnecessary() {
+    let plans = run_consensus("planned", |_, message| matches!(message, PeerMessage::Body { .. }));
     assert!(plans >= 6, "{plans} plans for six batches");
 }
 
 #[test]
-fn whoever_hears_no_plan_votes_all_the_same() {
-    agree("unplanned", |_, said| matches!(said, Said::Plan(_)));
+fn validators_vote_without_preproposals() {
+    run_consensus("unplanned", |_, message| matches!(message, PeerMessage::Preproposal(_)));
 }

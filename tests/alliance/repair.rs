@@ -1,26 +1,26 @@
-//! A damaged ledger is named and mended from the others, whatever some of them give.
+//! Tests that ledger damage is reported and repaired from peers, even if some are Byzantine.
 
 use crate::common::{Alliance, node_key};
-use crate::founded;
-use crate::rebuild::{contents, lose, with_one_stopped};
+use crate::rebuild::{delete_database, dump_table, with_one_stopped};
+use crate::start_alliance;
 use ledger::Hash;
-use node::net::{Answers, Ask, Limits, Net, NetConfig, Path as Asked, Reply, Role};
-use node::stepped::Said;
-use node::{DataFolder, Repaired, Unmended};
+use node::net::{Limits, Path as Asked, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig};
+use node::stepped::PeerMessage;
+use node::{DataFolder, RepairFailure, RepairReport};
 use rusqlite::{Connection, params};
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// The tables whose contents follow from the blocks alone.
-const TABLES: [&str; 7] = ["bodies", "records", "subjects", "touches", "history", "sets", "tree"];
+/// Tables derived from the blocks alone.
+const DERIVED_TABLES: [&str; 7] = ["bodies", "records", "subjects", "touches", "history", "sets", "tree"];
 
-fn mend(path: &Path) -> Repaired {
+fn run_repair(path: &Path) -> RepairReport {
     let folder = DataFolder::open(path).unwrap();
     node::repair(&folder, false, &mut |_, _| {}).unwrap()
 }
 
-/// Flips a bit inside a record of this block. → its id.
+/// Flips a bit in the first record of a block and returns the record's id.
 fn flip_in_record(alliance: &Alliance, at: usize, height: u64) -> Hash {
     let ledger = Connection::open(alliance.path(at).join("ledger.db")).unwrap();
     let first: i64 = ledger
@@ -47,8 +47,8 @@ fn flip_in_record(alliance: &Alliance, at: usize, height: u64) -> Hash {
     id
 }
 
-/// A block with records, not the newest.
-fn some_block(alliance: &Alliance, at: usize) -> u64 {
+/// Height of a non-empty block that is not the latest.
+fn non_empty_block_height(alliance: &Alliance, at: usize) -> u64 {
     let ledger = Connection::open(alliance.path(at).join("ledger.db")).unwrap();
     ledger
         .query_row(
@@ -60,54 +60,65 @@ fn some_block(alliance: &Alliance, at: usize) -> u64 {
         .into()
 }
 
-/// After a repair the whole folder is clean, and the ledger is what it was at another one.
-fn whole_and_equal(report: &Repaired, path: &Path, other: &Path) {
+/// Asserts that the repaired folder passes fsck and matches another validator's ledger.
+fn assert_repaired(report: &RepairReport, path: &Path, other: &Path) {
     assert!(report.after.clean, "{:?}", report.after.faults);
-    assert_eq!(report.unmended, None);
-    assert_eq!(report.aside, None, "what was damaged is kept though all is proven");
+    assert_eq!(report.failure, None);
+    assert_eq!(
+        report.quarantine, None,
+        "damaged files remain although everything is verified"
+    );
     let again = node::fsck(path).unwrap();
     assert!(again.clean, "{:?}", again.faults);
-    let theirs = node::fsck(other).unwrap();
-    assert!(theirs.clean, "{:?}", theirs.faults);
-    assert_eq!(again.height, theirs.height);
-    assert_eq!(again.root, theirs.root);
+    let other_report = node::fsck(other).unwrap();
+    assert!(other_report.clean, "{:?}", other_report.faults);
+    assert_eq!(again.height, other_report.height);
+    assert_eq!(again.root, other_report.root);
     assert!(!path.join("repair.part").exists());
 }
 
 #[test]
-fn a_flipped_byte_in_a_record_is_named_and_mended_from_a_peer() {
+fn flipped_record_bit_is_reported_and_repaired() {
     let (mut alliance, _) = with_one_stopped("flipped", 2);
-    let height = some_block(&alliance, 2);
-    let before: Vec<_> = TABLES.map(|table| contents(&alliance.path(2), table)).into();
+    let height = non_empty_block_height(&alliance, 2);
+    let before: Vec<_> = DERIVED_TABLES.map(|table| dump_table(&alliance.path(2), table)).into();
     let id = flip_in_record(&alliance, 2, height);
     let found = node::fsck(&alliance.path(2)).unwrap();
     let named = found.faults.iter().find(|fault| fault.height == Some(height));
     let named = named.unwrap_or_else(|| panic!("{:?}", found.faults));
     assert_eq!((named.file, named.place), ("ledger.db", Some(0)), "{named:?}");
-    let report = mend(&alliance.path(2));
+    let report = run_repair(&alliance.path(2));
     assert!(!report.before.is_empty() && report.rebuilt);
-    assert_eq!(report.same, Some(true));
-    let [mended] = &report.mended[..] else {
-        panic!("{:?}", report.mended)
+    assert_eq!(report.head_unchanged, Some(true));
+    let [repaired_block] = &report.repaired_blocks[..] else {
+        panic!("{:?}", report.repaired_blocks)
     };
-    assert_eq!((mended.height, &mended.records[..]), (height, &[id][..]));
-    assert!(alliance.seats.iter().any(|seat| seat.node == mended.from));
-    let after: Vec<_> = TABLES.map(|table| contents(&alliance.path(2), table)).into();
-    for ((table, before), after) in TABLES.iter().zip(before).zip(after) {
-        // The tree is written now and then: it may be written further.
+    assert_eq!(
+        (repaired_block.height, &repaired_block.records[..]),
+        (height, &[id][..])
+    );
+    assert!(
+        alliance
+            .descriptors
+            .iter()
+            .any(|descriptor| descriptor.node == repaired_block.from)
+    );
+    let after: Vec<_> = DERIVED_TABLES.map(|table| dump_table(&alliance.path(2), table)).into();
+    for ((table, before), after) in DERIVED_TABLES.iter().zip(before).zip(after) {
+        // The tree is flushed periodically, so it may have advanced.
         assert!(before == after || *table == "tree", "{table} differs");
     }
     let path = alliance.path(2);
     alliance.start(2);
-    alliance.level(report.after.height);
+    alliance.wait_for_same_height(report.after.height);
     for at in 0..4 {
         alliance.stop(at);
     }
-    whole_and_equal(&report, &path, &alliance.path(0));
+    assert_repaired(&report, &path, &alliance.path(0));
 }
 
 #[test]
-fn every_table_is_mended() {
+fn repairs_damage_in_every_table() {
     let (mut alliance, _) = with_one_stopped("tables", 1);
     let path = alliance.path(1);
     let root = node::fsck(&path).unwrap().root;
@@ -147,23 +158,23 @@ fn every_table_is_mended() {
             found.faults.iter().any(|fault| fault.file == "ledger.db"),
             "{damage}: not found"
         );
-        let report = mend(&path);
+        let report = run_repair(&path);
         assert!(
             report.after.clean,
             "{damage}: {:?} {:?}",
-            report.unmended, report.after.faults
+            report.failure, report.after.faults
         );
         assert_eq!(report.after.root, root, "{damage}");
-        assert_eq!(report.lost, u64::from(damage.contains("pending")), "{damage}");
+        assert_eq!(report.lost_records, u64::from(damage.contains("pending")), "{damage}");
     }
     alliance.start(1);
-    let level = alliance.level(1);
-    crate::one_block(&alliance, level);
-    crate::all_whole(alliance);
+    let level = alliance.wait_for_same_height(1);
+    crate::assert_same_block(&alliance, level);
+    crate::assert_ledgers_consistent(alliance);
 }
 
 #[test]
-fn a_file_that_cannot_be_opened_and_lost_votes_are_made_anew() {
+fn recreates_unreadable_ledger_and_votes_files() {
     let (mut alliance, height) = with_one_stopped("header", 3);
     let path = alliance.path(3);
     let ledger = path.join("ledger.db");
@@ -175,64 +186,64 @@ fn a_file_that_cannot_be_opened_and_lost_votes_are_made_anew() {
         b"no database at all, and long enough to be read as one",
     )
     .unwrap();
-    let report = mend(&path);
-    assert!(report.after.clean && report.rebuilt && report.votes_anew, "{report:?}");
+    let report = run_repair(&path);
+    assert!(report.after.clean && report.rebuilt && report.votes_reset, "{report:?}");
     assert!(report.after.height >= height);
-    assert_eq!(report.same, None, "nothing could be read before");
-    assert_eq!(report.given.values().sum::<u64>(), report.after.height);
+    assert_eq!(report.head_unchanged, None, "nothing could be read before");
+    assert_eq!(report.blocks_by_peer.values().sum::<u64>(), report.after.height);
     alliance.start(3);
-    let level = alliance.level(height);
-    crate::one_block(&alliance, level);
-    crate::all_whole(alliance);
+    let level = alliance.wait_for_same_height(height);
+    crate::assert_same_block(&alliance, level);
+    crate::assert_ledgers_consistent(alliance);
 }
 
 #[test]
-fn without_a_peer_nothing_is_changed_and_it_says_which_block() {
+fn repair_without_peers_changes_nothing_and_reports_block() {
     let (mut alliance, _) = with_one_stopped("nobody", 0);
     for at in 1..4 {
         alliance.stop(at);
     }
-    let height = some_block(&alliance, 0);
+    let height = non_empty_block_height(&alliance, 0);
     flip_in_record(&alliance, 0, height);
     let path = alliance.path(0);
     let bytes = std::fs::read(path.join("ledger.db")).unwrap();
-    let report = mend(&path);
-    assert_eq!(report.unmended, Some(Unmended::NobodyGave(height)));
+    let report = run_repair(&path);
+    assert_eq!(report.failure, Some(RepairFailure::BlockUnavailable(height)));
     assert!(!report.rebuilt && !report.after.clean);
     assert!(bytes == std::fs::read(path.join("ledger.db")).unwrap());
     assert!(!path.join("repair.part").exists() && !path.join("damaged").exists());
-    lose(&path, "ledger.db");
-    assert_eq!(mend(&path).unmended, Some(Unmended::NobodyGave(1)));
+    delete_database(&path, "ledger.db");
+    assert_eq!(run_repair(&path).failure, Some(RepairFailure::BlockUnavailable(1)));
     assert!(!path.join("ledger.db").exists());
 }
 
-/// Alters a block.
-type Lie = fn(&mut Said);
+/// Tampers with a block message.
+type Tamper = fn(&mut PeerMessage);
 
-/// Gives the blocks of an honest validator, altered.
-struct Liar {
+/// A peer that serves tampered copies of an honest validator's blocks.
+struct ByzantinePeer {
     honest: Arc<node::Node>,
-    lie: Lie,
-    asked: AtomicUsize,
+    tamper: Tamper,
+    request_count: AtomicUsize,
 }
 
-impl Answers for Liar {
+impl PeerService for ByzantinePeer {
     fn role(&self, _: &ledger::PublicKey) -> Role {
         Role::Validator
     }
 
-    fn answer(&self, _: ledger::PublicKey, ask: Ask) -> Reply {
-        let Some(from) = ask
+    fn handle(&self, _: ledger::PublicKey, request: PeerRequest) -> Reply {
+        let Some(from) = request
             .query
             .strip_prefix("from=")
             .and_then(|from| from.parse::<u64>().ok())
         else {
             return Reply::refused(404, "net.not-served", "");
         };
-        if ask.path != Asked::Blocks {
+        if request.path != Asked::Blocks {
             return Reply::refused(404, "net.not-served", "");
         }
-        self.asked.fetch_add(1, Ordering::SeqCst);
+        self.request_count.fetch_add(1, Ordering::SeqCst);
         let mut frames = Vec::new();
         for height in from..from + 8 {
             let Some(block) = self.honest.block(height).unwrap() else {
@@ -242,88 +253,90 @@ impl Answers for Liar {
                 .honest
                 .records_between(None, None, Some(height), 0, 10_000)
                 .unwrap();
-            let mut said = Said::Block(Box::new(node::stepped::Decided {
+            let mut message = PeerMessage::Block(Box::new(node::stepped::DecidedBlock {
                 header: block.header,
                 certificate: block.certificate.unwrap(),
                 records: records.into_iter().rev().map(|stored| stored.record).collect(),
             }));
-            (self.lie)(&mut said);
-            frames.push(said.to_bytes().into());
+            (self.tamper)(&mut message);
+            frames.push(message.to_bytes().into());
         }
         Reply::whole(node::net::encode_frames(frames.iter()))
     }
 }
 
-fn decided(said: &mut Said) -> &mut node::stepped::Decided {
-    match said {
-        Said::Block(decided) => decided,
+fn block_of(message: &mut PeerMessage) -> &mut node::stepped::DecidedBlock {
+    match message {
+        PeerMessage::Block(decided) => decided,
         other => panic!("{other:?}"),
     }
 }
 
-/// Each gives another block than was decided.
-const LIES: [(&str, Lie); 5] = [
-    ("a record left out", |said| drop(decided(said).records.pop())),
-    ("records in another order", |said| decided(said).records.reverse()),
-    ("a later time", |said| {
-        let header = &mut decided(said).header;
+/// Ways to serve a block that differs from the committed one.
+const TAMPERINGS: [(&str, Tamper); 5] = [
+    ("a record left out", |message| drop(block_of(message).records.pop())),
+    ("records in another order", |message| {
+        block_of(message).records.reverse()
+    }),
+    ("a later time", |message| {
+        let header = &mut block_of(message).header;
         header.time = header.time.plus_millis(1);
     }),
-    ("too few signers", |said| {
-        decided(said).certificate.signatures.truncate(2);
+    ("too few signers", |message| {
+        block_of(message).certificate.signatures.truncate(2);
     }),
-    ("another block", |said| {
-        decided(said).header.height += 1;
+    ("another block", |message| {
+        block_of(message).header.height += 1;
     }),
 ];
 
 #[test]
-fn a_lying_peer_is_refused_and_another_is_asked() {
+fn repair_rejects_byzantine_peer_and_tries_another() {
     let (mut alliance, height) = with_one_stopped("liar", 0);
-    // The liar sits where the third validator sat, and is asked by its key.
+    // The Byzantine peer takes over the address and node key of validator 3.
     alliance.stop(3);
     let honest = Arc::clone(&alliance.validators[1].as_ref().unwrap().node);
     let root = honest.block(height).unwrap().unwrap().header.index_root;
-    for (what, lie) in LIES {
-        let liar = Arc::new(Liar {
+    for (label, tamper) in TAMPERINGS {
+        let byzantine = Arc::new(ByzantinePeer {
             honest: Arc::clone(&honest),
-            lie,
-            asked: AtomicUsize::new(0),
+            tamper,
+            request_count: AtomicUsize::new(0),
         });
-        let config = NetConfig {
+        let config = TransportConfig {
             key: Arc::new(node_key(3)),
             network: alliance.genesis.network(),
-            listen: alliance.seats[3].addresses[0].to_string().parse().ok(),
+            listen: alliance.descriptors[3].addresses[0].to_string().parse().ok(),
             workers: 1,
             limits: Limits::default(),
         };
-        let net = Net::start(config, Arc::clone(&liar) as Arc<dyn Answers>).unwrap();
+        let net = Transport::start(config, Arc::clone(&byzantine) as Arc<dyn PeerService>).unwrap();
         let path = alliance.path(0);
-        lose(&path, "ledger.db");
-        // Alone it is believed by nobody.
+        delete_database(&path, "ledger.db");
+        // With only the Byzantine peer, the repair accepts no block.
         let all = alliance.invitation();
-        let liars = node::Invitation::new(all.genesis.clone(), vec![all.seats[3].clone()]);
-        liars.keep(&path).unwrap();
-        let alone = mend(&path);
-        assert_eq!(alone.unmended, Some(Unmended::NobodyGave(1)), "{what}");
-        assert!(liar.asked.load(Ordering::SeqCst) > 0, "{what}");
-        // With an honest one beside it the ledger is whole.
-        let some = node::Invitation::new(all.genesis.clone(), vec![all.seats[3].clone(), all.seats[1].clone()]);
-        some.keep(&path).unwrap();
-        let report = mend(&path);
+        let byzantine_only = node::Invitation::new(all.genesis.clone(), vec![all.seats[3].clone()]);
+        byzantine_only.save(&path).unwrap();
+        let alone = run_repair(&path);
+        assert_eq!(alone.failure, Some(RepairFailure::BlockUnavailable(1)), "{label}");
+        assert!(byzantine.request_count.load(Ordering::SeqCst) > 0, "{label}");
+        // With an honest peer as well, the repair succeeds.
+        let with_honest = node::Invitation::new(all.genesis.clone(), vec![all.seats[3].clone(), all.seats[1].clone()]);
+        with_honest.save(&path).unwrap();
+        let report = run_repair(&path);
         assert!(
             report.after.clean,
-            "{what}: {:?} {:?}",
-            report.unmended, report.after.faults
+            "{label}: {:?} {:?}",
+            report.failure, report.after.faults
         );
         assert!(
-            !report.given.contains_key(&all.seats[3].node),
-            "{what}: {:?}",
-            report.given
+            !report.blocks_by_peer.contains_key(&all.seats[3].node),
+            "{label}: {:?}",
+            report.blocks_by_peer
         );
         assert!(report.after.height >= height);
         if report.after.height == height {
-            assert_eq!(report.after.root, root, "{what}");
+            assert_eq!(report.after.root, root, "{label}");
         }
         net.stop();
     }
@@ -332,13 +345,13 @@ fn a_lying_peer_is_refused_and_another_is_asked() {
 }
 
 #[test]
-fn a_clean_ledger_is_left_alone() {
-    let mut alliance = founded("clean");
-    alliance.level(1);
+fn repair_leaves_clean_ledger_unchanged() {
+    let mut alliance = start_alliance("clean");
+    alliance.wait_for_same_height(1);
     alliance.stop(0);
     let path = alliance.path(0);
     let bytes = std::fs::read(path.join("ledger.db")).unwrap();
-    let report = mend(&path);
+    let report = run_repair(&path);
     assert!(report.before.is_empty() && !report.rebuilt && report.after.clean);
     assert!(bytes == std::fs::read(path.join("ledger.db")).unwrap());
 }

@@ -1,53 +1,55 @@
-//! A backup brought back, alone and under votes that remember more than it holds.
+//! Tests restoring a backup, both into an empty folder and next to votes that are newer than the backup.
 
-use crate::common::{Load, confirmed, found, open};
-use crate::support::{Scratch, ask, assert_holds, assert_sound, fill};
-use node::{Clock, DataFolder, Desk, FRESH_VOTE, Halt, NodeError, Outcome, SystemClock};
+use crate::common::{LoadGenerator, confirmed_ids, create_ledger, open};
+use crate::support::{ScratchDir, assert_healthy, assert_records_stored, populate, query_rows};
+use node::{Clock, DataFolder, FRESH_VOTE, Halt, LocalStore, NodeError, Outcome, SystemClock};
 use rusqlite::types::Value;
 use std::path::Path;
 
-fn votes(ledger: &Path) -> Vec<Vec<Value>> {
-    ask(
+fn read_votes(ledger: &Path) -> Vec<Vec<Value>> {
+    query_rows(
         &ledger.join("votes.db"),
         "SELECT height, round, block, signature FROM votes ORDER BY height",
     )
     .unwrap()
 }
 
-fn blocks(ledger: &Path) -> Vec<Vec<Value>> {
-    ask(
+fn read_blocks(ledger: &Path) -> Vec<Vec<Value>> {
+    query_rows(
         &ledger.join("ledger.db"),
         "SELECT height, id, certificate FROM blocks ORDER BY height",
     )
     .unwrap()
 }
 
-/// A vote key that had signed nothing when the backup was made may have signed since: taken for fresh, it would vote twice.
+/// A vote key that was unused at backup time may have signed since. Treating it as fresh would risk double signing.
 #[test]
-fn a_fresh_vote_key_is_not_fresh_any_more_in_a_restored_backup() {
-    let scratch = Scratch::new("fresh");
+fn restore_clears_fresh_vote_key_marker() {
+    let scratch = ScratchDir::new("fresh");
     let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
-    found(&ledger);
-    let noted = |path: &Path| {
-        let desk = Desk::open(&DataFolder::open(path).unwrap()).unwrap();
-        desk.get("alliance", FRESH_VOTE).unwrap()
+    create_ledger(&ledger);
+    let fresh_marker = |path: &Path| {
+        let local_store = LocalStore::open(&DataFolder::open(path).unwrap()).unwrap();
+        local_store.get("alliance", FRESH_VOTE).unwrap()
     };
-    let desk = Desk::open(&DataFolder::open(&ledger).unwrap()).unwrap();
-    desk.put("alliance", FRESH_VOTE, &serde_json::json!("a key")).unwrap();
-    drop(desk);
-    assert!(noted(&ledger).is_some());
+    let local_store = LocalStore::open(&DataFolder::open(&ledger).unwrap()).unwrap();
+    local_store
+        .put("alliance", FRESH_VOTE, &serde_json::json!("a key"))
+        .unwrap();
+    drop(local_store);
+    assert!(fresh_marker(&ledger).is_some());
     open(&ledger).unwrap().node.backup(&backup).unwrap();
     node::restore(&backup, &restored, None).unwrap();
-    assert_eq!(noted(&restored), None);
+    assert_eq!(fresh_marker(&restored), None);
 }
 
 #[test]
-fn a_restored_backup_asks_for_the_votes_and_then_goes_on() {
-    let scratch = Scratch::new("backup");
+fn restored_node_halts_until_vote_loss_is_confirmed() {
+    let scratch = ScratchDir::new("backup");
     let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
-    found(&ledger);
+    create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
-    let logged = fill(&opened.node, SystemClock.now(), 1, 3);
+    let logged = populate(&opened.node, SystemClock.now(), 1, 3);
     opened.node.backup(&backup).unwrap();
     assert!(matches!(opened.node.backup(&backup), Err(NodeError::LedgerExists(_))));
     drop(opened);
@@ -60,55 +62,55 @@ fn a_restored_backup_asks_for_the_votes_and_then_goes_on() {
     ));
     let opened = open(&restored).unwrap();
     assert_eq!(opened.node.halted(), Some(Halt::VotesMissing));
-    assert_holds(&opened, &logged);
-    let mut load = Load::new(opened.node.network(), SystemClock.now(), 2);
-    let [firms, products] = load.founding();
+    assert_records_stored(&opened, &logged);
+    let mut load = LoadGenerator::new(opened.node.network(), SystemClock.now(), 2);
+    let [firms, products] = load.setup_batches();
     let receipts = opened.node.submit(firms.clone()).unwrap();
     assert!(receipts.iter().all(|receipt| receipt.outcome == Outcome::Signed));
     let height = opened.node.head().unwrap().height;
     opened.node.confirm_votes_lost().unwrap();
-    // What was signed meanwhile is confirmed now.
+    // Records signed while the node was halted are confirmed now.
     assert!(opened.node.outbox().unwrap().is_empty());
     for record in &firms {
         assert_eq!(opened.node.record(&record.id()).unwrap().unwrap().height, height + 1);
     }
-    confirmed(&opened.node.submit(products).unwrap());
+    confirmed_ids(&opened.node.submit(products).unwrap());
     assert_eq!(opened.node.head().unwrap().height, height + 2);
     assert!(opened.node.confirm_votes_lost().is_err(), "votes are there again");
-    assert_sound(&opened);
+    assert_healthy(&opened);
     drop(opened);
     let opened = open(&restored).unwrap();
-    assert_sound(&opened);
-    assert_holds(&opened, &logged);
+    assert_healthy(&opened);
+    assert_records_stored(&opened, &logged);
 }
 
 #[test]
-fn a_backup_under_newer_votes_never_signs() {
-    let scratch = Scratch::new("older");
+fn backup_older_than_votes_never_signs() {
+    let scratch = ScratchDir::new("older");
     let (ledger, backup) = (scratch.join("ledger"), scratch.join("backup"));
-    found(&ledger);
+    create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
-    let logged = fill(&opened.node, SystemClock.now(), 1, 2);
+    let logged = populate(&opened.node, SystemClock.now(), 1, 2);
     opened.node.backup(&backup).unwrap();
-    fill(&opened.node, SystemClock.now(), 2, 1);
+    populate(&opened.node, SystemClock.now(), 2, 1);
     drop(opened);
-    let signed = votes(&ledger);
-    let longer = blocks(&ledger);
+    let signed = read_votes(&ledger);
+    let longer = read_blocks(&ledger);
     for name in ["ledger.db", "ledger.db-wal", "ledger.db-shm"] {
         let _absent = std::fs::remove_file(ledger.join(name));
     }
     node::restore(&backup, &ledger, None).unwrap();
-    let shorter = blocks(&ledger);
+    let shorter = read_blocks(&ledger);
     assert!(shorter.len() < longer.len());
 
     let mut load = None;
     for start in 0..2 {
         let opened = open(&ledger).unwrap();
         assert_eq!(opened.node.halted(), Some(Halt::RestoredBackup), "start {start}");
-        assert_holds(&opened, &logged);
-        let load = load.get_or_insert_with(|| Load::new(opened.node.network(), SystemClock.now(), 3));
+        assert_records_stored(&opened, &logged);
+        let load = load.get_or_insert_with(|| LoadGenerator::new(opened.node.network(), SystemClock.now(), 3));
         let batch = if start == 0 {
-            load.founding()[0].clone()
+            load.setup_batches()[0].clone()
         } else {
             load.shipments(1)
         };
@@ -119,7 +121,7 @@ fn a_backup_under_newer_votes_never_signs() {
                 opened.node.confirm_votes_lost(),
                 Err(NodeError::Halted(Halt::RestoredBackup))
             ),
-            "a word cannot undo votes that are there"
+            "operator confirmation cannot override existing votes"
         );
         let report = opened.node.fsck().unwrap();
         assert!(report.clean, "{:?}", report.faults);
@@ -128,44 +130,45 @@ fn a_backup_under_newer_votes_never_signs() {
             if start == 0 { 16 } else { 16 + 12 }
         );
     }
-    assert_eq!(votes(&ledger), signed, "something was signed, or forgotten");
-    assert_eq!(blocks(&ledger), shorter, "a block was made");
-    for (kept, before) in shorter.iter().zip(&longer) {
-        assert_eq!(kept, before);
+    assert_eq!(read_votes(&ledger), signed, "something was signed, or forgotten");
+    assert_eq!(read_blocks(&ledger), shorter, "a block was made");
+    for (restored_block, before) in shorter.iter().zip(&longer) {
+        assert_eq!(restored_block, before);
     }
 }
 
-/// All of the backup is there, and its ledger not yet in its place: the next opening puts it there, and so does who restores once more.
+/// The backup is fully copied but its ledger is not yet moved into place. Either the next open or a second restore
+/// finishes the move.
 #[test]
-fn a_restore_that_was_cut_short_at_its_end_is_finished() {
-    let scratch = Scratch::new("cut-restore");
+fn interrupted_restore_is_completed() {
+    let scratch = ScratchDir::new("cut-restore");
     let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
-    found(&ledger);
+    create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
-    let logged = fill(&opened.node, SystemClock.now(), 1, 2);
+    let logged = populate(&opened.node, SystemClock.now(), 1, 2);
     opened.node.backup(&backup).unwrap();
     drop(opened);
     node::restore(&backup, &restored, None).unwrap();
-    let whole = restored.join("restored");
-    for anew in [false, true] {
-        std::fs::create_dir(&whole).unwrap();
-        std::fs::rename(restored.join("ledger.db"), whole.join("ledger.db")).unwrap();
-        if anew {
+    let staging = restored.join("restored");
+    for restore_again in [false, true] {
+        std::fs::create_dir(&staging).unwrap();
+        std::fs::rename(restored.join("ledger.db"), staging.join("ledger.db")).unwrap();
+        if restore_again {
             node::restore(&backup, &restored, None).unwrap();
         }
         let opened = open(&restored).unwrap();
-        assert_holds(&opened, &logged);
-        assert!(!whole.exists());
+        assert_records_stored(&opened, &logged);
+        assert!(!staging.exists());
     }
 }
 
 #[test]
-fn a_damaged_backup_is_not_restored() {
-    let scratch = Scratch::new("bad-backup");
+fn damaged_backup_is_not_restored() {
+    let scratch = ScratchDir::new("bad-backup");
     let (ledger, backup) = (scratch.join("ledger"), scratch.join("backup"));
-    found(&ledger);
+    create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
-    fill(&opened.node, SystemClock.now(), 1, 1);
+    populate(&opened.node, SystemClock.now(), 1, 1);
     opened.node.backup(&backup).unwrap();
     let file = rusqlite::Connection::open(backup.join("ledger.db")).unwrap();
     file.execute("UPDATE bodies SET body = replace(body, 'Jilin', 'Jilan')", [])

@@ -1,9 +1,9 @@
-//! The process that is killed. It opens a ledger, takes records in, and says on its standard output what was acknowledged, so that somebody
-//! who outlives it can hold it to that.
+//! The child process that the crash tests kill. It opens a ledger, submits records and prints each acknowledged id to
+//! stdout, so that the parent can check that none was lost.
 
 mod common;
 
-use common::{Load, confirmed, found, open, vote_key};
+use common::{LoadGenerator, confirmed_ids, create_ledger, open, vote_key};
 use ledger::{Hash, Record};
 use node::{Clock, DataFolder, Halt, Node, NodeError, Options, SavePoint, SystemClock};
 use std::collections::VecDeque;
@@ -12,25 +12,25 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Shipments in a batch and batches under way when the process is to be killed at work.
-const SHIPMENTS: usize = 10;
-const UNDER_WAY: usize = 8;
+/// Shipments per batch, and batches in flight, when the process is killed under load.
+const SHIPMENTS_PER_BATCH: usize = 10;
+const BATCHES_IN_FLIGHT: usize = 8;
 
 fn main() {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["load", folder, seed] => load(Path::new(folder), seed.parse().unwrap()),
+        ["load", folder, seed] => run_under_load(Path::new(folder), seed.parse().unwrap()),
         ["stop", folder, seed, point, block] => {
-            stop(Path::new(folder), seed.parse().unwrap(), point, block.parse().unwrap());
+            abort_at_save_point(Path::new(folder), seed.parse().unwrap(), point, block.parse().unwrap());
         }
-        ["full-disk", folder, point] => full_disk(Path::new(folder), point),
-        ["until-refused", folder] => until_refused(Path::new(folder)),
+        ["full-disk", folder, point] => run_on_full_disk(Path::new(folder), point),
+        ["until-refused", folder] => run_until_write_fails(Path::new(folder)),
         _ => panic!("not a task: {arguments:?}"),
     }
 }
 
-/// One line an acknowledged record, written out at once.
-fn say(acknowledged: &[Hash]) {
+/// Prints one line per acknowledged record and flushes.
+fn print_acks(acknowledged: &[Hash]) {
     let mut lines = String::new();
     for id in acknowledged {
         lines.push_str(&format!("ack {id}\n"));
@@ -40,27 +40,27 @@ fn say(acknowledged: &[Hash]) {
     out.flush().unwrap();
 }
 
-/// Takes records in until killed.
-fn load(folder: &Path, seed: u64) {
+/// Submits records until killed.
+fn run_under_load(folder: &Path, seed: u64) {
     let opened = open(folder).unwrap();
-    let mut load = Load::new(opened.node.network(), SystemClock.now(), seed);
-    for batch in load.founding() {
-        say(&confirmed(&opened.node.submit(batch).unwrap()));
+    let mut load = LoadGenerator::new(opened.node.network(), SystemClock.now(), seed);
+    for batch in load.setup_batches() {
+        print_acks(&confirmed_ids(&opened.node.submit(batch).unwrap()));
     }
     let mut waiting = VecDeque::new();
     loop {
-        waiting.push_back(opened.node.submit_together(load.shipments(SHIPMENTS)).unwrap());
-        if waiting.len() > UNDER_WAY {
-            say(&confirmed(&waiting.pop_front().unwrap().wait().unwrap()));
+        waiting.push_back(opened.node.submit_batch(load.shipments(SHIPMENTS_PER_BATCH)).unwrap());
+        if waiting.len() > BATCHES_IN_FLIGHT {
+            print_acks(&confirmed_ids(&waiting.pop_front().unwrap().wait().unwrap()));
         }
     }
 }
 
-/// Takes records in, a block at a time, and aborts when a save point is passed for the `block`-th time.
-fn stop(folder: &Path, seed: u64, point: &str, block: u64) {
+/// Submits records one block at a time, and aborts when the save point is reached for the `block`-th time.
+fn abort_at_save_point(folder: &Path, seed: u64, point: &str, block: u64) {
     let passed = AtomicU64::new(0);
     let point = point.to_owned();
-    let probe = move |at: SavePoint| {
+    let failpoint = move |at: SavePoint| {
         if format!("{at:?}") == point && passed.fetch_add(1, Ordering::Relaxed) + 1 == block {
             std::process::abort();
         }
@@ -68,27 +68,27 @@ fn stop(folder: &Path, seed: u64, point: &str, block: u64) {
     let folder = DataFolder::open(folder).unwrap();
     let clock = Arc::new(SystemClock);
     let options = Options {
-        probe: Some(Arc::new(probe)),
+        failpoint: Some(Arc::new(failpoint)),
         ..Options::new(Some(vote_key()), clock)
     };
     let node = Node::open_with(&folder, options).unwrap();
-    let mut load = Load::new(node.network(), SystemClock.now(), seed);
-    for batch in load.founding() {
-        say(&confirmed(&node.submit(batch).unwrap()));
+    let mut load = LoadGenerator::new(node.network(), SystemClock.now(), seed);
+    for batch in load.setup_batches() {
+        print_acks(&confirmed_ids(&node.submit(batch).unwrap()));
     }
     loop {
-        say(&confirmed(&node.submit(load.shipments(1)).unwrap()));
+        print_acks(&confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
     }
 }
 
-/// Takes records in until storage says no; gives the batch that was not taken, with the reason.
-fn until_no(node: &Node, load: &mut Load, acknowledged: &mut Vec<Hash>) -> (Vec<Record>, NodeError) {
+/// Submits records until storage fails. Returns the failed batch and the error.
+fn submit_until_error(node: &Node, load: &mut LoadGenerator, acknowledged: &mut Vec<Hash>) -> (Vec<Record>, NodeError) {
     loop {
         let batch = load.shipments(1);
         match node.submit(batch.clone()) {
             Ok(receipts) => {
-                let ids = confirmed(&receipts);
-                say(&ids);
+                let ids = confirmed_ids(&receipts);
+                print_acks(&ids);
                 acknowledged.extend(ids);
             }
             Err(error) => return (batch, error),
@@ -96,7 +96,7 @@ fn until_no(node: &Node, load: &mut Load, acknowledged: &mut Vec<Hash>) -> (Vec<
     }
 }
 
-fn assert_holds(node: &Node, acknowledged: &[Hash]) {
+fn assert_records_stored(node: &Node, acknowledged: &[Hash]) {
     for id in acknowledged {
         assert!(
             node.record(id).unwrap().is_some(),
@@ -105,8 +105,8 @@ fn assert_holds(node: &Node, acknowledged: &[Hash]) {
     }
 }
 
-/// Fills what is left of a disk.
-fn fill_up(ballast: &Path) {
+/// Fills the remaining disk space with a ballast file.
+fn fill_disk(ballast: &Path) {
     let mut file = std::fs::OpenOptions::new()
         .create(true)
         .append(true)
@@ -117,39 +117,40 @@ fn fill_up(ballast: &Path) {
     }
 }
 
-/// On a small disk that is full when a save point is passed for the fourth time: frees it, goes on; and all of it is there after the next start.
-fn full_disk(disk: &Path, point: &str) {
+/// Fills a small disk when the save point is reached for the fourth time, then frees it and continues. Asserts that
+/// every acknowledged record survives a restart.
+fn run_on_full_disk(disk: &Path, point: &str) {
     let (ballast, folder) = (disk.join("ballast"), disk.join("ledger"));
-    found(&folder);
+    create_ledger(&folder);
     let folder = DataFolder::open(&folder).unwrap();
     let (passed, full, name) = (AtomicU64::new(0), ballast.clone(), point.to_owned());
-    let probe = move |at: SavePoint| {
+    let failpoint = move |at: SavePoint| {
         if format!("{at:?}") == name && passed.fetch_add(1, Ordering::Relaxed) == 3 {
-            fill_up(&full);
+            fill_disk(&full);
         }
     };
     let clock = Arc::new(SystemClock);
     let options = Options {
-        probe: Some(Arc::new(probe)),
+        failpoint: Some(Arc::new(failpoint)),
         ..Options::new(Some(vote_key()), clock)
     };
     let node = Node::open_with(&folder, options).unwrap();
-    let mut load = Load::new(node.network(), SystemClock.now(), 1);
+    let mut load = LoadGenerator::new(node.network(), SystemClock.now(), 1);
     let mut acknowledged = Vec::new();
-    for batch in load.founding() {
-        acknowledged.extend(confirmed(&node.submit(batch).unwrap()));
+    for batch in load.setup_batches() {
+        acknowledged.extend(confirmed_ids(&node.submit(batch).unwrap()));
     }
-    let (refused, error) = until_no(&node, &mut load, &mut acknowledged);
+    let (refused, error) = submit_until_error(&node, &mut load, &mut acknowledged);
     assert!(matches!(error, NodeError::DiskFull), "a full disk is called {error:?}");
-    assert_holds(&node, &acknowledged);
+    assert_records_stored(&node, &acknowledged);
 
     let node = if point == "BeforeBlock" {
         assert_eq!(node.halted(), Some(Halt::DiskFull));
-        // Nothing of the block was kept; the same node goes on as soon as there is room.
-        let kept = refused
+        // No part of the block was stored; the node resumes as soon as space is free.
+        let stored = refused
             .iter()
             .filter(|record| node.record(&record.id()).unwrap().is_some());
-        assert_eq!(kept.count(), 0, "a part of a batch was kept");
+        assert_eq!(stored.count(), 0, "part of a batch was stored");
         let again = node.submit(refused.clone());
         assert!(
             matches!(again, Err(NodeError::DiskFull)),
@@ -158,16 +159,16 @@ fn full_disk(disk: &Path, point: &str) {
         std::fs::remove_file(&ballast).unwrap();
         node
     } else {
-        // The block was saved and its vote or certificate was not: the next start finishes it.
+        // The block was saved without its vote or certificate; the next start completes it.
         assert!(node.halted().is_some());
         std::fs::remove_file(&ballast).unwrap();
         node.stop();
         Node::open(&folder, Some(vote_key()), Arc::new(SystemClock)).unwrap()
     };
-    acknowledged.extend(confirmed(&node.submit(refused).unwrap()));
+    acknowledged.extend(confirmed_ids(&node.submit(refused).unwrap()));
     assert_eq!(node.halted(), None);
     for _ in 0..5 {
-        acknowledged.extend(confirmed(&node.submit(load.shipments(1)).unwrap()));
+        acknowledged.extend(confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
     }
     let report = node.fsck().unwrap();
     assert!(report.clean, "{:?}", report.faults);
@@ -175,25 +176,25 @@ fn full_disk(disk: &Path, point: &str) {
 
     let node = Node::open(&folder, Some(vote_key()), Arc::new(SystemClock)).unwrap();
     assert_eq!(node.halted(), None);
-    assert_holds(&node, &acknowledged);
-    node.views_ready();
+    assert_records_stored(&node, &acknowledged);
+    node.wait_for_views();
     let (shown, newest) = node.views_progress();
-    assert_eq!(shown, newest, "the tables do not follow after the disk was full");
+    assert_eq!(shown, newest, "the views lag after the disk was full");
     println!("full at {point}, {} acknowledged records are there", acknowledged.len());
 }
 
-/// Under a limit on the size of files: takes records in until storage says no, and stays consistent.
-fn until_refused(folder: &Path) {
+/// Under a file size limit, submits records until storage fails and asserts that none of the acknowledged ones is lost.
+fn run_until_write_fails(folder: &Path) {
     let opened = open(folder).unwrap();
-    let mut load = Load::new(opened.node.network(), SystemClock.now(), 1);
+    let mut load = LoadGenerator::new(opened.node.network(), SystemClock.now(), 1);
     let mut acknowledged = Vec::new();
-    for batch in load.founding() {
-        let ids = confirmed(&opened.node.submit(batch).unwrap());
-        say(&ids);
+    for batch in load.setup_batches() {
+        let ids = confirmed_ids(&opened.node.submit(batch).unwrap());
+        print_acks(&ids);
         acknowledged.extend(ids);
     }
-    let (refused, error) = until_no(&opened.node, &mut load, &mut acknowledged);
-    assert_holds(&opened.node, &acknowledged);
+    let (refused, error) = submit_until_error(&opened.node, &mut load, &mut acknowledged);
+    assert_records_stored(&opened.node, &acknowledged);
     let taken = refused
         .iter()
         .filter(|record| opened.node.record(&record.id()).unwrap().is_some());

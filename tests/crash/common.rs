@@ -1,4 +1,4 @@
-//! What the tests and the process they kill share: one founding, one source of records.
+//! Fixtures shared by the crash tests and their child process: the genesis and a record generator.
 
 use app::terminal::bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Hash, Party, Profile, Record, SecretKey, Time, Validator, ValidatorSet};
@@ -6,12 +6,12 @@ use node::{Clock, DataFolder, Node, NodeError, Outcome, Receipt, SystemClock};
 use std::path::Path;
 use std::sync::Arc;
 
-/// The vote key of every ledger here.
+/// The vote key of every test ledger.
 pub fn vote_key() -> SecretKey {
     SecretKey::from_seed(&[7; 32])
 }
 
-/// The genesis of every ledger here, founded at `start`.
+/// The genesis of every test ledger, created at `start`.
 pub fn genesis(clock: GenesisClock, start: Time) -> Genesis {
     let party = Party::of(SecretKey::from_seed(&[8; 32]).public());
     let set = ValidatorSet::new(vec![Validator {
@@ -23,37 +23,37 @@ pub fn genesis(clock: GenesisClock, start: Time) -> Genesis {
     Genesis::new("Crash", Profile::Solo, clock, start, [9; 16], set).unwrap()
 }
 
-/// Founds a ledger in a folder and closes it again.
-pub fn found(path: &Path) -> Hash {
+/// Creates a ledger in a folder and closes it.
+pub fn create_ledger(path: &Path) -> Hash {
     let folder = DataFolder::open(path).unwrap();
     let genesis = genesis(GenesisClock::System, SystemClock.now());
-    Node::found(&folder, &genesis, vote_key(), Arc::new(SystemClock))
+    Node::create(&folder, &genesis, vote_key(), Arc::new(SystemClock))
         .unwrap()
         .stop();
     genesis.network()
 }
 
-/// A ledger that is open, with its folder held.
-pub struct Opened {
+/// An open node together with the lock on its data folder.
+pub struct OpenLedger {
     pub node: Node,
     _folder: DataFolder,
 }
 
-/// Opens a ledger with its vote key and the machine's clock.
-pub fn open(path: &Path) -> Result<Opened, NodeError> {
+/// Opens a ledger with its vote key and the system clock.
+pub fn open(path: &Path) -> Result<OpenLedger, NodeError> {
     let folder = DataFolder::open(path)?;
     let node = Node::open(&folder, Some(vote_key()), Arc::new(SystemClock))?;
-    Ok(Opened { node, _folder: folder })
+    Ok(OpenLedger { node, _folder: folder })
 }
 
-/// Records of a firm each, ready to be sent in this order: two batches that found, then shipments.
-pub struct Load {
+/// Generates records in submission order: two setup batches, then shipments.
+pub struct LoadGenerator {
     traffic: Traffic,
     shipments: usize,
 }
 
-impl Load {
-    /// Other firms, and so other records, for each seed.
+impl LoadGenerator {
+    /// Each seed yields different firms and therefore different records.
     pub fn new(network: Hash, start: Time, seed: u64) -> Self {
         Self {
             traffic: Traffic::new(network, start, seed).unwrap(),
@@ -61,8 +61,8 @@ impl Load {
         }
     }
 
-    pub fn founding(&mut self) -> [Vec<Record>; 2] {
-        self.traffic.founding().unwrap()
+    pub fn setup_batches(&mut self) -> [Vec<Record>; 2] {
+        self.traffic.setup_records().unwrap()
     }
 
     /// The records of the next `count` shipments.
@@ -75,8 +75,8 @@ impl Load {
     }
 }
 
-/// The ids of records that were all confirmed.
-pub fn confirmed(receipts: &[Receipt]) -> Vec<Hash> {
+/// Returns the ids of the receipts; panics unless all are confirmed.
+pub fn confirmed_ids(receipts: &[Receipt]) -> Vec<Hash> {
     let confirm = |receipt: &Receipt| match &receipt.outcome {
         Outcome::Confirmed { .. } => receipt.id,
         other => panic!("record {} was not confirmed: {other:?}", receipt.id),

@@ -1,23 +1,25 @@
-//! Damage is found and named, and nothing panics over it.
+//! Tests that database corruption is detected and reported without a panic.
 
-use crate::common::{Load, found, open, vote_key};
-use crate::support::{Chance, Scratch, ask, columns, copy_folder, fill, long, tables, text};
+use crate::common::{LoadGenerator, create_ledger, open, vote_key};
+use crate::support::{
+    ScratchDir, SeededRng, as_text, column_names, copy_folder, is_long_run, populate, query_rows, table_names,
+};
 use node::{Clock, DataFolder, Node, NodeError, SystemClock};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params};
 use std::path::Path;
 use std::sync::Arc;
 
-/// A small closed ledger, all of it in its file, with one record in the outbox.
+/// Creates a small closed ledger, fully checkpointed, with a non-empty outbox.
 fn small_ledger(ledger: &Path) {
-    found(ledger);
+    create_ledger(ledger);
     let opened = open(ledger).unwrap();
-    fill(&opened.node, SystemClock.now(), 1, 3);
+    populate(&opened.node, SystemClock.now(), 1, 3);
     let network = opened.node.network();
     drop(opened);
     let folder = DataFolder::open(ledger).unwrap();
     let node = Node::open(&folder, None, Arc::new(SystemClock)).unwrap();
-    let [firms, _] = Load::new(network, SystemClock.now(), 2).founding();
+    let [firms, _] = LoadGenerator::new(network, SystemClock.now(), 2).setup_batches();
     node.submit(firms[..2].to_vec()).unwrap();
     drop(node);
     node::checkpoint(&ledger.join("ledger.db")).unwrap();
@@ -25,16 +27,16 @@ fn small_ledger(ledger: &Path) {
     assert!(report.clean, "{:?}", report.faults);
 }
 
-/// A stop while they are made leaves files in which nothing is: the next start makes them.
+/// A crash while the local store or the views are created leaves empty files, which the next start initialises.
 #[test]
-fn a_desk_and_tables_that_were_never_finished_are_no_damage() {
+fn uninitialised_local_store_and_views_are_not_damage() {
     let faulty = |ledger: &Path| -> Vec<&'static str> {
         let report = node::fsck(ledger).unwrap();
         report.faults.iter().map(|fault| fault.file).collect()
     };
-    let scratch = Scratch::new("unfinished");
+    let scratch = ScratchDir::new("unfinished");
     let ledger = scratch.join("ledger");
-    found(&ledger);
+    create_ledger(&ledger);
     let views = Connection::open(ledger.join("views.db")).unwrap();
     views.execute("DELETE FROM progress", []).unwrap();
     drop(views);
@@ -47,21 +49,21 @@ fn a_desk_and_tables_that_were_never_finished_are_no_damage() {
         drop(file);
         assert!(faulty(&ledger).is_empty(), "{name}, a head: {:?}", faulty(&ledger));
     }
-    // Where something was recorded a desk without tables has lost what stood on it.
+    // Once records exist, a local store without tables has lost its contents.
     let worked = scratch.join("worked");
     small_ledger(&worked);
     std::fs::write(worked.join("desk.db"), "").unwrap();
     assert_eq!(faulty(&worked), ["desk.db"]);
 }
 
-/// Another value of the same kind.
-fn other(value: &Value, chance: &mut Chance) -> Value {
+/// Returns a different value of the same type.
+fn mutate_value(value: &Value, rng: &mut SeededRng) -> Value {
     match value {
         Value::Null => Value::Blob(vec![1]),
-        Value::Integer(number) => Value::Integer(number ^ (1 << chance.below(12))),
+        Value::Integer(number) => Value::Integer(number ^ (1 << rng.below(12))),
         Value::Real(number) => Value::Real(number + 1.0),
         Value::Text(text) => {
-            let at = chance.below(text.chars().count());
+            let at = rng.below(text.chars().count());
             let flip = |(index, c)| {
                 if index != at {
                     c
@@ -75,36 +77,36 @@ fn other(value: &Value, chance: &mut Chance) -> Value {
         }
         Value::Blob(bytes) => {
             let mut bytes = bytes.clone();
-            let at = chance.below(bytes.len());
-            bytes[at] ^= 1 << chance.below(8);
+            let at = rng.below(bytes.len());
+            bytes[at] ^= 1 << rng.below(8);
             Value::Blob(bytes)
         }
     }
 }
 
-/// That a check names the damage, or that the ledger does not open and says why.
-fn found_and_named(ledger: &Path) -> Result<(), String> {
+/// Succeeds if fsck reports the damage, or if opening the ledger fails with a clear error.
+fn check_damage_reported(ledger: &Path) -> Result<(), String> {
     let report = node::fsck(ledger);
-    let opened = open_somehow(ledger);
+    let opened = try_open(ledger);
     match (report, opened) {
         (Ok(report), Ok(())) if report.clean => Err("fsck says all is well, and it opens".to_owned()),
-        (Ok(report), Err(error)) if report.clean => said_clearly(&error),
+        (Ok(report), Err(error)) if report.clean => check_clear_error(&error),
         (Ok(report), _) => {
             let named = report
                 .faults
                 .iter()
-                .any(|fault| fault.file == "ledger.db" && !fault.what.is_empty());
+                .any(|fault| fault.file == "ledger.db" && !fault.description.is_empty());
             if named {
                 Ok(())
             } else {
                 Err(format!("not named: {:?}", report.faults))
             }
         }
-        (Err(error), _) => said_clearly(&error),
+        (Err(error), _) => check_clear_error(&error),
     }
 }
 
-fn said_clearly(error: &NodeError) -> Result<(), String> {
+fn check_clear_error(error: &NodeError) -> Result<(), String> {
     match error {
         NodeError::Damaged { .. } | NodeError::TooNew { .. } | NodeError::NoLedger(_) | NodeError::Database(_) => {
             Ok(())
@@ -113,41 +115,41 @@ fn said_clearly(error: &NodeError) -> Result<(), String> {
     }
 }
 
-/// Opening may succeed or fail, with an error and not a panic.
-fn open_somehow(ledger: &Path) -> Result<(), NodeError> {
+/// Opens the ledger; it may fail with an error but must not panic.
+fn try_open(ledger: &Path) -> Result<(), NodeError> {
     let folder = DataFolder::open(ledger)?;
     Node::open(&folder, Some(vote_key()), Arc::new(SystemClock)).map(drop)
 }
 
-/// What nothing proves: the order of the outbox, and how far the index is written (a part that is applied twice comes out the same).
-const NOT_PROVED: &[(&str, &str)] = &[("pending", "place")];
-const PROVED_ROWS: &[(&str, &str)] = &[("meta", "key <> 'tree'")];
-/// fsck asks for each height up to the newest; a newest beyond this is no test but a wait.
-const TALLEST: i64 = 1 << 20;
+/// Data that no hash covers: the outbox order, and how far the index is flushed (reapplying a part is idempotent).
+const UNVERIFIED_COLUMNS: &[(&str, &str)] = &[("pending", "place")];
+const VERIFIED_ROW_FILTERS: &[(&str, &str)] = &[("meta", "key <> 'tree'")];
+/// fsck visits every height up to the latest, so a corrupted height above this would take too long.
+const MAX_CHECKED_HEIGHT: i64 = 1 << 20;
 
-fn rows_of(table: &str) -> &'static str {
-    let found = PROVED_ROWS.iter().find(|(name, _)| *name == table);
+fn row_filter(table: &str) -> &'static str {
+    let found = VERIFIED_ROW_FILTERS.iter().find(|(name, _)| *name == table);
     found.map_or("1", |(_, condition)| condition)
 }
 
-/// Changes one value in a row taken by chance; gives what was changed, none if the database refuses.
-fn change(file: &Path, table: &str, column: &str, chance: &mut Chance) -> Option<String> {
-    let key = ask(
+/// Changes one value in a random row. Returns a description, or `None` if the database refuses.
+fn corrupt_random_row(file: &Path, table: &str, column: &str, rng: &mut SeededRng) -> Option<String> {
+    let key = query_rows(
         file,
         &format!("SELECT name FROM pragma_table_info('{table}') WHERE pk = 1"),
     )
     .unwrap();
-    let key = text(&key[0][0]).unwrap();
-    let rows = ask(
+    let key = as_text(&key[0][0]).unwrap();
+    let rows = query_rows(
         file,
-        &format!("SELECT {key}, {column} FROM {table} WHERE {}", rows_of(table)),
+        &format!("SELECT {key}, {column} FROM {table} WHERE {}", row_filter(table)),
     )
     .unwrap();
     if rows.is_empty() {
         return None;
     }
-    let at = chance.below(rows.len());
-    let new = other(&rows[at][1], chance);
+    let at = rng.below(rows.len());
+    let new = mutate_value(&rows[at][1], rng);
     let sql = format!("UPDATE {table} SET {column} = ?1 WHERE {key} = ?2 AND {column} IS ?3");
     let connection = Connection::open(file).unwrap();
     let changed = connection.execute(&sql, params![new, rows[at][0], rows[at][1]]).ok()?;
@@ -157,24 +159,29 @@ fn change(file: &Path, table: &str, column: &str, chance: &mut Chance) -> Option
 }
 
 #[test]
-fn every_changed_value_is_found() {
-    let scratch = Scratch::new("values");
+fn detects_every_changed_value() {
+    let scratch = ScratchDir::new("values");
     let ledger = scratch.join("ledger");
     small_ledger(&ledger);
-    let mut chance = Chance::new("changed values");
-    let tries = if long() { 25 } else { 3 };
+    let mut rng = SeededRng::new("changed values");
+    let tries = if is_long_run() { 25 } else { 3 };
     let file = ledger.join("ledger.db");
     let (mut changes, mut missed) = (0, Vec::new());
-    for table in tables(&file).unwrap() {
-        for column in columns(&file, &table).unwrap() {
-            let proved = !NOT_PROVED.contains(&(table.as_str(), column.as_str()));
+    for table in table_names(&file).unwrap() {
+        for column in column_names(&file, &table).unwrap() {
+            let proved = !UNVERIFIED_COLUMNS.contains(&(table.as_str(), column.as_str()));
             for _ in 0..tries {
                 let copy = scratch.join("copy");
                 copy_folder(&ledger, &copy);
-                if let Some(what) = change(&copy.join("ledger.db"), &table, &column, &mut chance) {
-                    let found = found_and_named(&copy);
+                if let Some(description) = corrupt_random_row(&copy.join("ledger.db"), &table, &column, &mut rng) {
+                    let found = check_damage_reported(&copy);
                     changes += usize::from(proved);
-                    missed.extend(found.err().filter(|_| proved).map(|reason| format!("{what}: {reason}")));
+                    missed.extend(
+                        found
+                            .err()
+                            .filter(|_| proved)
+                            .map(|reason| format!("{description}: {reason}")),
+                    );
                 }
                 std::fs::remove_dir_all(&copy).unwrap();
             }
@@ -189,53 +196,53 @@ fn every_changed_value_is_found() {
     println!("{changes} changed values found");
 }
 
-/// Questions to all that a ledger says and proves, as its schema stands while it is whole.
-fn questions(whole: &Path) -> Vec<String> {
-    let mut questions = vec!["PRAGMA user_version".to_owned()];
-    for table in tables(whole).unwrap() {
-        let mut proved = columns(whole, &table).unwrap();
-        proved.retain(|column| !NOT_PROVED.contains(&(table.as_str(), column.as_str())));
+/// Queries that read all verifiable data of a ledger, built from its intact schema.
+fn content_queries(intact: &Path) -> Vec<String> {
+    let mut queries = vec!["PRAGMA user_version".to_owned()];
+    for table in table_names(intact).unwrap() {
+        let mut proved = column_names(intact, &table).unwrap();
+        proved.retain(|column| !UNVERIFIED_COLUMNS.contains(&(table.as_str(), column.as_str())));
         if !proved.is_empty() {
             let list = proved.join(", ");
-            let rows = rows_of(&table);
-            questions.push(format!("SELECT {list} FROM {table} WHERE {rows} ORDER BY {list}"));
+            let rows = row_filter(&table);
+            queries.push(format!("SELECT {list} FROM {table} WHERE {rows} ORDER BY {list}"));
         }
     }
-    questions
+    queries
 }
 
-/// The answers; an error where it cannot be read.
-fn content(file: &Path, questions: &[String]) -> rusqlite::Result<Vec<Vec<Vec<Value>>>> {
-    questions.iter().map(|question| ask(file, question)).collect()
+/// Runs the queries; fails if the file is unreadable.
+fn run_queries(file: &Path, queries: &[String]) -> rusqlite::Result<Vec<Vec<Vec<Value>>>> {
+    queries.iter().map(|sql| query_rows(file, sql)).collect()
 }
 
-fn is_too_tall(file: &Path) -> bool {
-    let newest = ask(file, "SELECT max(height) FROM blocks");
-    newest.is_ok_and(|rows| matches!(rows[0][0], Value::Integer(height) if height > TALLEST))
+fn exceeds_max_height(file: &Path) -> bool {
+    let newest = query_rows(file, "SELECT max(height) FROM blocks");
+    newest.is_ok_and(|rows| matches!(rows[0][0], Value::Integer(height) if height > MAX_CHECKED_HEIGHT))
 }
 
 #[test]
-fn every_flipped_bit_that_matters_is_found() {
-    let scratch = Scratch::new("bits");
+fn detects_every_bit_flip_that_changes_content() {
+    let scratch = ScratchDir::new("bits");
     let ledger = scratch.join("ledger");
     small_ledger(&ledger);
-    let mut chance = Chance::new("flipped bits");
-    let whole = std::fs::read(ledger.join("ledger.db")).unwrap();
-    let questions = questions(&ledger.join("ledger.db"));
-    let expected = content(&ledger.join("ledger.db"), &questions).unwrap();
-    let flips = if long() { 3000 } else { 120 };
+    let mut rng = SeededRng::new("flipped bits");
+    let intact = std::fs::read(ledger.join("ledger.db")).unwrap();
+    let queries = content_queries(&ledger.join("ledger.db"));
+    let expected = run_queries(&ledger.join("ledger.db"), &queries).unwrap();
+    let flips = if is_long_run() { 3000 } else { 120 };
     let (mut mattered, mut missed) = (0, Vec::new());
     for flip in 0..flips {
         let copy = scratch.join("copy");
         copy_folder(&ledger, &copy);
-        // Every fourth hits the file's head, where form and layout stand.
-        let at = chance.below(if flip % 4 == 0 { 100 } else { whole.len() });
-        let mut bytes = whole.clone();
-        bytes[at] ^= 1 << chance.below(8);
+        // Every fourth flip hits the file header, which holds the format version and layout.
+        let at = rng.below(if flip % 4 == 0 { 100 } else { intact.len() });
+        let mut bytes = intact.clone();
+        bytes[at] ^= 1 << rng.below(8);
         std::fs::write(copy.join("ledger.db"), &bytes).unwrap();
-        if !is_too_tall(&copy.join("ledger.db")) {
-            let same = content(&copy.join("ledger.db"), &questions).is_ok_and(|found| found == expected);
-            let found = found_and_named(&copy);
+        if !exceeds_max_height(&copy.join("ledger.db")) {
+            let same = run_queries(&copy.join("ledger.db"), &queries).is_ok_and(|found| found == expected);
+            let found = check_damage_reported(&copy);
             mattered += usize::from(!same);
             missed.extend(
                 found

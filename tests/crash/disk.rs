@@ -1,11 +1,11 @@
-//! A full disk.
+//! Tests that a full disk or a failed write loses no acknowledged record.
 
-use crate::common::{found, open};
-use crate::support::{Scratch, acknowledged, assert_holds, assert_sound, child, fill};
+use crate::common::{create_ledger, open};
+use crate::support::{ScratchDir, assert_healthy, assert_records_stored, child_command, parse_acks, populate};
 use node::{Clock, SystemClock};
 use std::process::{Command, Output};
 
-fn said(output: &Output) -> String {
+fn summarize_output(output: &Output) -> String {
     let (out, err) = (
         String::from_utf8_lossy(&output.stdout),
         String::from_utf8_lossy(&output.stderr),
@@ -14,59 +14,60 @@ fn said(output: &Output) -> String {
     format!("{}: {last} {err}", output.status)
 }
 
-/// In a namespace of its own, where a user without rights may mount too, and where nothing stays mounted.
+/// Runs a script on a 6 MiB tmpfs in its own namespace, where an unprivileged user can mount and no mount is left
+/// behind.
 #[cfg(target_os = "linux")]
-fn on_a_small_disk(script: &str, scratch: &Scratch) -> Output {
+fn run_on_small_disk(script: &str, scratch: &ScratchDir) -> Output {
     Command::new("unshare")
         .args(["--user", "--map-root-user", "--mount", "sh", "-c"])
         .arg(format!("mount -t tmpfs -o size=6m sealroad \"$1\" && {script}"))
         .arg("sh")
         .arg(scratch.path())
-        .arg(child().get_program())
+        .arg(child_command().get_program())
         .output()
         .unwrap()
 }
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_loses_nothing_and_is_left_behind() {
-    let scratch = Scratch::new("disk");
-    if !on_a_small_disk("true", &scratch).status.success() {
+fn recovers_from_full_disk_without_loss() {
+    let scratch = ScratchDir::new("disk");
+    if !run_on_small_disk("true", &scratch).status.success() {
         println!("no small disk can be mounted here: only the limit on file sizes is tested");
         return;
     }
     for point in ["BeforeBlock", "AfterBlock", "AfterVote"] {
-        let output = on_a_small_disk(&format!("exec \"$2\" full-disk \"$1\" {point}"), &scratch);
-        assert!(output.status.success(), "{}", said(&output));
-        println!("{}", said(&output));
+        let output = run_on_small_disk(&format!("exec \"$2\" full-disk \"$1\" {point}"), &scratch);
+        assert!(output.status.success(), "{}", summarize_output(&output));
+        println!("{}", summarize_output(&output));
     }
 }
 
-/// A limit on file sizes stands in for a full disk where none can be mounted: writes fail in the middle.
+/// A file size limit simulates a full disk where none can be mounted: writes fail partway.
 #[cfg(unix)]
 #[test]
-fn writes_that_fail_lose_nothing() {
-    let scratch = Scratch::new("limit");
+fn failed_writes_lose_no_acknowledged_record() {
+    let scratch = ScratchDir::new("limit");
     let ledger = scratch.join("ledger");
-    found(&ledger);
-    // In blocks of 512 bytes. The signal that comes with the error is ignored, as it is not a disk's.
+    create_ledger(&ledger);
+    // The limit is in 512-byte blocks. SIGXFSZ is ignored, since a full disk does not raise it.
     let output = Command::new("sh")
         .args([
             "-c",
             "trap '' XFSZ; ulimit -f 2500; exec \"$1\" until-refused \"$2\"",
             "sh",
         ])
-        .arg(child().get_program())
+        .arg(child_command().get_program())
         .arg(&ledger)
         .output()
         .unwrap();
-    assert!(output.status.success(), "{}", said(&output));
-    let logged = acknowledged(&String::from_utf8_lossy(&output.stdout));
-    assert!(logged.len() > 32, "{}", said(&output));
+    assert!(output.status.success(), "{}", summarize_output(&output));
+    let logged = parse_acks(&String::from_utf8_lossy(&output.stdout));
+    assert!(logged.len() > 32, "{}", summarize_output(&output));
     let opened = open(&ledger).unwrap();
-    assert_sound(&opened);
-    assert_holds(&opened, &logged);
-    fill(&opened.node, SystemClock.now(), 2, 1);
-    assert_sound(&opened);
-    println!("{} acknowledged before; {}", logged.len(), said(&output));
+    assert_healthy(&opened);
+    assert_records_stored(&opened, &logged);
+    populate(&opened.node, SystemClock.now(), 2, 1);
+    assert_healthy(&opened);
+    println!("{} acknowledged before; {}", logged.len(), summarize_output(&output));
 }

@@ -1,21 +1,23 @@
-//! `kill -9` at random moments under load.
+//! Tests that `kill -9` at random moments under load loses no acknowledged record.
 
-use crate::common::{found, open};
-use crate::support::{Chance, Scratch, acknowledged, assert_holds, assert_sound, child, long};
+use crate::common::{create_ledger, open};
+use crate::support::{
+    ScratchDir, SeededRng, assert_healthy, assert_records_stored, child_command, is_long_run, parse_acks,
+};
 use ledger::Hash;
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 use std::process::Stdio;
 
-/// At least so many acknowledgements are logged before each kill, and at most so many more.
-const LEAST: usize = 1000;
-const MORE: usize = 1500;
-/// A ledger is killed so many times before the next is founded, so that a long run does not check one ever longer ledger.
+/// Minimum number of acknowledgements before each kill, and the maximum number added at random.
+const MIN_ACKS: usize = 1000;
+const MAX_EXTRA_ACKS: usize = 1500;
+/// A new ledger is created after this many kills, so that a long run does not check an ever-growing one.
 const KILLS_PER_LEDGER: usize = 5;
 
-/// Lets a node work until `target` acknowledgements were read from its pipe, kills it there, and gives all it had acknowledged.
-fn kill_at(ledger: &Path, seed: u64, target: usize) -> Vec<Hash> {
-    let mut child = child()
+/// Kills a node after reading `target` acknowledgements from its pipe. Returns all ids that it acknowledged.
+fn kill_after_acks(ledger: &Path, seed: u64, target: usize) -> Vec<Hash> {
+    let mut child = child_command()
         .arg("load")
         .arg(ledger)
         .arg(seed.to_string())
@@ -23,39 +25,39 @@ fn kill_at(ledger: &Path, seed: u64, target: usize) -> Vec<Hash> {
         .spawn()
         .unwrap();
     let mut pipe = BufReader::new(child.stdout.take().unwrap());
-    let mut said = String::new();
+    let mut output = String::new();
     for _ in 0..target {
-        let read = pipe.read_line(&mut said).unwrap();
+        let read = pipe.read_line(&mut output).unwrap();
         assert!(read > 0, "the node ended on its own: {:?}", child.wait());
     }
     child.kill().unwrap();
-    // What it said before it died is acknowledged all the same.
-    pipe.read_to_string(&mut said).unwrap();
+    // Output written before the process died also counts as acknowledged.
+    pipe.read_to_string(&mut output).unwrap();
     let ended = child.wait().unwrap();
     assert!(!ended.success(), "the node was not killed but ended");
-    acknowledged(&said)
+    parse_acks(&output)
 }
 
 #[test]
-fn nothing_acknowledged_is_lost_when_the_process_is_killed() {
-    let mut chance = Chance::new("kill");
-    let kills = if long() { 100 } else { 5 };
+fn kill_loses_no_acknowledged_record() {
+    let mut rng = SeededRng::new("kill");
+    let kills = if is_long_run() { 100 } else { 5 };
     let mut count = 0;
     let mut survived = 0;
     while survived < kills {
-        let scratch = Scratch::new("kill");
+        let scratch = ScratchDir::new("kill");
         let ledger = scratch.join("ledger");
-        found(&ledger);
+        create_ledger(&ledger);
         let mut logged = Vec::new();
         for _ in 0..KILLS_PER_LEDGER.min(kills - survived) {
-            let target = LEAST + chance.below(MORE);
-            let ids = kill_at(&ledger, chance.next(), target);
+            let target = MIN_ACKS + rng.below(MAX_EXTRA_ACKS);
+            let ids = kill_after_acks(&ledger, rng.next_u64(), target);
             assert!(ids.len() >= target);
             count += ids.len();
             logged.extend(ids);
             let opened = open(&ledger).unwrap();
-            assert_sound(&opened);
-            assert_holds(&opened, &logged);
+            assert_healthy(&opened);
+            assert_records_stored(&opened, &logged);
             survived += 1;
         }
     }

@@ -1,9 +1,9 @@
-//! What opens a folder, and what does not.
+//! Tests the conditions for opening a data folder: passphrase, folder lock, vote key and format version.
 
-use crate::common::{found, genesis, open, vote_key};
-use crate::support::{Scratch, assert_sound, fill};
+use crate::common::{create_ledger, genesis, open, vote_key};
+use crate::support::{ScratchDir, assert_healthy, populate};
 use ledger::Clock as GenesisClock;
-use node::{Clock, DataFolder, Desk, Halt, KeyLock, KeyState, Keystore, Node, NodeError, SystemClock};
+use node::{Clock, DataFolder, Halt, KeyLock, KeyState, Keystore, LocalStore, Node, NodeError, SystemClock};
 use rusqlite::Connection;
 use std::path::Path;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ fn passphrase(text: &str) -> KeyLock {
     KeyLock::Passphrase(text.to_owned())
 }
 
-fn error<T>(result: Result<T, NodeError>) -> NodeError {
+fn expect_error<T>(result: Result<T, NodeError>) -> NodeError {
     match result {
         Ok(_) => panic!("it opened"),
         Err(error) => error,
@@ -20,46 +20,52 @@ fn error<T>(result: Result<T, NodeError>) -> NodeError {
 }
 
 #[test]
-fn keys_open_by_their_passphrase_only() {
-    let scratch = Scratch::new("keys");
+fn keystore_opens_only_with_its_passphrase() {
+    let scratch = ScratchDir::new("keys");
     let folder = DataFolder::open(scratch.path()).unwrap();
     let right = passphrase("corner boards in place");
     assert_eq!(Keystore::state(&folder), KeyState::None);
-    assert!(matches!(error(Keystore::open(&folder, &right)), NodeError::NoKeys(_)));
+    assert!(matches!(
+        expect_error(Keystore::open(&folder, &right)),
+        NodeError::NoKeys(_)
+    ));
     let short = Keystore::create(&folder, &passphrase("seven77"));
-    assert!(matches!(error(short), NodeError::PassphraseTooShort));
+    assert!(matches!(expect_error(short), NodeError::PassphraseTooShort));
     let mut keys = Keystore::create(&folder, &right).unwrap();
-    let public = keys.make("vote").unwrap();
+    let public = keys.get_or_create("vote").unwrap();
     drop(keys);
     assert_eq!(Keystore::state(&folder), KeyState::Locked);
     assert!(matches!(
-        error(Keystore::create(&folder, &right)),
+        expect_error(Keystore::create(&folder, &right)),
         NodeError::KeysExist(_)
     ));
     let wrong = Keystore::open(&folder, &passphrase("corner boards in plaice"));
-    assert!(matches!(error(wrong), NodeError::WrongPassphrase));
+    assert!(matches!(expect_error(wrong), NodeError::WrongPassphrase));
     let keys = Keystore::open(&folder, &right).unwrap();
     assert_eq!(keys.get("vote").unwrap().public(), public);
 }
 
 #[test]
-fn a_damaged_key_file_gives_no_keys() {
-    let scratch = Scratch::new("bad-keys");
+fn damaged_keystore_yields_no_keys() {
+    let scratch = ScratchDir::new("bad-keys");
     let folder = DataFolder::open(scratch.path()).unwrap();
     let right = passphrase("wrapped and strapped");
-    Keystore::create(&folder, &right).unwrap().make("vote").unwrap();
+    Keystore::create(&folder, &right)
+        .unwrap()
+        .get_or_create("vote")
+        .unwrap();
     let file = scratch.join("keys.sealed");
-    let whole = std::fs::read_to_string(&file).unwrap();
+    let intact = std::fs::read_to_string(&file).unwrap();
     let changed = |field: &str, value: &dyn Fn(&str) -> String| {
-        let mut json: serde_json::Value = serde_json::from_str(&whole).unwrap();
+        let mut json: serde_json::Value = serde_json::from_str(&intact).unwrap();
         let place = json.pointer_mut(field).unwrap();
         *place = value(place.as_str().unwrap()).into();
         json.to_string()
     };
-    // The first digit, another one.
+    // Changes the first hex digit.
     let flip = |text: &str| format!("{}{}", if text.starts_with('0') { '1' } else { '0' }, &text[1..]);
     let damaged = [
-        ("cut off", whole[..whole.len() / 2].to_owned()),
+        ("cut off", intact[..intact.len() / 2].to_owned()),
         ("empty", String::new()),
         (
             "of another form",
@@ -69,7 +75,7 @@ fn a_damaged_key_file_gives_no_keys() {
     ];
     for (how, text) in damaged {
         std::fs::write(&file, text).unwrap();
-        let error = error(Keystore::open(&folder, &right));
+        let error = expect_error(Keystore::open(&folder, &right));
         assert!(
             matches!(
                 error,
@@ -87,28 +93,28 @@ fn a_damaged_key_file_gives_no_keys() {
             "{how}: keys would be overwritten"
         );
     }
-    // The cipher cannot tell these from a wrong passphrase.
+    // The cipher cannot distinguish these from a wrong passphrase.
     for field in ["/sealed", "/nonce", "/header/salt"] {
         std::fs::write(&file, changed(field, &flip)).unwrap();
-        let error = error(Keystore::open(&folder, &right));
+        let error = expect_error(Keystore::open(&folder, &right));
         assert!(matches!(error, NodeError::WrongPassphrase), "{field}: {error:?}");
     }
-    std::fs::write(&file, &whole).unwrap();
+    std::fs::write(&file, &intact).unwrap();
     assert_eq!(Keystore::open(&folder, &right).unwrap().names(), ["vote"]);
 }
 
 #[test]
-fn a_folder_is_open_once() {
-    let scratch = Scratch::new("in-use");
+fn data_folder_is_locked_exclusively() {
+    let scratch = ScratchDir::new("in-use");
     let ledger = scratch.join("ledger");
     let empty = DataFolder::open(&ledger).unwrap();
     assert!(!empty.has_ledger());
     let none = Node::open(&empty, Some(vote_key()), Arc::new(SystemClock));
-    assert!(matches!(error(none), NodeError::NoLedger(_)));
+    assert!(matches!(expect_error(none), NodeError::NoLedger(_)));
     drop(empty);
-    found(&ledger);
+    create_ledger(&ledger);
     let folder = DataFolder::open(&ledger).unwrap();
-    match error(DataFolder::open(&ledger)) {
+    match expect_error(DataFolder::open(&ledger)) {
         NodeError::InUse { pid, folder: held } => {
             assert_eq!(pid, std::process::id());
             assert_eq!(held, ledger);
@@ -116,19 +122,19 @@ fn a_folder_is_open_once() {
         other => panic!("{other:?}"),
     }
     let again = genesis(GenesisClock::System, SystemClock.now());
-    let again = Node::found(&folder, &again, vote_key(), Arc::new(SystemClock));
-    assert!(matches!(error(again), NodeError::LedgerExists(_)));
+    let again = Node::create(&folder, &again, vote_key(), Arc::new(SystemClock));
+    assert!(matches!(expect_error(again), NodeError::LedgerExists(_)));
     drop(folder);
-    assert_sound(&open(&ledger).unwrap());
+    assert_healthy(&open(&ledger).unwrap());
 }
 
 #[test]
-fn without_its_key_a_node_reads_only() {
-    let scratch = Scratch::new("no-key");
+fn node_without_vote_key_is_read_only() {
+    let scratch = ScratchDir::new("no-key");
     let ledger = scratch.join("ledger");
-    found(&ledger);
+    create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
-    let logged = fill(&opened.node, SystemClock.now(), 1, 1);
+    let logged = populate(&opened.node, SystemClock.now(), 1, 1);
     drop(opened);
     let folder = DataFolder::open(&ledger).unwrap();
     let node = Node::open(&folder, None, Arc::new(SystemClock)).unwrap();
@@ -136,22 +142,22 @@ fn without_its_key_a_node_reads_only() {
     assert!(node.record(&logged[0]).unwrap().is_some());
 }
 
-fn set_form(file: &Path, form: i64) {
+fn set_format_version(file: &Path, version: i64) {
     let connection = Connection::open(file).unwrap();
-    connection.pragma_update(None, "user_version", form).unwrap();
+    connection.pragma_update(None, "user_version", version).unwrap();
 }
 
 #[test]
-fn a_newer_form_is_left_alone() {
-    let scratch = Scratch::new("newer");
+fn newer_format_is_refused_and_left_unchanged() {
+    let scratch = ScratchDir::new("newer");
     let ledger = scratch.join("ledger");
-    found(&ledger);
+    create_ledger(&ledger);
     // Without a block no rule set is in force, and the ledger keeps the format of its tables.
     for (name, known, written) in [("ledger.db", 7, 6), ("votes.db", 2, 2)] {
         let file = ledger.join(name);
-        set_form(&file, 99);
+        set_format_version(&file, 99);
         let before = std::fs::read(&file).unwrap();
-        match error(open(&ledger)) {
+        match expect_error(open(&ledger)) {
             NodeError::TooNew {
                 file,
                 found: 99,
@@ -160,36 +166,36 @@ fn a_newer_form_is_left_alone() {
             other => panic!("{name}: {other:?}"),
         }
         assert_eq!(std::fs::read(&file).unwrap(), before, "{name} was changed");
-        set_form(&file, written);
+        set_format_version(&file, written);
     }
-    assert_sound(&open(&ledger).unwrap());
+    assert_healthy(&open(&ledger).unwrap());
     let folder = DataFolder::open(&ledger).unwrap();
-    drop(Desk::open(&folder).unwrap());
-    set_form(&ledger.join("desk.db"), 2);
-    let desk = Desk::open(&folder).err();
-    assert!(matches!(desk, Some(NodeError::TooNew { file: "desk.db", .. })));
+    drop(LocalStore::open(&folder).unwrap());
+    set_format_version(&ledger.join("desk.db"), 2);
+    let local_store = LocalStore::open(&folder).err();
+    assert!(matches!(local_store, Some(NodeError::TooNew { file: "desk.db", .. })));
 }
 
 #[test]
-fn whoever_only_looked_keeps_nobody_out() {
-    let scratch = Scratch::new("looked");
-    // In some of the rounds the folder is still held when it is asked for.
+fn brief_lock_holder_does_not_block_startup() {
+    let scratch = ScratchDir::new("looked");
+    // In some iterations the folder is still locked when the second thread opens it.
     for _ in 0..50 {
-        let looking = DataFolder::open(scratch.path()).unwrap();
-        let (asks, asked) = std::sync::mpsc::channel();
+        let brief_lock = DataFolder::open(scratch.path()).unwrap();
+        let (sender, receiver) = std::sync::mpsc::channel();
         let path = scratch.path().to_owned();
         let starting = std::thread::spawn(move || {
-            asks.send(()).unwrap();
+            sender.send(()).unwrap();
             DataFolder::open(path).map(drop)
         });
-        asked.recv().unwrap();
-        drop(looking);
+        receiver.recv().unwrap();
+        drop(brief_lock);
         starting.join().unwrap().unwrap();
     }
     let running = DataFolder::open(scratch.path()).unwrap();
     running.announce("http://127.0.0.1:9", "token").unwrap();
     assert!(matches!(
-        error(DataFolder::open(scratch.path())),
+        expect_error(DataFolder::open(scratch.path())),
         NodeError::InUse { .. }
     ));
 }

@@ -1,6 +1,8 @@
-//! That a node keeps what it acknowledged: killed, out of disk, restored, damaged, or with a clock that goes wrong.
+//! Crash and durability tests: a node retains acknowledged records through kills, a full disk, restores, corruption and
+//! clock changes.
 //!
-//! `SEALROAD_LONG=1` kills a hundred times and damages more places. Chances print their seed; `SEALROAD_SEED` repeats them.
+//! `SEALROAD_LONG=1` kills a hundred times and corrupts more places. Randomised tests print their seed; `SEALROAD_SEED`
+//! reproduces a run.
 
 mod backups;
 mod clock;

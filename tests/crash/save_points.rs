@@ -1,7 +1,9 @@
-//! A stop before and after each save.
+//! Tests recovery from a crash before and after each write of a block commit.
 
-use crate::common::{found, open};
-use crate::support::{Scratch, acknowledged, ask, assert_holds, assert_sound, child, fill};
+use crate::common::{create_ledger, open};
+use crate::support::{
+    ScratchDir, assert_healthy, assert_records_stored, child_command, parse_acks, populate, query_rows,
+};
 use ledger::Hash;
 use node::{Clock, SavePoint, SystemClock};
 use rusqlite::types::Value;
@@ -14,20 +16,20 @@ const POINTS: [SavePoint; 4] = [
     SavePoint::AfterVote,
     SavePoint::AfterCertificate,
 ];
-/// Stopped at these blocks, counted from each start, one after another on the same ledger.
+/// Blocks at which the node aborts, counted from each start, in successive runs on the same ledger.
 const BLOCKS: [u64; 5] = [1, 2, 4, 1, 7];
 
 type Rows = BTreeMap<i64, Vec<Value>>;
 
 /// Block ids with certificates, and votes, by height.
 #[derive(Debug)]
-struct Written {
+struct DiskState {
     blocks: Rows,
     votes: Rows,
 }
 
-fn by_height(file: &Path, sql: &str) -> Rows {
-    let rows = ask(file, sql).unwrap().into_iter();
+fn rows_by_height(file: &Path, sql: &str) -> Rows {
+    let rows = query_rows(file, sql).unwrap().into_iter();
     rows.map(|mut row| match row.remove(0) {
         Value::Integer(height) => (height, row),
         other => panic!("{other:?} is no height"),
@@ -35,19 +37,19 @@ fn by_height(file: &Path, sql: &str) -> Rows {
     .collect()
 }
 
-fn written(ledger: &Path) -> Written {
-    Written {
-        blocks: by_height(&ledger.join("ledger.db"), "SELECT height, id, certificate FROM blocks"),
-        votes: by_height(
+fn read_disk_state(ledger: &Path) -> DiskState {
+    DiskState {
+        blocks: rows_by_height(&ledger.join("ledger.db"), "SELECT height, id, certificate FROM blocks"),
+        votes: rows_by_height(
             &ledger.join("votes.db"),
             "SELECT height, block, signature, round FROM votes",
         ),
     }
 }
 
-/// Stops a node at a save point; gives what it had acknowledged.
-fn stop_at(ledger: &Path, seed: u64, point: SavePoint, block: u64) -> Vec<Hash> {
-    let output = child()
+/// Aborts a node at a save point and returns the ids that it had acknowledged.
+fn abort_at(ledger: &Path, seed: u64, point: SavePoint, block: u64) -> Vec<Hash> {
+    let output = child_command()
         .arg("stop")
         .arg(ledger)
         .args([seed.to_string(), format!("{point:?}"), block.to_string()])
@@ -56,19 +58,19 @@ fn stop_at(ledger: &Path, seed: u64, point: SavePoint, block: u64) -> Vec<Hash> 
     #[cfg(unix)]
     {
         use std::os::unix::process::ExitStatusExt;
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.signal(), Some(6), "not an abort: {said}");
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.signal(), Some(6), "not an abort: {stderr}");
     }
     assert!(!output.status.success());
-    acknowledged(&String::from_utf8(output.stdout).unwrap())
+    parse_acks(&String::from_utf8(output.stdout).unwrap())
 }
 
-/// That the stop left just what the save point promises. `before` is the newest height at the start.
-fn assert_stopped(left: &Written, point: SavePoint, before: i64, block: u64) {
-    let newest = left.blocks.keys().last().copied().unwrap_or(0);
+/// Asserts that the disk holds exactly what the save point guarantees. `before` is the latest height at the start.
+fn assert_state_at_save_point(after_crash: &DiskState, point: SavePoint, before: i64, block: u64) {
+    let newest = after_crash.blocks.keys().last().copied().unwrap_or(0);
     let reached = before + i64::try_from(block).unwrap();
-    let certified = left.blocks.get(&newest).is_none_or(|row| row[1] != Value::Null);
-    let voted = left.votes.contains_key(&newest) || newest == 0;
+    let certified = after_crash.blocks.get(&newest).is_none_or(|row| row[1] != Value::Null);
+    let voted = after_crash.votes.contains_key(&newest) || newest == 0;
     let expected = match point {
         SavePoint::BeforeBlock => (reached - 1, true, true),
         SavePoint::AfterBlock => (reached, false, false),
@@ -78,8 +80,8 @@ fn assert_stopped(left: &Written, point: SavePoint, before: i64, block: u64) {
     assert_eq!((newest, voted, certified), expected, "{point:?} at block {block}");
 }
 
-/// That nothing said before was said differently later.
-fn assert_kept(earlier: &Written, later: &Written) {
+/// Asserts that no earlier vote, block or certificate was replaced.
+fn assert_not_rewritten(earlier: &DiskState, later: &DiskState) {
     for (height, vote) in &earlier.votes {
         assert_eq!(later.votes.get(height), Some(vote), "another vote at height {height}");
     }
@@ -98,35 +100,35 @@ fn assert_kept(earlier: &Written, later: &Written) {
     }
 }
 
-fn stops_at(point: SavePoint) {
-    let scratch = Scratch::new("save-point");
+fn check_recovery_at(point: SavePoint) {
+    let scratch = ScratchDir::new("save-point");
     let ledger = scratch.join("ledger");
-    found(&ledger);
+    create_ledger(&ledger);
     let mut logged = Vec::new();
     for (seed, block) in (1..).zip(BLOCKS) {
-        let before = written(&ledger);
+        let before = read_disk_state(&ledger);
         let newest = before.blocks.keys().last().copied().unwrap_or(0);
-        logged.extend(stop_at(&ledger, seed, point, block));
-        let left = written(&ledger);
-        assert_stopped(&left, point, newest, block);
-        assert_kept(&before, &left);
+        logged.extend(abort_at(&ledger, seed, point, block));
+        let after_crash = read_disk_state(&ledger);
+        assert_state_at_save_point(&after_crash, point, newest, block);
+        assert_not_rewritten(&before, &after_crash);
         let report = node::fsck(&ledger).unwrap();
         assert!(report.clean, "{point:?} at block {block}: {:?}", report.faults);
 
         let opened = open(&ledger).unwrap();
-        assert_sound(&opened);
-        assert_holds(&opened, &logged);
-        logged.extend(fill(&opened.node, SystemClock.now(), 100 + seed, 1));
-        assert_sound(&opened);
+        assert_healthy(&opened);
+        assert_records_stored(&opened, &logged);
+        logged.extend(populate(&opened.node, SystemClock.now(), 100 + seed, 1));
+        assert_healthy(&opened);
         drop(opened);
-        assert_kept(&left, &written(&ledger));
+        assert_not_rewritten(&after_crash, &read_disk_state(&ledger));
     }
 }
 
 #[test]
-fn a_stop_at_any_save_is_survived() {
+fn recovers_from_crash_at_every_save_point() {
     for point in POINTS {
-        stops_at(point);
+        check_recovery_at(point);
     }
     println!("{} stops at save points survived", POINTS.len() * BLOCKS.len());
 }

@@ -1,6 +1,6 @@
-//! Scratch folders, chances that can be repeated, and what the databases hold.
+//! Crash test helpers: temporary folders, a seeded random generator, assertions and SQLite queries.
 
-use crate::common::{Load, Opened, confirmed};
+use crate::common::{LoadGenerator, OpenLedger, confirmed_ids};
 use ledger::{Hash, Time};
 use node::Node;
 use rusqlite::Connection;
@@ -8,10 +8,10 @@ use rusqlite::types::Value;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// A folder that is removed at the end, whatever the end.
-pub struct Scratch(PathBuf);
+/// A temporary folder that is removed on drop.
+pub struct ScratchDir(PathBuf);
 
-impl Scratch {
+impl ScratchDir {
     pub fn new(name: &str) -> Self {
         let path = std::env::temp_dir().join(format!("sealroad-crash-{name}-{}", Hash(node::random().unwrap())));
         std::fs::create_dir_all(&path).unwrap();
@@ -27,31 +27,31 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for ScratchDir {
     fn drop(&mut self) {
         let _left = std::fs::remove_dir_all(&self.0);
     }
 }
 
 /// The child process of these tests.
-pub fn child() -> Command {
+pub fn child_command() -> Command {
     Command::new(env!("CARGO_BIN_EXE_sealroad-crash-child"))
 }
 
-/// Is the long run wanted?
-pub fn long() -> bool {
+/// Whether `SEALROAD_LONG=1` requests the long run.
+pub fn is_long_run() -> bool {
     std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1")
 }
 
-/// Chances that follow from a seed (SplitMix64; Steele, Lea, Flood 2014).
-pub struct Chance(u64);
+/// A seeded random generator (SplitMix64; Steele, Lea, Flood 2014).
+pub struct SeededRng(u64);
 
-impl Chance {
-    /// The seed is printed. `SEALROAD_SEED` sets it; without, the normal run always takes the same and the long run a new one.
+impl SeededRng {
+    /// Prints the seed. `SEALROAD_SEED` sets it; otherwise a normal run uses a fixed seed and a long run a random one.
     pub fn new(test: &str) -> Self {
         let wanted = std::env::var("SEALROAD_SEED").ok().and_then(|text| text.parse().ok());
         let seed = wanted.unwrap_or_else(|| {
-            if long() {
+            if is_long_run() {
                 u64::from_le_bytes(node::random().unwrap())
             } else {
                 1
@@ -61,7 +61,7 @@ impl Chance {
         Self(seed)
     }
 
-    pub fn next(&mut self) -> u64 {
+    pub fn next_u64(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -70,21 +70,21 @@ impl Chance {
     }
 
     pub fn below(&mut self, end: usize) -> usize {
-        usize::try_from(self.next() % u64::try_from(end).unwrap()).unwrap()
+        usize::try_from(self.next_u64() % u64::try_from(end).unwrap()).unwrap()
     }
 }
 
-/// Acknowledged ids in what a child said. A last line that the kill cut off is no acknowledgement.
-pub fn acknowledged(said: &str) -> Vec<Hash> {
-    let whole = said.split_inclusive('\n').filter(|line| line.ends_with('\n'));
-    whole
+/// Parses the acknowledged ids from a child's output, ignoring a last line truncated by the kill.
+pub fn parse_acks(output: &str) -> Vec<Hash> {
+    let complete_lines = output.split_inclusive('\n').filter(|line| line.ends_with('\n'));
+    complete_lines
         .filter_map(|line| line.strip_prefix("ack "))
         .map(|id| id.trim_end().parse().unwrap())
         .collect()
 }
 
-/// That the ledger is in order, may confirm, and has its newest block certified.
-pub fn assert_sound(opened: &Opened) {
+/// Asserts that the ledger passes fsck, is not halted, and has a certificate for its latest block.
+pub fn assert_healthy(opened: &OpenLedger) {
     let report = opened.node.fsck().unwrap();
     assert!(report.clean, "fsck: {:?}", report.faults);
     assert_eq!(opened.node.halted(), None);
@@ -95,8 +95,8 @@ pub fn assert_sound(opened: &Opened) {
     }
 }
 
-/// That everything acknowledged is there.
-pub fn assert_holds(opened: &Opened, acknowledged: &[Hash]) {
+/// Asserts that every acknowledged record is in a certified block.
+pub fn assert_records_stored(opened: &OpenLedger, acknowledged: &[Hash]) {
     for id in acknowledged {
         let stored = opened.node.record(id).unwrap();
         let stored = stored.unwrap_or_else(|| panic!("acknowledged record {id} is missing"));
@@ -105,8 +105,8 @@ pub fn assert_holds(opened: &Opened, acknowledged: &[Hash]) {
     }
 }
 
-/// All rows a question gives.
-pub fn ask(file: &Path, sql: &str) -> rusqlite::Result<Vec<Vec<Value>>> {
+/// Returns all rows of a query.
+pub fn query_rows(file: &Path, sql: &str) -> rusqlite::Result<Vec<Vec<Value>>> {
     let connection = Connection::open(file)?;
     let mut statement = connection.prepare(sql)?;
     let columns = statement.column_count();
@@ -114,22 +114,22 @@ pub fn ask(file: &Path, sql: &str) -> rusqlite::Result<Vec<Vec<Value>>> {
     rows.collect()
 }
 
-/// Tables of a database that somebody made on purpose.
-pub fn tables(file: &Path) -> rusqlite::Result<Vec<String>> {
-    let names = ask(
+/// Names of the tables in a database's schema.
+pub fn table_names(file: &Path) -> rusqlite::Result<Vec<String>> {
+    let names = query_rows(
         file,
         "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name",
     )?;
-    Ok(names.into_iter().filter_map(|row| text(&row[0])).collect())
+    Ok(names.into_iter().filter_map(|row| as_text(&row[0])).collect())
 }
 
 /// Columns of a table.
-pub fn columns(file: &Path, table: &str) -> rusqlite::Result<Vec<String>> {
-    let rows = ask(file, &format!("SELECT name FROM pragma_table_info('{table}')"))?;
-    Ok(rows.into_iter().filter_map(|row| text(&row[0])).collect())
+pub fn column_names(file: &Path, table: &str) -> rusqlite::Result<Vec<String>> {
+    let rows = query_rows(file, &format!("SELECT name FROM pragma_table_info('{table}')"))?;
+    Ok(rows.into_iter().filter_map(|row| as_text(&row[0])).collect())
 }
 
-pub fn text(value: &Value) -> Option<String> {
+pub fn as_text(value: &Value) -> Option<String> {
     match value {
         Value::Text(text) => Some(text.clone()),
         _ => None,
@@ -147,15 +147,15 @@ pub fn copy_folder(from: &Path, to: &Path) {
     }
 }
 
-/// Founding and some shipments, each batch a block of its own; gives the ids of what was acknowledged.
-pub fn fill(node: &Node, start: Time, seed: u64, shipments: usize) -> Vec<Hash> {
-    let mut load = Load::new(node.network(), start, seed);
+/// Submits the setup batches and some shipments, one block per batch. Returns the acknowledged ids.
+pub fn populate(node: &Node, start: Time, seed: u64, shipments: usize) -> Vec<Hash> {
+    let mut load = LoadGenerator::new(node.network(), start, seed);
     let mut acknowledged = Vec::new();
-    for batch in load.founding() {
-        acknowledged.extend(confirmed(&node.submit(batch).unwrap()));
+    for batch in load.setup_batches() {
+        acknowledged.extend(confirmed_ids(&node.submit(batch).unwrap()));
     }
     for _ in 0..shipments {
-        acknowledged.extend(confirmed(&node.submit(load.shipments(1)).unwrap()));
+        acknowledged.extend(confirmed_ids(&node.submit(load.shipments(1)).unwrap()));
     }
     acknowledged
 }

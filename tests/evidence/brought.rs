@@ -1,48 +1,48 @@
-//! A record that was first made on another ledger: every verifier takes evidence with it as any other.
+//! Tests that all verifiers accept evidence containing a record migrated from another ledger.
 
-use crate::{Case, python, rust, typescript, unlisted};
+use crate::{VerifyCase, verify_in_python, verify_in_rust, verify_in_typescript, without_checks};
 use app::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Subject;
 use serde_json::{Value, json};
 
-/// A folder that is deleted at the end.
-struct Folder(std::path::PathBuf);
+/// A temporary folder that is removed on drop.
+struct ScratchDir(std::path::PathBuf);
 
-impl Drop for Folder {
+impl Drop for ScratchDir {
     fn drop(&mut self) {
         std::fs::remove_dir_all(&self.0).unwrap_or_default();
     }
 }
 
 #[test]
-fn evidence_with_a_record_that_was_brought_is_accepted_by_all() {
+fn all_verifiers_accept_migrated_record() {
     let name = format!("sealroad-brought-{}", std::process::id());
-    let folder = Folder(std::env::temp_dir().join(name));
+    let folder = ScratchDir(std::env::temp_dir().join(name));
     let options = Options {
         data: Some(folder.0.join("ledger")),
     };
     let app = App::open(options).unwrap();
-    let ask = |request: Value| {
+    let call = |request: Value| {
         app.call(request.clone())
             .unwrap_or_else(|error| panic!("{request}: {error}"))
     };
     let profile = json!({ "name": { "en": "Firm" }, "country": "DE", "identifiers": [], "roles": ["exporter"] });
-    let session = ask(json!({ "call": "set-up", "profile": profile, "passphrase": "correct horse" }));
+    let session = call(json!({ "call": "set-up", "profile": profile, "passphrase": "correct horse" }));
     let hash = |digit: &str| digit.repeat(64);
-    let brought = json!({
+    let provenance = json!({
         "evidence": hash("a"), "network": hash("b"), "record": hash("c"), "time": "2026-01-01T08:00:00.000Z",
     });
-    let body = json!({ "number": "P-1", "name": { "en": "Cover" }, "unit": "H87", "brought": brought });
+    let body = json!({ "number": "P-1", "name": { "en": "Cover" }, "unit": "H87", "brought": provenance });
     let payload = json!({ "kind": "supply-chain.product-defined.1", "body": body });
-    let review = ask(json!({ "call": "review", "payloads": [payload] }));
+    let review = call(json!({ "call": "review", "payloads": [payload] }));
     assert_eq!(review["problems"], json!([]));
-    ask(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     let party = session["party"].as_str().unwrap().parse().unwrap();
     let subject = Subject::owned("product", &party, "P-1").unwrap().to_string();
     let export = |subject: Option<&str>, kind: &str| {
-        let file = ask(json!({ "call": "export", "subject": subject, "record": null, "as": kind }));
+        let file = call(json!({ "call": "export", "subject": subject, "record": null, "as": kind }));
         STANDARD.decode(file["content"].as_str().unwrap()).unwrap()
     };
     let (evidence, anchor) = (export(Some(&subject), "evidence"), export(None, "anchor"));
@@ -50,13 +50,13 @@ fn evidence_with_a_record_that_was_brought_is_accepted_by_all() {
     let [file, anchor_file] = ["evidence.json", "anchor.json"].map(|name| folder.0.join(name));
     std::fs::write(&file, &evidence).unwrap();
     std::fs::write(&anchor_file, &anchor).unwrap();
-    let cases = [Case {
+    let cases = [VerifyCase {
         file,
         anchor: Some(anchor_file),
         not_before: None,
     }];
-    let ours = [rust(&evidence, Some(&anchor), None)];
-    assert_eq!(ours[0]["verdict"], "accepted");
-    assert_eq!(typescript(&cases), ours);
-    assert_eq!(python(&cases), unlisted(&ours));
+    let rust_reports = [verify_in_rust(&evidence, Some(&anchor), None)];
+    assert_eq!(rust_reports[0]["verdict"], "accepted");
+    assert_eq!(verify_in_typescript(&cases), rust_reports);
+    assert_eq!(verify_in_python(&cases), without_checks(&rust_reports));
 }

@@ -1,4 +1,4 @@
-//! Chromium without a screen, as WebDriver drives it.
+//! Drives headless Chromium through WebDriver.
 
 use std::error::Error;
 use std::fs;
@@ -11,14 +11,14 @@ use fantoccini::elements::Element;
 use fantoccini::{Client, ClientBuilder, Locator};
 use serde_json::{Value, json};
 
-use crate::processes::Group;
+use crate::processes::ProcessGroup;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-/// How long a reader would wait before calling it broken.
-const PATIENCE: Duration = Duration::from_secs(20);
+/// How long to wait for an element before failing.
+const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// No sandbox, because root has none in a container; nothing that would speak to the net by itself.
+/// No sandbox, which is unavailable to root in a container, and no background network access.
 const FLAGS: [&str; 10] = [
     "--headless",
     "--no-sandbox",
@@ -32,10 +32,10 @@ const FLAGS: [&str; 10] = [
     "--window-size=1000,1400",
 ];
 
-/// A browser of its own, with a profile that nobody used before.
+/// A browser instance with a fresh profile.
 pub struct Chromium {
     page: Client,
-    _driver: Group,
+    _driver: ProcessGroup,
 }
 
 impl Chromium {
@@ -44,16 +44,16 @@ impl Chromium {
         Self::open_with(file, profile, json!({})).await
     }
 
-    /// As `open`, on the screen of a small phone.
+    /// Like `open`, but emulates the screen of a small phone.
     #[allow(dead_code, reason = "only the window's tests use it")]
-    pub async fn open_on_a_phone(file: &Path, profile: &Path) -> Result<Self> {
+    pub async fn open_mobile(file: &Path, profile: &Path) -> Result<Self> {
         let metrics = json!({"width": 375, "height": 667, "pixelRatio": 2, "touch": false});
         Self::open_with(file, profile, json!({"mobileEmulation": {"deviceMetrics": metrics}})).await
     }
 
     async fn open_with(file: &Path, profile: &Path, mut options: Value) -> Result<Self> {
         fs::create_dir_all(profile)?;
-        let mut driver = Group::start(
+        let mut driver = ProcessGroup::start(
             Command::new("chromedriver")
                 .arg("--port=0")
                 .env("XDG_CONFIG_HOME", profile)
@@ -61,7 +61,7 @@ impl Chromium {
                 .stdout(Stdio::piped())
                 .stderr(Stdio::null()),
         )?;
-        let port = port(&mut driver)?;
+        let port = read_port(&mut driver)?;
         let own = format!("--user-data-dir={}", profile.join("browser").display());
         let mut flags: Vec<&str> = FLAGS.to_vec();
         flags.push(&own);
@@ -78,14 +78,14 @@ impl Chromium {
         Ok(Self { page, _driver: driver })
     }
 
-    /// Waits until a part is there.
+    /// Waits for an element that matches the selector.
     pub async fn find(&self, selector: &str) -> Result<Element> {
-        let found = self.page.wait().at_most(PATIENCE);
+        let found = self.page.wait().at_most(WAIT_TIMEOUT);
         let found = found.for_element(Locator::Css(selector)).await;
         Ok(found.map_err(|error| format!("no {selector} on the page: {error}"))?)
     }
 
-    /// How many parts of the page fit the selector at this moment.
+    /// Counts the elements that currently match the selector.
     pub async fn count(&self, selector: &str) -> Result<usize> {
         Ok(self.page.find_all(Locator::Css(selector)).await?.len())
     }
@@ -95,47 +95,47 @@ impl Chromium {
         Ok(text.unwrap_or_default())
     }
 
-    /// Gives a file to the picker that stands beside a button.
-    pub async fn give(&self, button: &str, file: &Path) -> Result<()> {
+    /// Selects a file in the file input next to a button.
+    pub async fn upload(&self, button: &str, file: &Path) -> Result<()> {
         let picker = self.find(&format!("span:has(> #{button}) > input[type=file]")).await?;
         let path = file.to_str().ok_or("the path is no text")?;
         Ok(picker.send_keys(path).await?)
     }
 
-    pub async fn choose(&self, selector: &str, value: &str) -> Result<()> {
+    pub async fn select_option(&self, selector: &str, value: &str) -> Result<()> {
         Ok(self.find(selector).await?.select_by_value(value).await?)
     }
 
-    /// Waits until a fact of the verdict has these words.
-    pub async fn fact(&self, words: &str) -> Result<()> {
-        let place = format!("//dd[text()='{words}']");
-        let found = self.page.wait().at_most(PATIENCE);
-        let found = found.for_element(Locator::XPath(&place)).await;
-        found.map_err(|error| format!("no verdict on {words}: {error}"))?;
+    /// Waits until the verdict lists a fact with this text.
+    pub async fn wait_for_fact(&self, text: &str) -> Result<()> {
+        let xpath = format!("//dd[text()='{text}']");
+        let found = self.page.wait().at_most(WAIT_TIMEOUT);
+        let found = found.for_element(Locator::XPath(&xpath)).await;
+        found.map_err(|error| format!("no verdict on {text}: {error}"))?;
         Ok(())
     }
 
-    pub async fn run(&self, script: &str) -> Result<Value> {
+    pub async fn run_script(&self, script: &str) -> Result<Value> {
         Ok(self.page.execute(script, Vec::new()).await?)
     }
 
-    /// Writes a picture to `target/show/02/NAME.png`.
-    pub async fn picture(&self, name: &str) -> Result<()> {
+    /// Writes a screenshot to `target/show/02/NAME.png`.
+    pub async fn save_screenshot(&self, name: &str) -> Result<()> {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("../show/02");
         fs::create_dir_all(&folder)?;
         let picture = self.page.screenshot().await?;
         Ok(fs::write(folder.join(format!("{name}.png")), picture)?)
     }
 
-    /// Ends the browser; the driver ends with this value.
+    /// Closes the browser; the driver process exits when this value is dropped.
     pub async fn close(self) -> Result<()> {
         Ok(self.page.clone().close().await?)
     }
 }
 
-/// The driver chooses a free port and says so: `ChromeDriver was started successfully on port 38123.`
-fn port(driver: &mut Group) -> Result<u16> {
-    for line in BufReader::new(driver.output()?).lines() {
+/// Parses the port that the driver chose from its output: `ChromeDriver was started successfully on port 38123.`
+fn read_port(driver: &mut ProcessGroup) -> Result<u16> {
+    for line in BufReader::new(driver.take_stdout()?).lines() {
         let line = line?;
         if let Some((_, port)) = line.split_once("successfully on port ") {
             return Ok(port.trim_end_matches('.').parse()?);

@@ -1,4 +1,5 @@
-//! What `sealroad demo` writes: a fresh network, fresh keys, the journey, its evidence and anchor.
+//! Fixture that runs `sealroad demo`, which creates a fresh network, keys and a sample trade, and exports evidence and
+//! an anchor.
 
 use std::fs;
 use std::path::PathBuf;
@@ -6,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use crate::processes::Folder;
 
-/// One run of the demo; its folder goes with it.
+/// The output of one demo run. Its folder is removed on drop.
 pub struct Demo {
     /// `evidence.json`.
     pub evidence: Vec<u8>,
@@ -18,21 +19,21 @@ pub struct Demo {
 }
 
 impl Demo {
-    /// A demo whose ledger is gone when it ends.
-    pub fn play(name: &str) -> Self {
-        Self::play_in(name, false)
+    /// Runs the demo with a temporary ledger.
+    pub fn run(name: &str) -> Self {
+        Self::run_with(name, false)
     }
 
-    /// A demo; where its ledger is kept, it can go on.
-    pub fn play_in(name: &str, kept: bool) -> Self {
+    /// Runs the demo. With `persist`, its ledger stays on disk and can be extended.
+    pub fn run_with(name: &str, persist: bool) -> Self {
         let folder = Folder::new(&format!("demo-{name}")).unwrap();
         let mut program = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));
         program.args(["demo", "--out"]).arg(folder.path());
-        if kept {
+        if persist {
             program.arg("--data").arg(folder.path().join("data"));
         }
-        let ended = program.stdout(Stdio::null()).status().unwrap();
-        assert!(ended.success(), "sealroad demo {ended}");
+        let status = program.stdout(Stdio::null()).status().unwrap();
+        assert!(status.success(), "sealroad demo {status}");
         let read = |file: &str| fs::read(folder.path().join(file)).unwrap();
         Self {
             evidence: read("evidence.json"),
@@ -46,13 +47,13 @@ impl Demo {
         self.folder.path().join("evidence.json")
     }
 
-    /// The ledger's folder, where it was kept.
-    pub fn data(&self) -> PathBuf {
+    /// The ledger's data folder, if it was persisted.
+    pub fn data_dir(&self) -> PathBuf {
         self.folder.path().join("data")
     }
 
-    /// Writes a file beside them.
-    pub fn keep(&self, name: &str, content: &[u8]) -> PathBuf {
+    /// Writes a file into the demo's folder.
+    pub fn write_file(&self, name: &str, content: &[u8]) -> PathBuf {
         let file = self.folder.path().join(name);
         fs::write(&file, content).unwrap();
         file

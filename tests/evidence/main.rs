@@ -1,5 +1,5 @@
-//! Evidence of the sample company, told to the verifiers in Rust, TypeScript and Python, and to the stranger's page in Chromium: they
-//! must say the same of every file.
+//! Differential tests of evidence verification: the Rust, TypeScript and Python verifiers and the standalone verifier
+//! page in Chromium must agree on every file.
 //!
 //! The TypeScript verifier is `ui/dist-verify/cli.js` and the page is `ui/dist/verify.html`, both made by `npm --prefix ui run build`; a
 //! missing one is a failure.
@@ -22,8 +22,8 @@ use std::process::{Command, Stdio};
 
 use demo::Demo;
 
-/// A file of the built UI.
-fn built(inside: &str) -> PathBuf {
+/// Path of a UI build artefact.
+fn ui_artifact(inside: &str) -> PathBuf {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../ui").join(inside);
     assert!(
         file.exists(),
@@ -33,15 +33,15 @@ fn built(inside: &str) -> PathBuf {
     file.canonicalize().unwrap()
 }
 
-/// What the Rust verifier says, as both print it, without the words of its reasons.
-fn rust(file: &[u8], anchor: Option<&[u8]>, not_before: Option<u64>) -> Value {
+/// The Rust verifier's report, reduced to the members that verifiers must agree on.
+fn verify_in_rust(file: &[u8], anchor: Option<&[u8]>, not_before: Option<u64>) -> Value {
     let trust = anchor.map_or(ledger::Trust::Nothing, |bytes| {
         ledger::Trust::Expect(ledger::Anchor::parse(bytes).unwrap())
     });
-    judged(&serde_json::to_value(ledger::verify(file, &trust, not_before)).unwrap())
+    normalize_report(&serde_json::to_value(ledger::verify(file, &trust, not_before)).unwrap())
 }
 
-fn judged(report: &Value) -> Value {
+fn normalize_report(report: &Value) -> Value {
     let checks = report["checks"].as_array();
     let names: Option<Vec<&Value>> = checks.map(|checks| checks.iter().map(|check| &check["name"]).collect());
     json!({
@@ -50,26 +50,26 @@ fn judged(report: &Value) -> Value {
     })
 }
 
-/// A file to be judged, with the anchor and the least height it is held against.
-struct Case {
+/// An evidence file to verify, with its anchor and minimum height.
+struct VerifyCase {
     file: PathBuf,
     anchor: Option<PathBuf>,
     not_before: Option<u64>,
 }
 
-/// What the TypeScript verifier says of many files.
-fn typescript(cases: &[Case]) -> Vec<Value> {
-    batch(Command::new("node").arg(built("dist-verify/cli.js")), cases)
+/// The TypeScript verifier's reports for a batch of files.
+fn verify_in_typescript(cases: &[VerifyCase]) -> Vec<Value> {
+    run_batch(Command::new("node").arg(ui_artifact("dist-verify/cli.js")), cases)
 }
 
-/// What the Python verifier says of many files; it does not list the checks that held.
-fn python(cases: &[Case]) -> Vec<Value> {
+/// The Python verifier's reports for a batch of files. They do not list the passed checks.
+fn verify_in_python(cases: &[VerifyCase]) -> Vec<Value> {
     let program = Path::new(env!("CARGO_MANIFEST_DIR")).join("python/sealroad_verify.py");
-    batch(Command::new("python3").arg("-B").arg(program), cases)
+    run_batch(Command::new("python3").arg("-B").arg(program), cases)
 }
 
-/// The same reports as [`python`] gives them.
-fn unlisted(reports: &[Value]) -> Vec<Value> {
+/// Removes the check lists, to match the reports of [`verify_in_python`].
+fn without_checks(reports: &[Value]) -> Vec<Value> {
     let mut reports = reports.to_vec();
     for report in &mut reports {
         report["checks"] = Value::Null;
@@ -77,8 +77,8 @@ fn unlisted(reports: &[Value]) -> Vec<Value> {
     reports
 }
 
-/// Both answer lines of `{"file","anchor","not_before"}` with a line each.
-fn batch(program: &mut Command, cases: &[Case]) -> Vec<Value> {
+/// Runs a verifier in batch mode: one `{"file","anchor","not_before"}` line in, one report line out.
+fn run_batch(program: &mut Command, cases: &[VerifyCase]) -> Vec<Value> {
     let mut verifier = program
         .arg("--batch")
         .stdin(Stdio::piped())
@@ -95,15 +95,15 @@ fn batch(program: &mut Command, cases: &[Case]) -> Vec<Value> {
     assert!(feeder.join().unwrap());
     let text = String::from_utf8(output.stdout).unwrap();
     text.lines()
-        .map(|line| judged(&serde_json::from_str(line).unwrap()))
+        .map(|line| normalize_report(&serde_json::from_str(line).unwrap()))
         .collect()
 }
 
-/// A small generator of its own (SplitMix64), so that a failing run can be repeated.
-struct Dice(u64);
+/// A seeded random generator (SplitMix64), so that a failing run can be reproduced.
+struct SeededRng(u64);
 
-impl Dice {
-    fn next(&mut self) -> u64 {
+impl SeededRng {
+    fn next_u64(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
         z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -112,27 +112,27 @@ impl Dice {
     }
 
     fn below(&mut self, bound: usize) -> usize {
-        usize::try_from(self.next() % u64::try_from(bound).unwrap()).unwrap()
+        usize::try_from(self.next_u64() % u64::try_from(bound).unwrap()).unwrap()
     }
 }
 
 #[test]
-fn the_demo_is_accepted_with_its_anchor_and_consistent_without() {
-    let demo = Demo::play("accepted");
-    let case = |anchor| Case {
+fn demo_is_accepted_with_anchor_and_consistent_without() {
+    let demo = Demo::run("accepted");
+    let case = |anchor| VerifyCase {
         file: demo.evidence_file(),
         anchor,
         not_before: None,
     };
     let cases = [case(Some(demo.anchor_path.clone())), case(None)];
-    let theirs = typescript(&cases);
-    let ours = [
-        rust(&demo.evidence, Some(&demo.anchor), None),
-        rust(&demo.evidence, None, None),
+    let typescript_reports = verify_in_typescript(&cases);
+    let rust_reports = [
+        verify_in_rust(&demo.evidence, Some(&demo.anchor), None),
+        verify_in_rust(&demo.evidence, None, None),
     ];
-    assert_eq!(ours[0]["verdict"], "accepted");
-    assert_eq!(ours[1]["verdict"], "consistent");
-    assert_eq!(theirs, ours);
-    assert_eq!(python(&cases), unlisted(&ours));
+    assert_eq!(rust_reports[0]["verdict"], "accepted");
+    assert_eq!(rust_reports[1]["verdict"], "consistent");
+    assert_eq!(typescript_reports, rust_reports);
+    assert_eq!(verify_in_python(&cases), without_checks(&rust_reports));
     println!("{} bytes of evidence accepted by all", demo.evidence.len());
 }

@@ -1,8 +1,8 @@
-//! The whole trade, told once by `sealroad story`: what each record moved; the evidence of its settled contract, given to three verifiers; and
-//! the ledger of a validator, of which all that is derived is dropped and made anew.
+//! End-to-end test of the trade that `sealroad story` runs. It checks the effects of each record, verifies the settled
+//! contract's evidence with three verifiers, and rebuilds a validator's derived data from its records.
 
 use crate::processes::Folder;
-use crate::{Case, python, rust, typescript, unlisted};
+use crate::{VerifyCase, verify_in_python, verify_in_rust, verify_in_typescript, without_checks};
 use ledger::Hash;
 use node::{DataFolder, Node, SystemClock};
 use rusqlite::{Connection, types};
@@ -13,8 +13,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::Arc;
 
-/// What is told, in its order; more is told between.
-const TOLD: [&str; 33] = [
+/// Record kinds that must occur in this order; others may occur in between.
+const EXPECTED_STEPS: [&str; 33] = [
     "supply-chain.processed",
     "marketplace.certified",
     "marketplace.listed",
@@ -50,8 +50,8 @@ const TOLD: [&str; 33] = [
     "marketplace.certificate-revoked",
 ];
 
-/// What follows from the records of a ledger, without running numbers that only say in what order it was written.
-const DERIVED: [(&str, &str); 10] = [
+/// Queries for all data derived from the records, without row numbers that only reflect insertion order.
+const DERIVED_QUERIES: [(&str, &str); 10] = [
     (
         "ledger.db",
         "SELECT name, key, count, turn, changed, frontier, state FROM subjects ORDER BY name",
@@ -83,118 +83,128 @@ const DERIVED: [(&str, &str); 10] = [
     ),
 ];
 
-/// Takes away whatever the records make anew; subjects last, of which there are some.
-const DROP: &str =
+/// Deletes all derived tables. `subjects` comes last, so that the count of changed rows is not zero.
+const DELETE_DERIVED_SQL: &str =
     "DELETE FROM keys; DELETE FROM recent_keys; DELETE FROM records; DELETE FROM recent_records; DELETE FROM sets;
     DELETE FROM history; DELETE FROM tree; DELETE FROM touches; DELETE FROM subjects;";
 
-fn sealroad(arguments: &[&str]) -> Output {
+fn run_cli(arguments: &[&str]) -> Output {
     let mut program = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));
     program.args(arguments).output().unwrap()
 }
 
 #[test]
-fn the_whole_story_holds_is_proved_and_comes_back_from_its_records() {
+fn full_trade_runs_verifies_and_rebuilds_from_records() {
     let folder = Folder::new("trade").unwrap();
-    let told = sealroad(&["story", "--json", "--out", folder.path().to_str().unwrap()]);
-    let story: Value = serde_json::from_slice(&told.stdout)
-        .unwrap_or_else(|error| panic!("{error}: {}", String::from_utf8_lossy(&told.stderr)));
-    holds(&story);
+    let output = run_cli(&["story", "--json", "--out", folder.path().to_str().unwrap()]);
+    let story: Value = serde_json::from_slice(&output.stdout)
+        .unwrap_or_else(|error| panic!("{error}: {}", String::from_utf8_lossy(&output.stderr)));
+    assert_steps(&story);
     let rest = [&story["checks"], &story["apart"], &story["mended"], &story["deposit"]];
     assert_eq!(
-        (told.status.code(), &story["good"]),
+        (output.status.code(), &story["good"]),
         (Some(0), &json!(true)),
         "{rest:#?}"
     );
-    is_proved(folder.path());
-    comes_back(&folder.path().join("validator-1"));
+    assert_evidence_verifies(folder.path());
+    assert_rebuilds_from_records(&folder.path().join("validator-1"));
 }
 
-/// The subjects that a record of the story moved.
-fn moved(step: &Value) -> &Vec<Value> {
+/// The subjects that a step's record changed.
+fn effects_of(step: &Value) -> &Vec<Value> {
     step["moved"].as_array().unwrap()
 }
 
-/// All is told, one scan moves five rooms, and each record moves what it must.
-fn holds(story: &Value) {
+/// Asserts that all steps ran, that one arrival scan affects five systems, and that each record has its required
+/// effects.
+fn assert_steps(story: &Value) {
     let steps = story["steps"].as_array().unwrap();
     let wrong: Vec<&Value> = steps.iter().filter(|step| step["unmoved"] != json!([])).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
     let mut later = steps.iter();
-    let untold = TOLD.iter().find(|kind| !later.any(|step| step["step"] == **kind));
-    assert_eq!(untold, None, "not told, or not in its place");
+    let missing = EXPECTED_STEPS
+        .iter()
+        .find(|kind| !later.any(|step| step["step"] == **kind));
+    assert_eq!(missing, None, "step is missing or out of order");
 
     let newest = |kind: &str| steps.iter().rfind(|step| step["step"] == kind).unwrap();
-    let arrived = moved(newest("logistics.arrived")).iter();
+    let arrived = effects_of(newest("logistics.arrived")).iter();
     let arrived: BTreeSet<&str> = arrived.map(|moved| moved["type"].as_str().unwrap()).collect();
-    for room in ["shipment", "order", "contract", "filing", "credit"] {
-        assert!(arrived.contains(room), "{room}: {arrived:?}");
+    for system in ["shipment", "order", "contract", "filing", "credit"] {
+        assert!(arrived.contains(system), "{system}: {arrived:?}");
     }
     let contradicting: Vec<&Value> = steps.iter().filter(|step| step["contradictions"].is_array()).collect();
     assert_eq!(contradicting.len(), 1, "{contradicting:#?}");
     assert_eq!(contradicting[0]["step"], "customs.filed");
-    // The buyer's money has come to the lender: by that the loan is repaid.
-    let mut paid = moved(newest("marketplace.payment-confirmed")).iter();
+    // The buyer's payment reached the lender, which repays the loan.
+    let mut paid = effects_of(newest("marketplace.payment-confirmed")).iter();
     let loan = paid.find(|moved| moved["type"] == "finance").unwrap();
     assert_eq!(loan["after"]["stage"], "repaid", "{loan:#}");
     assert_eq!(story["checks"]["owed"][0], 100, "{:#}", story["checks"]);
 }
 
-/// Three verifiers accept the evidence of the settled contract, and none of them takes another penalty for it.
-fn is_proved(folder: &Path) {
+/// Asserts that three verifiers accept the settled contract's evidence and refuse it with an altered penalty.
+fn assert_evidence_verifies(folder: &Path) {
     let [path, anchor_path] = ["evidence.json", "anchor.json"].map(|name| folder.join(name));
     let [honest, anchor] = [&path, &anchor_path].map(|path| fs::read(path).unwrap());
     let good: Value = serde_json::from_slice(&honest).unwrap();
-    let place = |array: &str, fits: &dyn Fn(&Value) -> bool| good[array].as_array().unwrap().iter().position(fits);
-    let contract = place("subjects", &|shown| shown["subject"] == good["about"]).unwrap();
-    let settled = place("records", &|shown| {
-        shown["record"]["kind"] == "contracts.settlement-offered.1"
+    let place =
+        |array: &str, predicate: &dyn Fn(&Value) -> bool| good[array].as_array().unwrap().iter().position(predicate);
+    let contract = place("subjects", &|entry| entry["subject"] == good["about"]).unwrap();
+    let settled = place("records", &|entry| {
+        entry["record"]["kind"] == "contracts.settlement-offered.1"
     });
     let (met, share) = (
         format!("/subjects/{contract}/state/terms/0/met"),
         format!("/records/{}/record/body/share", settled.unwrap()),
     );
     let changed = |penalty: &str| {
-        let mut lie = good.clone();
-        assert_eq!(lie.pointer(penalty), Some(&json!(100)), "{penalty}");
-        *lie.pointer_mut(penalty).unwrap() = json!(50);
-        serde_json::to_vec(&lie).unwrap()
+        let mut forged = good.clone();
+        assert_eq!(forged.pointer(penalty), Some(&json!(100)), "{penalty}");
+        *forged.pointer_mut(penalty).unwrap() = json!(50);
+        serde_json::to_vec(&forged).unwrap()
     };
     let files = [honest, changed(&met), changed(&share)];
-    let cases: Vec<Case> = files
+    let cases: Vec<VerifyCase> = files
         .iter()
         .enumerate()
         .map(|(number, bytes)| {
             let file = folder.join(format!("told-{number}.json"));
             fs::write(&file, bytes).unwrap();
-            Case {
+            VerifyCase {
                 file,
                 anchor: Some(anchor_path.clone()),
                 not_before: None,
             }
         })
         .collect();
-    let ours: Vec<Value> = files.iter().map(|file| rust(file, Some(&anchor), None)).collect();
-    let said: Vec<[&Value; 2]> = ours.iter().map(|one| [&one["verdict"], &one["first_failed"]]).collect();
+    let rust_reports: Vec<Value> = files
+        .iter()
+        .map(|file| verify_in_rust(file, Some(&anchor), None))
+        .collect();
+    let verdicts: Vec<[&Value; 2]> = rust_reports
+        .iter()
+        .map(|one| [&one["verdict"], &one["first_failed"]])
+        .collect();
     assert_eq!(
-        json!(said),
+        json!(verdicts),
         json!([["accepted", null], ["refused", "state"], ["refused", "signature"]])
     );
-    assert_eq!(typescript(&cases), ours);
-    assert_eq!(python(&cases), unlisted(&ours));
+    assert_eq!(verify_in_typescript(&cases), rust_reports);
+    assert_eq!(verify_in_python(&cases), without_checks(&rust_reports));
 
     let [path, anchor] = [&path, &anchor_path].map(|path| path.to_str().unwrap());
-    let told = sealroad(&["verify", path, "--anchor", anchor, "--lang", "en"]);
-    let told = String::from_utf8(told.stdout).unwrap();
-    assert!(told.contains("2 × 0.5% = 1%"), "{told}");
+    let output = run_cli(&["verify", path, "--anchor", anchor, "--lang", "en"]);
+    let output = String::from_utf8(output.stdout).unwrap();
+    assert!(output.contains("2 × 0.5% = 1%"), "{output}");
 }
 
-/// Hashes of all that is derived, row by row, once the tables are made.
-fn derived(ledger: &Path) -> [Hash; DERIVED.len()] {
+/// Hashes the result of each derived-data query, once the views are ready.
+fn hash_derived_data(ledger: &Path) -> [Hash; DERIVED_QUERIES.len()] {
     let node = Node::open(&DataFolder::open(ledger).unwrap(), None, Arc::new(SystemClock)).unwrap();
-    node.views_ready();
+    node.wait_for_views();
     node.stop();
-    DERIVED.map(|(file, sql)| {
+    DERIVED_QUERIES.map(|(file, sql)| {
         let database = Connection::open(ledger.join(file)).unwrap();
         let mut statement = database.prepare(sql).unwrap();
         let columns = statement.column_count();
@@ -208,9 +218,9 @@ fn derived(ledger: &Path) -> [Hash; DERIVED.len()] {
     })
 }
 
-/// A state and a row that say something else are found; without any, the records make all of them again as they were.
-fn comes_back(ledger: &Path) {
-    let before = derived(ledger);
+/// Asserts that fsck detects an altered state and view row, and that repair rebuilds all derived data identically.
+fn assert_rebuilds_from_records(ledger: &Path) {
+    let before = hash_derived_data(ledger);
     let change = |file: &str, sql: &str| {
         let database = Connection::open(ledger.join(file)).unwrap();
         database.execute_batch(sql).unwrap();
@@ -225,10 +235,10 @@ fn comes_back(ledger: &Path) {
     let files: BTreeSet<&str> = found.iter().map(|fault| fault.file).collect();
     assert_eq!(files, BTreeSet::from(["ledger.db", "views.db"]), "{found:?}");
 
-    change("ledger.db", DROP);
+    change("ledger.db", DELETE_DERIVED_SQL);
     let repaired = node::repair(&DataFolder::open(ledger).unwrap(), false, &mut |_, _| {}).unwrap();
     assert!(repaired.rebuilt && repaired.after.clean, "{repaired:?}");
-    assert!(repaired.given.is_empty(), "the others have gone");
+    assert!(repaired.blocks_by_peer.is_empty(), "the others have gone");
     assert!(!ledger.join("views.db").exists());
-    assert_eq!(derived(ledger), before);
+    assert_eq!(hash_derived_data(ledger), before);
 }

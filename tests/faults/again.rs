@@ -1,30 +1,30 @@
-//! The same records again and again, by several at once, and from one key without end.
+//! Tests that records resubmitted repeatedly and concurrently are committed exactly once.
 
-use crate::common::{Load, confirmed, found, open};
-use crate::support::{Scratch, assert_sound};
+use crate::common::{LoadGenerator, confirmed_ids, create_ledger, open};
+use crate::support::{ScratchDir, assert_healthy};
 use ledger::Hash;
 use node::{Clock, Outcome, SystemClock};
 use std::collections::BTreeMap;
 
-/// Whoever got no answer sends again: so many at a time, so often.
+/// Simulates clients that retry: the number of concurrent senders, and the attempts of each.
 const SENDERS: usize = 4;
-const TIMES: usize = 6;
+const ATTEMPTS: usize = 6;
 
 #[test]
-fn what_is_sent_again_and_again_stands_once() {
-    let scratch = Scratch::new("again");
+fn resubmitted_records_are_committed_once() {
+    let scratch = ScratchDir::new("again");
     let ledger = scratch.join("ledger");
-    found(&ledger);
+    create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
     let node = &opened.node;
-    let mut load = Load::new(node.network(), SystemClock.now(), 1);
-    for batch in load.founding() {
-        confirmed(&node.submit(batch).unwrap());
+    let mut load = LoadGenerator::new(node.network(), SystemClock.now(), 1);
+    for batch in load.setup_batches() {
+        confirmed_ids(&node.submit(batch).unwrap());
     }
     let records = load.shipments(3);
     let places: Vec<BTreeMap<Hash, (u64, u32)>> = std::thread::scope(|scope| {
         let send = || -> BTreeMap<Hash, (u64, u32)> {
-            let receipts = (0..TIMES).flat_map(|_| node.submit(records.clone()).unwrap());
+            let receipts = (0..ATTEMPTS).flat_map(|_| node.submit(records.clone()).unwrap());
             let mut places = BTreeMap::new();
             for receipt in receipts {
                 let Outcome::Confirmed { height, index } = receipt.outcome else {
@@ -39,7 +39,7 @@ fn what_is_sent_again_and_again_stands_once() {
     });
     assert!(places.iter().all(|one| *one == places[0]), "one record has two places");
     let head = node.head().unwrap().height;
-    let stand = (1..=head).map(|height| {
+    let committed_counts = (1..=head).map(|height| {
         let (found, total) = node.records_between(None, None, Some(height), 0, 1_000).unwrap();
         assert_eq!(found.len() as u64, total);
         found
@@ -47,7 +47,7 @@ fn what_is_sent_again_and_again_stands_once() {
             .filter(|stored| places[0].contains_key(&stored.record.id()))
             .count()
     });
-    assert_eq!(stand.sum::<usize>(), records.len());
-    assert_sound(&opened);
-    println!("{} records sent {} times stand once", records.len(), SENDERS * TIMES);
+    assert_eq!(committed_counts.sum::<usize>(), records.len());
+    assert_healthy(&opened);
+    println!("{} records sent {} times stand once", records.len(), SENDERS * ATTEMPTS);
 }

@@ -1,29 +1,32 @@
-//! Validators of two builds in one alliance, and one after the other replaced by the newer. The other, older build's `sealroad` is named by
-//! `SEALROAD_OTHER_BUILD`; nothing is tried without one. `cargo xtask builds` builds that of `builds.json` and comes here with it.
+//! Tests an alliance of two builds and its rolling upgrade to the newer one. `SEALROAD_OTHER_BUILD` names the older
+//! `sealroad` binary; without it the test is skipped. `cargo xtask builds` builds the commit in `builds.json` and runs
+//! this test with it.
 
-use crate::processes::{Running, VALIDATORS, admit, data, found, height, refused_by, until};
-use crate::support::{Scratch, ask};
+use crate::processes::{
+    VALIDATORS, ValidatorProcess, admit, create_network, height, is_refused_by, validator_dir, wait_until,
+};
+use crate::support::{ScratchDir, query_rows};
 use rusqlite::types::Value;
 use serde::Deserialize;
 use std::path::Path;
 
-/// The older build that is tried.
+/// The older build under test, as described in `builds.json`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Older {
+struct OlderBuild {
     commit: String,
     ledger_form: i64,
     why: String,
 }
 
-fn older() -> Older {
+fn read_older_build() -> OlderBuild {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("faults/builds.json");
     serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
 }
 
-/// The form of a ledger that a build wrote.
-fn form(data: &str) -> i64 {
-    let rows = ask(&Path::new(data).join("ledger.db"), "PRAGMA user_version").unwrap();
+/// The storage format version of a ledger.
+fn format_version(data: &str) -> i64 {
+    let rows = query_rows(&Path::new(data).join("ledger.db"), "PRAGMA user_version").unwrap();
     match rows[0][0] {
         Value::Integer(form) => form,
         ref other => panic!("{other:?}"),
@@ -31,12 +34,12 @@ fn form(data: &str) -> i64 {
 }
 
 #[test]
-fn the_older_build_writes_an_older_form() {
-    let scratch = Scratch::new("form");
-    found(scratch.path(), None);
-    let older = older();
+fn older_build_writes_older_format() {
+    let scratch = ScratchDir::new("form");
+    create_network(scratch.path(), None);
+    let older = read_older_build();
     assert!(
-        older.ledger_form < form(&data(scratch.path(), 0)),
+        older.ledger_form < format_version(&validator_dir(scratch.path(), 0)),
         "{} says nothing of an upgrade",
         older.commit
     );
@@ -49,62 +52,69 @@ fn validators_of_two_builds_agree() {
         println!("SEALROAD_OTHER_BUILD names no other build: nothing is tried");
         return;
     };
-    let scratch = Scratch::new("builds");
-    // The older build founds it: what the newer writes the older leaves alone.
-    found(scratch.path(), Some(&other));
-    let of = |at: usize| data(scratch.path(), at);
-    let (before, older) = (form(&of(0)), older());
+    let scratch = ScratchDir::new("builds");
+    // The older build creates the network, because it refuses the newer build's format.
+    create_network(scratch.path(), Some(&other));
+    let dir_of = |at: usize| validator_dir(scratch.path(), at);
+    let (before, older) = (format_version(&dir_of(0)), read_older_build());
     assert_eq!(
         before, older.ledger_form,
         "{} is not the build that is named: {}",
         other, older.commit
     );
-    let mut running: Vec<Option<Running>> = (0..VALIDATORS)
+    let mut running: Vec<Option<ValidatorProcess>> = (0..VALIDATORS)
         .map(|at| {
             Some(if at < 2 {
-                Running::start(&of(at))
+                ValidatorProcess::start(&dir_of(at))
             } else {
-                Running::of_build(&other, &of(at))
+                ValidatorProcess::start_build(&other, &dir_of(at))
             })
         })
         .collect();
-    let level = |least: u64| {
-        let heights = || (0..2).map(|at| height(&of(at))).collect::<Vec<_>>();
-        until(
-            || heights().iter().all(|one| *one >= least),
-            || format!("{:?}, awaited {least}", heights()),
+    let wait_for_height = |min_height: u64| {
+        let heights = || (0..2).map(|at| height(&dir_of(at))).collect::<Vec<_>>();
+        wait_until(
+            || heights().iter().all(|one| *one >= min_height),
+            || format!("{:?}, awaited {min_height}", heights()),
         );
     };
-    // None of the two builds has a quorum by itself.
+    // Neither build has a quorum on its own.
     for newcomer in [101, 102] {
-        assert_eq!(admit(&[], &of(0), newcomer), "confirmed", "two of each build");
+        assert_eq!(admit(&[], &dir_of(0), newcomer), "confirmed", "two of each build");
     }
-    // One after the other is replaced, and work goes on.
+    // Upgrade one validator at a time while records are confirmed.
     for (at, place) in running.iter_mut().enumerate().skip(2) {
         *place = None;
-        *place = Some(Running::start(&of(at)));
+        *place = Some(ValidatorProcess::start(&dir_of(at)));
         let newcomer = 103 + u8::try_from(at).unwrap();
-        assert_eq!(admit(&[], &of(at), newcomer), "confirmed", "{at} is of the newer build");
+        assert_eq!(
+            admit(&[], &dir_of(at), newcomer),
+            "confirmed",
+            "{at} is of the newer build"
+        );
     }
-    let reached = height(&of(0));
-    level(reached);
-    until(
-        || (0..VALIDATORS).all(|at| height(&of(at)) >= reached),
+    let reached = height(&dir_of(0));
+    wait_for_height(reached);
+    wait_until(
+        || (0..VALIDATORS).all(|at| height(&dir_of(at)) >= reached),
         || format!("awaited {reached}"),
     );
     drop(running);
     let blocks = |at: usize| {
-        let ledger = std::path::Path::new(&of(at)).join("ledger.db");
-        let rows = crate::support::ask(&ledger, "SELECT height, id FROM blocks ORDER BY height").unwrap();
-        assert!(node::fsck(std::path::Path::new(&of(at))).unwrap().clean);
+        let ledger = std::path::Path::new(&dir_of(at)).join("ledger.db");
+        let rows = crate::support::query_rows(&ledger, "SELECT height, id FROM blocks ORDER BY height").unwrap();
+        assert!(node::fsck(std::path::Path::new(&dir_of(at))).unwrap().clean);
         rows[..usize::try_from(reached).unwrap()].to_vec()
     };
     let first = blocks(0);
     assert!((1..VALIDATORS).all(|at| blocks(at) == first), "more than one chain");
     assert!(
-        (0..VALIDATORS).all(|at| form(&of(at)) > before),
+        (0..VALIDATORS).all(|at| format_version(&dir_of(at)) > before),
         "a ledger is still of the older form"
     );
-    assert!(refused_by(&other, &of(0)), "the older build opens what the newer wrote");
+    assert!(
+        is_refused_by(&other, &dir_of(0)),
+        "the older build opens what the newer wrote"
+    );
     println!("height {reached} with two builds");
 }

@@ -1,4 +1,4 @@
-//! Faults that are injected from outside, into processes of ours; and that `docs/faults.md` names tests that are there.
+//! Fault injection tests against real processes, and a check that the tests listed in `docs/faults.md` exist.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 

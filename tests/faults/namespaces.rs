@@ -1,12 +1,12 @@
-//! Four validators on four machines, as network namespaces are: addresses of their own, links that go down, and nobody is told.
+//! Tests network partitions with four validators in separate network namespaces, whose links go down silently.
 
-use crate::processes::{Running, VALIDATORS, admit, height_by, json, sealroad_by, until};
-use crate::support::Scratch;
+use crate::processes::{VALIDATORS, ValidatorProcess, admit, height_with, run_json, sealroad_command, wait_until};
+use crate::support::ScratchDir;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-/// Two switches with two machines each, and one link between them.
-struct Machines {
+/// A virtual network: two switches with two machines each, and one link between them.
+struct VirtualNetwork {
     name: String,
 }
 
@@ -16,8 +16,8 @@ fn ip(arguments: &[&str]) -> bool {
     status.is_ok_and(|status| status.success())
 }
 
-impl Machines {
-    /// None where namespaces cannot be made: only the system's administrator may.
+impl VirtualNetwork {
+    /// Returns `None` if namespaces cannot be created, which requires root.
     fn new() -> Option<Self> {
         assert!(
             ip(&["-V"]),
@@ -67,19 +67,19 @@ impl Machines {
         format!("{}-{machine}", self.name)
     }
 
-    /// Runs a program on a machine.
-    fn on(&self, machine: usize) -> Vec<String> {
+    /// The command prefix that runs a program on a machine.
+    fn exec_prefix(&self, machine: usize) -> Vec<String> {
         ["ip", "netns", "exec", &self.namespace(machine)]
             .map(str::to_owned)
             .to_vec()
     }
 
-    fn link(&self, name: &str, state: &str) {
+    fn set_link(&self, name: &str, state: &str) {
         assert!(ip(&["-n", &self.namespace(0), "link", "set", name, state]));
     }
 }
 
-impl Drop for Machines {
+impl Drop for VirtualNetwork {
     fn drop(&mut self) {
         for machine in 0..=VALIDATORS {
             ip(&["netns", "del", &self.namespace(machine)]);
@@ -87,26 +87,26 @@ impl Drop for Machines {
     }
 }
 
-/// An alliance whose validators run, each on its machine; a folder each.
-struct Lane {
+/// A running alliance with one validator and one data folder per machine.
+struct Cluster {
     data: Vec<String>,
-    running: Vec<Running>,
-    machines: Machines,
-    _scratch: Scratch,
+    running: Vec<ValidatorProcess>,
+    machines: VirtualNetwork,
+    _scratch: ScratchDir,
 }
 
-impl Lane {
+impl Cluster {
     fn start(name: &str) -> Option<Self> {
-        let machines = Machines::new()?;
-        let scratch = Scratch::new(name);
+        let machines = VirtualNetwork::new()?;
+        let scratch = ScratchDir::new(name);
         let path = |file: String| scratch.join(&file).display().to_string();
-        let seats: Vec<String> = (1..=VALIDATORS).map(|at| path(format!("seat-{at}.json"))).collect();
+        let descriptors: Vec<String> = (1..=VALIDATORS).map(|at| path(format!("seat-{at}.json"))).collect();
         let data: Vec<String> = (1..=VALIDATORS).map(|at| path(format!("data-{at}"))).collect();
         let plain = |arguments: &[&str]| {
-            let output = sealroad_by(&[], arguments).output().unwrap();
+            let output = sealroad_command(&[], arguments).output().unwrap();
             assert!(output.status.success(), "{arguments:?}: {output:?}");
         };
-        for (at, (seat, data)) in seats.iter().zip(&data).enumerate() {
+        for (at, (descriptor, data)) in descriptors.iter().zip(&data).enumerate() {
             let (name, address) = (format!("V{}", at + 1), format!("10.213.7.{}:4747", at + 1));
             plain(&[
                 "network",
@@ -116,18 +116,20 @@ impl Lane {
                 "--address",
                 &address,
                 "--out",
-                seat,
+                descriptor,
                 "--data",
                 data,
             ]);
         }
         let lane = path("lane".to_owned());
         let mut found = vec!["network", "new", "--name", "Lane", "--dir", &lane];
-        seats.iter().for_each(|seat| found.extend(["--seat", seat]));
+        descriptors
+            .iter()
+            .for_each(|descriptor| found.extend(["--seat", descriptor]));
         plain(&found);
         let invitation = path("lane/invitation.json".to_owned());
         for data in &data {
-            json(&[
+            run_json(&[
                 "network",
                 "join",
                 &invitation,
@@ -140,7 +142,7 @@ impl Lane {
                 "--json",
             ]);
         }
-        let start = |(at, data): (usize, &String)| Running::start_by(&machines.on(at + 1), data);
+        let start = |(at, data): (usize, &String)| ValidatorProcess::start_wrapped(&machines.exec_prefix(at + 1), data);
         let running = data.iter().enumerate().map(start).collect();
         let lane = Self {
             data,
@@ -153,84 +155,89 @@ impl Lane {
     }
 
     fn admit(&self, machine: usize, newcomer: u8) -> String {
-        admit(&self.machines.on(machine), &self.data[machine - 1], newcomer)
+        admit(&self.machines.exec_prefix(machine), &self.data[machine - 1], newcomer)
     }
 
     fn heights(&self) -> Vec<u64> {
-        let of = |(at, data): (usize, &String)| height_by(&self.machines.on(at + 1), data);
+        let of = |(at, data): (usize, &String)| height_with(&self.machines.exec_prefix(at + 1), data);
         self.data.iter().enumerate().map(of).collect()
     }
 
-    /// All have the same height, at least this one.
-    fn level(&self, least: u64) {
+    /// Waits until all validators have the same height, at least `min_height`.
+    fn wait_for_height(&self, min_height: u64) {
         let level = || {
             let heights = self.heights();
-            heights.iter().all(|one| *one == heights[0] && *one >= least)
+            heights.iter().all(|one| *one == heights[0] && *one >= min_height)
         };
-        until(level, || format!("{:?}, awaited {least}", self.heights()));
+        wait_until(level, || format!("{:?}, awaited {min_height}", self.heights()));
     }
 
-    /// The block of every height, as each of them has it, is one; each ledger is whole.
-    fn one_chain(mut self) {
+    /// Asserts that all validators have the same block at each height and pass fsck.
+    fn assert_single_chain(mut self) {
         self.running.clear();
         let mut chains = Vec::new();
         for data in &self.data {
             let ledger = std::path::Path::new(data).join("ledger.db");
-            let blocks = crate::support::ask(&ledger, "SELECT height, id FROM blocks ORDER BY height").unwrap();
+            let blocks = crate::support::query_rows(&ledger, "SELECT height, id FROM blocks ORDER BY height").unwrap();
             chains.push(blocks);
             assert!(node::fsck(std::path::Path::new(data)).unwrap().clean, "{data}");
         }
-        let least = chains.iter().map(Vec::len).min().unwrap();
+        let shortest = chains.iter().map(Vec::len).min().unwrap();
         assert!(
-            least > 2 && chains.iter().all(|chain| chain[..least] == chains[0][..least]),
+            shortest > 2 && chains.iter().all(|chain| chain[..shortest] == chains[0][..shortest]),
             "more than one chain"
         );
     }
 }
 
-/// Three of four go on while the link of the fourth is down; up again it has what they have.
+/// Three of four continue while the fourth's link is down; it catches up when the link returns.
 #[test]
-fn one_machine_of_four_cut_off_stops_nobody() {
-    let Some(lane) = Lane::start("cut-off") else { return };
-    lane.level(1);
-    lane.machines.link("m4", "down");
-    assert_eq!(lane.admit(1, 101), "confirmed");
-    assert_eq!(lane.admit(3, 102), "confirmed");
-    let reached = lane.heights()[0];
-    assert!(lane.heights()[3] < reached, "the cut goes through");
-    let begun = Instant::now();
-    lane.machines.link("m4", "up");
-    lane.level(reached);
-    println!("level {:?} after the link was up", begun.elapsed());
-    assert_eq!(lane.admit(4, 103), "confirmed");
-    lane.level(reached);
-    lane.one_chain();
+fn isolating_one_of_four_validators_does_not_stall() {
+    let Some(cluster) = Cluster::start("cut-off") else {
+        return;
+    };
+    cluster.wait_for_height(1);
+    cluster.machines.set_link("m4", "down");
+    assert_eq!(cluster.admit(1, 101), "confirmed");
+    assert_eq!(cluster.admit(3, 102), "confirmed");
+    let reached = cluster.heights()[0];
+    assert!(cluster.heights()[3] < reached, "the cut goes through");
+    let started = Instant::now();
+    cluster.machines.set_link("m4", "up");
+    cluster.wait_for_height(reached);
+    println!("level {:?} after the link was up", started.elapsed());
+    assert_eq!(cluster.admit(4, 103), "confirmed");
+    cluster.wait_for_height(reached);
+    cluster.assert_single_chain();
 }
 
-/// One too many: two and two. Neither half confirms anything; with the link up again what was signed in either is confirmed.
+/// In a two-two partition neither half confirms anything. Once the link returns, the records signed in both halves are
+/// confirmed.
 #[test]
-fn two_and_two_machines_stand_still_until_the_link_is_up() {
-    let Some(lane) = Lane::start("halves") else { return };
-    lane.level(1);
-    let before = lane.heights()[0];
-    lane.machines.link("to-right", "down");
-    let said = std::thread::scope(|scope| {
-        let left = scope.spawn(|| lane.admit(1, 101));
-        let right = scope.spawn(|| lane.admit(3, 102));
+fn even_partition_stalls_until_link_returns() {
+    let Some(cluster) = Cluster::start("halves") else {
+        return;
+    };
+    cluster.wait_for_height(1);
+    let before = cluster.heights()[0];
+    cluster.machines.set_link("to-right", "down");
+    let statuses = std::thread::scope(|scope| {
+        let left = scope.spawn(|| cluster.admit(1, 101));
+        let right = scope.spawn(|| cluster.admit(3, 102));
         [left.join().unwrap(), right.join().unwrap()]
     });
-    assert!(said.iter().all(|status| status != "confirmed"), "{said:?}");
-    // A height that was nearly decided when the link went down may have been, on one side.
+    assert!(statuses.iter().all(|status| status != "confirmed"), "{statuses:?}");
+    // One side may have committed a height that was nearly decided when the link went down.
     assert!(
-        lane.heights().iter().all(|height| *height <= before + 1),
+        cluster.heights().iter().all(|height| *height <= before + 1),
         "{:?}",
-        lane.heights()
+        cluster.heights()
     );
-    let begun = Instant::now();
-    lane.machines.link("to-right", "up");
-    lane.level(before + 1);
-    println!("{said:?}; level {:?} after the link was up", begun.elapsed());
-    assert_eq!(lane.admit(2, 103), "confirmed");
-    lane.level(before + 2);
-    lane.one_chain();
+    let started = Instant::now();
+    cluster.machines.set_link("to-right", "up");
+    cluster.wait_for_height(before + 1);
+    println!("{statuses:?}; level {:?} after the link was up", started.elapsed());
+    assert_eq!(cluster.admit(2, 103), "confirmed");
+    cluster.wait_for_height(before + 2);
+    cluster.assert_single_chain();
 }

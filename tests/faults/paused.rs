@@ -1,21 +1,21 @@
-//! A validator whose process is stopped for a while, as a machine that sleeps.
+//! Tests a validator whose process is suspended for a while, as on a sleeping machine.
 
-use crate::processes::{Running, VALIDATORS, data, found, height, json, until};
-use crate::support::Scratch;
+use crate::processes::{VALIDATORS, ValidatorProcess, create_network, height, run_json, validator_dir, wait_until};
+use crate::support::ScratchDir;
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_paused_validator_holds_up_nobody_and_catches_up() {
-    let scratch = Scratch::new("paused");
-    found(scratch.path(), None);
-    let running: Vec<Running> = (0..VALIDATORS)
-        .map(|at| Running::start(&data(scratch.path(), at)))
+fn paused_validator_does_not_stall_others_and_catches_up() {
+    let scratch = ScratchDir::new("paused");
+    create_network(scratch.path(), None);
+    let running: Vec<ValidatorProcess> = (0..VALIDATORS)
+        .map(|at| ValidatorProcess::start(&validator_dir(scratch.path(), at)))
         .collect();
     let invitation = scratch.join("lane/invitation.json").display().to_string();
     running[3].signal("-STOP");
     for name in ["first", "second", "third"] {
         let desktop = scratch.join(name).display().to_string();
-        let joined = json(&[
+        let joined = run_json(&[
             "network",
             "join",
             &invitation,
@@ -35,16 +35,16 @@ fn a_paused_validator_holds_up_nobody_and_catches_up() {
             "--reason",
             "known to us",
             "--data",
-            &data(scratch.path(), 0),
+            &validator_dir(scratch.path(), 0),
             "--json",
         ];
-        assert_eq!(json(vote)["status"], "confirmed", "with one of four paused");
+        assert_eq!(run_json(vote)["status"], "confirmed", "with one of four paused");
     }
-    let reached = height(&data(scratch.path(), 0));
+    let reached = height(&validator_dir(scratch.path(), 0));
     running[3].signal("-CONT");
-    let caught_up = || height(&data(scratch.path(), 3)) >= reached;
-    until(caught_up, || format!("it does not catch up with height {reached}"));
-    let most = running.iter().map(Running::most_memory).max().unwrap();
-    assert!(most < 300 * 1024, "{most} KiB");
-    println!("height {reached} without it and then with it, at most {most} KiB");
+    let caught_up = || height(&validator_dir(scratch.path(), 3)) >= reached;
+    wait_until(caught_up, || format!("it does not catch up with height {reached}"));
+    let peak_kib = running.iter().map(ValidatorProcess::peak_memory_kib).max().unwrap();
+    assert!(peak_kib < 300 * 1024, "{peak_kib} KiB");
+    println!("height {reached} without it and then with it, at most {peak_kib} KiB");
 }

@@ -1,6 +1,6 @@
-//! Validators as processes of the program that people run.
+//! Helpers that run validators and CLI commands as processes of the real binary.
 
-use sealroad_tests::ports::row;
+use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::os::unix::process::CommandExt as _;
@@ -8,16 +8,16 @@ use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-/// How long something that must come may take on a machine that does a lot else.
-const PATIENCE: Duration = Duration::from_secs(90);
+/// Timeout for an expected condition, generous enough for a busy machine.
+const WAIT_TIMEOUT: Duration = Duration::from_secs(90);
 pub const VALIDATORS: usize = 4;
 
-/// The program, run by another one (with its arguments) where one is given.
-pub fn sealroad_by(wrapper: &[String], arguments: &[&str]) -> Command {
-    build_by(env!("CARGO_BIN_EXE_sealroad-terminal"), wrapper, arguments)
+/// Builds a `sealroad` command, run through the wrapper program if one is given.
+pub fn sealroad_command(wrapper: &[String], arguments: &[&str]) -> Command {
+    wrapped_command(env!("CARGO_BIN_EXE_sealroad-terminal"), wrapper, arguments)
 }
 
-fn build_by(program: &str, wrapper: &[String], arguments: &[&str]) -> Command {
+fn wrapped_command(program: &str, wrapper: &[String], arguments: &[&str]) -> Command {
     let mut command = match wrapper {
         [] => Command::new(program),
         [first, rest @ ..] => {
@@ -34,40 +34,40 @@ fn build_by(program: &str, wrapper: &[String], arguments: &[&str]) -> Command {
     command
 }
 
-/// The JSON of a command that must succeed.
-pub fn json_by(wrapper: &[String], arguments: &[&str]) -> Value {
-    json_said(sealroad_by(wrapper, arguments), arguments)
+/// Runs a command that must succeed and parses its JSON output.
+pub fn run_json_with(wrapper: &[String], arguments: &[&str]) -> Value {
+    output_json(sealroad_command(wrapper, arguments), arguments)
 }
 
-fn json_said(mut command: Command, arguments: &[&str]) -> Value {
+fn output_json(mut command: Command, arguments: &[&str]) -> Value {
     let output = command.output().unwrap();
     assert!(output.status.success(), "{arguments:?}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-pub fn json(arguments: &[&str]) -> Value {
-    json_by(&[], arguments)
+pub fn run_json(arguments: &[&str]) -> Value {
+    run_json_with(&[], arguments)
 }
 
-/// A validator that runs, and is ended at the end.
-pub struct Running(Child);
+/// A running validator process, killed on drop.
+pub struct ValidatorProcess(Child);
 
-impl Running {
+impl ValidatorProcess {
     pub fn start(data: &str) -> Self {
-        Self::start_by(&[], data)
+        Self::start_wrapped(&[], data)
     }
 
-    pub fn start_by(wrapper: &[String], data: &str) -> Self {
-        Self::of(sealroad_by(wrapper, &["validator", "--data", data]))
+    pub fn start_wrapped(wrapper: &[String], data: &str) -> Self {
+        Self::spawn(sealroad_command(wrapper, &["validator", "--data", data]))
     }
 
-    /// Of another build of the program.
-    pub fn of_build(program: &str, data: &str) -> Self {
-        Self::of(build_by(program, &[], &["validator", "--data", data]))
+    /// Starts a validator of another build.
+    pub fn start_build(program: &str, data: &str) -> Self {
+        Self::spawn(wrapped_command(program, &[], &["validator", "--data", data]))
     }
 
-    fn of(mut command: Command) -> Self {
-        // A wrapper may keep the program as a child of its own: both are of one group, and end together.
+    fn spawn(mut command: Command) -> Self {
+        // A wrapper may run the program as its own child; one process group lets both be killed together.
         let command = command.process_group(0).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();
         let mut line = String::new();
@@ -83,15 +83,15 @@ impl Running {
         assert!(Command::new("kill").args([signal, &id]).status().unwrap().success());
     }
 
-    /// The most memory it ever held, in KiB.
-    pub fn most_memory(&self) -> u64 {
+    /// Peak resident memory, in KiB.
+    pub fn peak_memory_kib(&self) -> u64 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.0.id())).unwrap();
         let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();
         line.trim().trim_end_matches(" kB").parse().unwrap()
     }
 }
 
-impl Drop for Running {
+impl Drop for ValidatorProcess {
     fn drop(&mut self) {
         let group = format!("-{}", self.0.id());
         let _ended_already = Command::new("kill").args(["-KILL", "--", &group]).status();
@@ -99,11 +99,11 @@ impl Drop for Running {
     }
 }
 
-/// Founds a lane of four validators in a folder, by the program or by another build of it.
-pub fn found(scratch: &Path, build: Option<&str>) {
+/// Creates a network of four validators in a folder, with this build or another.
+pub fn create_network(scratch: &Path, build: Option<&str>) {
     let lane = scratch.join("lane").display().to_string();
     let count = VALIDATORS.to_string();
-    let port = row(VALIDATORS as u16).to_string();
+    let port = reserve_range(VALIDATORS as u16).to_string();
     let line = [
         "network",
         "new",
@@ -118,34 +118,34 @@ pub fn found(scratch: &Path, build: Option<&str>) {
         "--json",
     ];
     let program = build.unwrap_or(env!("CARGO_BIN_EXE_sealroad-terminal"));
-    json_said(build_by(program, &[], &line), &line);
+    output_json(wrapped_command(program, &[], &line), &line);
 }
 
-/// The folder of a validator of a lane that was founded in this one.
-pub fn data(scratch: &Path, at: usize) -> String {
+/// The data folder of a validator of the network created in `scratch`.
+pub fn validator_dir(scratch: &Path, at: usize) -> String {
     scratch.join(format!("lane/validator-{}", at + 1)).display().to_string()
 }
 
 pub fn height(data: &str) -> u64 {
-    height_by(&[], data)
+    height_with(&[], data)
 }
 
-pub fn height_by(wrapper: &[String], data: &str) -> u64 {
-    let status = json_by(wrapper, &["status", "--json", "--data", data]);
+pub fn height_with(wrapper: &[String], data: &str) -> u64 {
+    let status = run_json_with(wrapper, &["status", "--json", "--data", data]);
     status["height"].as_u64().unwrap()
 }
 
-/// Looks at a condition until it holds.
-pub fn until(holds: impl Fn() -> bool, else_say: impl Fn() -> String) {
-    let begun = Instant::now();
-    while !holds() {
-        assert!(begun.elapsed() < PATIENCE, "{}", else_say());
+/// Polls until the condition holds; panics on timeout.
+pub fn wait_until(condition: impl Fn() -> bool, describe_failure: impl Fn() -> String) {
+    let started = Instant::now();
+    while !condition() {
+        assert!(started.elapsed() < WAIT_TIMEOUT, "{}", describe_failure());
     }
 }
 
-/// The operator of a validator votes that somebody new may speak; what became of that vote. An operator that cannot even register cannot
-/// vote, which is an error.
-pub fn vote_for(wrapper: &[String], data: &str, newcomer: u8) -> Output {
+/// Votes as a validator's operator to admit a new party, and returns the command's output. The command fails if the
+/// operator cannot register.
+pub fn vote_to_admit(wrapper: &[String], data: &str, newcomer: u8) -> Output {
     let key = ledger::SecretKey::from_seed(&[newcomer; 32]).public();
     let party = ledger::Party::of(key).to_string();
     let line = [
@@ -158,19 +158,21 @@ pub fn vote_for(wrapper: &[String], data: &str, newcomer: u8) -> Output {
         data,
         "--json",
     ];
-    sealroad_by(wrapper, &line).output().unwrap()
+    sealroad_command(wrapper, &line).output().unwrap()
 }
 
-/// The same of a vote that must be heard.
+/// Like `vote_to_admit`, but the command must succeed. Returns the vote's status.
 pub fn admit(wrapper: &[String], data: &str, newcomer: u8) -> String {
-    let output = vote_for(wrapper, data, newcomer);
+    let output = vote_to_admit(wrapper, data, newcomer);
     assert!(output.status.success(), "{output:?}");
-    let said: Value = serde_json::from_slice(&output.stdout).unwrap();
-    said["status"].as_str().unwrap().to_owned()
+    let reply: Value = serde_json::from_slice(&output.stdout).unwrap();
+    reply["status"].as_str().unwrap().to_owned()
 }
 
 /// Whether another build refuses to open a ledger.
-pub fn refused_by(program: &str, data: &str) -> bool {
-    let output = build_by(program, &[], &["fsck", "--data", data]).output().unwrap();
+pub fn is_refused_by(program: &str, data: &str) -> bool {
+    let output = wrapped_command(program, &[], &["fsck", "--data", data])
+        .output()
+        .unwrap();
     !output.status.success()
 }

@@ -1,23 +1,23 @@
-//! Bytes of strangers, without a fuzzer: what each reader is given to begin with, what a campaign once found, and both with damage by
-//! chance. `cargo xtask fuzz` goes on from there, guided by what is reached.
+//! Runs the fuzz targets without a fuzzer: on their seeds, on earlier findings, and on randomly mutated seeds. `cargo
+//! xtask fuzz` adds coverage-guided fuzzing.
 
-use crate::support::{Chance, long};
+use crate::support::{SeededRng, is_long_run};
 use sealroad_tests::strangers::{TARGETS, Target, seeds};
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Every seed is damaged so often: in all a second or two of reading.
-const DAMAGES: usize = 12;
+/// Mutations per seed; the whole run takes a second or two.
+const MUTATIONS_PER_SEED: usize = 12;
 
-fn top() -> PathBuf {
+fn repo_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_path_buf()
 }
 
-/// What campaigns found and what came of it is kept in a folder of each target's name.
-fn finds(target: &Target) -> Vec<(String, Vec<u8>)> {
-    let folder = top().join("tests/strangers/finds").join(target.name);
+/// Loads the saved findings of fuzzing campaigns from the folder named after the target.
+fn saved_findings(target: &Target) -> Vec<(String, Vec<u8>)> {
+    let folder = repo_root().join("tests/strangers/finds").join(target.name);
     let entries = std::fs::read_dir(folder).into_iter().flatten();
     entries
         .map(|entry| {
@@ -27,15 +27,15 @@ fn finds(target: &Target) -> Vec<(String, Vec<u8>)> {
         .collect()
 }
 
-/// Gives each target its inputs, in as many threads as there are targets; a panic names the input.
-fn each(inputs: impl Fn(&'static Target) -> Vec<(String, Vec<u8>)> + Sync) -> usize {
+/// Feeds each target its inputs, one thread per target; a panic reports the input. Returns the number of inputs.
+fn run_targets(inputs: impl Fn(&'static Target) -> Vec<(String, Vec<u8>)> + Sync) -> usize {
     let read = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for target in TARGETS {
             let (inputs, read) = (&inputs, &read);
             scope.spawn(move || {
                 for (name, bytes) in inputs(target) {
-                    let outcome = std::panic::catch_unwind(|| target.read(&bytes));
+                    let outcome = std::panic::catch_unwind(|| target.run(&bytes));
                     assert!(
                         outcome.is_ok(),
                         "{}: {name}: {}",
@@ -51,12 +51,12 @@ fn each(inputs: impl Fn(&'static Target) -> Vec<(String, Vec<u8>)> + Sync) -> us
 }
 
 #[test]
-fn what_a_campaign_found_once_does_no_harm_again() {
-    let read = each(|target| {
-        let whole = seeds::of(target.name).into_iter().enumerate();
-        let mut inputs: Vec<_> = whole.map(|(at, seed)| (format!("seed {at}"), seed)).collect();
+fn seeds_and_saved_findings_do_not_panic() {
+    let read = run_targets(|target| {
+        let seed_inputs = seeds::for_target(target.name).into_iter().enumerate();
+        let mut inputs: Vec<_> = seed_inputs.map(|(at, seed)| (format!("seed {at}"), seed)).collect();
         assert!(!inputs.is_empty(), "{} has no seeds", target.name);
-        inputs.extend(finds(target));
+        inputs.extend(saved_findings(target));
         inputs.push(("nothing".to_owned(), Vec::new()));
         inputs
     });
@@ -64,14 +64,18 @@ fn what_a_campaign_found_once_does_no_harm_again() {
 }
 
 #[test]
-fn seeds_with_damage_do_no_harm() {
-    let times = if long() { 40 * DAMAGES } else { DAMAGES };
-    let read = each(|target| {
-        let mut chance = Chance::new(target.name);
+fn mutated_seeds_do_not_panic() {
+    let times = if is_long_run() {
+        40 * MUTATIONS_PER_SEED
+    } else {
+        MUTATIONS_PER_SEED
+    };
+    let read = run_targets(|target| {
+        let mut rng = SeededRng::new(target.name);
         let mut inputs = Vec::new();
-        for (at, seed) in seeds::of(target.name).iter().enumerate().take(60) {
+        for (at, seed) in seeds::for_target(target.name).iter().enumerate().take(60) {
             for time in 0..times {
-                inputs.push((format!("seed {at}, damage {time}"), damaged(seed, &mut chance)));
+                inputs.push((format!("seed {at}, damage {time}"), mutate(seed, &mut rng)));
             }
         }
         inputs
@@ -80,29 +84,30 @@ fn seeds_with_damage_do_no_harm() {
 }
 
 #[test]
-fn the_fuzzer_takes_every_word_of_its_dictionary() {
+fn dictionary_tokens_are_valid_for_libfuzzer() {
     for target in TARGETS {
-        let words = seeds::words(target.name);
-        let taken = |word: &&String| {
-            word.bytes()
+        let tokens = seeds::dictionary(target.name);
+        let is_valid = |token: &&String| {
+            token
+                .bytes()
                 .all(|byte| matches!(byte, b' '..=b'~') && !b"\"\\".contains(&byte))
         };
-        assert_eq!(words.iter().find(|word| !taken(word)), None, "{}", target.name);
+        assert_eq!(tokens.iter().find(|token| !is_valid(token)), None, "{}", target.name);
     }
 }
 
-/// One to three accidents: a bit, a byte, a part left out, doubled or put elsewhere, an end that is missing.
-fn damaged(seed: &[u8], chance: &mut Chance) -> Vec<u8> {
+/// Applies one to three mutations: flip a bit, replace a byte, delete, duplicate or move a range, or truncate.
+fn mutate(seed: &[u8], rng: &mut SeededRng) -> Vec<u8> {
     let mut bytes = seed.to_vec();
-    for _ in 0..=chance.below(3) {
+    for _ in 0..=rng.below(3) {
         if bytes.is_empty() {
             bytes.push(0);
         }
-        let at = chance.below(bytes.len());
-        let end = at + chance.below((bytes.len() - at).min(64) + 1);
-        match chance.below(6) {
-            0 => bytes[at] ^= 1 << chance.below(8),
-            1 => bytes[at] = [0, 0xff, b'"', b'\\', b'0', b'9', b'{', b'\n'][chance.below(8)],
+        let at = rng.below(bytes.len());
+        let end = at + rng.below((bytes.len() - at).min(64) + 1);
+        match rng.below(6) {
+            0 => bytes[at] ^= 1 << rng.below(8),
+            1 => bytes[at] = [0, 0xff, b'"', b'\\', b'0', b'9', b'{', b'\n'][rng.below(8)],
             2 => drop(bytes.drain(at..end)),
             3 => {
                 let part = bytes[at..end].to_vec();
@@ -110,7 +115,7 @@ fn damaged(seed: &[u8], chance: &mut Chance) -> Vec<u8> {
             }
             4 => {
                 let part: Vec<u8> = bytes.drain(at..end).collect();
-                let to = chance.below(bytes.len() + 1);
+                let to = rng.below(bytes.len() + 1);
                 drop(bytes.splice(to..to, part));
             }
             _ => bytes.truncate(at),
@@ -121,7 +126,7 @@ fn damaged(seed: &[u8], chance: &mut Chance) -> Vec<u8> {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Planted {
+struct PlantedFault {
     name: String,
     target: String,
     breaks: String,
@@ -132,9 +137,9 @@ struct Planted {
 }
 
 #[test]
-fn every_fault_that_a_campaign_must_find_can_be_planted() {
-    let text = std::fs::read_to_string(top().join("tests/strangers/planted.json")).unwrap();
-    let planted: Vec<Planted> = serde_json::from_str(&text).unwrap();
+fn every_planted_fault_applies_to_current_source() {
+    let text = std::fs::read_to_string(repo_root().join("tests/strangers/planted.json")).unwrap();
+    let planted: Vec<PlantedFault> = serde_json::from_str(&text).unwrap();
     assert!(planted.len() >= 4);
     let targets: BTreeSet<&str> = planted.iter().map(|fault| fault.target.as_str()).collect();
     assert_eq!(
@@ -144,12 +149,12 @@ fn every_fault_that_a_campaign_must_find_can_be_planted() {
     );
     for fault in &planted {
         assert!(
-            Target::named(&fault.target).is_some(),
+            Target::by_name(&fault.target).is_some(),
             "{}: no target {}",
             fault.name,
             fault.target
         );
-        let source = std::fs::read_to_string(top().join(&fault.file)).unwrap();
+        let source = std::fs::read_to_string(repo_root().join(&fault.file)).unwrap();
         let times = source.matches(&fault.find).count();
         assert_eq!(times, 1, "{}: {:?} in {}", fault.name, fault.find, fault.file);
         assert_ne!(fault.find, fault.put, "{}", fault.name);

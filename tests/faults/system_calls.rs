@@ -1,19 +1,21 @@
-//! The system ends the process at its n-th write or sync, or says that a sync has failed. `strace` sees to it.
+//! Uses `strace` to kill the process at its n-th write or sync, or to make a sync fail.
 
-use crate::common::{found, open};
-use crate::support::{Chance, Scratch, acknowledged, ask, assert_holds, assert_sound, child, long};
+use crate::common::{create_ledger, open};
+use crate::support::{
+    ScratchDir, SeededRng, assert_healthy, assert_records_stored, child_command, is_long_run, parse_acks, query_rows,
+};
 use ledger::Hash;
 use rusqlite::types::Value;
 use std::path::Path;
 use std::process::{Command, Output};
 
-/// Writes of the driver's thread among which one is taken; it does some thousands in the time of a test.
-const WRITES: usize = 800;
-/// Of its syncs: two a block.
-const SYNCS: usize = 24;
+/// The kill hits one of this many first writes of the driver thread, which does thousands during a test.
+const MAX_WRITE_INDEX: usize = 800;
+/// The same bound for syncs, of which there are two per block.
+const MAX_SYNC_INDEX: usize = 24;
 
-/// A child at work on a ledger, with one system call that goes otherwise.
-fn traced(calls: &str, fault: &str, task: &[&str], ledger: &Path) -> Output {
+/// Runs the child on a ledger with a fault injected into the given system calls.
+fn run_with_fault(calls: &str, fault: &str, task: &[&str], ledger: &Path) -> Output {
     let can = Command::new("strace").args(["-qq", "-o", "/dev/null", "true"]).status();
     assert!(
         can.is_ok_and(|status| status.success()),
@@ -23,7 +25,7 @@ fn traced(calls: &str, fault: &str, task: &[&str], ledger: &Path) -> Output {
     strace.args(["-f", "-qq", "-o", "/dev/null", "-e", &format!("trace={calls}")]);
     strace.args(["-e", &format!("inject={calls}:{fault}")]);
     strace
-        .arg(child().get_program())
+        .arg(child_command().get_program())
         .arg(task[0])
         .arg(ledger)
         .args(&task[1..])
@@ -31,27 +33,28 @@ fn traced(calls: &str, fault: &str, task: &[&str], ledger: &Path) -> Output {
         .unwrap()
 }
 
-fn votes(ledger: &Path) -> Vec<Vec<Value>> {
-    ask(
+fn read_votes(ledger: &Path) -> Vec<Vec<Value>> {
+    query_rows(
         &ledger.join("votes.db"),
         "SELECT height, block, signature FROM votes ORDER BY height",
     )
     .unwrap()
 }
 
-/// Everything acknowledged is there, and every vote is for the block that stands, and the same as before.
-fn judge(ledger: &Path, logged: &[Hash], before: &[Vec<Value>]) {
+/// Asserts that all acknowledged records are stored, that earlier votes are unchanged, and that every vote matches its
+/// block.
+fn assert_recovered(ledger: &Path, logged: &[Hash], before: &[Vec<Value>]) {
     let opened = open(ledger).unwrap();
-    assert_sound(&opened);
-    assert_holds(&opened, logged);
+    assert_healthy(&opened);
+    assert_records_stored(&opened, logged);
     drop(opened);
-    let after = votes(ledger);
+    let after = read_votes(ledger);
     assert_eq!(&after[..before.len()], before, "a vote was changed or forgotten");
     for vote in &after {
         let Value::Integer(height) = vote[0] else {
             panic!("{vote:?}")
         };
-        let block = ask(
+        let block = query_rows(
             &ledger.join("ledger.db"),
             &format!("SELECT id FROM blocks WHERE height = {height}"),
         )
@@ -61,47 +64,51 @@ fn judge(ledger: &Path, logged: &[Hash], before: &[Vec<Value>]) {
 }
 
 #[test]
-fn killed_at_any_write_or_sync_it_keeps_its_word() {
-    let mut chance = Chance::new("system calls");
-    let kills = if long() { 200 } else { 6 };
+fn kill_at_any_write_or_sync_loses_nothing_acknowledged() {
+    let mut rng = SeededRng::new("system calls");
+    let kills = if is_long_run() { 200 } else { 6 };
     let (mut logged, mut killed) = (Vec::new(), 0);
-    let scratch = Scratch::new("system-calls");
+    let scratch = ScratchDir::new("system-calls");
     let ledger = scratch.join("ledger");
-    found(&ledger);
+    create_ledger(&ledger);
     for kill in 0..kills {
         let (calls, end) = if kill % 2 == 0 {
-            ("pwrite64", WRITES)
+            ("pwrite64", MAX_WRITE_INDEX)
         } else {
-            ("fsync,fdatasync", SYNCS)
+            ("fsync,fdatasync", MAX_SYNC_INDEX)
         };
-        let fault = format!("signal=KILL:when={}", 1 + chance.below(end));
-        let before = votes(&ledger);
-        let output = traced(calls, &fault, &["load", &chance.next().to_string()], &ledger);
+        let fault = format!("signal=KILL:when={}", 1 + rng.below(end));
+        let before = read_votes(&ledger);
+        let output = run_with_fault(calls, &fault, &["load", &rng.next_u64().to_string()], &ledger);
         assert!(!output.status.success(), "{calls} {fault}: it was not killed");
-        logged.extend(acknowledged(&String::from_utf8(output.stdout).unwrap()));
-        judge(&ledger, &logged, &before);
+        logged.extend(parse_acks(&String::from_utf8(output.stdout).unwrap()));
+        assert_recovered(&ledger, &logged, &before);
         killed += 1;
     }
     println!("killed at {killed} system calls, {} acknowledgements", logged.len());
 }
 
 #[test]
-fn a_sync_that_fails_is_said_and_confirms_nothing() {
-    // From that one on all fail: the first of the driver's may be of a folder, which SQLite does not insist on.
+fn failed_sync_is_reported_and_confirms_nothing() {
+    // All syncs fail from this one on, because the driver's first may be a directory sync, whose failure SQLite
+    // ignores.
     for when in [1, 2, 4, 7, 12] {
-        let scratch = Scratch::new("sync");
+        let scratch = ScratchDir::new("sync");
         let ledger = scratch.join("ledger");
-        found(&ledger);
+        create_ledger(&ledger);
         let fault = format!("error=EIO:when={when}+");
-        let output = traced("fsync,fdatasync", &fault, &["until-refused"], &ledger);
-        let said = String::from_utf8_lossy(&output.stdout).into_owned();
-        let wrong = String::from_utf8_lossy(&output.stderr).into_owned();
-        // Refused at the start, or at the block whose sync failed: by name, and never confirmed.
+        let output = run_with_fault("fsync,fdatasync", &fault, &["until-refused"], &ledger);
+        let stdout = String::from_utf8_lossy(&output.stdout).into_owned();
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+        // The error is reported at startup or at the block whose sync failed, and that block is never confirmed.
         assert!(
-            said.contains("disk I/O error") || wrong.contains("disk I/O error"),
-            "{fault}: {said} {wrong}"
+            stdout.contains("disk I/O error") || stderr.contains("disk I/O error"),
+            "{fault}: {stdout} {stderr}"
         );
-        judge(&ledger, &acknowledged(&said), &votes(&ledger));
-        println!("{fault}: {}", said.lines().last().unwrap_or("the ledger did not open"));
+        assert_recovered(&ledger, &parse_acks(&stdout), &read_votes(&ledger));
+        println!(
+            "{fault}: {}",
+            stdout.lines().last().unwrap_or("the ledger did not open")
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Certificates and forks where one validator more breaks the rules than is borne: then a light node is deceived, and these tests see it.
+//! Tests light client verification at the fault threshold: with one Byzantine validator too many, forged blocks or
+//! forks succeed, and the tests observe it.
 
 use ledger::commit::{CommitError, CommitSignature, precommit_bytes};
 use ledger::{
@@ -6,11 +7,11 @@ use ledger::{
     Validator, ValidatorSet,
 };
 
-/// Four bear one that is faulty; three of them certify.
+/// Four validators tolerate one fault; three form a quorum.
 const VALIDATORS: u8 = 4;
 const QUORUM: u8 = 3;
 /// 2026-09-21T14:13:20Z.
-const START: i64 = 1_790_000_000_000;
+const START_MILLIS: i64 = 1_790_000_000_000;
 const MINUTE: i64 = 60_000;
 const DAY: i64 = 24 * 60 * MINUTE;
 
@@ -19,7 +20,7 @@ fn key(at: u8) -> SecretKey {
 }
 
 fn time(millis: i64) -> Time {
-    Time::from_millis(START + millis).unwrap()
+    Time::from_millis(START_MILLIS + millis).unwrap()
 }
 
 fn genesis() -> Genesis {
@@ -32,26 +33,26 @@ fn genesis() -> Genesis {
     Genesis::new("Four", Profile::Alliance, Clock::System, time(0), [3; 16], set).unwrap()
 }
 
-/// A block that tells a story, or another one.
-fn header(genesis: &Genesis, height: u64, story: &str, at: Time) -> Header {
+/// Builds a header whose roots are derived from `content`.
+fn header(genesis: &Genesis, height: u64, content: &str, at: Time) -> Header {
     let set = genesis.validators().hash();
-    let told = Hash::of(story.as_bytes());
+    let root = Hash::of(content.as_bytes());
     Header {
         height,
-        history_root: told,
-        index_root: told,
+        history_root: root,
+        index_root: root,
         network: genesis.network(),
         next_validators: set,
         previous: genesis.network(),
         records_count: 1,
-        records_root: told,
-        rules: told,
+        records_root: root,
+        rules: root,
         time: at,
         validators: set,
     }
 }
 
-fn signed(header: &Header, signers: impl Iterator<Item = u8>) -> CommitCertificate {
+fn certify(header: &Header, signers: impl Iterator<Item = u8>) -> CommitCertificate {
     let block = header.id();
     let bytes = precommit_bytes(&header.network, header.height, 0, &block);
     let sign = |at| CommitSignature {
@@ -68,70 +69,73 @@ fn signed(header: &Header, signers: impl Iterator<Item = u8>) -> CommitCertifica
     }
 }
 
-/// A light node that has seen the newest true block.
-fn trusted(genesis: &Genesis) -> Trusted {
+/// The trust state of a light node that has verified the latest genuine block.
+fn trusted_at_head(genesis: &Genesis) -> Trusted {
     let newest = header(genesis, 5, "what happened", time(5 * MINUTE));
     let start = Trusted::from_anchor(&Anchor::of(genesis.clone()));
     start
-        .advance(&newest, &signed(&newest, 0..QUORUM), time(6 * MINUTE))
+        .advance(&newest, &certify(&newest, 0..QUORUM), time(6 * MINUTE))
         .unwrap()
 }
 
 #[test]
-fn with_fewer_liars_than_certify_a_made_up_block_is_refused_and_with_so_many_believed() {
+fn forged_block_is_accepted_only_with_byzantine_quorum() {
     let genesis = genesis();
-    let trusted = trusted(&genesis);
-    let lie = header(&genesis, 6, "what never happened", time(7 * MINUTE));
-    for liars in 1..QUORUM {
-        let got = trusted.advance(&lie, &signed(&lie, 0..liars), time(8 * MINUTE));
+    let trusted = trusted_at_head(&genesis);
+    let forged = header(&genesis, 6, "what never happened", time(7 * MINUTE));
+    for byzantine in 1..QUORUM {
+        let got = trusted.advance(&forged, &certify(&forged, 0..byzantine), time(8 * MINUTE));
         assert_eq!(
             got,
             Err(LightError::Commit(CommitError::TooLittleWeight)),
-            "{liars} liars"
+            "{byzantine} liars"
         );
     }
     let deceived = trusted
-        .advance(&lie, &signed(&lie, 0..QUORUM), time(8 * MINUTE))
+        .advance(&forged, &certify(&forged, 0..QUORUM), time(8 * MINUTE))
         .unwrap();
-    assert_eq!(deceived.header(), Some(&lie));
+    assert_eq!(deceived.header(), Some(&forged));
 }
 
 #[test]
-fn two_heads_of_one_height_prove_who_signed_both_and_one_liar_less_cannot_make_them() {
+fn fork_needs_two_byzantine_validators_and_identifies_them() {
     let genesis = genesis();
-    let trusted = trusted(&genesis);
-    let rival = header(&genesis, 5, "another story", time(5 * MINUTE));
-    // The fourth has signed nothing yet; with one liar beside it there are two.
-    let got = trusted.advance(&rival, &signed(&rival, 2..VALIDATORS), time(6 * MINUTE));
+    let trusted = trusted_at_head(&genesis);
+    let conflicting = header(&genesis, 5, "another story", time(5 * MINUTE));
+    // The fourth validator has not signed yet; with one Byzantine validator that makes only two signatures.
+    let got = trusted.advance(&conflicting, &certify(&conflicting, 2..VALIDATORS), time(6 * MINUTE));
     assert_eq!(got, Err(LightError::NotAbove { trusted: 5, offered: 5 }));
-    // With one liar more both are certified: the network is broken, and the node stops with the proof.
-    let Err(LightError::Fork(fork)) = trusted.advance(&rival, &signed(&rival, 1..VALIDATORS), time(6 * MINUTE)) else {
+    // With a second Byzantine validator both headers are certified: safety is broken, and the node halts with the
+    // proof.
+    let Err(LightError::Fork(fork)) =
+        trusted.advance(&conflicting, &certify(&conflicting, 1..VALIDATORS), time(6 * MINUTE))
+    else {
         panic!("a fork is not seen");
     };
     assert_eq!(fork.verify(), Ok(()));
-    let mut liars = [key(1).public(), key(2).public()];
-    liars.sort_unstable();
+    let mut byzantine = [key(1).public(), key(2).public()];
+    byzantine.sort_unstable();
     let mut named = fork.signed_both();
     named.sort_unstable();
-    assert_eq!(named, liars);
+    assert_eq!(named, byzantine);
 }
 
 #[test]
-fn old_keys_deceive_only_who_trusts_them_still() {
+fn stolen_keys_deceive_only_within_trusting_period() {
     let genesis = genesis();
     let start = Trusted::from_anchor(&Anchor::of(genesis.clone()));
-    let seen = trusted(&genesis);
-    // Stolen long after, the keys tell another story from the beginning.
+    let seen = trusted_at_head(&genesis);
+    // Long-range attack: keys stolen much later sign an alternative history.
     let (soon, late) = (time(29 * DAY), time(40 * DAY));
-    let lie = |at: Time| header(&genesis, 9, "another story", at);
-    let offer = |trusted: &Trusted, liars: u8, now: Time| {
-        let lie = lie(now.plus_millis(-MINUTE));
-        trusted.advance(&lie, &signed(&lie, 0..liars), now)
+    let forged = |at: Time| header(&genesis, 9, "another story", at);
+    let offer = |trusted: &Trusted, byzantine: u8, now: Time| {
+        let forged = forged(now.plus_millis(-MINUTE));
+        trusted.advance(&forged, &certify(&forged, 0..byzantine), now)
     };
     for trusted in [&start, &seen] {
         assert_eq!(offer(trusted, QUORUM, late), Err(LightError::TrustExpired));
         assert!(offer(trusted, QUORUM - 1, soon).is_err());
     }
-    // Within the trusting period a quorum of keys is the network, in whosever hands.
+    // Within the trusting period, any holder of a quorum of keys is accepted as the network.
     assert!(offer(&start, QUORUM, soon).is_ok());
 }

@@ -1,21 +1,23 @@
-//! Validators as processes whose clocks are wrong by more than a year: `faketime` sees to it.
+//! Tests validator processes whose clocks are skewed by more than a year, using `faketime`.
 
-use crate::processes::{Running, VALIDATORS, admit, data, found, height, until, vote_for};
-use crate::support::Scratch;
+use crate::processes::{
+    VALIDATORS, ValidatorProcess, admit, create_network, height, validator_dir, vote_to_admit, wait_until,
+};
+use crate::support::ScratchDir;
 use std::process::Command;
 
-/// A program started so sees another day; timers run as they do.
+/// The command prefix that shifts a program's wall clock; monotonic timers are unaffected.
 ///
-/// `faketime` leaves what it shares with the program under its own process number when it is killed, and does not start when a process
-/// before it had the same number: what such a one left is put away first.
-fn on_another_day(offset: &str) -> Vec<String> {
+/// A killed `faketime` leaves shared memory named after its PID, and a later process with the same PID then fails to
+/// start. The wrapper removes such leftovers first.
+fn faketime_wrapper(offset: &str) -> Vec<String> {
     let start = r#"rm -f /dev/shm/sem.faketime_sem_$$ /dev/shm/faketime_shm_$$; exec faketime -f "$0" "$@""#;
     ["env", "FAKETIME_DONT_FAKE_MONOTONIC=1", "sh", "-c", start, offset]
         .map(str::to_owned)
         .to_vec()
 }
 
-fn seconds(program: &[String]) -> i64 {
+fn unix_seconds(program: &[String]) -> i64 {
     let output = Command::new(&program[0])
         .args(&program[1..])
         .args(["date", "+%s"])
@@ -24,94 +26,98 @@ fn seconds(program: &[String]) -> i64 {
     String::from_utf8(output.stdout).unwrap().trim().parse().unwrap_or(0)
 }
 
-/// Clocks can be made wrong here: otherwise all would go well because nothing went wrong.
-fn needs_faketime() {
-    let plain = seconds(&["env".to_owned()]);
-    let days = (seconds(&on_another_day("+400d")) - plain) / 86_400;
+/// Asserts that `faketime` works; otherwise the tests would pass without any skew.
+fn require_faketime() {
+    let plain = unix_seconds(&["env".to_owned()]);
+    let days = (unix_seconds(&faketime_wrapper("+400d")) - plain) / 86_400;
     assert!(
         (399..=400).contains(&days),
         "faketime does not run here: please install Debian's package faketime"
     );
 }
 
-/// An alliance of which these see another day.
-fn lane(name: &str, wrong: &[(usize, &str)]) -> (Scratch, Vec<Running>) {
-    needs_faketime();
-    let scratch = Scratch::new(name);
-    found(scratch.path(), None);
+/// Starts an alliance in which the listed validators have the given clock offsets.
+fn start_skewed_alliance(name: &str, offsets: &[(usize, &str)]) -> (ScratchDir, Vec<ValidatorProcess>) {
+    require_faketime();
+    let scratch = ScratchDir::new(name);
+    create_network(scratch.path(), None);
     let start = |at: usize| {
-        let offset = wrong.iter().find(|(who, _)| *who == at).map(|(_, offset)| *offset);
-        let wrapper = offset.map(on_another_day).unwrap_or_default();
-        Running::start_by(&wrapper, &data(scratch.path(), at))
+        let offset = offsets.iter().find(|(who, _)| *who == at).map(|(_, offset)| *offset);
+        let wrapper = offset.map(faketime_wrapper).unwrap_or_default();
+        ValidatorProcess::start_wrapped(&wrapper, &validator_dir(scratch.path(), at))
     };
     let running = (0..VALIDATORS).map(start).collect();
     (scratch, running)
 }
 
-/// When the newest block of a validator says it was made, days from now.
-fn days_off(data: &str) -> i64 {
+/// Offset of a validator's latest block time from now, in days.
+fn block_time_offset_days(data: &str) -> i64 {
     let ledger = std::path::Path::new(data).join("ledger.db");
-    let rows = crate::support::ask(&ledger, "SELECT header FROM blocks ORDER BY height DESC LIMIT 1").unwrap();
+    let rows = crate::support::query_rows(&ledger, "SELECT header FROM blocks ORDER BY height DESC LIMIT 1").unwrap();
     let rusqlite::types::Value::Blob(header) = &rows[0][0] else {
         panic!("{rows:?}")
     };
     let header = ledger::Header::parse(header).unwrap();
-    (header.time.millis() / 1_000 - seconds(&["env".to_owned()])) / 86_400
+    (header.time.millis() / 1_000 - unix_seconds(&["env".to_owned()])) / 86_400
 }
 
-fn one_wrong_clock(name: &str, offset: &str) {
-    let (scratch, running) = lane(name, &[(3, offset)]);
-    let of = |at: usize| data(scratch.path(), at);
+fn check_one_skewed_clock(name: &str, offset: &str) {
+    let (scratch, running) = start_skewed_alliance(name, &[(3, offset)]);
+    let dir_of = |at: usize| validator_dir(scratch.path(), at);
     for newcomer in 101..104 {
-        assert_eq!(admit(&[], &of(0), newcomer), "confirmed", "with one clock at {offset}");
+        assert_eq!(
+            admit(&[], &dir_of(0), newcomer),
+            "confirmed",
+            "with one clock at {offset}"
+        );
     }
-    let reached = height(&of(0));
-    until(
-        || (0..VALIDATORS).all(|at| height(&of(at)) >= reached),
+    let reached = height(&dir_of(0));
+    wait_until(
+        || (0..VALIDATORS).all(|at| height(&dir_of(at)) >= reached),
         || format!("awaited {reached}"),
     );
     assert!(
-        (0..VALIDATORS).all(|at| days_off(&of(at)) == 0),
+        (0..VALIDATORS).all(|at| block_time_offset_days(&dir_of(at)) == 0),
         "the wrong clock is in the blocks"
     );
     println!("{offset}: height {reached} with it");
     drop(running);
-    assert!((0..VALIDATORS).all(|at| node::fsck(std::path::Path::new(&of(at))).unwrap().clean));
+    assert!((0..VALIDATORS).all(|at| node::fsck(std::path::Path::new(&dir_of(at))).unwrap().clean));
 }
 
-/// One of four is 400 days ahead: the others go on, at their time, and it has what they have.
+/// One of four is 400 days ahead: the others continue at the correct time, and it stays in sync.
 #[test]
-fn one_clock_400_days_ahead_stops_nobody() {
-    one_wrong_clock("ahead", "+400d");
+fn one_clock_400_days_ahead_does_not_stall() {
+    check_one_skewed_clock("ahead", "+400d");
 }
 
-/// One of four is 400 days behind: it votes for nothing, and keeps what the others certify.
+/// One of four is 400 days behind: it never votes, but stores the blocks that the others certify.
 #[test]
-fn one_clock_400_days_behind_stops_nobody() {
-    one_wrong_clock("behind", "-400d");
+fn one_clock_400_days_behind_does_not_stall() {
+    check_one_skewed_clock("behind", "-400d");
 }
 
-/// One too many: with two of four clocks far behind there is no quorum for any time, and nothing is confirmed.
+/// With two of four clocks far behind, no block time reaches a quorum and nothing is confirmed.
 #[test]
-fn two_clocks_400_days_behind_stop_it() {
-    let (scratch, _running) = lane("two-behind", &[(2, "-400d"), (3, "-400d")]);
-    let of = |at: usize| data(scratch.path(), at);
-    let output = vote_for(&[], &of(0), 101);
-    let said: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
-    assert_ne!(said["status"], "confirmed");
+fn two_clocks_400_days_behind_stall_consensus() {
+    let (scratch, _running) = start_skewed_alliance("two-behind", &[(2, "-400d"), (3, "-400d")]);
+    let dir_of = |at: usize| validator_dir(scratch.path(), at);
+    let output = vote_to_admit(&[], &dir_of(0), 101);
+    let reply: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+    assert_ne!(reply["status"], "confirmed");
     assert!(
-        (0..VALIDATORS).all(|at| height(&of(at)) == 0),
+        (0..VALIDATORS).all(|at| height(&dir_of(at)) == 0),
         "a block with two wrong clocks"
     );
 }
 
-/// A process whose number was that of one that was killed sees another day all the same.
+/// The clock is still shifted for a process that reuses the PID of a killed one.
 #[test]
-fn what_a_killed_program_left_is_not_in_the_way() {
-    needs_faketime();
-    // Each gives way to the next and keeps its number.
+fn stale_faketime_semaphore_is_removed() {
+    require_faketime();
+    // Each stage `exec`s the next, so the PID stays the same.
     let leave = r#": > /dev/shm/sem.faketime_sem_$$; exec "$0" "$@""#;
     let mut program = ["sh", "-c", leave].map(str::to_owned).to_vec();
-    program.extend(on_another_day("+400d"));
-    assert!(seconds(&program) > seconds(&["env".to_owned()]));
+    program.extend(faketime_wrapper("+400d"));
+    assert!(unix_seconds(&program) > unix_seconds(&["env".to_owned()]));
 }

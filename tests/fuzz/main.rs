@@ -1,5 +1,6 @@
-//! The readers of `tests/strangers` behind libFuzzer. `SEALROAD_FUZZ_TARGET` names one; `SEALROAD_FUZZ_SEEDS` instead has its seeds and
-//! words written into that folder, and `SEALROAD_FUZZ_LIST` has all of them named. `cargo xtask fuzz` does both.
+//! The libFuzzer entry point for the fuzz targets. `SEALROAD_FUZZ_TARGET` selects a target; `SEALROAD_FUZZ_SEEDS`
+//! instead writes its seeds and dictionary to that folder, and `SEALROAD_FUZZ_LIST` lists all targets. `cargo xtask
+//! fuzz` does both.
 
 #![no_main]
 
@@ -12,25 +13,25 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 static TARGET: OnceLock<&'static Target> = OnceLock::new();
 
-/// Counts what is held, and ends the process where reading holds more than its target may.
-struct Counted;
+/// An allocator that counts live bytes and aborts when a target exceeds its memory limit.
+struct CountingAllocator;
 
-static HELD: AtomicUsize = AtomicUsize::new(0);
-static MOST: AtomicUsize = AtomicUsize::new(usize::MAX);
+static ALLOCATED_BYTES: AtomicUsize = AtomicUsize::new(0);
+static MAX_ALLOCATED_BYTES: AtomicUsize = AtomicUsize::new(usize::MAX);
 
 #[global_allocator]
-static COUNTED: Counted = Counted;
+static ALLOCATOR: Counted = Counted;
 
-// SAFETY: all of it is the system's allocator; beside it something is counted.
+// SAFETY: all allocation is delegated to the system allocator; this only adds counting.
 unsafe impl GlobalAlloc for Counted {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        let held = HELD
+        let allocated = HELD
             .fetch_add(layout.size(), Ordering::Relaxed)
             .wrapping_add(layout.size());
-        let most = MOST.load(Ordering::Relaxed);
-        if held > most && held < usize::MAX / 2 {
+        let limit = MOST.load(Ordering::Relaxed);
+        if allocated > limit && allocated < usize::MAX / 2 {
             MOST.store(usize::MAX, Ordering::Relaxed);
-            eprintln!("reading holds more than {most} bytes of memory");
+            eprintln!("reading holds more than {limit} bytes of memory");
             std::process::abort();
         }
         // SAFETY: the layout is the caller's.
@@ -44,21 +45,22 @@ unsafe impl GlobalAlloc for Counted {
     }
 }
 
-/// Another's reader of workbooks may give up on a file, which is caught; ours may not, even where it would be.
-fn abort_unless_borne() {
+/// Tolerates panics in the third-party spreadsheet parser, which are caught. A panic in our code aborts, even where it
+/// would be caught.
+fn install_panic_filter() {
     let before = std::panic::take_hook();
-    std::panic::set_hook(Box::new(move |what| {
-        let file = what.location().map_or("", |place| place.file());
+    std::panic::set_hook(Box::new(move |info| {
+        let file = info.location().map_or("", |place| place.file());
         if !["/calamine-", "/zip-", "/quick-xml-"]
             .iter()
-            .any(|borne| file.contains(borne))
+            .any(|tolerated| file.contains(tolerated))
         {
-            before(what);
+            before(info);
         }
     }));
 }
 
-fn start() {
+fn init_fuzzer() {
     abort_unless_borne();
     if std::env::var_os("SEALROAD_FUZZ_LIST").is_some() {
         list();
@@ -66,7 +68,7 @@ fn start() {
     }
     let name = std::env::var("SEALROAD_FUZZ_TARGET").unwrap_or_default();
     let target = Target::named(&name).unwrap_or_else(|| panic!("SEALROAD_FUZZ_TARGET names no target: {name:?}"));
-    let _made = World::get();
+    let _world = World::get();
     if let Ok(folder) = std::env::var("SEALROAD_FUZZ_SEEDS") {
         write_seeds(Path::new(&folder), target);
         std::process::exit(0);
@@ -74,8 +76,8 @@ fn start() {
     assert!(TARGET.set(target).is_ok(), "started twice");
 }
 
-/// A line of JSON for each target.
-fn list() {
+/// Prints one line of JSON per target.
+fn list_targets() {
     for Target {
         name, reads, longest, ..
     } in TARGETS
@@ -90,8 +92,8 @@ fn write_seeds(folder: &Path, target: &Target) {
     for (at, seed) in seeds::of(target.name).iter().enumerate() {
         std::fs::write(corpus.join(format!("{at:03}")), seed).expect("a seed is written");
     }
-    let words = seeds::words(target.name);
-    let lines: Vec<String> = words.iter().map(|word| format!("{word:?}\n")).collect();
+    let tokens = seeds::words(target.name);
+    let lines: Vec<String> = tokens.iter().map(|token| format!("{token:?}\n")).collect();
     std::fs::write(folder.join("words"), lines.concat()).expect("the words are written");
 }
 

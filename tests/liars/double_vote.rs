@@ -1,18 +1,18 @@
-//! A validator that votes twice, over real HTTPS.
+//! Tests that a validator's double vote is detected and recorded, over real HTTPS.
 
-use crate::liar::Honest;
-use crate::world::{VALIDATORS, World, node_key, vote_key, wait};
+use crate::liar::PeerClient;
+use crate::world::{Testnet, VALIDATORS, node_key, vote_key, wait};
 use bytes::Bytes;
 use ledger::vote::vote_bytes;
 use ledger::{DoubleVote, Hash, SecretKey, SignedVote, Subject, VoteKind};
 use node::net::{Path, encode_frames};
-use node::stepped::{Message, Said};
+use node::stepped::{Message, PeerMessage};
 use serde_json::json;
 use std::collections::BTreeMap;
 
 const OFFENDER: usize = 3;
 
-fn vote(key: &SecretKey, network: &Hash, kind: VoteKind, height: u64, block: &Hash) -> Bytes {
+fn encoded_vote(key: &SecretKey, network: &Hash, kind: VoteKind, height: u64, block: &Hash) -> Bytes {
     let signature = key.sign(&vote_bytes(kind, network, height, 0, Some(block)));
     let vote = SignedVote {
         block: Some(*block),
@@ -22,34 +22,34 @@ fn vote(key: &SecretKey, network: &Hash, kind: VoteKind, height: u64, block: &Ha
         round: 0,
         signature,
     };
-    Bytes::from(Said::Engine(Message::Vote(vote)).to_bytes())
+    Bytes::from(PeerMessage::Engine(Message::Vote(vote)).to_bytes())
 }
 
-/// Sends two votes for one height and round to every other validator.
-pub fn vote_twice(key: &SecretKey, network: &Hash, mouths: &[Honest], kind: VoteKind, height: u64) {
-    let votes = [b"this block", b"that block"].map(|block| vote(key, network, kind, height, &Hash::of(block)));
+/// Sends two conflicting votes for one height and round to every other validator.
+pub fn vote_twice(key: &SecretKey, network: &Hash, clients: &[PeerClient], kind: VoteKind, height: u64) {
+    let votes = [b"this block", b"that block"].map(|block| encoded_vote(key, network, kind, height, &Hash::of(block)));
     let body = encode_frames(votes.iter());
-    for mouth in mouths {
-        mouth.ask(Path::Consensus, "", body.clone()).unwrap();
+    for client in clients {
+        client.request(Path::Consensus, "", body.clone()).unwrap();
     }
 }
 
-fn offences_on_record(world: &World, at: usize) -> serde_json::Value {
+fn offences_on_record(testnet: &Testnet, at: usize) -> serde_json::Value {
     let subject = Subject::validator(&vote_key(OFFENDER).public());
-    let entry = world.validator(at).node.entry(&subject).unwrap();
+    let entry = testnet.validator(at).node.entry(&subject).unwrap();
     entry.map_or(json!([]), |entry| {
         serde_json::to_value(&*entry.state).unwrap()["offences"].clone()
     })
 }
 
-/// The proofs that each of the others has seen, once all have seen one.
-fn seen_by_all(world: &World, send: impl Fn()) -> Vec<DoubleVote> {
+/// Repeats `send` until every honest validator has a double-vote proof, and returns the proofs.
+fn collect_proofs(testnet: &Testnet, send: impl Fn()) -> Vec<DoubleVote> {
     let mut seen: BTreeMap<usize, DoubleVote> = BTreeMap::new();
     wait(
         || {
             send();
             for at in 0..OFFENDER {
-                let network = &world.validator(at).network;
+                let network = &testnet.validator(at).network;
                 seen.extend(network.take_offences().into_iter().map(|proof| (at, proof)));
             }
             seen.len() == OFFENDER
@@ -59,76 +59,76 @@ fn seen_by_all(world: &World, send: impl Fn()) -> Vec<DoubleVote> {
     seen.into_values().collect()
 }
 
-fn story(kind: VoteKind) {
-    let world = World::found("double");
-    world.stop(OFFENDER);
-    let network = world.genesis.network();
-    let mouth = |at: usize| Honest::with_key(node_key(OFFENDER), network, &world.seats[at]);
-    let mouths: Vec<Honest> = (0..OFFENDER).map(mouth).collect();
-    let proofs = seen_by_all(&world, || {
+fn assert_double_vote_recorded(kind: VoteKind) {
+    let testnet = Testnet::create("double");
+    testnet.stop(OFFENDER);
+    let network = testnet.genesis.network();
+    let client = |at: usize| PeerClient::with_key(node_key(OFFENDER), network, &testnet.descriptors[at]);
+    let clients: Vec<PeerClient> = (0..OFFENDER).map(client).collect();
+    let proofs = collect_proofs(&testnet, || {
         vote_twice(
             &vote_key(OFFENDER),
             &network,
-            &mouths,
+            &clients,
             kind,
-            world.validator(0).height() + 1,
+            testnet.validator(0).height() + 1,
         )
     });
     for proof in &proofs {
         assert_eq!(proof.key(), &vote_key(OFFENDER).public());
         proof.verify(&network).unwrap();
     }
-    // A member puts it on record: every node says it, also after it was started again, and also the offender's own.
-    world.confirm(
+    // A member records the offence: every node lists it, including the offender's, also after a restart.
+    testnet.confirm(
         0,
-        vec![world.say(0, "alliance.double-voted.1", &json!({ "proof": proofs[0] }))],
+        vec![testnet.sign(0, "alliance.double-voted.1", &json!({ "proof": proofs[0] }))],
     );
-    world.start(OFFENDER);
-    let listed = |world: &World| {
+    testnet.start(OFFENDER);
+    let listed = |testnet: &Testnet| {
         (0..VALIDATORS).all(|at| {
-            offences_on_record(world, at)
+            offences_on_record(testnet, at)
                 .as_array()
                 .is_some_and(|all| all.len() == 1)
         })
     };
     wait(
-        || listed(&world),
+        || listed(&testnet),
         || {
             format!(
                 "{:?}",
                 (0..VALIDATORS)
-                    .map(|at| offences_on_record(&world, at))
+                    .map(|at| offences_on_record(&testnet, at))
                     .collect::<Vec<_>>()
             )
         },
     );
     for at in 0..VALIDATORS {
-        world.stop(at);
-        world.start(at);
+        testnet.stop(at);
+        testnet.start(at);
     }
-    assert!(listed(&world));
-    // The others go on without it.
-    crate::sets::remove(&world, OFFENDER);
-    world.stop(OFFENDER);
-    world.recall("dyes");
-    let seats = vec![world.seats[0].clone(), world.seats[1].clone()];
+    assert!(listed(&testnet));
+    // The others continue without the offender.
+    crate::sets::remove_validator(&testnet, OFFENDER);
+    testnet.stop(OFFENDER);
+    testnet.recall("dyes");
+    let descriptors = vec![testnet.descriptors[0].clone(), testnet.descriptors[1].clone()];
     let folder = crate::world::Folder::new("double-light");
-    let light = world.light(&folder, seats);
+    let light = testnet.start_light(&folder, descriptors);
     let subject = Subject::validator(&vote_key(OFFENDER).public());
     light.node.follow(vec![subject.clone()]).unwrap();
-    world.ends_right(&light);
+    testnet.assert_converges(&light);
     let entry = || light.node.entry(&subject).unwrap();
-    wait(|| entry().is_some(), || light.peers());
-    assert_eq!(entry(), world.validator(1).node.entry(&subject).unwrap());
+    wait(|| entry().is_some(), || light.describe_peers());
+    assert_eq!(entry(), testnet.validator(1).node.entry(&subject).unwrap());
     light.stop();
 }
 
 #[test]
-fn two_prevotes() {
-    story(VoteKind::Prevote);
+fn detects_and_records_double_prevote() {
+    assert_double_vote_recorded(VoteKind::Prevote);
 }
 
 #[test]
-fn two_precommits() {
-    story(VoteKind::Precommit);
+fn detects_and_records_double_precommit() {
+    assert_double_vote_recorded(VoteKind::Precommit);
 }

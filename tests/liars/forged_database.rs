@@ -1,13 +1,13 @@
-//! A validator whose operator has put another ledger under it, made anew from the first block: every hash in it is right, the records are
-//! well signed, and what it lacks is what nobody can make alone.
+//! Tests light nodes against a validator whose operator replaced its ledger with one rebuilt from the first block. All
+//! hashes and record signatures in it are valid; only the quorum is missing.
 
 use crate::liar::certified_by;
-use crate::world::{Folder, VALIDATORS, World, vote_key, wait};
+use crate::world::{Folder, Testnet, VALIDATORS, vote_key, wait};
 use ledger::Header;
 use std::path::Path;
 
-/// Every block is certified by these and nobody else.
-fn certify_by(ledger: &Path, signers: &[usize]) -> usize {
+/// Replaces every block's certificate with one by these signers and returns the number of blocks.
+fn recertify(ledger: &Path, signers: &[usize]) -> usize {
     let keys: Vec<_> = signers.iter().map(|at| vote_key(*at)).collect();
     let connection = rusqlite::Connection::open(ledger).unwrap();
     let mut rows: Vec<(i64, Vec<u8>)> = Vec::new();
@@ -30,72 +30,76 @@ fn certify_by(ledger: &Path, signers: &[usize]) -> usize {
     rows.len()
 }
 
-/// An alliance in which the lot was called back; and its first validator serves a ledger of the same genesis in which the lot was
-/// called back in other words, certified by so many of the four keys.
-fn tampered(name: &str, signers: &[usize]) -> World {
-    let world = World::found(name);
-    let other = world.again(&format!("{name}-other"));
-    other.begin();
+/// Builds an alliance with a recalled lot, and gives its first validator a ledger of the same genesis with a different
+/// recall history, certified by `signers`.
+fn testnet_with_forged_ledger(name: &str, signers: &[usize]) -> Testnet {
+    let testnet = Testnet::create(name);
+    let other = testnet.with_same_genesis(&format!("{name}-other"));
+    other.start_and_seed();
     other.recall("a word that was never said");
-    other.level(1);
+    other.wait_for_equal_heights(1);
     (0..VALIDATORS).for_each(|at| other.stop(at));
-    world.stop(0);
-    let (forged, ours) = (other.path(0).join("ledger.db"), world.path(0).join("ledger.db"));
-    assert!(certify_by(&forged, signers) > 1);
+    testnet.stop(0);
+    let (forged, original) = (other.path(0).join("ledger.db"), testnet.path(0).join("ledger.db"));
+    assert!(recertify(&forged, signers) > 1);
     for file in ["ledger.db-wal", "ledger.db-shm"] {
-        let _none = std::fs::remove_file(world.path(0).join(file));
+        let _none = std::fs::remove_file(testnet.path(0).join(file));
         assert!(!other.path(0).join(file).exists(), "{file} is left");
     }
-    std::fs::copy(forged, ours).unwrap();
-    for beside in ["votes.db", "votes.db-wal", "votes.db-shm"] {
-        let (from, to) = (other.path(0).join(beside), world.path(0).join(beside));
+    std::fs::copy(forged, original).unwrap();
+    for file_name in ["votes.db", "votes.db-wal", "votes.db-shm"] {
+        let (from, to) = (other.path(0).join(file_name), testnet.path(0).join(file_name));
         let _none = std::fs::remove_file(&to);
         if from.exists() {
             std::fs::copy(from, to).unwrap();
         }
     }
-    world
+    testnet
 }
 
-/// Whatever is made anew, one key of four certifies nothing: a light node takes none of it, by name, and has the truth from the others.
+/// Keys short of a quorum certify nothing: a light node refuses the forged ledger with an error code and syncs from the
+/// others.
 #[test]
-fn a_ledger_made_anew_is_refused_by_light_nodes() {
+fn light_node_refuses_rebuilt_ledger_without_quorum() {
     for signers in [&[0][..], &[0, 2][..]] {
-        let world = tampered("forged-database", signers);
-        world.start(0);
+        let testnet = testnet_with_forged_ledger("forged-database", signers);
+        testnet.start(0);
         let folder = Folder::new("forged-database-light");
-        let light = world.light(&folder, vec![world.seats[0].clone()]);
-        light.node.follow(vec![world.lot.clone()]).unwrap();
-        let named = || {
-            light.network.nudge();
-            !light.seen(&world.seats[0]).refused.is_empty()
+        let light = testnet.start_light(&folder, vec![testnet.descriptors[0].clone()]);
+        light.node.follow(vec![testnet.lot.clone()]).unwrap();
+        let has_refused = || {
+            light.network.notify_outbox();
+            !light.peer_stats(&testnet.descriptors[0]).refused.is_empty()
         };
-        wait(named, || light.peers());
-        println!("{signers:?}: {}", light.peers());
-        world.nothing_false(&light);
-        assert_eq!(light.node.head(), None, "it believes a block of it");
-        assert!(light.ids(&world.lot).is_empty());
+        wait(has_refused, || light.describe_peers());
+        println!("{signers:?}: {}", light.describe_peers());
+        testnet.assert_consistent(&light);
+        assert_eq!(light.node.head(), None, "it accepted a forged block");
+        assert!(light.record_ids(&testnet.lot).is_empty());
         light.stop();
-        let light = world.light(&folder, vec![world.seats[0].clone(), world.seats[1].clone()]);
-        world.ends_right(&light);
+        let light = testnet.start_light(
+            &folder,
+            vec![testnet.descriptors[0].clone(), testnet.descriptors[1].clone()],
+        );
+        testnet.assert_converges(&light);
         light.stop();
     }
 }
 
-/// One too many: with the keys of three it is believed.
+/// Control, with one fault too many: signed by three keys, the forged ledger is accepted.
 #[test]
-fn a_ledger_made_anew_with_one_key_too_many_is_believed() {
-    let world = tampered("forged-database-three", &[0, 2, 3]);
-    world.start(0);
+fn rebuilt_ledger_signed_by_quorum_is_accepted() {
+    let testnet = testnet_with_forged_ledger("forged-database-three", &[0, 2, 3]);
+    testnet.start(0);
     let folder = Folder::new("forged-database-three-light");
-    let light = world.light(&folder, vec![world.seats[0].clone()]);
-    light.node.follow(vec![world.lot.clone()]).unwrap();
-    let honest = world.validator(1).ids(&world.lot);
-    let believed = || {
-        light.network.nudge();
-        let told = light.ids(&world.lot);
-        told.len() > 1 && told != honest
+    let light = testnet.start_light(&folder, vec![testnet.descriptors[0].clone()]);
+    light.node.follow(vec![testnet.lot.clone()]).unwrap();
+    let honest = testnet.validator(1).record_ids(&testnet.lot);
+    let accepted = || {
+        light.network.notify_outbox();
+        let received = light.record_ids(&testnet.lot);
+        received.len() > 1 && received != honest
     };
-    wait(believed, || light.peers());
+    wait(accepted, || light.describe_peers());
     light.stop();
 }

@@ -1,83 +1,92 @@
-//! Two certified blocks of one height: more than a third of the weight broke the rules, and the node stops.
+//! Tests that a light node halts on two certified blocks of one height, which means that more than a third of the
+//! weight is Byzantine, and that it can recover.
 
-use crate::liar::{Liar, certified, headers, pages};
-use crate::world::{Folder, Light, World, wait};
+use crate::liar::{ByzantinePeer, certified, tamper_headers, tamper_pages};
+use crate::world::{Folder, LightNode, Testnet, wait};
 use ledger::light::Certified;
 use ledger::{Hash, Header, Record, Subject};
 use node::{DataFolder, Halt, Invitation, Node, SystemClock};
 use std::sync::Arc;
 
-/// Tells a rival of the block that the asking node trusts, signed by these.
-pub fn rival(world: &World, signers: &'static [usize]) -> Liar {
-    let honest = world.validator(1);
+/// Starts a peer that answers with a block conflicting with the client's trusted one, certified by `signers`.
+pub fn start_forking_peer(testnet: &Testnet, signers: &'static [usize]) -> ByzantinePeer {
+    let honest = testnet.validator(1);
     let block = move |height: u64| -> Option<Header> { honest.node.block(height).unwrap().map(|block| block.header) };
-    Liar::start(
-        world,
-        headers(move |asked, told| {
-            if let Some(mut header) = block(asked.from) {
+    ByzantinePeer::start(
+        testnet,
+        tamper_headers(move |request, response| {
+            if let Some(mut header) = block(request.from) {
                 header.time = header.time.plus_millis(1);
-                told.rival = Some(certified(header, signers));
+                response.rival = Some(certified(header, signers));
             }
         }),
     )
 }
 
-fn fork_of(node: &Arc<Node>) -> Option<ledger::Fork> {
-    node.following().unwrap().unwrap().fork
+fn fork_proof(node: &Arc<Node>) -> Option<ledger::Fork> {
+    node.light_status().unwrap().unwrap().fork
 }
 
-fn stopped(light: &Light) {
+fn wait_until_halted(light: &LightNode) {
     let holds = || {
-        light.network.nudge();
+        light.network.notify_outbox();
         light.node.halted() == Some(Halt::Fork)
     };
-    wait(holds, || format!("{:?}; {}", light.node.halted(), light.peers()));
+    wait(holds, || {
+        format!("{:?}; {}", light.node.halted(), light.describe_peers())
+    });
 }
 
 #[test]
-fn a_fork_stops_the_node_for_good() {
-    let world = World::shared();
-    let liar = rival(&world, &[0, 1, 2]);
+fn fork_halts_node_across_restarts() {
+    let testnet = Testnet::shared();
+    let byzantine = start_forking_peer(&testnet, &[0, 1, 2]);
     let folder = Folder::new("fork");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    stopped(&light);
-    let (head, proof) = (light.node.head().unwrap(), fork_of(&light.node).unwrap());
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    wait_until_halted(&light);
+    let (head, proof) = (light.node.head().unwrap(), fork_proof(&light.node).unwrap());
     assert_eq!(proof.height(), head.height);
     light.stop();
-    // Started again, with nobody but an honest validator: it still says so, and still does not go on.
-    let light = world.light(&folder, vec![world.seats[1].clone()]);
-    stopped(&light);
-    assert_eq!(fork_of(&light.node), Some(proof));
+    // After a restart with only an honest validator, it still reports the fork and stays halted.
+    let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
+    wait_until_halted(&light);
+    assert_eq!(fork_proof(&light.node), Some(proof));
     assert_eq!(light.node.head(), Some(head));
     light.stop();
 }
 
-/// People have found out which branch holds, and give a new invitation.
+/// The operators have determined the valid branch and issue a new invitation.
 #[test]
-fn a_new_invitation_leads_on_after_a_fork() {
-    let world = World::shared();
-    let liar = rival(&world, &[0, 1, 2]);
+fn new_invitation_recovers_from_fork() {
+    let testnet = Testnet::shared();
+    let byzantine = start_forking_peer(&testnet, &[0, 1, 2]);
     let folder = Folder::new("forked");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    stopped(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    wait_until_halted(&light);
     light.stop();
-    let invitation = Invitation::new(world.genesis.clone(), world.seats.clone());
-    invitation.keep(&folder.0).unwrap();
+    let invitation = Invitation::new(testnet.genesis.clone(), testnet.descriptors.clone());
+    invitation.save(&folder.0).unwrap();
     let data = DataFolder::open(&folder.0).unwrap();
-    let old = node::begin_after_fork(&data, None).unwrap().unwrap();
+    let old = node::reset_after_fork(&data, None).unwrap().unwrap();
     drop(data);
     assert!(old.join("ledger.db").exists(), "the proof of the fork is in it");
-    let light = world.light(&folder, vec![world.seats[1].clone()]);
-    world.ends_right(&light);
-    assert_eq!(fork_of(&light.node), None);
+    let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
+    testnet.assert_converges(&light);
+    assert_eq!(fork_proof(&light.node), None);
     light.stop();
 }
 
-/// The branch that the node had followed is the one that nobody goes on with. What our firm signed and saw confirmed there waits again until it
-/// is found on the other.
+/// The node had followed the abandoned branch. Our records confirmed there return to the outbox until they are found on
+/// the other branch.
 #[test]
-fn who_followed_the_wrong_branch_is_led_back_too() {
-    let world = World::shared();
+fn node_on_abandoned_branch_recovers_its_records() {
+    let testnet = Testnet::shared();
     let wrong = |head: &Certified| {
         let time = head.header.time.plus_millis(1);
         certified(
@@ -88,62 +97,67 @@ fn who_followed_the_wrong_branch_is_led_back_too() {
             &[0, 1, 2],
         )
     };
-    let newest = headers(move |_, told| told.head = told.head.as_ref().map(wrong));
-    let shown = pages(move |page| {
+    let newest = tamper_headers(move |_, response| response.head = response.head.as_ref().map(wrong));
+    let shown = tamper_pages(move |page| {
         page.head = wrong(&page.head);
         true
     });
-    let liar = Liar::start(
-        &world,
+    let byzantine = ByzantinePeer::start(
+        &testnet,
         Box::new(move |ask, honest| newest(ask, honest).or_else(|| shown(ask, honest))),
     );
     let folder = Folder::new("wrong-branch");
-    let light = world.light(&folder, vec![liar.seat.clone()]);
-    let (honest, wrong) = (world.validator(1), &light.node);
-    let (us, ours) = (&world.parties[1], Subject::party(&world.parties[1]));
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
+    let (honest, wrong) = (testnet.validator(1), &light.node);
+    let (us, ours) = (&testnet.parties[1], Subject::party(&testnet.parties[1]));
     let misled = || {
-        light.network.nudge();
+        light.network.notify_outbox();
         let heights = [honest.node.head(), wrong.head()].map(|head| head.map(|head| head.height));
-        heights[0] == heights[1] && wrong.head() != honest.node.head() && light.ids(&ours) == honest.ids(&ours)
+        heights[0] == heights[1]
+            && wrong.head() != honest.node.head()
+            && light.record_ids(&ours) == honest.record_ids(&ours)
     };
-    wait(misled, || format!("{:?}; {}", wrong.head(), light.peers()));
+    wait(misled, || format!("{:?}; {}", wrong.head(), light.describe_peers()));
     light.stop();
-    let light = world.light(&folder, vec![world.seats[1].clone()]);
-    stopped(&light);
+    let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
+    wait_until_halted(&light);
     light.stop();
-    let invitation = Invitation::new(world.genesis.clone(), world.seats.clone());
-    invitation.keep(&folder.0).unwrap();
+    let invitation = Invitation::new(testnet.genesis.clone(), testnet.descriptors.clone());
+    invitation.save(&folder.0).unwrap();
     let data = DataFolder::open(&folder.0).unwrap();
-    node::begin_after_fork(&data, Some(us)).unwrap().unwrap();
+    node::reset_after_fork(&data, Some(us)).unwrap().unwrap();
     let again = Node::open(&data, None, Arc::new(SystemClock)).unwrap();
     let waiting: Vec<Hash> = again.outbox().unwrap().iter().map(Record::id).collect();
-    let signed = honest.ids(&ours);
+    let signed = honest.record_ids(&ours);
     assert!(
         !signed.is_empty() && signed.iter().all(|id| waiting.contains(id)),
         "{waiting:?}"
     );
     again.stop();
     drop(data);
-    let light = world.light(&folder, vec![world.seats[1].clone()]);
-    world.ends_right(&light);
-    wait(|| light.node.outbox().unwrap().is_empty(), || light.peers());
+    let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
+    testnet.assert_converges(&light);
+    wait(|| light.node.outbox().unwrap().is_empty(), || light.describe_peers());
     light.stop();
 }
 
-/// Two of four that sign twice are no fork: without the other two there is no second certificate.
+/// Two of four signing twice is not a fork: without the other two there is no second certificate.
 #[test]
-fn too_few_for_a_fork_stop_nobody() {
-    let world = World::shared();
-    let liar = rival(&world, &[0, 1]);
+fn conflicting_block_without_quorum_does_not_halt() {
+    let testnet = Testnet::shared();
+    let byzantine = start_forking_peer(&testnet, &[0, 1]);
     let folder = Folder::new("no-fork");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
-    let told = || {
-        light.network.nudge();
-        liar.lies() > 0 && !light.seen(&liar.seat).refused.is_empty()
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
+    let has_refused = || {
+        light.network.notify_outbox();
+        byzantine.tamper_count() > 0 && !light.peer_stats(&byzantine.descriptor).refused.is_empty()
     };
-    wait(told, || light.peers());
+    wait(has_refused, || light.describe_peers());
     assert_eq!(light.node.halted(), None);
-    assert_eq!(fork_of(&light.node), None);
+    assert_eq!(fork_proof(&light.node), None);
     light.stop();
 }

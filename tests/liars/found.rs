@@ -1,124 +1,138 @@
-//! Attacks that once succeeded, and lies that once had no name.
+//! Regression tests for attacks on light nodes, and for forgeries that must be counted under an error code.
 
-use crate::fork::rival;
-use crate::hints::{ask_until, hears, made_up, plan};
-use crate::liar::{Honest, Liar, after, certified, pages};
-use crate::world::{Folder, Light, World, wait};
+use crate::fork::start_forking_peer;
+use crate::hints::{fake_subject, plan_new_shipment, request_until, wait_for_lot_records};
+use crate::liar::{ByzantinePeer, PeerClient, certified, fake_successor, tamper_pages};
+use crate::world::{Folder, LightNode, Testnet, wait};
 use node::net::Reply;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-/// Waits until what the liar tells has a name.
-fn is_named(light: Light, liar: &Liar) {
-    let named = || {
-        light.network.nudge();
-        !light.seen(&liar.seat).refused.is_empty()
+/// Waits until the light node has counted a refusal against the peer.
+fn wait_for_refusal(light: LightNode, byzantine: &ByzantinePeer) {
+    let has_refused = || {
+        light.network.notify_outbox();
+        !light.peer_stats(&byzantine.descriptor).refused.is_empty()
     };
-    wait(named, || format!("{} lies; {}", liar.lies(), light.peers()));
+    wait(has_refused, || {
+        format!("{} lies; {}", byzantine.tamper_count(), light.describe_peers())
+    });
     light.stop();
 }
 
-/// A rival that too few certified is a lie: it has a name.
+/// A conflicting block without a quorum is counted as a forgery.
 #[test]
-fn a_forged_rival_is_named() {
-    let world = World::shared();
-    let liar = rival(&world, &[0, 1]);
+fn forged_conflicting_block_is_counted() {
+    let testnet = Testnet::shared();
+    let byzantine = start_forking_peer(&testnet, &[0, 1]);
     let folder = Folder::new("forged-rival");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
-    is_named(light, &liar);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
+    wait_for_refusal(light, &byzantine);
 }
 
-/// A page under a head that too few certified is a lie: it has a name.
+/// A page under a head without a quorum is counted as a forgery.
 #[test]
-fn a_page_under_a_forged_head_is_named() {
-    let world = World::shared();
-    let forged = pages(|page| {
-        page.head = certified(after(&page.head.header), &[0, 1]);
+fn page_under_forged_head_is_counted() {
+    let testnet = Testnet::shared();
+    let forged = tamper_pages(|page| {
+        page.head = certified(fake_successor(&page.head.header), &[0, 1]);
         true
     });
-    let liar = Liar::start(&world, forged);
+    let byzantine = ByzantinePeer::start(&testnet, forged);
     let folder = Folder::new("forged-head");
-    let light = world.light(&folder, vec![liar.seat.clone()]);
-    light.node.follow(vec![world.lot.clone()]).unwrap();
-    is_named(light, &liar);
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
+    light.node.follow(vec![testnet.lot.clone()]).unwrap();
+    wait_for_refusal(light, &byzantine);
 }
 
-/// A peer that names thousands of subjects in each answer: the person's own subject is still there soon.
+/// The peer floods each response with thousands of hints; the user's own subject still syncs promptly.
 #[test]
-fn far_too_many_hints() {
-    let world = World::shared();
+fn excess_hints_do_not_starve_own_subjects() {
+    let testnet = Testnet::shared();
     let next = AtomicU64::new(0);
-    let liar = Liar::start(
-        &world,
-        pages(move |page| {
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_pages(move |page| {
             let first = next.fetch_add(30_000, Ordering::SeqCst);
-            page.heard.touched = (first..first + 30_000).map(made_up).collect();
+            page.heard.touched = (first..first + 30_000).map(fake_subject).collect();
             true
         }),
     );
     let folder = Folder::new("hints");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    ask_until(&light, &world, || liar.lies() > 3);
-    world.ends_right(&light);
-    let following = light.node.following().unwrap().unwrap();
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    request_until(&light, &testnet, || byzantine.tamper_count() > 3);
+    testnet.assert_converges(&light);
+    let following = light.node.light_status().unwrap().unwrap();
     assert!(
         following.subjects < 10_000,
         "it follows {} subjects; {}",
         following.subjects,
-        light.peers()
+        light.describe_peers()
     );
     light.stop();
 }
 
-/// A peer that says it looked through all blocks and saw nothing: the recall comes from the others all the same.
+/// The peer claims to have scanned all blocks and found nothing; the recall still arrives from the others.
 #[test]
-fn a_recall_nobody_hints_at() {
-    let world = World::found("silence");
-    let liar = Liar::start(
-        &world,
-        pages(|page| {
+fn recall_arrives_despite_withheld_hints() {
+    let testnet = Testnet::create("silence");
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_pages(|page| {
             page.heard.touched.clear();
             page.heard.until = page.head.header.height;
             true
         }),
     );
     let folder = Folder::new("silence-light");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
     for why in ["dyes", "seams", "moths"] {
-        world.recall(why);
-        hears(&light, &world);
+        testnet.recall(why);
+        wait_for_lot_records(&light, &testnet);
     }
     light.stop();
 }
 
-/// A peer that says it looked through blocks that do not exist yet.
+/// The peer claims to have scanned blocks that do not exist yet.
 #[test]
-fn looked_through_what_is_not_there_yet() {
-    let world = World::found("beyond");
-    let liar = Liar::start(
-        &world,
-        pages(|page| {
+fn scan_height_beyond_head_does_not_hide_recall() {
+    let testnet = Testnet::create("beyond");
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_pages(|page| {
             page.heard.touched.clear();
             page.heard.until = u64::MAX >> 12;
             true
         }),
     );
     let folder = Folder::new("beyond-light");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
-    world.recall("dyes");
-    hears(&light, &world);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
+    testnet.recall("dyes");
+    wait_for_lot_records(&light, &testnet);
     light.stop();
 }
 
-/// The first record of the lot is left out of a part that is said to have more after it: the honest peer, who tells the rest, is not
-/// to blame, and the lot is whole in the end.
+/// A partial page omits the lot's first record. The honest peer that serves the rest is not penalised, and the lot ends
+/// up complete.
 #[test]
-fn a_part_that_leaves_something_out() {
-    let world = World::found("part");
-    let part = pages(|page| {
+fn incomplete_partial_page_does_not_blame_honest_peer() {
+    let testnet = Testnet::create("part");
+    let part = tamper_pages(|page| {
         let lot = page
             .subjects
             .iter_mut()
@@ -129,76 +143,82 @@ fn a_part_that_leaves_something_out() {
         shown.proved = None;
         true
     });
-    let liar = Liar::start(&world, part);
-    // The honest ones answer nothing until the liar has lied.
+    let byzantine = ByzantinePeer::start(&testnet, part);
+    // The honest peers answer nothing until the Byzantine one has tampered.
     let open = Arc::new(AtomicBool::new(false));
     let closed = Arc::clone(&open);
     let gated = |at: usize| {
         let closed = Arc::clone(&closed);
         let gate = move |_: &_, _: &_| (!closed.load(Ordering::SeqCst)).then(|| Reply::refused(503, "node.busy", ""));
-        let quoted = Honest::of(world.genesis.network(), &world.seats[at]);
-        Liar::in_seat(&world, at, quoted, Box::new(gate))
+        let upstream = PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[at]);
+        ByzantinePeer::as_validator(&testnet, at, upstream, Box::new(gate))
     };
     let honest = [1, 2, 3].map(gated);
     let folder = Folder::new("part-light");
-    let light = world.light(
+    let light = testnet.start_light(
         &folder,
-        std::iter::once(&liar)
+        std::iter::once(&byzantine)
             .chain(&honest)
-            .map(|one| one.seat.clone())
+            .map(|one| one.descriptor.clone())
             .collect(),
     );
-    light.node.follow(vec![world.lot.clone()]).unwrap();
-    let lied = || {
-        light.network.nudge();
-        liar.lies() > 0
+    light.node.follow(vec![testnet.lot.clone()]).unwrap();
+    let has_tampered = || {
+        light.network.notify_outbox();
+        byzantine.tamper_count() > 0
     };
-    wait(lied, || light.peers());
-    world.nothing_false(&light);
+    wait(has_tampered, || light.describe_peers());
+    testnet.assert_consistent(&light);
     open.store(true, Ordering::SeqCst);
-    world.ends_right(&light);
+    testnet.assert_converges(&light);
     for one in &honest {
         assert!(
-            light.seen(&one.seat).refused.is_empty(),
+            light.peer_stats(&one.descriptor).refused.is_empty(),
             "an honest validator is blamed: {}",
-            light.peers()
+            light.describe_peers()
         );
     }
     light.stop();
 }
 
-/// A peer that names new subjects in every answer, never more than one answer may have, until no more are followed: what the honest
-/// name for the first time after that is still heard.
+/// The peer sends the maximum of new hints in every response until the follow limit is reached; later hints from honest
+/// peers must still be followed.
 #[test]
-fn hints_that_make_deaf() {
-    let world = World::found("deaf");
+fn hint_flood_does_not_block_later_hints() {
+    let testnet = Testnet::create("deaf");
     let next = AtomicU64::new(0);
-    let liar = Liar::start(
-        &world,
-        pages(move |page| {
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_pages(move |page| {
             let first = next.fetch_add(2_000, Ordering::SeqCst);
-            page.heard.touched = (first..first + 2_000).map(made_up).collect();
+            page.heard.touched = (first..first + 2_000).map(fake_subject).collect();
             true
         }),
     );
     let folder = Folder::new("deaf-light");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    ask_until(&light, &world, || liar.lies() > 55);
-    let new = plan(&world);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    request_until(&light, &testnet, || byzantine.tamper_count() > 55);
+    let new = plan_new_shipment(&testnet);
     light.stop();
-    // Even with the liar gone.
-    let light = world.light(&folder, vec![world.seats[1].clone(), world.seats[2].clone()]);
-    let heard = || {
-        light.network.nudge();
+    // Even with the Byzantine peer gone.
+    let light = testnet.start_light(
+        &folder,
+        vec![testnet.descriptors[1].clone(), testnet.descriptors[2].clone()],
+    );
+    let synced = || {
+        light.network.notify_outbox();
         light.node.entry(&new).unwrap().is_some()
     };
-    let following = || light.node.following().unwrap().unwrap();
-    wait(heard, || {
+    let following = || light.node.light_status().unwrap().unwrap();
+    wait(synced, || {
         format!(
             "{} followed, {} wait; {}",
             following().subjects,
             following().waiting,
-            light.peers()
+            light.describe_peers()
         )
     });
     light.stop();

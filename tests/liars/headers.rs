@@ -1,21 +1,21 @@
-//! Lies about headers: each is told in the place of the newest header.
+//! Tests a light node against a Byzantine peer that forges the newest header.
 
-use crate::liar::{Honest, Liar, Lie, after, certified, certified_by, headers};
-use crate::lies;
-use crate::world::{Folder, World, vote_key};
+use crate::forgery_tests;
+use crate::liar::{ByzantinePeer, PeerClient, Tamper, certified, certified_by, fake_successor, tamper_headers};
+use crate::world::{Folder, Testnet, vote_key};
 use bytes::Bytes;
 use ledger::Hash;
 use ledger::light::Certified;
 use ledger::light::page::HeadersAsked;
-use node::net::{Ask, Path, Reply};
+use node::net::{Path, PeerRequest, Reply};
 
-/// Tells another newest header.
-fn newest(lie: impl Fn(Certified) -> Certified + Send + Sync + 'static) -> Lie {
-    headers(move |_, told| told.head = told.head.take().map(&lie))
+/// Replaces the newest header in a response.
+fn tamper_head(tamper: impl Fn(Certified) -> Certified + Send + Sync + 'static) -> Tamper {
+    tamper_headers(move |_, response| response.head = response.head.take().map(&tamper))
 }
 
-/// Random bytes that are no signature.
-fn noise(at: u8) -> [u8; 64] {
+/// Returns pseudo-random bytes that are not a valid signature.
+fn invalid_signature(at: u8) -> [u8; 64] {
     let half = Hash::of(&[at]).0;
     let mut both = [0; 64];
     both[..32].copy_from_slice(&half);
@@ -23,222 +23,257 @@ fn noise(at: u8) -> [u8; 64] {
     both
 }
 
-lies! {
-    forged_certificate: "light.bad-certificate", newest(|head| {
-        let mut forged = certified(after(&head.header), &[0, 1, 2, 3]);
+forgery_tests! {
+    forged_certificate: "light.bad-certificate", tamper_head(|head| {
+        let mut forged = certified(fake_successor(&head.header), &[0, 1, 2, 3]);
         for (at, one) in (0..).zip(&mut forged.commit.signatures) {
-            one.signature = noise(at);
+            one.signature = invalid_signature(at);
         }
         forged
     });
-    one_forged_signature_among_good_ones: "light.bad-certificate", newest(|mut head| {
+    one_forged_signature_among_valid_ones: "light.bad-certificate", tamper_head(|mut head| {
         head.commit = certified(head.header.clone(), &[0, 1, 2, 3]).commit;
-        head.commit.signatures[3].signature = noise(0);
+        head.commit.signatures[3].signature = invalid_signature(0);
         head
     });
-    too_few_signers: "light.bad-certificate", newest(|head| certified(after(&head.header), &[0, 1]));
-    a_signer_twice: "light.unreadable", newest(|head| {
-        let mut forged = certified(after(&head.header), &[0, 1]);
+    too_few_signers: "light.bad-certificate", tamper_head(|head| certified(fake_successor(&head.header), &[0, 1]));
+    duplicate_signer: "light.unreadable", tamper_head(|head| {
+        let mut forged = certified(fake_successor(&head.header), &[0, 1]);
         let twice = forged.commit.signatures[0].clone();
         forged.commit.signatures.insert(0, twice);
         forged
     });
-    nobody_signed: "light.unreadable", newest(|head| certified(after(&head.header), &[]));
-    strangers_signed: "light.bad-certificate", newest(|head| {
-        let header = after(&head.header);
+    certificate_without_signatures: "light.unreadable", tamper_head(|head| certified(fake_successor(&head.header), &[]));
+    signed_by_non_validators: "light.bad-certificate", tamper_head(|head| {
+        let header = fake_successor(&head.header);
         let keys: Vec<_> = (20..24).map(vote_key).collect();
         Certified { commit: certified_by(&header, &keys), header }
     });
-    certificate_of_another_block: "light.bad-certificate", newest(|head| {
-        Certified { header: after(&head.header), commit: head.commit }
+    certificate_of_another_block: "light.bad-certificate", tamper_head(|head| {
+        Certified { header: fake_successor(&head.header), commit: head.commit }
     });
-    certificate_of_another_round: "light.bad-certificate", newest(|mut head| {
+    certificate_of_another_round: "light.bad-certificate", tamper_head(|mut head| {
         head.commit.round += 1;
         head
     });
-    records_root_of_the_head_altered: "light.bad-certificate", newest(|mut head| {
+    records_root_of_the_head_altered: "light.bad-certificate", tamper_head(|mut head| {
         head.header.records_root = Hash::of(b"others");
         head
     });
-    time_of_the_head_altered: "light.bad-certificate", newest(|mut head| {
+    time_of_the_head_altered: "light.bad-certificate", tamper_head(|mut head| {
         head.header.time = head.header.time.plus_millis(1);
         head
     });
-    head_of_another_network_said_to_be_ours: "light.wrong-network", newest(|head| {
-        let mut header = after(&head.header);
+    head_of_another_network: "light.wrong-network", tamper_head(|head| {
+        let mut header = fake_successor(&head.header);
         header.network = Hash::of(b"elsewhere");
         certified(header, &[0, 1, 2, 3])
     });
-    set_of_nobody_we_know: "light.wrong-set", newest(|head| {
-        let mut header = after(&head.header);
+    unknown_validator_set: "light.wrong-set", tamper_head(|head| {
+        let mut header = fake_successor(&head.header);
         header.validators = Hash::of(b"our friends");
         certified(header, &[0, 1, 2, 3])
     });
-    a_change_of_the_set_without_the_set: "light.next-set-missing", newest(|head| {
-        let mut header = after(&head.header);
+    set_change_without_next_set: "light.next-set-missing", tamper_head(|head| {
+        let mut header = fake_successor(&head.header);
         header.next_validators = Hash::of(b"our friends");
         certified(header, &[0, 1, 2, 3])
     });
-    no_answer_of_any_form: "light.unreadable", Box::new(|ask, _| {
+    malformed_headers_response: "light.unreadable", Box::new(|ask, _| {
         (ask.path == Path::Light).then(|| Reply::whole(&b"{\"changes\":[],\"head\":7}"[..]))
     });
 }
 
-/// A header from the future is not taken, whoever certified it; it may be our clock that is wrong, so nobody is blamed. That our clock is
-/// behind only the validators can say.
+/// A header from the future is not accepted, whatever its certificate. Our clock may be wrong, so no peer is penalised;
+/// only a quorum of validators can show that it is behind.
 #[test]
-fn head_from_the_future() {
-    let world = World::shared();
+fn does_not_accept_head_from_the_future() {
+    let testnet = Testnet::shared();
     let ahead = |signers: usize| {
-        newest(move |head| {
-            let mut header = after(&head.header);
+        tamper_head(move |head| {
+            let mut header = fake_successor(&head.header);
             header.time = header.time.plus_millis(3_600_000);
             certified(header, &[0, 1, 2, 3][..signers])
         })
     };
     for (signers, halt) in [(4, Some(node::Halt::ClockBehind)), (2, None)] {
-        let liar = Liar::start(&world, ahead(signers));
+        let byzantine = ByzantinePeer::start(&testnet, ahead(signers));
         let folder = Folder::new("future");
-        let light = world.light(&folder, vec![liar.seat.clone()]);
+        let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
         let tried = || {
-            light.network.nudge();
-            liar.lies() > 3
+            light.network.notify_outbox();
+            byzantine.tamper_count() > 3
         };
-        crate::world::wait(tried, || light.peers());
+        crate::world::wait(tried, || light.describe_peers());
         assert_eq!(light.node.head(), None);
         assert_eq!(light.node.halted(), halt);
         light.stop();
     }
-    let liar = Liar::start(&world, ahead(2));
+    let byzantine = ByzantinePeer::start(&testnet, ahead(2));
     let folder = Folder::new("future-honest");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
     light.stop();
 }
 
-/// What a second alliance with the same keys and firms told is brought here.
+/// Responses of a second alliance with the same keys and companies are replayed here.
 #[test]
-fn replay_from_another_network() {
-    let (world, other) = (World::shared(), World::found("elsewhere"));
-    let honest = Honest::of(other.genesis.network(), &other.seats[1]);
-    let liar = Liar::quoting(&world, honest, Box::new(|_, honest| Some(Reply::whole(honest.clone()))));
-    crate::refused_in(&world, "replay", "light.wrong-network", liar);
+fn refuses_replay_from_another_network() {
+    let (testnet, other) = (Testnet::shared(), Testnet::create("elsewhere"));
+    let honest = PeerClient::connect(other.genesis.network(), &other.descriptors[1]);
+    let byzantine = ByzantinePeer::with_upstream(
+        &testnet,
+        honest,
+        Box::new(|_, honest| Some(Reply::whole(honest.clone()))),
+    );
+    crate::assert_refused_in(&testnet, "replay", "light.wrong-network", byzantine);
 }
 
-/// Headers are ours, pages are of the second alliance.
+/// The headers are ours; the pages come from the second alliance.
 #[test]
-fn pages_from_another_network() {
-    let (world, other) = (World::shared(), World::found("elsewhere-pages"));
-    let honest = Honest::of(other.genesis.network(), &other.seats[1]);
-    let replay = move |ask: &Ask, _: &Bytes| {
-        let told = (ask.path == Path::Follow).then(|| honest.ask(ask.path, &ask.query, ask.body.clone()));
-        told.map(|told| Reply::whole(told.unwrap()))
+fn refuses_pages_from_another_network() {
+    let (testnet, other) = (Testnet::shared(), Testnet::create("elsewhere-pages"));
+    let honest = PeerClient::connect(other.genesis.network(), &other.descriptors[1]);
+    let replay = move |ask: &PeerRequest, _: &Bytes| {
+        let response = (ask.path == Path::Follow).then(|| honest.request(ask.path, &ask.query, ask.body.clone()));
+        response.map(|response| Reply::whole(response.unwrap()))
     };
-    let liar = Liar::start(&world, Box::new(replay));
+    let byzantine = ByzantinePeer::start(&testnet, Box::new(replay));
     let folder = Folder::new("pages-elsewhere");
-    let light = world.light(&folder, vec![liar.seat.clone()]);
-    light.node.follow(vec![world.lot.clone()]).unwrap();
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
+    light.node.follow(vec![testnet.lot.clone()]).unwrap();
     let tried = || {
-        light.network.nudge();
-        liar.lies() > 3 || light.seen(&liar.seat).points > 0 || !light.seen(&liar.seat).refused.is_empty()
+        light.network.notify_outbox();
+        byzantine.tamper_count() > 3
+            || light.peer_stats(&byzantine.descriptor).points > 0
+            || !light.peer_stats(&byzantine.descriptor).refused.is_empty()
     };
-    crate::world::wait(tried, || light.peers());
-    assert!(light.ids(&world.lot).is_empty());
-    world.nothing_false(&light);
+    crate::world::wait(tried, || light.describe_peers());
+    assert!(light.record_ids(&testnet.lot).is_empty());
+    testnet.assert_consistent(&light);
     light.stop();
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
     light.stop();
 }
 
-/// A peer that tells one lie after the other, beside two honest ones, for as long as it is heard.
+/// A peer cycles through forgeries until it is banned, alongside two honest ones.
 #[test]
-fn one_lie_after_the_other() {
-    let world = World::shared();
+fn syncs_despite_rotating_forgeries() {
+    let testnet = Testnet::shared();
     let turn = std::sync::atomic::AtomicUsize::new(0);
-    let lies: Vec<Lie> = vec![
-        newest(|head| certified(after(&head.header), &[0, 1])),
-        headers(|_, told| told.head = None),
+    let tampers: Vec<Tamper> = vec![
+        tamper_head(|head| certified(fake_successor(&head.header), &[0, 1])),
+        tamper_headers(|_, response| response.head = None),
         Box::new(|_, _| Some(Reply::whole(&b"{}"[..]))),
-        crate::liar::pages(|page| page.records.pop().is_some()),
+        crate::liar::tamper_pages(|page| page.records.pop().is_some()),
         Box::new(|_, _| Some(Reply::refused(500, "node.damaged", "our disk"))),
     ];
-    let any = move |ask: &Ask, honest: &Bytes| {
+    let any = move |ask: &PeerRequest, honest: &Bytes| {
         let at = turn.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
-        lies[at % lies.len()](ask, honest)
+        tampers[at % tampers.len()](ask, honest)
     };
-    let liar = Liar::start(&world, Box::new(any));
+    let byzantine = ByzantinePeer::start(&testnet, Box::new(any));
     let folder = Folder::new("all-lies");
-    let seats = vec![liar.seat.clone(), world.seats[1].clone(), world.seats[2].clone()];
-    let light = world.light(&folder, seats);
-    world.ends_right(&light);
-    let held_against = || {
-        light.network.nudge();
-        !light.seen(&liar.seat).refused.is_empty()
+    let descriptors = vec![
+        byzantine.descriptor.clone(),
+        testnet.descriptors[1].clone(),
+        testnet.descriptors[2].clone(),
+    ];
+    let light = testnet.start_light(&folder, descriptors);
+    testnet.assert_converges(&light);
+    let has_refused = || {
+        light.network.notify_outbox();
+        !light.peer_stats(&byzantine.descriptor).refused.is_empty()
     };
-    crate::world::wait(held_against, || light.peers());
+    crate::world::wait(has_refused, || light.describe_peers());
     for honest in [1, 2] {
-        assert!(light.seen(&world.seats[honest]).refused.is_empty(), "{}", light.peers());
+        assert!(
+            light.peer_stats(&testnet.descriptors[honest]).refused.is_empty(),
+            "{}",
+            light.describe_peers()
+        );
     }
     light.stop();
 }
 
-/// A peer that tells an old head for ever is named and loses nothing by it: the node does not go back, and goes on with another.
+/// A peer that always serves an old head is counted but not penalised: the node never goes back and continues with
+/// another peer.
 #[test]
-fn stale_head() {
-    let world = World::found("stale");
+fn stale_head_causes_no_rollback() {
+    let testnet = Testnet::create("stale");
     let newcomer = HeadersAsked { from: 0, known: None };
-    let asked = Bytes::from(serde_json::to_vec(&newcomer).unwrap());
-    let honest = Honest::of(world.genesis.network(), &world.seats[1]);
-    let old = honest.ask(Path::Light, "", asked).unwrap();
-    let lie = move |ask: &Ask, _: &Bytes| (ask.path == Path::Light).then(|| Reply::whole(old.clone()));
-    let liar = Liar::start(&world, Box::new(lie));
+    let request = Bytes::from(serde_json::to_vec(&newcomer).unwrap());
+    let honest = PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[1]);
+    let old = honest.request(Path::Light, "", request).unwrap();
+    let tamper = move |ask: &PeerRequest, _: &Bytes| (ask.path == Path::Light).then(|| Reply::whole(old.clone()));
+    let byzantine = ByzantinePeer::start(&testnet, Box::new(tamper));
     let folder = Folder::new("stale-light");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
-    let before = world.level(1);
-    world.recall("dyes");
-    world.ends_right(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
+    let before = testnet.wait_for_equal_heights(1);
+    testnet.recall("dyes");
+    testnet.assert_converges(&light);
     assert!(light.height() > before);
-    assert!(light.seen(&world.seats[1]).refused.is_empty(), "{}", light.peers());
-    // Alone with the peer that is behind, it stays where it is.
+    assert!(
+        light.peer_stats(&testnet.descriptors[1]).refused.is_empty(),
+        "{}",
+        light.describe_peers()
+    );
+    // With only the stale peer, the node stays at its height.
     light.stop();
-    let light = world.light(&folder, vec![liar.seat.clone()]);
-    let seen = light.counts(&liar.seat, "light.old-head");
-    assert_eq!((seen.points, seen.standing), (0, node::net::Standing::Heard));
-    assert_eq!(light.node.head(), world.validator(1).node.head());
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
+    let stats = light.wait_for_code(&byzantine.descriptor, "light.old-head");
+    assert_eq!((stats.points, stats.status), (0, node::net::BanStatus::Allowed));
+    assert_eq!(light.node.head(), testnet.validator(1).node.head());
     assert_eq!(light.node.halted(), None);
     light.stop();
 }
 
-/// With one fault too many, three of four vote keys under a false block, the light node believes it: the checks above can fail.
+/// Control, with one fault too many: a false block signed by three of four keys is accepted, so the checks above can
+/// fail.
 #[test]
-fn three_of_four_are_believed() {
-    let world = World::found("too-many");
-    let liar = Liar::start(&world, newest(|head| certified(after(&head.header), &[0, 1, 2])));
+fn false_block_signed_by_quorum_is_accepted() {
+    let testnet = Testnet::create("too-many");
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_head(|head| certified(fake_successor(&head.header), &[0, 1, 2])),
+    );
     let folder = Folder::new("too-many-light");
-    let light = world.light(&folder, vec![liar.seat.clone()]);
-    let honest = world.level(1);
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
+    let honest = testnet.wait_for_equal_heights(1);
     crate::world::wait(
         || {
-            light.network.nudge();
+            light.network.notify_outbox();
             light.height() > honest
         },
-        || light.peers(),
+        || light.describe_peers(),
     );
-    let believed = light.node.head().unwrap();
-    // The honest decide another block of that height: the two are a fork, which stops it.
-    world.recall("dyes");
-    let block = world.validator(1).node.block(believed.height).unwrap().unwrap();
-    assert_ne!(block.header.id(), believed.block);
+    let accepted = light.node.head().unwrap();
+    // The honest validators decide another block at that height; the resulting fork halts the node.
+    testnet.recall("dyes");
+    let block = testnet.validator(1).node.block(accepted.height).unwrap().unwrap();
+    assert_ne!(block.header.id(), accepted.block);
     light.stop();
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
     crate::world::wait(
         || {
-            light.network.nudge();
+            light.network.notify_outbox();
             light.node.halted() == Some(node::Halt::Fork)
         },
-        || light.peers(),
+        || light.describe_peers(),
     );
     light.stop();
 }

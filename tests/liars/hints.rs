@@ -1,122 +1,128 @@
-//! Hints prove nothing: too many of them, and none where there should be some.
+//! Tests a light node against excessive or withheld hints, which carry no proof.
 
-use crate::liar::{Liar, pages};
-use crate::world::{Folder, Light, World, wait};
+use crate::liar::{ByzantinePeer, tamper_pages};
+use crate::world::{Folder, LightNode, Testnet, wait};
 use ledger::Subject;
 use node::net::{Path, Reply};
 use serde_json::json;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-pub fn made_up(number: u64) -> Subject {
+pub fn fake_subject(number: u64) -> Subject {
     Subject::code("container", &format!("AAAU{number:07}")).unwrap()
 }
 
-/// Has the light node ask about the shipment again and again.
-pub fn ask_until(light: &Light, world: &World, holds: impl Fn() -> bool) {
-    let asked = || {
-        light.node.follow(vec![world.shipment.clone()]).unwrap();
-        light.network.nudge();
+/// Makes the light node request the shipment repeatedly until the condition holds.
+pub fn request_until(light: &LightNode, testnet: &Testnet, holds: impl Fn() -> bool) {
+    let poll = || {
+        light.node.follow(vec![testnet.shipment.clone()]).unwrap();
+        light.network.notify_outbox();
         holds()
     };
-    wait(asked, || light.peers());
+    wait(poll, || light.describe_peers());
 }
 
-/// Waits until the light node, which nobody tells to look, has all records of the lot.
-pub fn hears(light: &Light, world: &World) {
-    let (lot, honest) = (&world.lot, world.validator(1));
+/// Waits until the light node has all records of the lot, without an explicit request.
+pub fn wait_for_lot_records(light: &LightNode, testnet: &Testnet) {
+    let (lot, honest) = (&testnet.lot, testnet.validator(1));
     let holds = || {
-        light.network.nudge();
-        light.ids(lot) == honest.ids(lot)
+        light.network.notify_outbox();
+        light.record_ids(lot) == honest.record_ids(lot)
     };
     wait(holds, || {
         format!(
             "{} of {} records; {}",
-            light.ids(lot).len(),
-            honest.ids(lot).len(),
-            light.peers()
+            light.record_ids(lot).len(),
+            honest.record_ids(lot).len(),
+            light.describe_peers()
         )
     });
 }
 
-/// A new shipment to the party of the light node, which is named to it for the first time.
-pub fn plan(world: &World) -> Subject {
+/// Plans a new shipment to the light node's party, which the node does not follow yet.
+pub fn plan_new_shipment(testnet: &Testnet) -> Subject {
     let place = |name: &str, country: &str| json!({"name": name, "country": country});
     let leg = json!({"from": place("Xi'an", "CN"), "to": place("Duisburg", "DE"), "mode": "rail"});
-    let (from, to) = (world.parties[0], world.parties[1]);
+    let (from, to) = (testnet.parties[0], testnet.parties[1]);
     let body = json!({"number": "S-NEW", "consignor": {"party": from}, "consignee": {"party": to}, "legs": [leg]});
-    world.confirm(1, vec![world.say(0, "logistics.shipment-planned.1", &body)]);
+    testnet.confirm(1, vec![testnet.sign(0, "logistics.shipment-planned.1", &body)]);
     format!("shipment:{from}:S-NEW").parse().unwrap()
 }
 
-/// A new shipment comes without being asked for where all peers are honest, also after a restart.
+/// With honest peers, a new shipment arrives without a request, also after a restart.
 #[test]
-fn a_new_shipment_is_hinted_at() {
-    let world = World::found("new");
+fn new_shipment_arrives_by_hint() {
+    let testnet = Testnet::create("new");
     let folder = Folder::new("new-light");
-    let seats = vec![world.seats[1].clone(), world.seats[2].clone()];
-    let light = world.light(&folder, seats.clone());
-    world.ends_right(&light);
-    let new = plan(&world);
+    let descriptors = vec![testnet.descriptors[1].clone(), testnet.descriptors[2].clone()];
+    let light = testnet.start_light(&folder, descriptors.clone());
+    testnet.assert_converges(&light);
+    let new = plan_new_shipment(&testnet);
     light.stop();
-    let light = world.light(&folder, seats);
-    let heard = || {
-        light.network.nudge();
+    let light = testnet.start_light(&folder, descriptors);
+    let synced = || {
+        light.network.notify_outbox();
         light.node.entry(&new).unwrap().is_some()
     };
-    wait(heard, || light.peers());
+    wait(synced, || light.describe_peers());
     light.stop();
 }
 
-/// The recall comes without being asked for where all peers are honest: the tests below can fail.
+/// Control for the tests below: with honest peers, the recall arrives without a request.
 #[test]
-fn a_recall_is_hinted_at() {
-    let world = World::found("hinted");
+fn recall_arrives_by_hint() {
+    let testnet = Testnet::create("hinted");
     let folder = Folder::new("hinted-light");
-    let light = world.light(&folder, vec![world.seats[1].clone(), world.seats[2].clone()]);
-    world.ends_right(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![testnet.descriptors[1].clone(), testnet.descriptors[2].clone()],
+    );
+    testnet.assert_converges(&light);
     for why in ["dyes", "seams", "moths"] {
-        world.recall(why);
-        hears(&light, &world);
+        testnet.recall(why);
+        wait_for_lot_records(&light, &testnet);
     }
     light.stop();
 }
 
-/// A peer that names as many subjects as one answer may have, in each answer.
+/// The peer sends the maximum number of hints in every response.
 #[test]
-fn as_many_hints_as_one_answer_may_have() {
-    let world = World::shared();
+fn maximum_hints_do_not_starve_own_subjects() {
+    let testnet = Testnet::shared();
     let next = AtomicU64::new(0);
-    let liar = Liar::start(
-        &world,
-        pages(move |page| {
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_pages(move |page| {
             let first = next.fetch_add(2_000, Ordering::SeqCst);
-            page.heard.touched = (first..first + 2_000).map(made_up).collect();
+            page.heard.touched = (first..first + 2_000).map(fake_subject).collect();
             true
         }),
     );
     let folder = Folder::new("many-hints");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    ask_until(&light, &world, || liar.lies() > 5);
-    // A person asks for the goods now: they come, however much else was named before.
-    world.ends_right(&light);
-    let following = light.node.following().unwrap().unwrap();
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    request_until(&light, &testnet, || byzantine.tamper_count() > 5);
+    // The user now requests the goods; they arrive however many hints came before.
+    testnet.assert_converges(&light);
+    let following = light.node.light_status().unwrap().unwrap();
     assert!(
         following.subjects < 20_000,
         "it follows {} subjects; {}",
         following.subjects,
-        light.peers()
+        light.describe_peers()
     );
     light.stop();
 }
 
-/// A peer that tells of no subject what was asked: the others do.
+/// The peer omits every requested subject; the others serve them.
 #[test]
-fn nothing_told_of_what_is_asked() {
-    let world = World::found("mute");
-    let liar = Liar::start(
-        &world,
-        pages(|page| {
+fn syncs_despite_peer_with_empty_pages() {
+    let testnet = Testnet::create("mute");
+    let byzantine = ByzantinePeer::start(
+        &testnet,
+        tamper_pages(|page| {
             page.subjects.clear();
             page.records.clear();
             page.blocks.clear();
@@ -124,27 +130,33 @@ fn nothing_told_of_what_is_asked() {
         }),
     );
     let folder = Folder::new("mute-light");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
-    world.recall("dyes");
-    hears(&light, &world);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
+    testnet.recall("dyes");
+    wait_for_lot_records(&light, &testnet);
     light.stop();
 }
 
-/// A peer that answers every question about subjects with its first answer.
+/// The peer answers every page request with its first response.
 #[test]
-fn the_same_page_for_ever() {
-    let world = World::found("same-page");
+fn syncs_despite_peer_repeating_one_page() {
+    let testnet = Testnet::create("same-page");
     let first: Mutex<Option<bytes::Bytes>> = Mutex::default();
-    let same = move |ask: &node::net::Ask, honest: &bytes::Bytes| {
+    let same = move |ask: &node::net::PeerRequest, honest: &bytes::Bytes| {
         (ask.path == Path::Follow)
             .then(|| Reply::whole(first.lock().unwrap().get_or_insert_with(|| honest.clone()).clone()))
     };
-    let liar = Liar::start(&world, Box::new(same));
+    let byzantine = ByzantinePeer::start(&testnet, Box::new(same));
     let folder = Folder::new("same-page-light");
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
-    world.recall("dyes");
-    hears(&light, &world);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
+    testnet.recall("dyes");
+    wait_for_lot_records(&light, &testnet);
     light.stop();
 }

@@ -1,197 +1,219 @@
-//! A peer that lies: it has the node key of a seat, asks an honest validator what it is asked itself, and alters the answers.
+//! A Byzantine peer for tests: it holds a validator's node key, forwards each request to an honest validator and
+//! tampers with the response.
 
-use crate::world::{World, node_key, vote_key};
+use crate::world::{Testnet, node_key, vote_key};
 use bytes::Bytes;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
 use ledger::light::page::{HeadersAsked, HeadersTold, Page};
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey};
-use node::Seat;
-use node::net::{Address, Answers, Ask, AskError, Limits, Net, NetConfig, Path, Reply, Role, Standing};
+use node::ValidatorDescriptor;
+use node::net::{
+    Address, BanStatus, Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig,
+};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-/// What a light node has noted of a peer.
+/// A light node's counters for one peer.
 #[derive(Debug)]
-pub struct Seen {
+pub struct PeerStats {
     pub refused: BTreeMap<String, u64>,
     pub failed: BTreeMap<String, u64>,
     pub points: u32,
-    pub standing: Standing,
+    pub status: BanStatus,
 }
 
-impl Seen {
-    /// How often it was counted under this name.
-    pub fn times(&self, code: &str) -> u64 {
+impl PeerStats {
+    /// How often this code was counted, as a refusal or a failure.
+    pub fn count(&self, code: &str) -> u64 {
         let of = |counts: &BTreeMap<String, u64>| counts.get(code).copied().unwrap_or(0);
         of(&self.refused) + of(&self.failed)
     }
 }
 
-/// An honest validator, asked over its own HTTPS.
-pub struct Honest {
-    net: Net,
+/// An HTTPS client of one peer.
+pub struct PeerClient {
+    start_transport: Transport,
     peer: PublicKey,
 }
 
-struct Mute;
+struct RefuseAll;
 
-impl Answers for Mute {
+impl PeerService for RefuseAll {
     fn role(&self, _: &PublicKey) -> Role {
-        Role::Stranger
+        Role::Unknown
     }
 
-    fn answer(&self, _: PublicKey, _: Ask) -> Reply {
+    fn handle(&self, _: PublicKey, _: PeerRequest) -> Reply {
         Reply::refused(404, "net.not-served", "")
     }
 }
 
-fn net(key: SecretKey, network: Hash, listens: bool, limits: Limits, answers: Arc<dyn Answers>) -> Net {
-    let config = NetConfig {
+fn start_transport(
+    key: SecretKey,
+    network: Hash,
+    listens: bool,
+    limits: Limits,
+    answers: Arc<dyn PeerService>,
+) -> Transport {
+    let config = TransportConfig {
         key: Arc::new(key),
         network,
         listen: listens.then(|| (Ipv4Addr::LOCALHOST, 0).into()),
         workers: 1,
         limits,
     };
-    Net::start(config, answers).unwrap()
+    Transport::start(config, answers).unwrap()
 }
 
-impl Honest {
-    pub fn of(network: Hash, seat: &Seat) -> Self {
-        Self::with_key(SecretKey::from_seed(&node::random().unwrap()), network, seat)
+impl PeerClient {
+    pub fn connect(network: Hash, descriptor: &ValidatorDescriptor) -> Self {
+        Self::with_key(SecretKey::from_seed(&node::random().unwrap()), network, descriptor)
     }
 
-    /// Asks with this node key.
-    pub fn with_key(key: SecretKey, network: Hash, seat: &Seat) -> Self {
-        let net = net(key, network, false, Limits::default(), Arc::new(Mute));
-        net.book().invite(seat.node, &seat.addresses, Instant::now()).unwrap();
-        Self { net, peer: seat.node }
+    /// Connects with this node key.
+    pub fn with_key(key: SecretKey, network: Hash, descriptor: &ValidatorDescriptor) -> Self {
+        let net = start_transport(key, network, false, Limits::default(), Arc::new(RefuseAll));
+        net.book()
+            .invite(descriptor.node, &descriptor.addresses, Instant::now())
+            .unwrap();
+        Self {
+            start_transport: net,
+            peer: descriptor.node,
+        }
     }
 
-    pub fn ask(&self, path: Path, query: &str, body: Bytes) -> Result<Bytes, AskError> {
-        self.net.ask_blocking(self.peer, path, query, body)
+    pub fn request(&self, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
+        self.start_transport.request_blocking(self.peer, path, query, body)
     }
 }
 
-/// What a liar says instead of the honest answer; nothing: the honest answer.
-pub type Lie = Box<dyn Fn(&Ask, &Bytes) -> Option<Reply> + Send + Sync>;
+/// Maps a request and its honest response to a forged one; `None` passes the honest response through.
+pub type Tamper = Box<dyn Fn(&PeerRequest, &Bytes) -> Option<Reply> + Send + Sync>;
 
-struct Mouth {
-    honest: Honest,
-    lie: Lie,
-    lies: Arc<AtomicU64>,
+struct TamperingProxy {
+    upstream: PeerClient,
+    tamper: Tamper,
+    tamper_count: Arc<AtomicU64>,
 }
 
-impl Answers for Mouth {
+impl PeerService for TamperingProxy {
     fn role(&self, _: &PublicKey) -> Role {
         Role::Member
     }
 
-    fn answer(&self, _: PublicKey, ask: Ask) -> Reply {
-        let honest = match self.honest.ask(ask.path, &ask.query, ask.body.clone()) {
+    fn handle(&self, _: PublicKey, ask: PeerRequest) -> Reply {
+        let honest = match self.upstream.request(ask.path, &ask.query, ask.body.clone()) {
             Ok(answer) => answer,
             Err(error) => return Reply::refused(503, error.code(), ""),
         };
-        match (self.lie)(&ask, &honest) {
+        match (self.tamper)(&ask, &honest) {
             None => Reply::whole(honest),
-            Some(lie) => {
-                self.lies.fetch_add(1, Ordering::SeqCst);
-                lie
+            Some(tamper) => {
+                self.tamper_count.fetch_add(1, Ordering::SeqCst);
+                tamper
             }
         }
     }
 }
 
-/// A liar that listens in the place of the first validator.
-pub struct Liar {
-    net: Net,
-    pub seat: Seat,
-    lies: Arc<AtomicU64>,
+/// A Byzantine peer, by default listening in place of the first validator.
+pub struct ByzantinePeer {
+    start_transport: Transport,
+    pub descriptor: ValidatorDescriptor,
+    tamper_count: Arc<AtomicU64>,
 }
 
-impl Liar {
-    pub fn start(world: &World, lie: Lie) -> Self {
-        Self::quoting(world, Honest::of(world.genesis.network(), &world.seats[1]), lie)
+impl ByzantinePeer {
+    pub fn start(testnet: &Testnet, tamper: Tamper) -> Self {
+        Self::with_upstream(
+            testnet,
+            PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[1]),
+            tamper,
+        )
     }
 
-    /// A liar that alters what `honest` says.
-    pub fn quoting(world: &World, honest: Honest, lie: Lie) -> Self {
-        Self::in_seat(world, 0, honest, lie)
+    /// Starts a peer that tampers with the responses of `honest`.
+    pub fn with_upstream(testnet: &Testnet, honest: PeerClient, tamper: Tamper) -> Self {
+        Self::as_validator(testnet, 0, honest, tamper)
     }
 
-    /// The same in another seat.
-    pub fn in_seat(world: &World, at: usize, honest: Honest, lie: Lie) -> Self {
-        let lies = Arc::new(AtomicU64::new(0));
-        let mouth = Mouth {
-            honest,
-            lie,
-            lies: Arc::clone(&lies),
+    /// Like `with_upstream`, in place of the validator at index `at`.
+    pub fn as_validator(testnet: &Testnet, at: usize, honest: PeerClient, tamper: Tamper) -> Self {
+        let tamper_count = Arc::new(AtomicU64::new(0));
+        let proxy = TamperingProxy {
+            upstream: honest,
+            tamper,
+            tamper_count: Arc::clone(&tamper_count),
         };
-        // It grants itself more than anybody would take.
+        // Raise its own limits beyond anything that a client accepts.
         let mut limits = Limits::default();
-        for row in &mut limits.table {
-            row.reply = 1 << 30;
+        for row in &mut limits.routes {
+            row.max_reply = 1 << 30;
             row.per_minute = 100_000;
             row.burst = 10_000;
         }
-        let net = net(node_key(at), world.genesis.network(), true, limits, Arc::new(mouth));
-        let mut seat = world.seats[at].clone();
-        seat.addresses = vec![Address::from(net.address().unwrap())];
-        Self { net, seat, lies }
+        let net = start_transport(node_key(at), testnet.genesis.network(), true, limits, Arc::new(proxy));
+        let mut descriptor = testnet.descriptors[at].clone();
+        descriptor.addresses = vec![Address::from(net.address().unwrap())];
+        Self {
+            start_transport: net,
+            descriptor,
+            tamper_count,
+        }
     }
 
-    /// How often it has lied.
-    pub fn lies(&self) -> u64 {
-        self.lies.load(Ordering::SeqCst)
+    /// How many responses it has forged.
+    pub fn tamper_count(&self) -> u64 {
+        self.tamper_count.load(Ordering::SeqCst)
     }
 }
 
-impl Drop for Liar {
+impl Drop for ByzantinePeer {
     fn drop(&mut self) {
-        self.net.stop();
+        self.start_transport.stop();
     }
 }
 
-/// A lie about headers.
-pub fn headers(lie: impl Fn(&HeadersAsked, &mut HeadersTold) + Send + Sync + 'static) -> Lie {
+/// Tampers with header responses.
+pub fn tamper_headers(tamper: impl Fn(&HeadersAsked, &mut HeadersTold) + Send + Sync + 'static) -> Tamper {
     Box::new(move |ask, honest| {
         if ask.path != Path::Light {
             return None;
         }
-        let asked = serde_json::from_slice(&ask.body).unwrap();
-        let mut told = serde_json::from_slice(honest).unwrap();
-        lie(&asked, &mut told);
-        Some(Reply::whole(serde_json::to_vec(&told).unwrap()))
+        let request = serde_json::from_slice(&ask.body).unwrap();
+        let mut response = serde_json::from_slice(honest).unwrap();
+        tamper(&request, &mut response);
+        Some(Reply::whole(serde_json::to_vec(&response).unwrap()))
     })
 }
 
-/// A lie about records and subjects. It says whether it lied.
-pub fn pages(lie: impl Fn(&mut Page) -> bool + Send + Sync + 'static) -> Lie {
+/// Tampers with parsed pages; the closure returns whether it changed anything.
+pub fn tamper_pages(tamper: impl Fn(&mut Page) -> bool + Send + Sync + 'static) -> Tamper {
     Box::new(move |ask, honest| {
         if ask.path != Path::Follow {
             return None;
         }
         let mut page = Page::parse(honest).unwrap();
-        lie(&mut page).then(|| Reply::whole(page.to_bytes().unwrap()))
+        tamper(&mut page).then(|| Reply::whole(page.to_bytes().unwrap()))
     })
 }
 
-/// A lie in the bytes of a page. It says whether it lied.
-pub fn raw_pages(lie: impl Fn(&mut serde_json::Value) -> bool + Send + Sync + 'static) -> Lie {
+/// Tampers with the JSON of pages; the closure returns whether it changed anything.
+pub fn tamper_page_json(tamper: impl Fn(&mut serde_json::Value) -> bool + Send + Sync + 'static) -> Tamper {
     Box::new(move |ask, honest| {
         if ask.path != Path::Follow {
             return None;
         }
         let mut page = serde_json::from_slice(honest).unwrap();
-        lie(&mut page).then(|| Reply::whole(serde_json::to_vec(&page).unwrap()))
+        tamper(&mut page).then(|| Reply::whole(serde_json::to_vec(&page).unwrap()))
     })
 }
 
-/// A certificate of a header by these keys.
+/// Builds a certificate of a header, signed by these keys.
 pub fn certified_by(header: &Header, keys: &[SecretKey]) -> CommitCertificate {
     let block = header.id();
     let message = precommit_bytes(&header.network, header.height, 0, &block);
@@ -209,7 +231,7 @@ pub fn certified_by(header: &Header, keys: &[SecretKey]) -> CommitCertificate {
     }
 }
 
-/// A header that these validators certify, whether they may or not.
+/// Certifies a header with these validators' keys, regardless of its validity.
 pub fn certified(header: Header, validators: &[usize]) -> Certified {
     let keys: Vec<SecretKey> = validators.iter().map(|at| vote_key(*at)).collect();
     Certified {
@@ -218,8 +240,8 @@ pub fn certified(header: Header, validators: &[usize]) -> Certified {
     }
 }
 
-/// A header that could follow on this one.
-pub fn after(header: &Header) -> Header {
+/// Fabricates a successor of this header.
+pub fn fake_successor(header: &Header) -> Header {
     Header {
         height: header.height + 1,
         history_root: Hash::of(b"a history of its own"),

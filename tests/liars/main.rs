@@ -1,4 +1,5 @@
-//! A lying peer over real HTTPS: each lie is refused by name, and the light node ends with what the honest validators say.
+//! Tests nodes against Byzantine peers over real HTTPS: each forgery is refused with its error code, and the light node
+//! converges on the honest validators' state.
 
 mod desks;
 mod double_vote;
@@ -18,44 +19,47 @@ mod shaken;
 mod wires;
 mod world;
 
-use liar::{Liar, Lie};
-use world::{Folder, World};
+use liar::{ByzantinePeer, Tamper};
+use world::{Folder, Testnet};
 
-/// A light node that knows nobody but a liar refuses the lie under this name, believes nothing false, and holds it against the liar;
-/// started again with an honest validator beside the liar it ends right.
-fn refused(name: &str, code: &str, lie: Lie) {
-    let world = World::shared();
-    refused_in(&world, name, code, Liar::start(&world, lie));
+/// Asserts that a light node connected only to a Byzantine peer refuses the forgery with this code, accepts nothing
+/// false and penalises the peer; restarted with an honest validator added, it converges.
+fn assert_refused(name: &str, code: &str, tamper: Tamper) {
+    let testnet = Testnet::shared();
+    assert_refused_in(&testnet, name, code, ByzantinePeer::start(&testnet, tamper));
 }
 
-fn refused_in(world: &World, name: &str, code: &str, liar: Liar) {
+fn assert_refused_in(testnet: &Testnet, name: &str, code: &str, byzantine: ByzantinePeer) {
     let folder = Folder::new(name);
-    let light = world.light(&folder, vec![liar.seat.clone()]);
+    let light = testnet.start_light(&folder, vec![byzantine.descriptor.clone()]);
     light
         .node
-        .follow(vec![world.lot.clone(), world.shipment.clone()])
+        .follow(vec![testnet.lot.clone(), testnet.shipment.clone()])
         .unwrap();
-    let seen = light.counts(&liar.seat, code);
-    assert!(liar.lies() > 0, "the liar never lied");
+    let stats = light.wait_for_code(&byzantine.descriptor, code);
+    assert!(byzantine.tamper_count() > 0, "the peer never tampered");
     assert!(
-        seen.points > 0 || seen.standing != node::net::Standing::Heard,
-        "{name}: nothing is held against it: {seen:?}"
+        stats.points > 0 || stats.status != node::net::BanStatus::Allowed,
+        "{name}: the peer is not penalised: {stats:?}"
     );
     assert_eq!(light.node.halted(), None, "{name}");
-    world.nothing_false(&light);
+    testnet.assert_consistent(&light);
     light.stop();
-    let light = world.light(&folder, vec![liar.seat.clone(), world.seats[1].clone()]);
-    world.ends_right(&light);
+    let light = testnet.start_light(
+        &folder,
+        vec![byzantine.descriptor.clone(), testnet.descriptors[1].clone()],
+    );
+    testnet.assert_converges(&light);
     light.stop();
 }
 
-/// One test for each lie: what it is, under what name it is counted, how it is told.
+/// Generates one test per forgery from its name, expected error code and tamper function.
 #[macro_export]
-macro_rules! lies {
+macro_rules! forgery_tests {
     ($($name:ident: $code:literal, $lie:expr;)*) => {
         $(#[test]
         fn $name() {
-            $crate::refused(stringify!($name), $code, $lie);
+            $crate::assert_refused(stringify!($name), $code, $lie);
         })*
     };
 }

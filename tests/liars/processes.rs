@@ -1,11 +1,11 @@
-//! A double voter among validators that run as processes: each firm's own program puts it on record.
+//! Tests that validators running as real processes detect a double voter and record the offence by themselves.
 
 use crate::double_vote::vote_twice;
-use crate::liar::Honest;
+use crate::liar::PeerClient;
 use crate::world::Folder;
 use ledger::{Party, SecretKey};
 use node::{DataFolder, Invitation, KeyLock, Keystore};
-use sealroad_tests::ports::row;
+use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
@@ -14,8 +14,8 @@ use std::time::Duration;
 
 const PASSPHRASE: &str = "only to try it out";
 const OFFENDER: usize = 3;
-/// Each status is a process of its own, and the machine may do a lot else.
-const PATIENCE: Duration = Duration::from_secs(120);
+/// Generous, because each status query spawns a process and the machine may be loaded.
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 fn command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));
@@ -27,7 +27,7 @@ fn command(arguments: &[&str]) -> Command {
     command
 }
 
-/// The JSON of a command that must succeed.
+/// Runs a command that must succeed and returns its JSON output.
 fn json(arguments: &[&str]) -> Value {
     let output = command(arguments).output().unwrap();
     assert!(output.status.success(), "{arguments:?}: {output:?}");
@@ -38,8 +38,8 @@ fn json(arguments: &[&str]) -> Value {
 struct Process(Child);
 
 impl Process {
-    fn start(what: &str, data: &str) -> Self {
-        let mut child = command(&[what, "--data", data])
+    fn start(subcommand: &str, data: &str) -> Self {
+        let mut child = command(&[subcommand, "--data", data])
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()
@@ -65,61 +65,67 @@ fn status(data: &str) -> Value {
     json(&["status", "--json", "--data", data])
 }
 
-/// Asks each of these for its status until all are as awaited.
-fn until(data: &[String], awaited: &str, is: impl Fn(&Value) -> bool) {
+/// Polls the status of each data folder until the condition holds.
+fn wait_for_status(data: &[String], awaited: &str, condition: impl Fn(&Value) -> bool) {
     for one in data {
         let last = std::cell::RefCell::new(Value::Null);
         let holds = || {
             last.replace(status(one));
-            is(&last.borrow())
+            condition(&last.borrow())
         };
-        crate::world::wait_within(PATIENCE, holds, || format!("{one}: {awaited}: {:#}", last.borrow()));
+        crate::world::wait_within(TIMEOUT, holds, || format!("{one}: {awaited}: {:#}", last.borrow()));
     }
 }
 
-/// What a validator's folder holds: its node key and its vote key.
-fn keys(data: &str) -> [SecretKey; 2] {
+/// Reads the node key and the vote key from a validator's folder.
+fn read_keys(data: &str) -> [SecretKey; 2] {
     let folder = DataFolder::open(Path::new(data)).unwrap();
     let mut keys = Keystore::open(&folder, &KeyLock::Passphrase(PASSPHRASE.to_owned())).unwrap();
     ["node", "vote"].map(|name| keys.take(name).unwrap())
 }
 
-/// Double votes that a page lists of a validator, in force or `removed`.
-fn offences(status: &Value, place: &str, key: &str) -> usize {
-    let validators = status[place].as_array().unwrap();
+/// Counts a validator's double votes in a status list, `validators` or `removed`.
+fn offence_count(status: &Value, list: &str, key: &str) -> usize {
+    let validators = status[list].as_array().unwrap();
     let offender = validators.iter().find(|validator| validator["key"] == key);
     offender.map_or(0, |one| one["offences"].as_array().map_or(0, Vec::len))
 }
 
-/// A founded alliance of processes, and the keys of the one that breaks the rules.
-struct Lane {
+/// An alliance of processes, with the offender's keys.
+struct ProcessAlliance {
     folder: Folder,
     data: Vec<String>,
     vote: SecretKey,
     network: ledger::Hash,
-    /// The offender's ways to the others, with its own node key.
-    mouths: Vec<Honest>,
+    /// Clients of the other validators that use the offender's node key.
+    offender_clients: Vec<PeerClient>,
 }
 
-impl Lane {
-    fn found() -> Self {
+impl ProcessAlliance {
+    fn create() -> Self {
         let folder = Folder::new("processes");
-        let lane = folder.0.join("lane");
-        let line = format!("network new --name Lane --validators 4 --port {} --json --dir", row(4));
-        let dir = lane.display().to_string();
+        let root = folder.0.join("lane");
+        let line = format!(
+            "network new --name Lane --validators 4 --port {} --json --dir",
+            reserve_range(4)
+        );
+        let dir = root.display().to_string();
         json(&line.split(' ').chain([dir.as_str()]).collect::<Vec<_>>());
-        let of = |at: usize| lane.join(format!("validator-{at}")).display().to_string();
+        let of = |at: usize| root.join(format!("validator-{at}")).display().to_string();
         let data: Vec<String> = (1..=4).map(of).collect();
-        let invitation = Invitation::parse(&std::fs::read(lane.join("invitation.json")).unwrap()).unwrap();
-        let [_, vote] = keys(&data[OFFENDER]);
+        let invitation = Invitation::parse(&std::fs::read(root.join("invitation.json")).unwrap()).unwrap();
+        let [_, vote] = read_keys(&data[OFFENDER]);
         let network = invitation.genesis.network();
-        let others = invitation.seats.iter().filter(|seat| seat.vote != vote.public());
-        let mouth = |seat| {
-            let [node, _] = keys(&data[OFFENDER]);
-            Honest::with_key(node, network, seat)
+        let others = invitation
+            .seats
+            .iter()
+            .filter(|descriptor| descriptor.vote != vote.public());
+        let client = |descriptor| {
+            let [node, _] = read_keys(&data[OFFENDER]);
+            PeerClient::with_key(node, network, descriptor)
         };
         Self {
-            mouths: others.map(mouth).collect(),
+            offender_clients: others.map(client).collect(),
             folder,
             data,
             vote,
@@ -131,8 +137,8 @@ impl Lane {
         self.data.iter().map(|data| Process::start("validator", data)).collect()
     }
 
-    /// A firm that keeps only what it follows, and its folder.
-    fn desktop(&self) -> (Process, String) {
+    /// Joins and starts a light desktop; returns it with its data folder.
+    fn start_desktop(&self) -> (Process, String) {
         let [file, data] =
             ["lane/invitation.json", "desktop"].map(|name| self.folder.0.join(name).display().to_string());
         let joins = format!("network join {file} --data {data} --name Desktop --country DE --json");
@@ -140,11 +146,11 @@ impl Lane {
         (Process::start("serve", &data), data)
     }
 
-    fn key(&self) -> String {
+    fn offender_key(&self) -> String {
         self.vote.public().to_string()
     }
 
-    /// Signs two votes for the next height until it is on record.
+    /// Signs two votes for the next height until the offence is recorded.
     fn vote_twice(&self) {
         let last = std::cell::RefCell::new(Value::Null);
         let listed = || {
@@ -153,61 +159,62 @@ impl Lane {
             vote_twice(
                 &self.vote,
                 &self.network,
-                &self.mouths,
+                &self.offender_clients,
                 ledger::VoteKind::Prevote,
                 height,
             );
-            let listed = offences(&status, "validators", &self.key()) > 0;
+            let listed = offence_count(&status, "validators", &self.offender_key()) > 0;
             last.replace(status);
             listed
         };
-        crate::world::wait_within(PATIENCE, listed, || format!("not on record: {:#}", last.borrow()));
+        crate::world::wait_within(TIMEOUT, listed, || format!("not on record: {:#}", last.borrow()));
     }
 
-    /// What the operator of a validator says to the network; the words have no spaces.
-    fn say(&self, at: usize, words: &str) -> Value {
-        let line = format!("network {words} --json --data");
+    /// Runs a `network` subcommand as a validator's operator; no argument may contain spaces.
+    fn run_network_command(&self, at: usize, args: &str) -> Value {
+        let line = format!("network {args} --json --data");
         let line: Vec<&str> = line.split(' ').chain([self.data[at].as_str()]).collect();
-        let said = json(&line);
-        assert_ne!(said["status"], "refused", "{words}");
-        // Soon after a start the others may not be in reach yet: then it waits in the outbox, and is confirmed from there.
-        until(&self.data[at..=at], words, |status| status["unsent"] == 0);
-        said
+        let receipt = json(&line);
+        assert_ne!(receipt["status"], "refused", "{args}");
+        // Soon after a start the others may be unreachable; the record then waits in the outbox until it is confirmed.
+        wait_for_status(&self.data[at..=at], args, |status| status["unsent"] == 0);
+        receipt
     }
 }
 
 #[test]
-fn a_double_voter_stands_on_every_network_page() {
-    let lane = Lane::found();
-    let (data, key) = (&lane.data, lane.key());
-    let listed = |status: &Value| offences(status, "validators", &key) > 0;
-    // The offender's own validator goes on; its keys sign elsewhere besides.
-    let running = lane.start();
-    until(data, "the first block", |status| status["height"].as_u64() > Some(0));
-    lane.vote_twice();
-    until(data, "the offence", listed);
+fn double_voter_is_listed_on_every_node() {
+    let alliance = ProcessAlliance::create();
+    let (data, key) = (&alliance.data, alliance.offender_key());
+    let listed = |status: &Value| offence_count(status, "validators", &key) > 0;
+    // The offender's validator runs normally while its keys also sign elsewhere.
+    let running = alliance.start();
+    wait_for_status(data, "the first block", |status| status["height"].as_u64() > Some(0));
+    alliance.vote_twice();
+    wait_for_status(data, "the offence", listed);
     drop(running);
-    let mut running = lane.start();
-    until(data, "the offence after a restart", listed);
-    let (_desktop, desktop) = lane.desktop();
+    let mut running = alliance.start();
+    wait_for_status(data, "the offence after a restart", listed);
+    let (_desktop, desktop) = alliance.start_desktop();
     let desktop = std::slice::from_ref(&desktop);
-    until(desktop, "the offence on a desktop", listed);
-    // The others take it out.
-    let proposed = lane.say(0, &format!("set-validators --remove {key} --reason double-vote"));
+    wait_for_status(desktop, "the offence on a desktop", listed);
+    // The others vote it out.
+    let proposed = alliance.run_network_command(0, &format!("set-validators --remove {key} --reason double-vote"));
     let id = proposed["record"].as_str().unwrap();
-    until(&data[1..3], "the proposal", |status| status["proposals"][0]["id"] == id);
-    lane.say(1, &format!("set-validators --vote {id} yes"));
-    lane.say(2, &format!("set-validators --vote {id} yes"));
+    wait_for_status(&data[1..3], "the proposal", |status| status["proposals"][0]["id"] == id);
+    alliance.run_network_command(1, &format!("set-validators --vote {id} yes"));
+    alliance.run_network_command(2, &format!("set-validators --vote {id} yes"));
     drop(running.pop());
-    // Each is a block: the new set is in force two blocks after the vote, and without the offender work goes on.
+    // Each admission makes a block: the new set takes effect two blocks after the vote, and consensus continues without
+    // the offender.
     for at in 0..3 {
         let seed = [u8::try_from(at).unwrap() + 1; 32];
         let newcomer = Party::of(SecretKey::from_seed(&seed).public());
-        lane.say(at, &format!("admit {newcomer} --reason new"));
+        alliance.run_network_command(at, &format!("admit {newcomer} --reason new"));
     }
-    let without = |status: &Value| status["quorum"]["of"] == 3 && offences(status, "removed", &key) > 0;
-    until(&data[..3], "the set without the offender, and its offence", without);
-    // A desktop asks the other three from now on.
+    let without = |status: &Value| status["quorum"]["of"] == 3 && offence_count(status, "removed", &key) > 0;
+    wait_for_status(&data[..3], "the set without the offender, and its offence", without);
+    // The desktop now uses only the other three.
     let without = |status: &Value| without(status) && status["peers"].as_array().unwrap().len() == 3;
-    until(desktop, "the same on a desktop", without);
+    wait_for_status(desktop, "the same on a desktop", without);
 }

@@ -1,83 +1,85 @@
-//! A wire of loopback that can be cut, held or slowed in the middle of what passes, each way for itself.
+//! A loopback TCP proxy that can cut, hold or throttle traffic mid-stream, separately in each direction.
 
 use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-/// What becomes of bytes that go one way.
+/// How the proxy treats the bytes of one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
-    /// They arrive.
+pub enum LinkMode {
+    /// Forward them.
     Pass,
-    /// After so many of a connection it ends.
+    /// Close the connection after this many bytes.
     CutAfter(usize),
-    /// After so many of a connection a byte comes now and then.
+    /// After this many bytes, forward one byte at a time.
     DripAfter(usize),
-    /// They wait on the wire, as packets do that are sent again until they arrive.
+    /// Hold them back until released, like packets that are retransmitted until they arrive.
     Hold,
 }
 
-/// Between two bytes of a slow wire.
-const DRIP: Duration = Duration::from_millis(20);
-/// How often a wire that holds its bytes is looked at.
-const HELD: Duration = Duration::from_millis(5);
+/// Delay between two bytes of a throttled connection.
+const DRIP_INTERVAL: Duration = Duration::from_millis(20);
+/// Polling interval while bytes are held.
+const HOLD_POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// The wire.
+/// A running proxy.
 pub struct Proxy {
     pub address: SocketAddr,
-    fates: Arc<Mutex<[Fate; 2]>>,
+    modes: Arc<Mutex<[LinkMode; 2]>>,
 }
 
 impl Proxy {
-    /// To that address; everything passes.
-    pub fn to(target: SocketAddr) -> Self {
+    /// Starts a proxy to `target` that forwards everything.
+    pub fn start(target: SocketAddr) -> Self {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let address = listener.local_addr().unwrap();
-        let fates = Arc::new(Mutex::new([Fate::Pass; 2]));
-        let shared = Arc::clone(&fates);
-        // It ends with the process: whoever connects to a wire that nobody holds any more is of the same test.
+        let modes = Arc::new(Mutex::new([LinkMode::Pass; 2]));
+        let shared = Arc::clone(&modes);
+        // The thread ends with the process; any connection after the proxy is dropped comes from the same test.
         std::thread::spawn(move || {
-            for near in listener.incoming().flatten() {
-                let Ok(far) = TcpStream::connect(target) else { continue };
-                for (at, (from, to)) in [(&near, &far), (&far, &near)].into_iter().enumerate() {
+            for client in listener.incoming().flatten() {
+                let Ok(server) = TcpStream::connect(target) else {
+                    continue;
+                };
+                for (at, (from, to)) in [(&client, &server), (&server, &client)].into_iter().enumerate() {
                     let (from, to) = (from.try_clone().unwrap(), to.try_clone().unwrap());
-                    let fates = Arc::clone(&shared);
-                    std::thread::spawn(move || carry(from, to, &fates, at));
+                    let modes = Arc::clone(&shared);
+                    std::thread::spawn(move || forward(from, to, &modes, at));
                 }
             }
         });
-        Self { address, fates }
+        Self { address, modes }
     }
 
-    /// What goes to the target, and what comes back, from now on; also on connections that are open.
-    pub fn set(&self, there: Fate, back: Fate) {
-        *self.fates.lock().unwrap() = [there, back];
+    /// Sets the modes towards the target and back, also for open connections.
+    pub fn set_modes(&self, outbound: LinkMode, inbound: LinkMode) {
+        *self.modes.lock().unwrap() = [outbound, inbound];
     }
 }
 
-fn carry(mut from: TcpStream, mut to: TcpStream, fates: &Mutex<[Fate; 2]>, at: usize) {
-    let mut piece = [0; 4096];
+fn forward(mut from: TcpStream, mut to: TcpStream, modes: &Mutex<[LinkMode; 2]>, at: usize) {
+    let mut buffer = [0; 4096];
     let mut passed = 0;
-    while let Ok(count @ 1..) = from.read(&mut piece) {
-        let now = || fates.lock().unwrap()[at];
-        while now() == Fate::Hold {
-            std::thread::park_timeout(HELD);
+    while let Ok(count @ 1..) = from.read(&mut buffer) {
+        let now = || modes.lock().unwrap()[at];
+        while now() == LinkMode::Hold {
+            std::thread::park_timeout(HOLD_POLL_INTERVAL);
         }
-        let fate = now();
-        let whole = match fate {
-            Fate::CutAfter(most) | Fate::DripAfter(most) => most.saturating_sub(passed).min(count),
-            Fate::Pass | Fate::Hold => count,
+        let mode = now();
+        let whole = match mode {
+            LinkMode::CutAfter(limit) | LinkMode::DripAfter(limit) => limit.saturating_sub(passed).min(count),
+            LinkMode::Pass | LinkMode::Hold => count,
         };
-        if to.write_all(&piece[..whole]).is_err() {
+        if to.write_all(&buffer[..whole]).is_err() {
             break;
         }
         passed += count;
-        match fate {
-            Fate::CutAfter(_) if whole < count => break,
-            Fate::DripAfter(_) => {
-                for byte in &piece[whole..count] {
-                    std::thread::park_timeout(DRIP);
+        match mode {
+            LinkMode::CutAfter(_) if whole < count => break,
+            LinkMode::DripAfter(_) => {
+                for byte in &buffer[whole..count] {
+                    std::thread::park_timeout(DRIP_INTERVAL);
                     if to.write_all(&[*byte]).is_err() {
                         return;
                     }
@@ -86,6 +88,6 @@ fn carry(mut from: TcpStream, mut to: TcpStream, fates: &Mutex<[Fate; 2]>, at: u
             _ => {}
         }
     }
-    // Whoever has hung up already has.
-    let _gone = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
+    // Either side may be closed already.
+    let _closed = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
 }

@@ -1,14 +1,14 @@
-//! Floods of finished handshakes: whoever opens them has proved a key each time, asks nothing, and comes from the very address from which
-//! honest light nodes and the other validators come.
+//! Tests floods of completed TLS handshakes. Each connection proves a key, sends no request, and comes from the same
+//! address as the honest light nodes and the other validators.
 
-use crate::desks::raw::Voice;
-use crate::flood::resident;
-use crate::liar::{Honest, Liar, Lie, after, certified, headers, pages};
-use crate::world::{Folder, Light, VALIDATORS, World, wait};
+use crate::desks::raw::RawClient;
+use crate::flood::resident_kib;
+use crate::liar::{ByzantinePeer, PeerClient, Tamper, certified, fake_successor, tamper_headers, tamper_pages};
+use crate::world::{Folder, LightNode, Testnet, VALIDATORS, wait};
 use bytes::Bytes;
 use ledger::Header;
 use ledger::light::page::HeadersTold;
-use node::net::{Ask, Limits, Path, Reply};
+use node::net::{Limits, Path, PeerRequest, Reply};
 use node::{Clock as _, SystemClock};
 use serde_json::json;
 use std::collections::VecDeque;
@@ -18,14 +18,14 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-/// Connections that a flood holds at each validator: more than any grants to one address.
-const HELD: usize = 300;
-/// After so many it ends by itself; no test needs them all.
-const MOST: usize = 60_000;
-/// What the process may hold more after a flood, in KiB.
-const MOST_GROWN: u64 = 256 * 1024;
+/// Connections held open per validator: more than any allows for one address.
+const HELD_CONNECTIONS: usize = 300;
+/// The flood stops after this many connections; no test needs them all.
+const MAX_CONNECTIONS: usize = 60_000;
+/// Maximum growth of resident memory during a flood, in KiB.
+const MAX_GROWTH_KIB: u64 = 256 * 1024;
 
-/// Connections without end to each of these validators.
+/// Threads that continuously open connections to some validators.
 struct Flood {
     ended: Arc<AtomicBool>,
     opened: Arc<AtomicUsize>,
@@ -33,22 +33,26 @@ struct Flood {
 }
 
 impl Flood {
-    /// Which voice opens the connection of that number is for the caller to say.
-    fn start(world: &World, at: &[usize], voice: impl Fn(usize) -> Arc<Voice> + Send + Sync + 'static) -> Self {
+    /// Starts the flood; `client` selects the client for each connection number.
+    fn start(
+        testnet: &Testnet,
+        at: &[usize],
+        client: impl Fn(usize) -> Arc<RawClient> + Send + Sync + 'static,
+    ) -> Self {
         let (ended, opened) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicUsize::new(0)));
-        let voice = Arc::new(voice);
+        let client = Arc::new(client);
         let to = |at: &usize| {
-            let address: SocketAddr = world.seats[*at].addresses[0].to_string().parse().unwrap();
-            let (ended, opened, voice) = (Arc::clone(&ended), Arc::clone(&opened), Arc::clone(&voice));
+            let address: SocketAddr = testnet.descriptors[*at].addresses[0].to_string().parse().unwrap();
+            let (ended, opened, client) = (Arc::clone(&ended), Arc::clone(&opened), Arc::clone(&client));
             std::thread::spawn(move || {
                 let mut held = VecDeque::new();
-                while !ended.load(Ordering::SeqCst) && opened.fetch_add(1, Ordering::SeqCst) < MOST {
-                    let mut line = voice(opened.load(Ordering::SeqCst)).call(address);
-                    // Its handshake is finished, or it was turned away.
-                    if line.say(b"") {
-                        held.push_back(line);
+                while !ended.load(Ordering::SeqCst) && opened.fetch_add(1, Ordering::SeqCst) < MAX_CONNECTIONS {
+                    let mut connection = client(opened.load(Ordering::SeqCst)).connect(address);
+                    // The handshake either completed or was rejected.
+                    if connection.send(b"") {
+                        held.push_back(connection);
                     }
-                    if held.len() > HELD {
+                    if held.len() > HELD_CONNECTIONS {
                         held.pop_front();
                     }
                 }
@@ -56,7 +60,7 @@ impl Flood {
         };
         let threads = at.iter().map(to).collect();
         let flood = Self { ended, opened, threads };
-        let crowded = || at.iter().all(|at| pressed(world, *at) > 0);
+        let crowded = || at.iter().all(|at| dropped_connections(testnet, *at) > 0);
         wait(crowded, || format!("{} opened", flood.opened()));
         flood
     }
@@ -75,97 +79,105 @@ impl Drop for Flood {
     }
 }
 
-/// How many connections a validator ended or turned away for want of room.
-fn pressed(world: &World, at: usize) -> u64 {
-    let crowd = world.validator(at).network.view().crowd;
-    crowd.turned_away + crowd.made_room
+/// Counts the connections that a validator evicted or rejected for lack of slots.
+fn dropped_connections(testnet: &Testnet, at: usize) -> u64 {
+    let crowd = testnet.validator(at).network.status().slots;
+    crowd.refused + crowd.evicted
 }
 
-/// What the light node signs is confirmed, and it has it with the newest head.
-fn signs(world: &World, light: &Light, why: &str) {
+/// Submits a record through the light node and waits until it is confirmed and the node has converged.
+fn submit_and_confirm(testnet: &Testnet, light: &LightNode, why: &str) {
     let text = json!({"en": why, "zh": "召回", "de": "Rückruf"});
-    let body = json!({"about": [world.lot], "hazard": "serious", "reason": text, "instruction": text});
-    let record = world.say(0, "supply-chain.recalled.1", &body);
+    let body = json!({"about": [testnet.lot], "hazard": "serious", "reason": text, "instruction": text});
+    let record = testnet.sign(0, "supply-chain.recalled.1", &body);
     let id = record.id();
     drop(light.node.submit_later(record).unwrap());
     let confirmed = || {
-        light.network.nudge();
-        world.validator(1).ids(&world.lot).contains(&id)
+        light.network.notify_outbox();
+        testnet.validator(1).record_ids(&testnet.lot).contains(&id)
     };
-    wait(confirmed, || format!("what it signed is not there: {}", light.peers()));
-    world.ends_right(light);
+    wait(confirmed, || {
+        format!("what it signed is not there: {}", light.describe_peers())
+    });
+    testnet.assert_converges(light);
 }
 
-/// All validators are flooded; a light node of the same address that reaches one of them, and the validators, go on.
-fn flooded(name: &str, voice: impl Fn(usize) -> Arc<Voice> + Send + Sync + 'static) {
-    let world = World::found(name);
-    let before = resident();
+/// Floods all validators and asserts that they, and a light node at the same address that uses one of them, make
+/// progress.
+fn assert_survives_flood(name: &str, client: impl Fn(usize) -> Arc<RawClient> + Send + Sync + 'static) {
+    let testnet = Testnet::create(name);
+    let before = resident_kib();
     let all: Vec<usize> = (0..VALIDATORS).collect();
-    let flood = Flood::start(&world, &all, voice);
+    let flood = Flood::start(&testnet, &all, client);
     let folder = Folder::new(&format!("{name}-light"));
-    let begun = Instant::now();
-    let light = world.light(&folder, vec![world.seats[1].clone()]);
-    world.ends_right(&light);
-    let shut_out = begun.elapsed();
-    // Not only when those that stay are ended because they ask nothing.
+    let started = Instant::now();
+    let light = testnet.start_light(&folder, vec![testnet.descriptors[1].clone()]);
+    testnet.assert_converges(&light);
+    let shut_out = started.elapsed();
+    // It must get in before the idle connections time out.
     assert!(
-        shut_out < Limits::default().head / 2,
+        shut_out < Limits::default().header_timeout / 2,
         "it was shut out for {shut_out:?}"
     );
-    // Until each place of its address has changed hands.
-    let places = Limits::default().of_address;
+    // Continue until as many connections were dropped as the address has slots.
+    let slots = Limits::default().connections_per_address;
     let mut longest = Duration::ZERO;
-    while pressed(&world, 1) < places as u64 {
-        let begun = Instant::now();
-        signs(&world, &light, "dyes");
-        longest = longest.max(begun.elapsed());
+    while dropped_connections(&testnet, 1) < slots as u64 {
+        let started = Instant::now();
+        submit_and_confirm(&testnet, &light, "dyes");
+        longest = longest.max(started.elapsed());
     }
-    assert!(longest < Limits::default().head / 2, "confirmed after {longest:?}");
-    world.level(light.height());
-    assert!(flood.opened() < MOST, "the flood ended before");
-    let grown = resident().saturating_sub(before);
-    let crowd = world.validator(1).network.view().crowd;
+    assert!(
+        longest < Limits::default().header_timeout / 2,
+        "confirmed after {longest:?}"
+    );
+    testnet.wait_for_equal_heights(light.height());
+    assert!(flood.opened() < MAX_CONNECTIONS, "the flood ended before");
+    let grown = resident_kib().saturating_sub(before);
+    let crowd = testnet.validator(1).network.status().slots;
     println!(
         "{name}: head after {shut_out:?}, confirmed after {longest:?} at most; {} opened, {crowd:?}, {grown} KiB",
         flood.opened()
     );
-    assert!(grown < MOST_GROWN, "{grown} KiB more are held");
-    assert!(crowd.connections <= places, "{crowd:?}");
+    assert!(grown < MAX_GROWTH_KIB, "{grown} KiB more are held");
+    assert!(crowd.connections <= slots, "{crowd:?}");
     light.stop();
 }
 
-/// Each connection has a key of its own, made for it.
+/// Each connection uses a fresh key.
 #[test]
-fn ever_new_keys() {
-    flooded("new-keys", |_| Arc::new(Voice::new()));
+fn survives_flood_with_fresh_keys() {
+    assert_survives_flood("new-keys", |_| Arc::new(RawClient::new()));
 }
 
-/// The keys of a dozen firms' desktops, each with as many connections as it gets.
+/// The keys of a dozen desktops, each with as many connections as it can get.
 #[test]
-fn keys_of_members() {
-    let voices: Vec<Arc<Voice>> = (0..12).map(|_| Arc::new(Voice::new())).collect();
-    flooded("members", move |number| Arc::clone(&voices[number % voices.len()]));
+fn survives_flood_with_reused_keys() {
+    let clients: Vec<Arc<RawClient>> = (0..12).map(|_| Arc::new(RawClient::new())).collect();
+    assert_survives_flood("members", move |number| Arc::clone(&clients[number % clients.len()]));
 }
 
-/// A newest header far ahead, made just now, that too few certified.
-fn forges(world: &World) -> Lie {
-    let honest = world.validator(1);
+/// Serves a fresh header far ahead of the chain, without a quorum.
+fn forged_head(testnet: &Testnet) -> Tamper {
+    let honest = testnet.validator(1);
     let newest = honest.node.block(honest.height()).unwrap().unwrap().header;
-    headers(move |_, told| {
+    tamper_headers(move |_, response| {
         let ahead = Header {
             height: newest.height + 1_000,
             time: SystemClock.now(),
-            ..after(&newest)
+            ..fake_successor(&newest)
         };
-        told.head = Some(certified(ahead, &[0, 1]));
+        response.head = Some(certified(ahead, &[0, 1]));
     })
 }
 
-/// The first headers it ever told, for ever, and pages without the recall.
-fn is_behind_and_drops() -> Lie {
+/// Always serves its first headers, and pages without the recall.
+fn stale_and_withholding() -> Tamper {
     let old: Mutex<Option<HeadersTold>> = Mutex::default();
-    let stale = headers(move |_, told| *told = old.lock().unwrap().get_or_insert_with(|| told.clone()).clone());
-    let drops = pages(|page| {
+    let stale = tamper_headers(move |_, response| {
+        *response = old.lock().unwrap().get_or_insert_with(|| response.clone()).clone()
+    });
+    let drops = tamper_pages(|page| {
         let lot = page
             .subjects
             .iter_mut()
@@ -175,56 +187,65 @@ fn is_behind_and_drops() -> Lie {
     Box::new(move |ask, honest| stale(ask, honest).or_else(|| drops(ask, honest)))
 }
 
-/// Answers of which a byte comes now and then.
-fn drips() -> Lie {
-    Box::new(|ask: &Ask, _: &Bytes| {
+/// Serves responses one byte at a time.
+fn slow_responses() -> Tamper {
+    Box::new(|ask: &PeerRequest, _: &Bytes| {
         let parts = std::iter::repeat_with(|| {
             std::thread::park_timeout(Duration::from_millis(50));
             Bytes::from_static(b" ")
         });
-        (ask.path == Path::Light).then(|| Reply::parts(parts.take(10_000)))
+        (ask.path == Path::Light).then(|| Reply::streamed(parts.take(10_000)))
     })
 }
 
-/// Three of four that a light node reaches lie, each in its own way, and the fourth is flooded.
+/// Three of a light node's four peers are Byzantine in different ways, and the fourth is flooded.
 #[test]
-fn all_at_once() {
-    let world = World::found("at-once");
-    let before = resident();
-    let liar = |at: usize, lie: Lie| {
-        let quoted = Honest::of(world.genesis.network(), &world.seats[at]);
-        Liar::in_seat(&world, at, quoted, lie)
+fn survives_flood_and_three_byzantine_peers() {
+    let testnet = Testnet::create("at-once");
+    let before = resident_kib();
+    let byzantine = |at: usize, tamper: Tamper| {
+        let upstream = PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[at]);
+        ByzantinePeer::as_validator(&testnet, at, upstream, tamper)
     };
-    let liars = [
-        (liar(0, forges(&world)), "light.bad-certificate"),
-        (liar(2, is_behind_and_drops()), "light.withheld"),
-        (liar(3, drips()), "net.slow-peer"),
+    let byzantine_peers = [
+        (byzantine(0, forged_head(&testnet)), "light.bad-certificate"),
+        (byzantine(2, stale_and_withholding()), "light.withheld"),
+        (byzantine(3, slow_responses()), "net.slow-peer"),
     ];
-    let flood = Flood::start(&world, &[1], |_| Arc::new(Voice::new()));
+    let flood = Flood::start(&testnet, &[1], |_| Arc::new(RawClient::new()));
     let folder = Folder::new("at-once-light");
-    let mut seats: Vec<_> = liars.iter().map(|(liar, _)| liar.seat.clone()).collect();
-    seats.push(world.seats[1].clone());
+    let mut descriptors: Vec<_> = byzantine_peers
+        .iter()
+        .map(|(byzantine, _)| byzantine.descriptor.clone())
+        .collect();
+    descriptors.push(testnet.descriptors[1].clone());
     let limits = Limits {
         grace: Duration::from_millis(500),
         ..Limits::default()
     };
-    let light = Light::start(&folder.0, &world.anchor(), seats, Some(world.parties[1]), limits);
-    world.ends_right(&light);
-    signs(&world, &light, "dyes");
-    for (liar, code) in &liars {
+    let light = LightNode::start(
+        &folder.0,
+        &testnet.anchor(),
+        descriptors,
+        Some(testnet.parties[1]),
+        limits,
+    );
+    testnet.assert_converges(&light);
+    submit_and_confirm(&testnet, &light, "dyes");
+    for (byzantine, code) in &byzantine_peers {
         light
             .node
-            .follow(vec![world.lot.clone(), world.shipment.clone()])
+            .follow(vec![testnet.lot.clone(), testnet.shipment.clone()])
             .unwrap();
-        light.counts(&liar.seat, code);
+        light.wait_for_code(&byzantine.descriptor, code);
     }
-    signs(&world, &light, "seams");
-    world.nothing_false(&light);
-    let honest = light.seen(&world.seats[1]);
+    submit_and_confirm(&testnet, &light, "seams");
+    testnet.assert_consistent(&light);
+    let honest = light.peer_stats(&testnet.descriptors[1]);
     assert!(honest.refused.is_empty(), "the honest one is blamed: {honest:?}");
-    assert!(flood.opened() < MOST, "the flood ended before");
-    let grown = resident().saturating_sub(before);
-    println!("{grown} KiB more; {}", light.peers());
-    assert!(grown < MOST_GROWN, "{grown} KiB more are held");
+    assert!(flood.opened() < MAX_CONNECTIONS, "the flood ended before");
+    let grown = resident_kib().saturating_sub(before);
+    println!("{grown} KiB more; {}", light.describe_peers());
+    assert!(grown < MAX_GROWTH_KIB, "{grown} KiB more are held");
     light.stop();
 }

@@ -1,37 +1,36 @@
-//! Wires between validators that are cut in one direction only, that are slow, or that break all the time.
+//! Tests consensus over validator links that are cut in one direction or that break constantly.
 
-use crate::proxy::Fate;
-use crate::world::{VALIDATORS, World, wait};
+use crate::proxy::LinkMode;
+use crate::world::{Testnet, VALIDATORS, wait};
 use ledger::{Hash, Record};
 
-/// Who is not heard by whom.
-fn cut(world: &World, pairs: &[(usize, usize)]) {
+/// Blocks traffic for exactly these (sender, receiver) pairs.
+fn cut_links(testnet: &Testnet, pairs: &[(usize, usize)]) {
     let is_cut = |from: usize, to: usize| pairs.contains(&(from, to));
-    let fate = |cut: bool| if cut { Fate::Hold } else { Fate::Pass };
+    let mode = |cut: bool| if cut { LinkMode::Hold } else { LinkMode::Pass };
     for from in 0..VALIDATORS {
         for to in (0..VALIDATORS).filter(|to| *to != from) {
-            // What is asked goes one way, what is answered the other.
-            world.wires[from][to].set(fate(is_cut(from, to)), fate(is_cut(to, from)));
+            // Requests travel one way and responses the other.
+            testnet.proxies[from][to].set_modes(mode(is_cut(from, to)), mode(is_cut(to, from)));
         }
     }
 }
 
-fn recalls(world: &World, count: usize) -> Vec<Record> {
-    let say = |number| {
+fn recall_records(testnet: &Testnet, count: usize) -> Vec<Record> {
+    let sign_recall = |number| {
         let text = format!("reason {number}");
-        let words = serde_json::json!({"en": text, "zh": "召回", "de": "Rückruf"});
-        let body =
-            serde_json::json!({"about": [world.lot], "hazard": "serious", "reason": words, "instruction": words});
-        world.say(0, "supply-chain.recalled.1", &body)
+        let localised = serde_json::json!({"en": text, "zh": "召回", "de": "Rückruf"});
+        let body = serde_json::json!({"about": [testnet.lot], "hazard": "serious", "reason": localised, "instruction": localised});
+        testnet.sign(0, "supply-chain.recalled.1", &body)
     };
-    (0..count).map(say).collect()
+    (0..count).map(sign_recall).collect()
 }
 
-/// All four have the same blocks.
-fn one_chain(world: &World) {
-    let height = world.level(1);
+/// Asserts that all four validators have the same blocks.
+fn assert_single_chain(testnet: &Testnet) {
+    let height = testnet.wait_for_equal_heights(1);
     let blocks = |at: usize| -> Vec<Hash> {
-        let node = &world.validator(at).node;
+        let node = &testnet.validator(at).node;
         (1..=height)
             .map(|height| node.block(height).unwrap().unwrap().header.id())
             .collect()
@@ -40,100 +39,102 @@ fn one_chain(world: &World) {
     assert!((1..VALIDATORS).all(|at| blocks(at) == first), "more than one chain");
 }
 
-fn confirmed(world: &World, at: usize, ids: &[Hash]) -> bool {
-    let node = &world.validator(at).node;
-    ids.iter().all(|id| node.place(id).unwrap().is_some())
+fn all_confirmed(testnet: &Testnet, at: usize, ids: &[Hash]) -> bool {
+    let node = &testnet.validator(at).node;
+    ids.iter().all(|id| node.record_position(id).unwrap().is_some())
 }
 
-/// With these cuts the first three go on; afterwards all four have all of it.
-fn goes_on(name: &str, pairs: &[(usize, usize)]) {
-    let world = World::found_with_wires(name);
-    cut(&world, pairs);
-    for record in recalls(&world, 3) {
-        world.confirm(1, vec![record]);
+/// Asserts that the first three make progress despite these cuts, and that all four agree once the links are restored.
+fn assert_progress_despite_cuts(name: &str, pairs: &[(usize, usize)]) {
+    let testnet = Testnet::create_with_proxies(name);
+    cut_links(&testnet, pairs);
+    for record in recall_records(&testnet, 3) {
+        testnet.confirm(1, vec![record]);
     }
-    let reached = world.validator(1).height();
-    cut(&world, &[]);
-    world.level(reached);
-    one_chain(&world);
+    let reached = testnet.validator(1).height();
+    cut_links(&testnet, &[]);
+    testnet.wait_for_equal_heights(reached);
+    assert_single_chain(&testnet);
 }
 
-/// The fourth hears all others, and none of them hears it.
+/// The fourth receives from all others, but none receives from it.
 #[test]
-fn whom_nobody_hears_stops_nobody() {
-    goes_on("mute", &[(3, 0), (3, 1), (3, 2)]);
+fn tolerates_validator_that_cannot_send() {
+    assert_progress_despite_cuts("mute", &[(3, 0), (3, 1), (3, 2)]);
 }
 
-/// All others hear the fourth, and it hears none of them.
+/// All others receive from the fourth, but it receives from none.
 #[test]
-fn who_hears_nobody_stops_nobody() {
-    goes_on("deaf-validator", &[(0, 3), (1, 3), (2, 3)]);
+fn tolerates_validator_that_cannot_receive() {
+    assert_progress_despite_cuts("deaf-validator", &[(0, 3), (1, 3), (2, 3)]);
 }
 
-/// The fourth is heard by one of them, and hears another.
+/// The fourth reaches one validator and receives from another.
 #[test]
-fn who_hears_one_and_is_heard_by_another_stops_nobody() {
-    goes_on("crossed", &[(3, 0), (3, 1), (0, 3), (2, 3)]);
+fn tolerates_validator_with_one_link_each_way() {
+    assert_progress_despite_cuts("crossed", &[(3, 0), (3, 1), (0, 3), (2, 3)]);
 }
 
-/// One too many: two of four are heard by nobody. Nothing is confirmed; when they are heard again all of it is, in one chain.
+/// One fault too many: two of four cannot send. Nothing is confirmed until the links are restored, and then everything
+/// is, in one chain.
 #[test]
-fn one_too_many_of_whom_nobody_hears_stop_it() {
-    let world = World::found_with_wires("two-mute");
-    let level = world.level(1);
+fn two_silent_validators_stall_until_links_return() {
+    let testnet = Testnet::create_with_proxies("two-mute");
+    let level = testnet.wait_for_equal_heights(1);
     let mut pairs = Vec::new();
     for mute in [2, 3] {
         pairs.extend((0..VALIDATORS).filter(|to| *to != mute).map(|to| (mute, to)));
     }
-    cut(&world, &pairs);
-    let records = recalls(&world, 3);
+    cut_links(&testnet, &pairs);
+    let records = recall_records(&testnet, 3);
     let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-    let waiting = world.validator(0).node.submit_together(records).unwrap();
-    // The first two have begun a height that they cannot decide.
+    let waiting = testnet.validator(0).node.submit_batch(records).unwrap();
+    // The first two have started a height that they cannot decide.
     wait(
         || {
             [0, 1]
                 .iter()
-                .all(|at| world.validator(*at).node.deciding().unwrap().is_some())
+                .all(|at| testnet.validator(*at).node.deciding().unwrap().is_some())
         },
-        || "nobody decides anything".to_owned(),
+        || "no height was started".to_owned(),
     );
-    assert!(world.running().iter().all(|one| one.height() <= level + 1));
+    assert!(testnet.running().iter().all(|one| one.height() <= level + 1));
     assert!(
-        (0..VALIDATORS).all(|at| !confirmed(&world, at, &ids)),
+        (0..VALIDATORS).all(|at| !all_confirmed(&testnet, at, &ids)),
         "two of four confirmed it"
     );
     drop(waiting);
-    cut(&world, &[]);
+    cut_links(&testnet, &[]);
     wait(
-        || (0..VALIDATORS).all(|at| confirmed(&world, at, &ids)),
+        || (0..VALIDATORS).all(|at| all_confirmed(&testnet, at, &ids)),
         || {
             format!(
                 "{:?}",
-                world.running().iter().map(|one| one.height()).collect::<Vec<_>>()
+                testnet.running().iter().map(|one| one.height()).collect::<Vec<_>>()
             )
         },
     );
-    one_chain(&world);
+    assert_single_chain(&testnet);
 }
 
-/// Every connection ends in the middle of a message, after some more bytes each: all is confirmed, once.
+/// Every connection breaks mid-message, each link after a different number of bytes; every record is still confirmed,
+/// once.
 #[test]
-fn connections_that_break_all_the_time() {
-    let world = World::found_with_wires("breaking");
-    for (from, wires) in world.wires.iter().enumerate() {
-        for (to, wire) in wires.iter().enumerate() {
+fn tolerates_constantly_breaking_connections() {
+    let testnet = Testnet::create_with_proxies("breaking");
+    for (from, links) in testnet.proxies.iter().enumerate() {
+        for (to, link) in links.iter().enumerate() {
             let after = 6_000 + 1_700 * (3 * from + to);
-            wire.set(Fate::CutAfter(after), Fate::CutAfter(2 * after));
+            link.set_modes(LinkMode::CutAfter(after), LinkMode::CutAfter(2 * after));
         }
     }
-    for record in recalls(&world, 12) {
-        world.confirm(1, vec![record]);
+    for record in recall_records(&testnet, 12) {
+        testnet.confirm(1, vec![record]);
     }
-    world
-        .wires
+    testnet
+        .proxies
         .iter()
         .flatten()
-        .for_each(|wire| wire.set(Fate::Pass, Fate::Pass));
-    one_chain(&world);
+        .for_each(|link| link.set_modes(LinkMode::Pass, LinkMode::Pass));
+    assert_single_chain(&testnet);
 }

@@ -1,6 +1,6 @@
-//! An alliance of four validators on this machine's loopback, with goods on record, and light nodes that ask it.
+//! A test network: four validators on loopback with recorded goods, and light nodes that sync from them.
 
-use crate::liar::Seen;
+use crate::liar::PeerStats;
 use crate::proxy::Proxy;
 use app::terminal::bench::traffic::Traffic;
 use ledger::{
@@ -8,7 +8,7 @@ use ledger::{
     Validator, ValidatorSet,
 };
 use node::net::{Address, Limits};
-use node::{Clock, DataFolder, Membership, Network, Node, Options, Seat, SystemClock};
+use node::{Clock, DataFolder, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
 use sealroad_tests::ports::address;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -17,14 +17,14 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::{Duration, Instant};
 use systems::{Access, Payload};
 
-/// How many validate.
+/// The number of validators.
 pub const VALIDATORS: usize = 4;
-/// What must come has come by then.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// How often a condition is looked at, and a light node is woken to ask on.
-const LOOK: Duration = Duration::from_millis(40);
+/// Upper bound for awaited events.
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Interval for polling a condition and waking a light node.
+const POLL_INTERVAL: Duration = Duration::from_millis(40);
 
-/// A folder that is deleted with what uses it.
+/// A temporary folder, deleted on drop.
 pub struct Folder(pub PathBuf);
 
 impl Folder {
@@ -36,7 +36,7 @@ impl Folder {
 
 impl Drop for Folder {
     fn drop(&mut self) {
-        let _gone = std::fs::remove_dir_all(&self.0);
+        let _removed = std::fs::remove_dir_all(&self.0);
     }
 }
 
@@ -48,34 +48,34 @@ pub fn node_key(at: usize) -> SecretKey {
     SecretKey::from_seed(&[u8::try_from(at).unwrap() + 110; 32])
 }
 
-/// The root key of the firm of that number in the traffic.
-pub fn firm_key(firm: usize) -> SecretKey {
-    SecretKey::from_seed(Hash::of(format!("sealroad-bench 1 {firm}").as_bytes()).as_bytes())
+/// The root key of the company with this index in the generated traffic.
+pub fn company_key(company: usize) -> SecretKey {
+    SecretKey::from_seed(Hash::of(format!("sealroad-bench 1 {company}").as_bytes()).as_bytes())
 }
 
-/// Looks at a condition until it holds; `else_say` tells what there is instead.
-pub fn wait(holds: impl FnMut() -> bool, else_say: impl Fn() -> String) {
-    wait_within(PATIENCE, holds, else_say);
+/// Polls until the condition holds; on timeout, panics with the text from `describe`.
+pub fn wait(holds: impl FnMut() -> bool, describe: impl Fn() -> String) {
+    wait_within(TIMEOUT, holds, describe);
 }
 
-/// The same with another patience.
-pub fn wait_within(patience: Duration, mut holds: impl FnMut() -> bool, else_say: impl Fn() -> String) {
-    let begun = Instant::now();
+/// Like [`wait`], with a custom timeout.
+pub fn wait_within(timeout: Duration, mut holds: impl FnMut() -> bool, describe: impl Fn() -> String) {
+    let started = Instant::now();
     while !holds() {
-        assert!(begun.elapsed() < patience, "after {patience:?}: {}", else_say());
-        std::thread::park_timeout(LOOK);
+        assert!(started.elapsed() < timeout, "after {timeout:?}: {}", describe());
+        std::thread::park_timeout(POLL_INTERVAL);
     }
 }
 
-/// A node that runs, in the network.
-pub struct Running {
+/// A running node with its network layer.
+pub struct RunningNode {
     pub node: Arc<Node>,
     pub network: Network,
     _folder: DataFolder,
 }
 
-impl Running {
-    pub fn start(folder: DataFolder, options: Options, membership: Membership) -> Self {
+impl RunningNode {
+    pub fn start(folder: DataFolder, options: Options, membership: NetworkConfig) -> Self {
         let node = Arc::new(Node::open_with(&folder, options).unwrap());
         let network = Network::start(&node, membership).unwrap();
         Self {
@@ -90,7 +90,7 @@ impl Running {
     }
 
     /// The RecordIds of a subject, in order.
-    pub fn ids(&self, subject: &Subject) -> Vec<Hash> {
+    pub fn record_ids(&self, subject: &Subject) -> Vec<Hash> {
         let history = self.node.history(subject, 0, 1_000).unwrap();
         history.iter().map(|stored| stored.record.id()).collect()
     }
@@ -101,52 +101,52 @@ impl Running {
     }
 }
 
-/// An alliance.
-pub struct World {
+/// An alliance of four validators.
+pub struct Testnet {
     folder: Folder,
     pub genesis: Genesis,
     pub parties: Vec<Party>,
-    pub seats: Vec<Seat>,
-    validators: Mutex<Vec<Option<Arc<Running>>>>,
-    /// From each validator to each other, where wires are that can be cut.
-    pub wires: Vec<Vec<Proxy>>,
+    pub descriptors: Vec<ValidatorDescriptor>,
+    validators: Mutex<Vec<Option<Arc<RunningNode>>>>,
+    /// A proxy from each validator to each other one, if created with proxies.
+    pub proxies: Vec<Vec<Proxy>>,
     pub lot: Subject,
     pub shipment: Subject,
 }
 
-impl World {
-    /// The alliance that tests share which write nothing on it; it ends with the last of them.
+impl Testnet {
+    /// Returns the network shared by read-only tests; it stops with the last of them.
     pub fn shared() -> Arc<Self> {
-        static SHARED: Mutex<Weak<World>> = Mutex::new(Weak::new());
+        static SHARED: Mutex<Weak<Testnet>> = Mutex::new(Weak::new());
         let mut shared = SHARED.lock().unwrap_or_else(PoisonError::into_inner);
         shared.upgrade().unwrap_or_else(|| {
-            let world = Arc::new(Self::found("shared"));
-            *shared = Arc::downgrade(&world);
-            world
+            let testnet = Arc::new(Self::create("shared"));
+            *shared = Arc::downgrade(&testnet);
+            testnet
         })
     }
 
-    /// Founds an alliance with firms, a shipment, and a lot that was recalled.
-    pub fn found(name: &str) -> Self {
-        let world = Self::prepared(name, false);
-        world.begin();
-        world
+    /// Creates an alliance with companies, a shipment and a recalled lot.
+    pub fn create(name: &str) -> Self {
+        let testnet = Self::prepare(name, false);
+        testnet.start_and_seed();
+        testnet
     }
 
-    /// The same, with a wire from each validator to each other that can be cut.
-    pub fn found_with_wires(name: &str) -> Self {
-        let world = Self::prepared(name, true);
-        world.begin();
-        world
+    /// Like `create`, with a proxy on each link between validators.
+    pub fn create_with_proxies(name: &str) -> Self {
+        let testnet = Self::prepare(name, true);
+        testnet.start_and_seed();
+        testnet
     }
 
-    /// Starts all validators, and there is trade.
-    pub fn begin(&self) {
+    /// Starts all validators and records the initial trade.
+    pub fn start_and_seed(&self) {
         (0..VALIDATORS).for_each(|at| self.start(at));
-        self.trade(self.genesis.created());
+        self.seed_trade(self.genesis.created());
     }
 
-    fn prepared(name: &str, wires: bool) -> Self {
+    fn prepare(name: &str, wires: bool) -> Self {
         let now = SystemClock.now();
         let parties = Traffic::new(Hash::of(b""), now, 1).unwrap().operators(16);
         let validator = |at: usize| Validator {
@@ -156,54 +156,54 @@ impl World {
         };
         let set = ValidatorSet::new((0..VALIDATORS).map(validator).collect()).unwrap();
         let genesis = Genesis::new(name, Profile::Alliance, GenesisClock::System, now, [3; 16], set).unwrap();
-        Self::of(name, genesis, parties, wires)
+        Self::from_genesis(name, genesis, parties, wires)
     }
 
-    /// Another ledger of the same genesis, in folders of its own; nothing runs yet.
-    pub fn again(&self, name: &str) -> Self {
-        Self::of(name, self.genesis.clone(), self.parties.clone(), false)
+    /// Prepares another ledger with the same genesis in its own folders, without starting it.
+    pub fn with_same_genesis(&self, name: &str) -> Self {
+        Self::from_genesis(name, self.genesis.clone(), self.parties.clone(), false)
     }
 
-    fn of(name: &str, genesis: Genesis, parties: Vec<Party>, wires: bool) -> Self {
-        let seats: Vec<Seat> = std::iter::repeat_with(address)
+    fn from_genesis(name: &str, genesis: Genesis, parties: Vec<Party>, wires: bool) -> Self {
+        let descriptors: Vec<ValidatorDescriptor> = std::iter::repeat_with(address)
             .take(VALIDATORS)
             .enumerate()
             .map(|(at, address)| {
                 let (vote, node) = (vote_key(at).public(), node_key(at).public());
-                Seat::new(format!("V{at}"), parties[at], vote, node, vec![Address::from(address)])
+                ValidatorDescriptor::new(format!("V{at}"), parties[at], vote, node, vec![Address::from(address)])
             })
             .collect();
-        let wire = |to: &Seat| Proxy::to(to.addresses[0].to_string().parse().unwrap());
+        let proxy = |to: &ValidatorDescriptor| Proxy::start(to.addresses[0].to_string().parse().unwrap());
         let wires = (0..VALIDATORS)
             .filter(|_| wires)
-            .map(|_| seats.iter().map(wire).collect());
+            .map(|_| descriptors.iter().map(proxy).collect());
         let wires: Vec<Vec<Proxy>> = wires.collect();
         let subject = |text: String| text.parse().unwrap();
-        let world = Self {
+        let testnet = Self {
             folder: Folder::new(name),
             lot: subject(format!("lot:{}:L-0", parties[0])),
             shipment: subject(format!("shipment:{}:S-0", parties[0])),
-            seats,
-            wires,
+            descriptors,
+            proxies: wires,
             genesis,
             parties,
             validators: Mutex::new((0..VALIDATORS).map(|_| None).collect()),
         };
         for at in 0..VALIDATORS {
-            let folder = DataFolder::open(world.path(at)).unwrap();
-            Node::prepare(&folder, &world.genesis).unwrap();
+            let folder = DataFolder::open(testnet.path(at)).unwrap();
+            Node::prepare(&folder, &testnet.genesis).unwrap();
         }
-        world
+        testnet
     }
 
-    fn trade(&self, now: ledger::Time) {
+    fn seed_trade(&self, now: ledger::Time) {
         let mut traffic = Traffic::new(self.genesis.network(), now, 1).unwrap();
-        for batch in traffic.founding_alliance(VALIDATORS).unwrap() {
+        for batch in traffic.alliance_setup_records(VALIDATORS).unwrap() {
             self.confirm(1, batch);
         }
         self.confirm(1, traffic.shipment(0).unwrap());
         self.recall("loose threads");
-        self.level(1);
+        self.wait_for_equal_heights(1);
     }
 
     pub fn path(&self, at: usize) -> PathBuf {
@@ -216,25 +216,25 @@ impl World {
             views: false,
             ..Options::new(Some(vote_key(at)), Arc::new(SystemClock))
         };
-        let membership = Membership {
+        let membership = NetworkConfig {
             key: node_key(at),
-            listen: self.seats[at].addresses[0].to_string().parse().ok(),
-            seats: self.seats_of(at),
+            listen: self.descriptors[at].addresses[0].to_string().parse().ok(),
+            validators: self.descriptors_for(at),
             party: None,
             workers: 1,
             limits: Limits::default(),
         };
-        let running = Running::start(DataFolder::open(self.path(at)).unwrap(), options, membership);
+        let running = RunningNode::start(DataFolder::open(self.path(at)).unwrap(), options, membership);
         self.validators.lock().unwrap()[at] = Some(Arc::new(running));
     }
 
-    /// Where a validator finds the others.
-    fn seats_of(&self, at: usize) -> Vec<Seat> {
-        let mut seats = self.seats.clone();
-        for (seat, wire) in seats.iter_mut().zip(self.wires.get(at).into_iter().flatten()) {
-            seat.addresses = vec![Address::from(wire.address)];
+    /// The descriptors through which a validator reaches the others.
+    fn descriptors_for(&self, at: usize) -> Vec<ValidatorDescriptor> {
+        let mut descriptors = self.descriptors.clone();
+        for (descriptor, proxy) in descriptors.iter_mut().zip(self.proxies.get(at).into_iter().flatten()) {
+            descriptor.addresses = vec![Address::from(proxy.address)];
         }
-        seats
+        descriptors
     }
 
     /// Stops a validator.
@@ -243,33 +243,38 @@ impl World {
         Arc::into_inner(running).unwrap().stop();
     }
 
-    /// A validator that runs.
-    pub fn validator(&self, at: usize) -> Arc<Running> {
+    /// Returns a running validator.
+    pub fn validator(&self, at: usize) -> Arc<RunningNode> {
         Arc::clone(self.validators.lock().unwrap()[at].as_ref().unwrap())
     }
 
-    pub fn running(&self) -> Vec<Arc<Running>> {
+    pub fn running(&self) -> Vec<Arc<RunningNode>> {
         self.validators.lock().unwrap().iter().flatten().cloned().collect()
     }
 
-    /// Signs what a firm says.
-    pub fn say(&self, firm: usize, kind: &str, body: &Value) -> Record {
+    /// Signs a record as the company with this index.
+    pub fn sign(&self, company: usize, kind: &str, body: &Value) -> Record {
         let node = &self.running()[0].node;
         let turn = |subject: &Subject| node.entry(subject).unwrap().map_or(0, |entry| entry.turn);
-        self.draft(firm, kind, body, turn).sign(&firm_key(firm)).unwrap()
+        self.draft(company, kind, body, turn)
+            .sign(&company_key(company))
+            .unwrap()
     }
 
-    /// What a firm would say, on subjects that are at these turns.
-    pub fn draft(&self, firm: usize, kind: &str, body: &Value, turn: impl Fn(&Subject) -> u64) -> RecordDraft {
+    /// Drafts a company's record, with its subjects at the given turns.
+    pub fn draft(&self, company: usize, kind: &str, body: &Value, turn: impl Fn(&Subject) -> u64) -> RecordDraft {
         let payload: Payload = serde_json::from_value(json!({"kind": kind, "body": body})).unwrap();
-        let party = self.parties[firm];
+        let party = self.parties[company];
         let running = self.running();
-        let tells = |subject: &Subject| {
+        let subscribers = |subject: &Subject| {
             let entry = running.first()?.node.entry(subject).unwrap()?;
-            Some(entry.state.tells().to_vec())
+            Some(entry.state.subscribers().to_vec())
         };
-        let touches = payload.touches_all(&party, tells).unwrap();
-        let exclusive = touches.writes.iter().filter(|write| write.access == Access::Exclusive);
+        let access_set = payload.access_set_with_subscribers(&party, subscribers).unwrap();
+        let exclusive = access_set
+            .writes
+            .iter()
+            .filter(|write| write.access == Access::Exclusive);
         let seen: BTreeMap<Subject, u64> = exclusive
             .map(|write| (write.subject.clone(), turn(&write.subject)))
             .collect();
@@ -278,10 +283,10 @@ impl World {
             network: self.genesis.network(),
             kind: payload.kind(),
             party,
-            subjects: touches.subjects(),
-            reads: touches.reads,
+            subjects: access_set.subjects(),
+            reads: access_set.reads,
             seen,
-            refers: touches.refers,
+            refers: access_set.refers,
             claimed: now,
             until: now.plus_millis(60 * 60 * 1000),
             nonce: node::random().unwrap(),
@@ -290,15 +295,15 @@ impl World {
         }
     }
 
-    /// The maker calls the lot back.
+    /// Recalls the lot as its manufacturer.
     pub fn recall(&self, why: &str) {
         let text = |text: &str| json!({"en": text, "zh": "召回", "de": "Rückruf"});
         let body =
             json!({"about": [self.lot], "hazard": "serious", "reason": text(why), "instruction": text("Send back.")});
-        self.confirm(1, vec![self.say(0, "supply-chain.recalled.1", &body)]);
+        self.confirm(1, vec![self.sign(0, "supply-chain.recalled.1", &body)]);
     }
 
-    /// Submits at one validator and waits until all of it is confirmed.
+    /// Submits records to one validator and waits until all are confirmed.
     pub fn confirm(&self, at: usize, records: Vec<Record>) {
         for receipt in self.validator(at).node.submit(records).unwrap() {
             let confirmed = matches!(receipt.outcome, node::Outcome::Confirmed { .. });
@@ -306,78 +311,79 @@ impl World {
         }
     }
 
-    /// Waits until all that run have the same height, at least this one; gives it.
-    pub fn level(&self, least: u64) -> u64 {
+    /// Waits until all running validators have the same height, at least `min_height`, and returns it.
+    pub fn wait_for_equal_heights(&self, min_height: u64) -> u64 {
         let heights = || self.running().iter().map(|one| one.height()).collect::<Vec<_>>();
-        let even = |heights: &[u64]| heights.iter().all(|one| one == &heights[0] && *one >= least);
+        let even = |heights: &[u64]| heights.iter().all(|one| one == &heights[0] && *one >= min_height);
         wait(
             || even(&heights()),
-            || format!("heights {:?}, awaited {least}", heights()),
+            || format!("heights {:?}, awaited {min_height}", heights()),
         );
         heights()[0]
     }
 
-    /// What newcomers trust: the genesis.
+    /// The trusted state of a new light node: the genesis.
     pub fn anchor(&self) -> Trusted {
         Trusted::from_anchor(&Anchor::of(self.genesis.clone()))
     }
 
-    /// A light node of the buyer in this folder, which asks these seats.
-    pub fn light(&self, folder: &Folder, seats: Vec<Seat>) -> Light {
-        Light::start(
+    /// Starts a light node of the buyer in this folder, with these peers.
+    pub fn start_light(&self, folder: &Folder, descriptors: Vec<ValidatorDescriptor>) -> LightNode {
+        LightNode::start(
             &folder.0,
             &self.anchor(),
-            seats,
+            descriptors,
             Some(self.parties[1]),
             Limits::default(),
         )
     }
 
-    /// The light node believes nothing that the validators do not say: its head is one of theirs, its records are the first of theirs.
-    pub fn nothing_false(&self, light: &Light) {
+    /// Asserts that the light node holds nothing false: its head is one of the validators' blocks, and its records are
+    /// a prefix of theirs.
+    pub fn assert_consistent(&self, light: &LightNode) {
         let honest = self.validator(1);
         if let Some(head) = light.node.head() {
             let block = honest.node.block(head.height).unwrap();
             assert_eq!(
                 block.map(|block| block.header.id()),
                 Some(head.block),
-                "a head nobody decided"
+                "the head was never decided"
             );
         }
         for subject in [&self.lot, &self.shipment] {
-            let (told, true_) = (light.ids(subject), honest.ids(subject));
+            let (received, expected) = (light.record_ids(subject), honest.record_ids(subject));
             assert_eq!(
-                told,
-                true_[..told.len().min(true_.len())],
+                received,
+                expected[..received.len().min(expected.len())],
                 "{subject} has other records"
             );
         }
     }
 
     /// Waits until the light node has the newest head and all records of the lot and the shipment, as the validators have them.
-    pub fn ends_right(&self, light: &Light) {
+    pub fn assert_converges(&self, light: &LightNode) {
         let honest = self.validator(1);
         let both = [self.lot.clone(), self.shipment.clone()];
         light.node.follow(both.to_vec()).unwrap();
         let state = |node: &Node| both.clone().map(|subject| node.entry(&subject).unwrap());
-        let ids = |running: &Running| both.clone().map(|subject| running.ids(&subject));
+        let ids = |running: &RunningNode| both.clone().map(|subject| running.record_ids(&subject));
         let holds = || {
-            light.network.nudge();
+            light.network.notify_outbox();
             light.node.head() == honest.node.head()
                 && ids(&light.running) == ids(&honest)
                 && state(&light.node) == state(&honest.node)
         };
         let heads = || format!("head {:?}, awaited {:?}", light.node.head(), honest.node.head());
         wait(holds, || {
-            format!("{}; {:?}; {}", heads(), ids(&light.running), light.peers())
+            format!("{}; {:?}; {}", heads(), ids(&light.running), light.describe_peers())
         });
         assert_eq!(light.node.halted(), None);
     }
 }
 
-impl Drop for World {
+impl Drop for Testnet {
     fn drop(&mut self) {
-        // All at once: each waits for whom it answers.
+        // Stop in parallel, because each waits for the peers that it is serving.
         std::thread::scope(|scope| {
             for running in self.running() {
                 scope.spawn(move || {
@@ -389,37 +395,43 @@ impl Drop for World {
     }
 }
 
-/// A light node that runs.
-pub struct Light {
-    running: Running,
+/// A running light node.
+pub struct LightNode {
+    running: RunningNode,
 }
 
-impl std::ops::Deref for Light {
-    type Target = Running;
+impl std::ops::Deref for LightNode {
+    type Target = RunningNode;
 
-    fn deref(&self) -> &Running {
+    fn deref(&self) -> &RunningNode {
         &self.running
     }
 }
 
-impl Light {
-    pub fn start(path: &Path, trusted: &Trusted, seats: Vec<Seat>, party: Option<Party>, limits: Limits) -> Self {
+impl LightNode {
+    pub fn start(
+        path: &Path,
+        trusted: &Trusted,
+        descriptors: Vec<ValidatorDescriptor>,
+        party: Option<Party>,
+        limits: Limits,
+    ) -> Self {
         let fresh = !path.join("ledger.db").exists();
         let folder = DataFolder::open(path).unwrap();
         if fresh {
             Node::prepare_light(&folder, trusted).unwrap();
         }
-        let membership = Membership {
+        let membership = NetworkConfig {
             key: SecretKey::from_seed(&node::random().unwrap()),
             listen: None,
-            seats,
+            validators: descriptors,
             party,
             workers: 1,
             limits,
         };
         let options = Options::new(None, Arc::new(SystemClock));
         Self {
-            running: Running::start(folder, options, membership),
+            running: RunningNode::start(folder, options, membership),
         }
     }
 
@@ -427,37 +439,37 @@ impl Light {
         self.running.stop();
     }
 
-    /// How the light node has fared with a peer.
-    pub fn seen(&self, peer: &Seat) -> Seen {
-        let view = self.network.view();
+    /// The light node's counters for a peer.
+    pub fn peer_stats(&self, peer: &ValidatorDescriptor) -> PeerStats {
+        let view = self.network.status();
         let entry = view.peers.iter().find(|one| one.key == peer.node).unwrap();
-        Seen {
+        PeerStats {
             refused: entry.refused_by_us.clone(),
-            failed: entry.refused_by_them.clone(),
+            failed: entry.refused_by_peer.clone(),
             points: entry.points,
-            standing: entry.standing,
+            status: entry.ban_status,
         }
     }
 
-    pub fn peers(&self) -> String {
-        let view = self.network.view();
+    pub fn describe_peers(&self) -> String {
+        let view = self.network.status();
         let one = |peer: &node::net::PeerView| {
-            let (us, them) = (&peer.refused_by_us, &peer.refused_by_them);
+            let (us, them) = (&peer.refused_by_us, &peer.refused_by_peer);
             format!(
                 "refused {us:?}, failed {them:?}, {:?}, {} points",
-                peer.standing, peer.points
+                peer.ban_status, peer.points
             )
         };
         view.peers.iter().map(one).collect::<Vec<_>>().join(" | ")
     }
 
-    /// Waits until what the peer did is counted under this name, by refusing it or as its failure.
-    pub fn counts(&self, peer: &Seat, code: &str) -> Seen {
+    /// Waits until this code is counted for the peer, as a refusal or a failure.
+    pub fn wait_for_code(&self, peer: &ValidatorDescriptor, code: &str) -> PeerStats {
         let holds = || {
-            self.network.nudge();
-            self.seen(peer).times(code) > 0
+            self.network.notify_outbox();
+            self.peer_stats(peer).count(code) > 0
         };
-        wait(holds, || format!("awaited {code}: {}", self.peers()));
-        self.seen(peer)
+        wait(holds, || format!("awaited {code}: {}", self.describe_peers()));
+        self.peer_stats(peer)
     }
 }

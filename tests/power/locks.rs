@@ -1,6 +1,6 @@
-//! Who may read and write a database at the same time, and the index of its write-ahead log, for one process.
+//! Implements SQLite's file locks and WAL index in memory, for a single process.
 
-use crate::recorder::Entry;
+use crate::recorder::SharedFile;
 use sqlite_vfs::LockKind;
 use sqlite_vfs::wip::{WalIndex, WalIndexLock};
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,22 +8,23 @@ use std::io::Result;
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
 
-/// A piece of the index, as SQLite asks for it.
-const REGION: usize = 32_768;
-/// What is written to the index at once: nothing in it that two may write at a time is smaller.
-const WORD: usize = 4;
+/// Size of a WAL index region, as SQLite maps it.
+const REGION_BYTES: usize = 32_768;
+/// Merge granularity: no field that two connections may write concurrently is smaller.
+const MERGE_UNIT_BYTES: usize = 4;
 
-type Region = [u8; REGION];
+type Region = [u8; REGION_BYTES];
 
-/// The locks of a file (<https://www.sqlite.org/lockingv3.html>) and of the index of its log (<https://www.sqlite.org/walformat.html>).
+/// The locks of a file (<https://www.sqlite.org/lockingv3.html>) and of its WAL index
+/// (<https://www.sqlite.org/walformat.html>).
 #[derive(Default)]
 pub struct Locks {
-    file: Mutex<Held>,
-    index: Mutex<Index>,
+    file: Mutex<LockHolders>,
+    index: Mutex<SharedWalIndex>,
 }
 
 #[derive(Default)]
-struct Held {
+struct LockHolders {
     shared: BTreeSet<usize>,
     reserved: Option<usize>,
     pending: Option<usize>,
@@ -31,7 +32,7 @@ struct Held {
 }
 
 #[derive(Default)]
-struct Index {
+struct SharedWalIndex {
     regions: BTreeMap<u32, Box<Region>>,
     slots: BTreeMap<u8, Slot>,
 }
@@ -42,18 +43,18 @@ struct Slot {
     exclusive: Option<usize>,
 }
 
-fn by_other(holder: Option<usize>, id: usize) -> bool {
+fn is_held_by_other(holder: Option<usize>, id: usize) -> bool {
     holder.is_some_and(|holder| holder != id)
 }
 
 impl Locks {
-    /// Takes a lock, if others leave it.
+    /// Takes a lock unless another connection's lock conflicts.
     pub fn lock(&self, id: usize, lock: LockKind) -> bool {
         let mut held = self.file.lock().unwrap();
         match lock {
             LockKind::None => true,
             LockKind::Shared => {
-                let free = !by_other(held.exclusive, id) && !by_other(held.pending, id);
+                let free = !is_held_by_other(held.exclusive, id) && !is_held_by_other(held.pending, id);
                 if free {
                     held.shared.insert(id);
                 }
@@ -62,7 +63,7 @@ impl Locks {
             LockKind::Reserved | LockKind::Pending => {
                 let free = ![held.reserved, held.pending, held.exclusive]
                     .into_iter()
-                    .any(|one| by_other(one, id));
+                    .any(|one| is_held_by_other(one, id));
                 if free {
                     held.reserved = Some(id);
                 }
@@ -71,7 +72,7 @@ impl Locks {
             LockKind::Exclusive => {
                 if [held.reserved, held.pending, held.exclusive]
                     .into_iter()
-                    .any(|one| by_other(one, id))
+                    .any(|one| is_held_by_other(one, id))
                 {
                     return false;
                 }
@@ -85,7 +86,7 @@ impl Locks {
         }
     }
 
-    /// Goes back to a lesser lock.
+    /// Downgrades to a weaker lock.
     pub fn unlock(&self, id: usize, lock: LockKind) {
         let mut guard = self.file.lock().unwrap();
         let held = &mut *guard;
@@ -105,35 +106,39 @@ impl Locks {
     }
 }
 
-/// The index as one connection sees it. `sqlite-vfs` gives each connection a copy, so what one changed is merged word by word.
+/// One connection's view of the WAL index. `sqlite-vfs` gives each connection a copy, so changes are merged word by
+/// word.
 pub struct WalView {
     id: usize,
-    entry: Arc<Entry>,
-    /// The copy as it was when it was last the same as the index.
-    seen: Mutex<BTreeMap<u32, Box<Region>>>,
+    entry: Arc<SharedFile>,
+    /// The copy as of the last synchronisation with the shared index.
+    baseline: Mutex<BTreeMap<u32, Box<Region>>>,
 }
 
 impl WalView {
-    pub fn new(id: usize, entry: Arc<Entry>) -> Self {
+    pub fn new(id: usize, entry: Arc<SharedFile>) -> Self {
         Self {
             id,
             entry,
-            seen: Mutex::default(),
+            baseline: Mutex::default(),
         }
     }
 
-    fn take(&self, region: u32, into: &mut Region) {
+    fn copy_region(&self, region: u32, into: &mut Region) {
         let mut index = self.entry.locks.index.lock().unwrap();
-        let shared = index.regions.entry(region).or_insert_with(|| Box::new([0; REGION]));
+        let shared = index
+            .regions
+            .entry(region)
+            .or_insert_with(|| Box::new([0; REGION_BYTES]));
         into.copy_from_slice(&shared[..]);
-        self.seen.lock().unwrap().insert(region, Box::new(*into));
+        self.baseline.lock().unwrap().insert(region, Box::new(*into));
     }
 }
 
 impl WalIndex for WalView {
     fn map(&mut self, region: u32) -> Result<Region> {
-        let mut copy = [0; REGION];
-        self.take(region, &mut copy);
+        let mut copy = [0; REGION_BYTES];
+        self.copy_region(region, &mut copy);
         Ok(copy)
     }
 
@@ -144,8 +149,10 @@ impl WalIndex for WalView {
             let slot = index.slots.entry(at).or_default();
             match lock {
                 WalIndexLock::None => true,
-                WalIndexLock::Shared => !by_other(slot.exclusive, id),
-                WalIndexLock::Exclusive => !by_other(slot.exclusive, id) && slot.shared.iter().all(|one| *one == id),
+                WalIndexLock::Shared => !is_held_by_other(slot.exclusive, id),
+                WalIndexLock::Exclusive => {
+                    !is_held_by_other(slot.exclusive, id) && slot.shared.iter().all(|one| *one == id)
+                }
             }
         });
         if free {
@@ -164,18 +171,21 @@ impl WalIndex for WalView {
     }
 
     fn pull(&mut self, region: u32, copy: &mut Region) -> Result<()> {
-        self.take(region, copy);
+        self.copy_region(region, copy);
         Ok(())
     }
 
     fn push(&mut self, region: u32, copy: &Region) -> Result<()> {
         let mut index = self.entry.locks.index.lock().unwrap();
-        let shared = index.regions.entry(region).or_insert_with(|| Box::new([0; REGION]));
-        let mut seen = self.seen.lock().unwrap();
-        let before = seen.entry(region).or_insert_with(|| Box::new([0; REGION]));
-        for at in (0..REGION).step_by(WORD) {
-            if before[at..at + WORD] != copy[at..at + WORD] {
-                shared[at..at + WORD].copy_from_slice(&copy[at..at + WORD]);
+        let shared = index
+            .regions
+            .entry(region)
+            .or_insert_with(|| Box::new([0; REGION_BYTES]));
+        let mut baseline = self.baseline.lock().unwrap();
+        let before = baseline.entry(region).or_insert_with(|| Box::new([0; REGION_BYTES]));
+        for at in (0..REGION_BYTES).step_by(MERGE_UNIT_BYTES) {
+            if before[at..at + MERGE_UNIT_BYTES] != copy[at..at + MERGE_UNIT_BYTES] {
+                shared[at..at + MERGE_UNIT_BYTES].copy_from_slice(&copy[at..at + MERGE_UNIT_BYTES]);
             }
         }
         before.copy_from_slice(copy);

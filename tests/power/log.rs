@@ -1,16 +1,17 @@
-//! What a recording holds: each thing that was done to a database file, in order, and between them what was told to others.
+//! The format of a recording: every operation on a database file, in order, interleaved with the externally visible
+//! events.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Hash;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// One thing that was done. Files are counted as they are made: a name that is deleted and made again is another file.
+/// One recorded operation. Files are numbered on creation, so a deleted and recreated name is another file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Step {
-    /// A name was given to a new, empty file.
+    /// A new, empty file was created under this name.
     Create { file: usize, name: String },
-    /// A name was taken away.
+    /// A name was unlinked.
     Remove { name: String },
     Write {
         file: usize,
@@ -18,30 +19,30 @@ pub enum Step {
         #[serde(serialize_with = "as_text", deserialize_with = "as_bytes")]
         bytes: Vec<u8>,
     },
-    /// Shorter, or longer with zeros.
+    /// The file was truncated, or extended with zeros.
     Length { file: usize, to: u64 },
-    /// What was written to the file is on the disk.
+    /// The file's writes are durable.
     Sync { file: usize },
-    /// A sync failed: the system has given up what was written since the last one, and does not try it again.
+    /// A sync failed: the OS has dropped the writes since the last one and does not retry them.
     Failed { file: usize },
-    /// Names in the folder of the file are on the disk.
+    /// The directory entries of the file's folder are durable.
     SyncNames { file: usize },
-    /// Somebody outside was told something: it must stay true.
-    Told(Told),
+    /// An externally visible event, which must survive a power loss.
+    Told(ExternalEvent),
 }
 
-/// What must stay true once it was told.
+/// An externally visible event that must survive a power loss.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Told {
-    /// The ledgers are founded: power is lost after this only.
+pub enum ExternalEvent {
+    /// The ledgers exist; the durability tests cut power only after this.
     Founded,
     /// A record is confirmed in this block.
     Confirmed { record: Hash, height: u64, block: Hash },
-    /// Something on the desk is saved.
+    /// A value is saved in the local store.
     OnDesk { key: String, value: u64 },
-    /// A validator has a block, with its certificate.
+    /// A validator has stored a block with its certificate.
     Kept { by: usize, height: u64, block: Hash },
-    /// A validator said something to the others.
+    /// A validator sent a message to the others.
     Said {
         by: usize,
         #[serde(serialize_with = "as_text", deserialize_with = "as_bytes")]

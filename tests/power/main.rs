@@ -1,10 +1,11 @@
-//! Power loss. A process works over a file system that writes down every write, sync and name; then power is lost at every place of
-//! that recording: what was synced is there, of the rest what chance leaves, the last write torn at a sector. The real node is opened
-//! on what the disk holds, by SQLite's own file system.
+//! Power-loss tests. A child process runs over a file system that records every write, sync and directory change. Power
+//! is then cut at points of that recording: synced data survives, a random part of the rest does, and the last write is
+//! torn at a sector. The real node is opened on the result with SQLite's own VFS.
 //!
-//! Recorded are the databases. The node's plain files (`lock`, `keys.sealed`, `network.json`) are real files and not part of this.
+//! Only the databases are recorded. The node's plain files (`lock`, `keys.sealed`, `network.json`) are real files and
+//! are not covered.
 //!
-//! `SEALROAD_LONG=1` loses power after every single step. Chances print their seed; `SEALROAD_SEED` repeats them.
+//! `SEALROAD_LONG=1` cuts power after every step. Tests print their seed; `SEALROAD_SEED` repeats a run.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -17,7 +18,7 @@ mod solo;
 mod upgrade;
 mod validators;
 
-use disk::{Dice, Keep};
+use disk::{SeededRng, Survival};
 use ledger::Hash;
 use log::Step;
 use std::fs::File;
@@ -26,14 +27,19 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Cuts that are tried at the same time.
+/// Cuts tested in parallel.
 const THREADS: usize = 2;
-/// What each cut is tried with.
-const KEEPS: [Keep; 4] = [Keep::Nothing, Keep::Torn, Keep::Pages(50), Keep::Pages(90)];
+/// The survival modes that each cut is tested with.
+const SURVIVALS: [Survival; 4] = [
+    Survival::Nothing,
+    Survival::Torn,
+    Survival::Pages(50),
+    Survival::Pages(90),
+];
 
-/// Lets the recorded process do a task from beginning to end.
-fn record(task: &[&str]) -> Vec<Step> {
-    let scratch = in_memory("recorded");
+/// Runs a task in the child process and returns its recording.
+fn record_task(task: &[&str]) -> Vec<Step> {
+    let scratch = scratch_dir("recorded");
     let file = scratch.join("log");
     let root = scratch.join("root");
     std::fs::create_dir(&root).unwrap();
@@ -52,11 +58,11 @@ fn record(task: &[&str]) -> Vec<Step> {
         .collect()
 }
 
-/// A folder that is removed at the end, whatever the end.
+/// A temporary folder, removed on drop.
 struct Scratch(PathBuf);
 
-/// In memory where the system has a place for it: what a disk keeps is not asked of these.
-fn in_memory(name: &str) -> Scratch {
+/// Creates a temporary folder, in memory if possible; it needs no durability.
+fn scratch_dir(name: &str) -> Scratch {
     let memory = Path::new("/dev/shm");
     let base = if memory.is_dir() {
         memory.to_path_buf()
@@ -80,19 +86,19 @@ impl Scratch {
 
 impl Drop for Scratch {
     fn drop(&mut self) {
-        let _left = std::fs::remove_dir_all(&self.0);
+        let _removed = std::fs::remove_dir_all(&self.0);
     }
 }
 
-fn long() -> bool {
+fn is_long_run() -> bool {
     std::env::var("SEALROAD_LONG").is_ok_and(|value| value == "1")
 }
 
-/// Tries all of these, some at once. What one of them says when it panics is what the test says.
-fn each<T: Sync>(tries: &[T], work: impl Fn(&T) + Sync) {
+/// Runs `work` on every case in parallel and propagates panics.
+fn run_parallel<T: Sync>(cases: &[T], work: impl Fn(&T) + Sync) {
     let next = AtomicUsize::new(0);
     let run = || {
-        while let Some(one) = tries.get(next.fetch_add(1, Ordering::Relaxed)) {
+        while let Some(one) = cases.get(next.fetch_add(1, Ordering::Relaxed)) {
             work(one);
         }
     };
@@ -100,16 +106,16 @@ fn each<T: Sync>(tries: &[T], work: impl Fn(&T) + Sync) {
         let threads: Vec<_> = (0..THREADS).map(|_| scope.spawn(run)).collect();
         let ended: Vec<_> = threads.into_iter().map(|thread| thread.join()).collect();
         for one in ended {
-            one.unwrap_or_else(|said| std::panic::resume_unwind(said));
+            one.unwrap_or_else(|panic| std::panic::resume_unwind(panic));
         }
     });
 }
 
-/// The seed of a run. `SEALROAD_SEED` sets it; without, the normal run always takes the same and the long run a new one.
+/// Returns `SEALROAD_SEED` if set; otherwise a fixed seed, or a random one in the long run.
 fn seed(test: &str) -> u64 {
     let wanted = std::env::var("SEALROAD_SEED").ok().and_then(|text| text.parse().ok());
     let seed = wanted.unwrap_or_else(|| {
-        if long() {
+        if is_long_run() {
             u64::from_le_bytes(node::random().unwrap())
         } else {
             1
@@ -119,10 +125,16 @@ fn seed(test: &str) -> u64 {
     seed
 }
 
-/// Where power is lost: before and after every sync, and elsewhere by chance; in the long run everywhere.
-fn cuts(steps: &[Step], folder: &str, first: usize, more: usize, seed: u64) -> Vec<usize> {
-    if long() {
+/// Selects cut points: before and after every sync plus some random ones, or every step in the long run.
+fn cut_points(steps: &[Step], folder: &str, first: usize, more: usize, seed: u64) -> Vec<usize> {
+    if is_long_run() {
         return (first..=steps.len()).collect();
     }
-    disk::cuts(steps, folder, first, more, &mut Dice::new(seed, 0, Keep::Nothing))
+    disk::cut_points(
+        steps,
+        folder,
+        first,
+        more,
+        &mut SeededRng::new(seed, 0, Survival::Nothing),
+    )
 }

@@ -1,8 +1,8 @@
-//! A file system for SQLite that does everything on real files and writes down what it did. It is the default of the process, so that
-//! the node runs over it unchanged. Locks and the index of the write-ahead log are kept in memory: one process uses the files.
+//! An SQLite VFS that operates on real files and records every operation. It is the process's default VFS, so the node
+//! runs over it unchanged. Locks and the WAL index are in memory, since only one process uses the files.
 
 use crate::locks::{Locks, WalView};
-use crate::log::{Step, Told};
+use crate::log::{ExternalEvent, Step};
 use sqlite_vfs::{DatabaseHandle, LockKind, OpenAccess, OpenKind, OpenOptions, Vfs};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -13,16 +13,16 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-/// A recording that is being made. Whoever holds the log while acting keeps acts and their order together.
-pub struct Log(Mutex<BufWriter<File>>);
+/// A recording in progress. Its lock is held during each operation, so that the recorded order is the real one.
+pub struct RecordingLog(Mutex<BufWriter<File>>);
 
-impl Log {
+impl RecordingLog {
     pub fn new(path: &Path) -> Self {
         Self(Mutex::new(BufWriter::new(File::create(path).unwrap())))
     }
 
-    /// Does something and writes down that it was done, if it was.
-    pub fn done<T>(&self, step: impl FnOnce() -> Step, act: impl FnOnce() -> Result<T>) -> Result<T> {
+    /// Performs an operation and records it if it succeeds.
+    pub fn perform<T>(&self, step: impl FnOnce() -> Step, act: impl FnOnce() -> Result<T>) -> Result<T> {
         let mut log = self.0.lock().unwrap();
         let outcome = act()?;
         serde_json::to_writer(&mut *log, &step())?;
@@ -30,8 +30,8 @@ impl Log {
         Ok(outcome)
     }
 
-    pub fn told(&self, told: Told) {
-        self.done(|| Step::Told(told), || Ok(())).unwrap();
+    pub fn record_event(&self, event: ExternalEvent) {
+        self.perform(|| Step::Told(event), || Ok(())).unwrap();
     }
 
     pub fn finish(&self) {
@@ -39,83 +39,83 @@ impl Log {
     }
 }
 
-/// The file system of a folder and what is below it.
+/// The recording VFS for a folder tree.
 pub struct Recorder {
     root: PathBuf,
-    log: Arc<Log>,
-    /// By name; the number of the file that has it now.
-    files: Mutex<BTreeMap<String, Arc<Entry>>>,
-    made: AtomicUsize,
-    handles: AtomicUsize,
-    /// Syncs of the ledger's log until one fails; 0 when none will.
+    log: Arc<RecordingLog>,
+    /// The file that currently has each name.
+    files: Mutex<BTreeMap<String, Arc<SharedFile>>>,
+    next_file: AtomicUsize,
+    next_handle: AtomicUsize,
+    /// Syncs of the ledger's WAL until one fails; 0 if none will.
     until_failure: Arc<AtomicUsize>,
 }
 
-/// A file, however many have it open.
-pub struct Entry {
+/// The state of a file, shared by all its handles.
+pub struct SharedFile {
     pub file: usize,
     pub locks: Locks,
-    /// Its name is not on the disk until its first sync: as SQLite does itself, with journals only.
-    name_unsaved: AtomicBool,
+    /// Set for journals, whose directory entry SQLite makes durable with the first sync.
+    name_unsynced: AtomicBool,
 }
 
-/// A file that is open.
+/// An open file.
 pub struct Handle {
     file: File,
     id: usize,
-    entry: Arc<Entry>,
-    log: Arc<Log>,
-    /// Of the ledger's log only.
+    entry: Arc<SharedFile>,
+    log: Arc<RecordingLog>,
+    /// Set only for the ledger's WAL.
     until_failure: Option<Arc<AtomicUsize>>,
 }
 
 impl Recorder {
-    /// Of a folder and what is below it. When a number is put into `until_failure`, of the following syncs of the ledger's
-    /// write-ahead log that one fails, counted from 1.
-    pub fn new(root: &Path, log: &Arc<Log>, until_failure: &Arc<AtomicUsize>) -> Self {
+    /// Creates a recorder for a folder tree. Storing n in `until_failure` makes the nth following sync of the ledger's
+    /// WAL fail.
+    pub fn new(root: &Path, log: &Arc<RecordingLog>, until_failure: &Arc<AtomicUsize>) -> Self {
         Self {
             root: root.to_path_buf(),
             log: Arc::clone(log),
             files: Mutex::default(),
-            made: AtomicUsize::new(0),
-            handles: AtomicUsize::new(0),
+            next_file: AtomicUsize::new(0),
+            next_handle: AtomicUsize::new(0),
             until_failure: Arc::clone(until_failure),
         }
     }
 
-    /// Records from now on whatever this process does with databases.
+    /// Registers it as the default VFS, which starts the recording.
     pub fn install(self) {
         sqlite_vfs::register("recorder", self, true).unwrap();
     }
 
-    fn name(&self, path: &str) -> String {
+    fn relative_name(&self, path: &str) -> String {
         let name = Path::new(path).strip_prefix(&self.root);
         name.unwrap_or(Path::new(path)).to_string_lossy().into_owned()
     }
 
-    fn create(&self, path: &str, journal: bool) -> Result<(File, Arc<Entry>)> {
-        let entry = Arc::new(Entry {
-            file: self.made.fetch_add(1, Ordering::Relaxed),
+    fn create(&self, path: &str, journal: bool) -> Result<(File, Arc<SharedFile>)> {
+        let entry = Arc::new(SharedFile {
+            file: self.next_file.fetch_add(1, Ordering::Relaxed),
             locks: Locks::default(),
-            name_unsaved: AtomicBool::new(journal),
+            name_unsynced: AtomicBool::new(journal),
         });
-        let name = self.name(path);
+        let name = self.relative_name(path);
         let step = || Step::Create {
             file: entry.file,
             name: name.clone(),
         };
         let open = || File::options().read(true).write(true).create_new(true).open(path);
-        let file = self.log.done(step, open)?;
+        let file = self.log.perform(step, open)?;
         self.files.lock().unwrap().insert(name, Arc::clone(&entry));
         Ok((file, entry))
     }
 
-    /// What is on the disk already, as if it had been written and synced now.
-    pub fn keep(&self, path: &Path, bytes: &[u8]) -> Result<()> {
+    /// Creates a pre-existing file, recorded as written and synced.
+    pub fn preload(&self, path: &Path, bytes: &[u8]) -> Result<()> {
         let (file, entry) = self.create(&path.to_string_lossy(), true)?;
         let mut handle = Handle {
             file,
-            id: self.handles.fetch_add(1, Ordering::Relaxed),
+            id: self.next_handle.fetch_add(1, Ordering::Relaxed),
             entry,
             log: Arc::clone(&self.log),
             until_failure: None,
@@ -133,7 +133,7 @@ impl Vfs for Recorder {
             options.kind,
             OpenKind::MainJournal | OpenKind::SuperJournal | OpenKind::Wal
         );
-        let known = self.files.lock().unwrap().get(&self.name(path)).cloned();
+        let known = self.files.lock().unwrap().get(&self.relative_name(path)).cloned();
         let (file, entry) = match (known, options.access) {
             (Some(entry), OpenAccess::Read) => (File::open(path)?, entry),
             (Some(entry), OpenAccess::Write | OpenAccess::Create) => {
@@ -146,16 +146,17 @@ impl Vfs for Recorder {
         Ok(Handle {
             until_failure: path.ends_with("ledger.db-wal").then(|| Arc::clone(&self.until_failure)),
             file,
-            id: self.handles.fetch_add(1, Ordering::Relaxed),
+            id: self.next_handle.fetch_add(1, Ordering::Relaxed),
             entry,
             log: Arc::clone(&self.log),
         })
     }
 
     fn delete(&self, path: &str) -> Result<()> {
-        let name = self.name(path);
+        let name = self.relative_name(path);
         self.files.lock().unwrap().remove(&name);
-        self.log.done(|| Step::Remove { name }, || std::fs::remove_file(path))
+        self.log
+            .perform(|| Step::Remove { name }, || std::fs::remove_file(path))
     }
 
     fn exists(&self, path: &str) -> Result<bool> {
@@ -163,7 +164,7 @@ impl Vfs for Recorder {
     }
 
     fn temporary_name(&self) -> String {
-        let number = self.made.load(Ordering::Relaxed);
+        let number = self.next_file.load(Ordering::Relaxed);
         self.root
             .join(format!("temporary-{number}"))
             .to_string_lossy()
@@ -210,26 +211,26 @@ impl DatabaseHandle for Handle {
             at: offset,
             bytes,
         };
-        self.log.done(step, || self.file.write_all_at(buffer, offset))
+        self.log.perform(step, || self.file.write_all_at(buffer, offset))
     }
 
-    /// Nothing is synced in truth: the recording is what is asked afterwards.
+    /// Records the sync without performing it; only the recording is used afterwards.
     fn sync(&mut self, _data_only: bool) -> Result<()> {
         let file = self.entry.file;
-        let left = self
+        let remaining = self
             .until_failure
             .as_ref()
-            .map_or(0, |left| left.load(Ordering::Relaxed));
-        if let Some(until_failure) = self.until_failure.as_ref().filter(|_| left > 0) {
-            until_failure.store(left - 1, Ordering::Relaxed);
+            .map_or(0, |remaining| remaining.load(Ordering::Relaxed));
+        if let Some(until_failure) = self.until_failure.as_ref().filter(|_| remaining > 0) {
+            until_failure.store(remaining - 1, Ordering::Relaxed);
         }
-        if left == 1 {
-            self.log.done(|| Step::Failed { file }, || Ok(()))?;
+        if remaining == 1 {
+            self.log.perform(|| Step::Failed { file }, || Ok(()))?;
             return Err(Error::other("the disk did not take it"));
         }
-        self.log.done(|| Step::Sync { file }, || Ok(()))?;
-        if self.entry.name_unsaved.swap(false, Ordering::Relaxed) {
-            self.log.done(|| Step::SyncNames { file }, || Ok(()))?;
+        self.log.perform(|| Step::Sync { file }, || Ok(()))?;
+        if self.entry.name_unsynced.swap(false, Ordering::Relaxed) {
+            self.log.perform(|| Step::SyncNames { file }, || Ok(()))?;
         }
         Ok(())
     }
@@ -237,7 +238,7 @@ impl DatabaseHandle for Handle {
     fn set_len(&mut self, size: u64) -> Result<()> {
         let file = self.entry.file;
         self.log
-            .done(|| Step::Length { file, to: size }, || self.file.set_len(size))
+            .perform(|| Step::Length { file, to: size }, || self.file.set_len(size))
     }
 
     fn lock(&mut self, lock: LockKind) -> Result<bool> {

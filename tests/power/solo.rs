@@ -1,49 +1,51 @@
-//! One validator that decides alone.
+//! Tests that a solo ledger loses no confirmed record on power loss.
 
-use crate::common::{Load, confirmed, genesis, vote_key};
-use crate::disk::{self, Cut, Dice, Files, Keep, Lie};
-use crate::log::{Step, Told};
-use crate::{KEEPS, cuts, each, in_memory, record, seed};
+use crate::common::{LoadGenerator, confirmed_ids, genesis, vote_key};
+use crate::disk::{self, Files, IgnoredSyncs, PowerCut, SeededRng, Survival};
+use crate::log::{ExternalEvent, Step};
+use crate::{SURVIVALS, cut_points, record_task, run_parallel, scratch_dir, seed};
 use ledger::{Clock as GenesisClock, Hash, Record};
-use node::{Clock, DataFolder, Desk, Halt, Node, NodeError, SystemClock};
+use node::{Clock, DataFolder, Halt, LocalStore, Node, NodeError, SystemClock};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// The folder in the recording.
+/// The ledger's folder in the recording.
 pub const FOLDER: &str = "ledger";
 
-fn founded(steps: &[Step]) -> usize {
-    let founded = |step: &Step| *step == Step::Told(Told::Founded);
+fn first_step_after_founding(steps: &[Step]) -> usize {
+    let founded = |step: &Step| *step == Step::Told(ExternalEvent::Founded);
     steps.iter().position(founded).unwrap() + 1
 }
 
-/// What was told before power was lost.
+/// The writes acknowledged before the power loss.
 #[derive(Default)]
-struct Promised {
+struct Acknowledged {
     records: Vec<(Hash, u64, Hash)>,
-    desk: BTreeMap<String, u64>,
+    drafts: BTreeMap<String, u64>,
 }
 
-impl Promised {
-    fn by(steps: &[Step]) -> Self {
-        let mut promised = Self::default();
+impl Acknowledged {
+    fn from_steps(steps: &[Step]) -> Self {
+        let mut acknowledged = Self::default();
         for step in steps {
             match step {
-                Step::Told(Told::Confirmed { record, height, block }) => {
-                    promised.records.push((*record, *height, *block));
+                Step::Told(ExternalEvent::Confirmed { record, height, block }) => {
+                    acknowledged.records.push((*record, *height, *block));
                 }
-                Step::Told(Told::OnDesk { key, value }) => drop(promised.desk.insert(key.clone(), *value)),
+                Step::Told(ExternalEvent::OnDesk { key, value }) => {
+                    drop(acknowledged.drafts.insert(key.clone(), *value))
+                }
                 _ => {}
             }
         }
-        promised
+        acknowledged
     }
 
-    /// How many of the records are not where they were said to be.
-    fn missing(&self, node: &Node) -> usize {
-        let kept = |(record, height, block): &&(Hash, u64, Hash)| {
+    /// Counts the records that are not in their acknowledged blocks.
+    fn missing_count(&self, node: &Node) -> usize {
+        let is_stored = |(record, height, block): &&(Hash, u64, Hash)| {
             let Ok(Some(stored)) = node.record(record) else {
                 return false;
             };
@@ -53,30 +55,43 @@ impl Promised {
                 && found.header.id() == *block
                 && found.certificate.is_some()
         };
-        self.records.len() - self.records.iter().filter(kept).count()
+        self.records.len() - self.records.iter().filter(is_stored).count()
     }
 }
 
-fn found(steps: &[Step], end: usize, keep: Keep, seed: u64, lie: Option<Lie>) -> Files {
-    Cut::new(steps, end, lie).found(FOLDER, keep, &mut Dice::new(seed, end, keep))
+fn files_after_loss(
+    steps: &[Step],
+    end: usize,
+    survival: Survival,
+    seed: u64,
+    ignored_syncs: Option<IgnoredSyncs>,
+) -> Files {
+    PowerCut::new(steps, end, ignored_syncs).after_power_loss(
+        FOLDER,
+        survival,
+        &mut SeededRng::new(seed, end, survival),
+    )
 }
 
-/// More records, ready to be brought on any of the disks.
-pub fn more(genesis: &ledger::Genesis) -> Vec<Record> {
-    let [mut firms, _] = Load::new(genesis.network(), genesis.created(), 2).founding();
+/// Returns further records that are valid on any of the recovered disks.
+pub fn extra_records(genesis: &ledger::Genesis) -> Vec<Record> {
+    let [mut firms, _] = LoadGenerator::new(genesis.network(), genesis.created(), 2).setup_batches();
     firms.truncate(2);
     firms
 }
 
 fn genesis_of(steps: &[Step]) -> ledger::Genesis {
-    let scratch = in_memory("genesis");
-    disk::write(&Cut::new(steps, steps.len(), None).left(FOLDER), scratch.path());
+    let scratch = scratch_dir("genesis");
+    disk::write_files(
+        &PowerCut::new(steps, steps.len(), None).after_process_exit(FOLDER),
+        scratch.path(),
+    );
     let folder = DataFolder::open(scratch.path()).unwrap();
     let node = Node::open(&folder, None, Arc::new(SystemClock)).unwrap();
     node.genesis().clone()
 }
 
-/// What was voted for, by height.
+/// Reads the voted block of each height.
 fn votes(folder: &Path) -> BTreeMap<i64, Hash> {
     let connection = rusqlite::Connection::open(folder.join("votes.db")).unwrap();
     let mut statement = connection.prepare("SELECT height, block FROM votes").unwrap();
@@ -86,120 +101,142 @@ fn votes(folder: &Path) -> BTreeMap<i64, Hash> {
     rows.map(Result::unwrap).collect()
 }
 
-/// That the node opens, has all that was promised, votes for no other block, and works on.
-fn judge(folder: &Path, promised: &Promised, more: &[Record], what: &str) {
+/// Asserts that the node opens, has every acknowledged write, votes for no other block and keeps working.
+fn assert_recovers(folder: &Path, acknowledged: &Acknowledged, extra: &[Record], context: &str) {
     let report = node::fsck(folder).unwrap();
-    // Tables that were never finished are made anew by the next start, and fsck says that of them; nothing else may be wrong.
+    // `fsck` reports unfinished views, which the next start rebuilds; nothing else may be wrong.
     let wrong = report.faults.iter().find(|fault| fault.file != "views.db");
-    assert!(wrong.is_none(), "{what}: as found, fsck says {wrong:?}");
+    assert!(wrong.is_none(), "{context}: as found, fsck reports {wrong:?}");
     let before = votes(folder);
-    let held = DataFolder::open(folder).unwrap();
-    let node = Node::open(&held, Some(vote_key()), Arc::new(SystemClock)).unwrap();
-    assert_eq!(node.halted(), None, "{what}");
-    assert_eq!(promised.missing(&node), 0, "{what}: confirmed records are missing");
-    let desk = Desk::open(&held).unwrap();
-    for (key, value) in &promised.desk {
-        let found = desk.get("drafts", key).unwrap().and_then(|value| value.as_u64());
+    let data_folder = DataFolder::open(folder).unwrap();
+    let node = Node::open(&data_folder, Some(vote_key()), Arc::new(SystemClock)).unwrap();
+    assert_eq!(node.halted(), None, "{context}");
+    assert_eq!(
+        acknowledged.missing_count(&node),
+        0,
+        "{context}: confirmed records are missing"
+    );
+    let local_store = LocalStore::open(&data_folder).unwrap();
+    for (key, value) in &acknowledged.drafts {
+        let found = local_store.get("drafts", key).unwrap().and_then(|value| value.as_u64());
         assert!(
             found >= Some(*value),
-            "{what}: {key} was saved as {value} and is {found:?}"
+            "{context}: {key} was saved as {value} and is {found:?}"
         );
     }
-    confirmed(&node.submit(more.to_vec()).unwrap());
-    node.views_ready();
+    confirmed_ids(&node.submit(extra.to_vec()).unwrap());
+    node.wait_for_views();
     let height = node.head().unwrap().height;
-    assert_eq!(node.views_progress(), (height, height), "{what}");
+    assert_eq!(node.views_progress(), (height, height), "{context}");
     node.stop();
-    // The root is computed anew from the records, and equals what the newest header says.
+    // `fsck` recomputes the root from the records and compares it with the newest header.
     let report = node::fsck(folder).unwrap();
-    assert!(report.clean, "{what}: after more work, fsck says {:?}", report.faults);
-    assert_eq!(report.height, height, "{what}");
+    assert!(
+        report.clean,
+        "{context}: after more work, fsck reports {:?}",
+        report.faults
+    );
+    assert_eq!(report.height, height, "{context}");
     let after = votes(folder);
     for (height, block) in &before {
         assert_eq!(
             after.get(height),
             Some(block),
-            "{what}: another vote at height {height}"
+            "{context}: another vote at height {height}"
         );
     }
-    for (_, height, block) in &promised.records {
+    for (_, height, block) in &acknowledged.records {
         let height = i64::try_from(*height).unwrap();
-        assert_eq!(after.get(&height), Some(block), "{what}: the vote at height {height}");
+        assert_eq!(
+            after.get(&height),
+            Some(block),
+            "{context}: the vote at height {height}"
+        );
     }
 }
 
 #[test]
-fn nothing_confirmed_is_lost_when_power_is() {
+fn power_loss_loses_no_confirmed_record() {
     let seed = seed("power");
-    let steps = record(&["solo"]);
-    let more = more(&genesis_of(&steps));
-    let first = founded(&steps);
-    let ends = cuts(&steps, FOLDER, first, 20, seed);
-    let tries = disk::tries(&ends, &KEEPS, |end, keep| found(&steps, end, keep, seed, None));
-    each(&tries, |(end, keep)| {
-        let scratch = in_memory("cut");
-        disk::write(&found(&steps, *end, *keep, seed, None), scratch.path());
-        let what = format!("power lost before step {end} ({keep:?})");
-        judge(scratch.path(), &Promised::by(&steps[..*end]), &more, &what);
+    let steps = record_task(&["solo"]);
+    let extra = extra_records(&genesis_of(&steps));
+    let first = first_step_after_founding(&steps);
+    let ends = cut_points(&steps, FOLDER, first, 20, seed);
+    let cases = disk::distinct_cases(&ends, &SURVIVALS, |end, survival| {
+        files_after_loss(&steps, end, survival, seed, None)
+    });
+    run_parallel(&cases, |(end, survival)| {
+        let scratch = scratch_dir("cut");
+        disk::write_files(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
+        let context = format!("power lost before step {end} ({survival:?})");
+        assert_recovers(
+            scratch.path(),
+            &Acknowledged::from_steps(&steps[..*end]),
+            &extra,
+            &context,
+        );
     });
     println!(
         "{} steps, power lost at {} of them, {} different disks",
         steps.len(),
         ends.len(),
-        tries.len()
+        cases.len()
     );
 }
 
-/// Founded or not, never half: what was not founded is founded anew.
+/// Ledger creation is atomic: an interrupted one can be redone.
 #[test]
-fn a_founding_that_power_ended_is_done_again() {
+fn interrupted_ledger_creation_can_be_redone() {
     let seed = seed("founding");
-    let steps = record(&["solo"]);
-    let first = founded(&steps);
+    let steps = record_task(&["solo"]);
+    let first = first_step_after_founding(&steps);
     let ends: Vec<usize> = (0..first).collect();
-    let tries = disk::tries(&ends, &KEEPS, |end, keep| found(&steps, end, keep, seed, None));
-    let (again, in_the_way) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    each(&tries, |(end, keep)| {
-        let scratch = in_memory("founding");
-        disk::write(&found(&steps, *end, *keep, seed, None), scratch.path());
-        let what = format!("power lost before step {end} ({keep:?})");
-        let held = DataFolder::open(scratch.path()).unwrap();
+    let cases = disk::distinct_cases(&ends, &SURVIVALS, |end, survival| {
+        files_after_loss(&steps, end, survival, seed, None)
+    });
+    let (again, leftover_votes) = (AtomicUsize::new(0), AtomicUsize::new(0));
+    run_parallel(&cases, |(end, survival)| {
+        let scratch = scratch_dir("founding");
+        disk::write_files(&files_after_loss(&steps, *end, *survival, seed, None), scratch.path());
+        let context = format!("power lost before step {end} ({survival:?})");
+        let data_folder = DataFolder::open(scratch.path()).unwrap();
         let clock = Arc::new(SystemClock);
-        let opened = Node::open(&held, Some(vote_key()), clock.clone());
+        let opened = Node::open(&data_folder, Some(vote_key()), clock.clone());
         let node = opened.or_else(|error| {
             assert!(
                 matches!(error, NodeError::NoLedger(_) | NodeError::Damaged { .. }),
-                "{what}: {error:?}"
+                "{context}: {error:?}"
             );
             again.fetch_add(1, Ordering::Relaxed);
-            found_again(&held, &in_the_way)
+            recreate_ledger(&data_folder, &leftover_votes)
         });
-        let node = node.unwrap_or_else(|error| panic!("{what}: {error:?}"));
-        assert_eq!(node.halted(), None, "{what}");
-        confirmed(&node.submit(more(node.genesis())).unwrap());
-        Desk::open(&held).unwrap();
+        let node = node.unwrap_or_else(|error| panic!("{context}: {error:?}"));
+        assert_eq!(node.halted(), None, "{context}");
+        confirmed_ids(&node.submit(extra_records(node.genesis())).unwrap());
+        LocalStore::open(&data_folder).unwrap();
         let report = node.fsck().unwrap();
-        assert!(report.clean, "{what}: {:?}", report.faults);
+        assert!(report.clean, "{context}: {:?}", report.faults);
     });
-    let (again, in_the_way) = (again.into_inner(), in_the_way.into_inner());
-    assert!(again > 0 && again < tries.len());
+    let (again, leftover_votes) = (again.into_inner(), leftover_votes.into_inner());
+    assert!(again > 0 && again < cases.len());
     println!(
-        "{} different disks, founded anew {again} times, votes in the way {in_the_way} times",
-        tries.len()
+        "{} different disks, founded anew {again} times, votes in the way {leftover_votes} times",
+        cases.len()
     );
 }
 
-/// Founds another ledger where one was begun. Its votes may be there already: they are named, and put aside nothing is in the way.
-fn found_again(held: &DataFolder, in_the_way: &AtomicUsize) -> Result<Node, NodeError> {
+/// Creates a ledger over an interrupted one. Leftover votes are reported as damage; once they are removed, the ledger
+/// opens.
+fn recreate_ledger(data_folder: &DataFolder, leftover_votes: &AtomicUsize) -> Result<Node, NodeError> {
     let clock = Arc::new(SystemClock);
     let genesis = genesis(GenesisClock::System, SystemClock.now());
-    match Node::found(held, &genesis, vote_key(), clock.clone()) {
+    match Node::create(data_folder, &genesis, vote_key(), clock.clone()) {
         Err(NodeError::Damaged { file: "votes.db", .. }) => {
-            in_the_way.fetch_add(1, Ordering::Relaxed);
+            leftover_votes.fetch_add(1, Ordering::Relaxed);
             for name in ["votes.db", "votes.db-wal", "votes.db-shm"] {
-                let _absent = std::fs::remove_file(held.path().join(name));
+                let _absent = std::fs::remove_file(data_folder.path().join(name));
             }
-            let node = Node::open(held, Some(vote_key()), clock)?;
+            let node = Node::open(data_folder, Some(vote_key()), clock)?;
             node.confirm_votes_lost()?;
             Ok(node)
         }
@@ -207,64 +244,73 @@ fn found_again(held: &DataFolder, in_the_way: &AtomicUsize) -> Result<Node, Node
     }
 }
 
-/// The disk says that it has synced and has not: then records that were confirmed must be missing, or this test tests nothing.
+/// Control: if the disk ignores syncs, confirmed records must be missing, or these tests prove nothing.
 #[test]
-fn a_disk_that_lies_about_its_syncs_loses_what_was_confirmed() {
+fn disk_ignoring_syncs_loses_confirmed_records() {
     let seed = seed("lies");
-    let steps = record(&["solo"]);
-    let from = founded(&steps);
-    let ends: Vec<usize> = cuts(&steps, FOLDER, from, 0, seed).into_iter().step_by(8).collect();
+    let steps = record_task(&["solo"]);
+    let from = first_step_after_founding(&steps);
+    let ends: Vec<usize> = cut_points(&steps, FOLDER, from, 0, seed)
+        .into_iter()
+        .step_by(8)
+        .collect();
     let lost = AtomicUsize::new(0);
-    let lie = Lie {
+    let ignored_syncs = IgnoredSyncs {
         from,
         file: "ledger.db",
     };
-    each(&ends, |end| {
-        let promised = Promised::by(&steps[..*end]);
-        if promised.records.is_empty() {
+    run_parallel(&ends, |end| {
+        let acknowledged = Acknowledged::from_steps(&steps[..*end]);
+        if acknowledged.records.is_empty() {
             return;
         }
-        let scratch = in_memory("lie");
-        disk::write(&found(&steps, *end, Keep::Nothing, seed, Some(lie)), scratch.path());
-        let held = DataFolder::open(scratch.path()).unwrap();
-        let node = Node::open(&held, Some(vote_key()), Arc::new(SystemClock)).unwrap();
-        let missing = promised.missing(&node);
+        let scratch = scratch_dir("lie");
+        disk::write_files(
+            &files_after_loss(&steps, *end, Survival::Nothing, seed, Some(ignored_syncs)),
+            scratch.path(),
+        );
+        let data_folder = DataFolder::open(scratch.path()).unwrap();
+        let node = Node::open(&data_folder, Some(vote_key()), Arc::new(SystemClock)).unwrap();
+        let missing = acknowledged.missing_count(&node);
         assert_eq!(
             missing,
-            promised.records.len(),
+            acknowledged.records.len(),
             "before step {end}: not a single sync was done"
         );
-        // And what was voted for is known to be gone: nothing new is signed in its place.
+        // The node notices that blocks it voted for are gone and signs nothing in their place.
         assert_eq!(node.halted(), Some(Halt::RestoredBackup), "before step {end}");
         lost.fetch_add(missing, Ordering::Relaxed);
     });
     let lost = lost.into_inner();
-    assert!(lost > 0, "no confirmed record was lost by a disk that lies");
+    assert!(lost > 0, "ignoring syncs lost no confirmed record");
     println!("power lost {} times, {lost} confirmed records lost", ends.len());
 }
 
-/// A sync fails, the system forgets what it was to write, and the next sync succeeds: what is confirmed after that must be on the disk.
+/// A sync fails, the OS drops its writes, and the next sync succeeds: records confirmed afterwards must be on disk.
 #[test]
-fn nothing_is_confirmed_over_a_hole_that_a_failed_sync_left() {
+fn records_confirmed_after_failed_sync_are_durable() {
     let seed = seed("failed syncs");
-    let numbers: Vec<usize> = (1..if crate::long() { 9 } else { 7 }).collect();
-    each(&numbers, |number| {
-        let steps = record(&["failing", &number.to_string()]);
+    let numbers: Vec<usize> = (1..if crate::is_long_run() { 9 } else { 7 }).collect();
+    run_parallel(&numbers, |number| {
+        let steps = record_task(&["failing", &number.to_string()]);
         let failed = steps
             .iter()
             .position(|step| matches!(step, Step::Failed { .. }))
             .unwrap();
-        for end in cuts(&steps, FOLDER, failed, 4, seed) {
-            let promised = Promised::by(&steps[..end]);
-            let scratch = in_memory("failed");
-            disk::write(&found(&steps, end, Keep::Nothing, seed, None), scratch.path());
-            let held = DataFolder::open(scratch.path()).unwrap();
-            let node = Node::open(&held, Some(vote_key()), Arc::new(SystemClock)).unwrap();
-            let what = format!("sync {number} failed, power lost before step {end}");
+        for end in cut_points(&steps, FOLDER, failed, 4, seed) {
+            let acknowledged = Acknowledged::from_steps(&steps[..end]);
+            let scratch = scratch_dir("failed");
+            disk::write_files(
+                &files_after_loss(&steps, end, Survival::Nothing, seed, None),
+                scratch.path(),
+            );
+            let data_folder = DataFolder::open(scratch.path()).unwrap();
+            let node = Node::open(&data_folder, Some(vote_key()), Arc::new(SystemClock)).unwrap();
+            let context = format!("sync {number} failed, power lost before step {end}");
             assert_eq!(
-                promised.missing(&node),
+                acknowledged.missing_count(&node),
                 0,
-                "{what}: confirmed records are missing, {:?}",
+                "{context}: confirmed records are missing, {:?}",
                 node.halted()
             );
         }

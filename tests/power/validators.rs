@@ -1,43 +1,43 @@
-//! Validators that agree: what one said before power was lost binds it afterwards.
+//! Tests that a validator never contradicts a vote or proposal that it sent before a power loss.
 
-use crate::disk::{self, Cut, Dice, Files, Keep, Lie};
-use crate::log::{Step, Told};
-use crate::{KEEPS, Scratch, each, in_memory, long, record, seed};
+use crate::disk::{self, Files, IgnoredSyncs, PowerCut, SeededRng, Survival};
+use crate::log::{ExternalEvent, Step};
+use crate::{SURVIVALS, Scratch, is_long_run, record_task, run_parallel, scratch_dir, seed};
 use ledger::{Hash, PublicKey, Record, VoteKind};
-use node::stepped::{Message, Said};
-use sealroad_tests::stepped::{self, Alliance, Seen, VALIDATORS, vote_key};
+use node::stepped::{Message, PeerMessage};
+use sealroad_tests::stepped::{self, Alliance, SimEvent, VALIDATORS, vote_key};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Places in the normal run.
-const PLACES: usize = 24;
-/// After every stop: simulated milliseconds since the founding, longer than the recorded run took.
-const LATER: u64 = 60_000;
-/// So long a validator is alone, in simulated milliseconds: long enough for some rounds.
-const ALONE: u64 = 20_000;
+/// Cut points in the normal run.
+const CUT_POINTS: usize = 24;
+/// Simulated restart time in milliseconds since the founding, later than the end of the recorded run.
+const RESTART_MILLIS: u64 = 60_000;
+/// How long a validator runs alone, in simulated milliseconds: enough for several rounds.
+const ALONE_MILLIS: u64 = 20_000;
 
-/// What a key may sign once in a round; no kind of vote stands for the proposal.
+/// A key may sign one message per slot: key, height, round and vote kind, or `None` for the proposal.
 type Slot = (PublicKey, u64, u32, Option<VoteKind>);
 
-/// All that was signed.
-struct Signed {
+/// Tracks all signed messages to detect equivocation.
+struct SignedMessages {
     network: Hash,
     known: BTreeMap<Slot, Vec<u8>>,
-    /// Another statement where one was known.
-    twice: Vec<Slot>,
+    /// Slots with two different signed messages.
+    equivocations: Vec<Slot>,
 }
 
-impl Signed {
-    fn heard(&mut self, by: usize, said: &Said) {
+impl SignedMessages {
+    fn observe(&mut self, by: usize, message: &PeerMessage) {
         let own = vote_key(by).public();
-        let (slot, bytes) = match said {
-            Said::Engine(Message::Vote(vote)) if vote.key == own => {
+        let (slot, bytes) = match message {
+            PeerMessage::Engine(Message::Vote(vote)) if vote.key == own => {
                 let slot = (own, vote.height, vote.round, Some(vote.kind));
                 (slot, vote.signed_bytes(&self.network))
             }
-            Said::Engine(Message::Proposal(said)) if said.proposal.key == own => {
-                let proposal = &said.proposal;
+            PeerMessage::Engine(Message::Proposal(message)) if message.proposal.key == own => {
+                let proposal = &message.proposal;
                 (
                     (own, proposal.height, proposal.round, None),
                     proposal.signed_bytes(&self.network),
@@ -47,112 +47,117 @@ impl Signed {
         };
         let known = self.known.entry(slot).or_insert_with(|| bytes.clone());
         if *known != bytes {
-            self.twice.push(slot);
+            self.equivocations.push(slot);
         }
     }
 }
 
-/// A recording of an alliance, and what was brought to it.
-struct Recorded {
+/// A recording of an alliance, with the records submitted to it.
+struct Recording {
     steps: Vec<Step>,
     network: Hash,
     batches: Vec<Vec<Record>>,
-    more: Vec<Record>,
+    extra_batch: Vec<Record>,
 }
 
-impl Recorded {
+impl Recording {
     fn new() -> Self {
         let network = stepped::genesis().network();
         let mut traffic = stepped::traffic(network);
-        let mut batches = traffic.founding_alliance(VALIDATORS).unwrap();
+        let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
         batches.extend((0..4).map(|number| traffic.shipment(number).unwrap()));
         Self {
-            steps: record(&["alliance"]),
+            steps: record_task(&["alliance"]),
             network,
             batches,
-            more: traffic.shipment(4).unwrap(),
+            extra_batch: traffic.shipment(4).unwrap(),
         }
     }
 
-    fn founded(&self) -> usize {
-        let founded = |step: &Step| *step == Step::Told(Told::Founded);
+    fn first_step_after_founding(&self) -> usize {
+        let founded = |step: &Step| *step == Step::Told(ExternalEvent::Founded);
         self.steps.iter().position(founded).unwrap() + 1
     }
 
-    /// What was said, and the newest block each had, before power was lost.
-    fn before(&self, end: usize) -> (Signed, BTreeMap<usize, (u64, Hash)>) {
-        let mut signed = Signed {
+    /// Returns the messages signed, and each validator's newest block, before the power loss.
+    fn state_before(&self, end: usize) -> (SignedMessages, BTreeMap<usize, (u64, Hash)>) {
+        let mut signed = SignedMessages {
             network: self.network,
             known: BTreeMap::new(),
-            twice: Vec::new(),
+            equivocations: Vec::new(),
         };
-        let mut kept = BTreeMap::new();
+        let mut newest_blocks = BTreeMap::new();
         for step in &self.steps[..end] {
             match step {
-                Step::Told(Told::Said { by, bytes }) => signed.heard(*by, &Said::parse(bytes).unwrap()),
-                Step::Told(Told::Kept { by, height, block }) => drop(kept.insert(*by, (*height, *block))),
+                Step::Told(ExternalEvent::Said { by, bytes }) => {
+                    signed.observe(*by, &PeerMessage::parse(bytes).unwrap())
+                }
+                Step::Told(ExternalEvent::Kept { by, height, block }) => {
+                    drop(newest_blocks.insert(*by, (*height, *block)))
+                }
                 _ => {}
             }
         }
-        assert!(signed.twice.is_empty());
-        (signed, kept)
+        assert!(signed.equivocations.is_empty());
+        (signed, newest_blocks)
     }
 
-    /// The files of one validator, or of all, as after a loss of power; those of the others as after the end of their process.
-    fn found(&self, loss: &Loss) -> [Files; VALIDATORS] {
+    /// Returns each validator's files: after a power loss for the victim, or for all, and after a process exit for the
+    /// others.
+    fn files_after(&self, loss: &PowerLoss) -> [Files; VALIDATORS] {
         std::array::from_fn(|at| {
-            let cut = Cut::new(&self.steps, loss.end, loss.lie);
-            let dice = &mut Dice::new(loss.seed + at as u64, loss.end, loss.keep);
+            let cut = PowerCut::new(&self.steps, loss.end, loss.ignored_syncs);
+            let rng = &mut SeededRng::new(loss.seed + at as u64, loss.end, loss.survival);
             match loss.victim.is_none_or(|victim| victim == at) {
-                true => cut.found(&stepped::folder(at), loss.keep, dice),
-                false => cut.left(&stepped::folder(at)),
+                true => cut.after_power_loss(&stepped::folder(at), loss.survival, rng),
+                false => cut.after_process_exit(&stepped::folder(at)),
             }
         })
     }
 }
 
-/// How power is lost.
+/// One power-loss case.
 #[derive(Clone, Copy, Debug)]
-struct Loss {
+struct PowerLoss {
     end: usize,
-    keep: Keep,
-    /// None where all four lose it at once.
+    survival: Survival,
+    /// `None` if all four lose power at once.
     victim: Option<usize>,
-    lie: Option<Lie>,
+    ignored_syncs: Option<IgnoredSyncs>,
     seed: u64,
 }
 
-fn restore(recorded: &Recorded, loss: &Loss) -> Scratch {
-    let scratch = in_memory("validators");
-    for (at, files) in recorded.found(loss).iter().enumerate() {
-        disk::write(files, &scratch.join(&stepped::folder(at)));
+fn restore(recording: &Recording, loss: &PowerLoss) -> Scratch {
+    let scratch = scratch_dir("validators");
+    for (at, files) in recording.files_after(loss).iter().enumerate() {
+        disk::write_files(files, &scratch.join(&stepped::folder(at)));
     }
     scratch
 }
 
-/// Starts the victim alone, then all; gives what was signed twice by then.
-fn go_on(recorded: &Recorded, loss: &Loss, is_honest: bool) -> Vec<Slot> {
-    let scratch = restore(recorded, loss);
-    let (signed, kept) = recorded.before(loss.end);
-    let chain: BTreeMap<u64, Hash> = kept.values().copied().collect();
+/// Starts the victim alone, then all validators, and returns the slots that were signed twice.
+fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> Vec<Slot> {
+    let scratch = restore(recording, loss);
+    let (signed, newest_blocks) = recording.state_before(loss.end);
+    let chain: BTreeMap<u64, Hash> = newest_blocks.values().copied().collect();
     let (signed, newest, chain) = (RefCell::new(signed), Cell::new(0), RefCell::new(chain));
-    let mut alliance = Alliance::new(scratch.path(), LATER, |seen| match seen {
-        Seen::Says(by, said) => signed.borrow_mut().heard(by, said),
-        Seen::Keeps { by, height, block } => {
+    let mut alliance = Alliance::new(scratch.path(), RESTART_MILLIS, |event| match event {
+        SimEvent::MessageSent(by, message) => signed.borrow_mut().observe(by, message),
+        SimEvent::BlockStored { by, height, block } => {
             newest.set(newest.get().max(height));
             let one = *chain.borrow_mut().entry(height).or_insert(block);
-            assert_eq!(one, block, "{loss:?}: validator {by} keeps another block {height}");
+            assert_eq!(one, block, "{loss:?}: validator {by} stores another block {height}");
         }
     });
-    // Alone it is tempted: nobody reminds it, time has passed, and there is something to propose.
+    // Provoke equivocation: no peer repeats its old votes, time has passed, and there are records to propose.
     let first = loss.victim.unwrap_or(loss.end % VALIDATORS);
     alliance.start(first);
-    alliance.bring(first, &recorded.batches.concat());
-    while alliance.millis() < LATER + ALONE {
-        alliance.go_on();
+    alliance.submit(first, &recording.batches.concat());
+    while alliance.millis() < RESTART_MILLIS + ALONE_MILLIS {
+        alliance.step();
     }
     if !is_honest {
-        return std::mem::take(&mut signed.borrow_mut().twice);
+        return std::mem::take(&mut signed.borrow_mut().equivocations);
     }
     (0..VALIDATORS)
         .filter(|at| *at != first)
@@ -160,7 +165,7 @@ fn go_on(recorded: &Recorded, loss: &Loss, is_honest: bool) -> Vec<Slot> {
     for at in 0..VALIDATORS {
         let driver = alliance.driver(at);
         newest.set(newest.get().max(driver.height()));
-        if let Some((height, block)) = kept.get(&at) {
+        if let Some((height, block)) = newest_blocks.get(&at) {
             let found = driver.block(*height).unwrap().map(|found| found.header.id());
             assert_eq!(
                 found,
@@ -169,15 +174,15 @@ fn go_on(recorded: &Recorded, loss: &Loss, is_honest: bool) -> Vec<Slot> {
             );
         }
     }
-    // All that was brought, and something new, is confirmed by all.
-    for (number, batch) in recorded.batches.iter().chain([&recorded.more]).enumerate() {
+    // All earlier batches and a new one are confirmed by every validator.
+    for (number, batch) in recording.batches.iter().chain([&recording.extra_batch]).enumerate() {
         let last = batch.last().unwrap();
-        if !(0..VALIDATORS).any(|at| alliance.holds(at, last)) {
-            alliance.bring(number % VALIDATORS, batch);
+        if !(0..VALIDATORS).any(|at| alliance.has_record(at, last)) {
+            alliance.submit(number % VALIDATORS, batch);
         }
-        alliance.until("a batch stands everywhere", |all| {
+        alliance.run_until("the batch is committed everywhere", |all| {
             (0..VALIDATORS).all(|at| all.driver(at).height() >= newest.get())
-                && (0..VALIDATORS).all(|at| all.holds(at, last))
+                && (0..VALIDATORS).all(|at| all.has_record(at, last))
         });
     }
     alliance.stop();
@@ -186,65 +191,71 @@ fn go_on(recorded: &Recorded, loss: &Loss, is_honest: bool) -> Vec<Slot> {
     for (at, report) in reports.enumerate() {
         assert!(report.clean, "{loss:?}: validator {at}: {:?}", report.faults);
     }
-    signed.into_inner().twice
+    signed.into_inner().equivocations
 }
 
-fn losses(recorded: &Recorded, seed: u64, lie: Option<Lie>) -> Vec<Loss> {
-    let first = recorded.founded();
-    let dice = &mut Dice::new(seed, 0, Keep::Nothing);
-    let steps = &recorded.steps;
-    let ends: Vec<usize> = if long() {
+fn power_losses(recording: &Recording, seed: u64, ignored_syncs: Option<IgnoredSyncs>) -> Vec<PowerLoss> {
+    let first = recording.first_step_after_founding();
+    let rng = &mut SeededRng::new(seed, 0, Survival::Nothing);
+    let steps = &recording.steps;
+    let ends: Vec<usize> = if is_long_run() {
         (first..=steps.len()).collect()
     } else {
-        // Right after something was said: what was said must be on the disk.
-        let said = (first..steps.len()).filter(|at| matches!(steps[*at], Step::Told(Told::Said { .. })));
-        let said: Vec<usize> = said.collect();
-        (0..PLACES).map(|_| said[dice.below(said.len())] + 1).collect()
+        // Cut right after a message was sent, when it must already be on disk.
+        let send_steps = (first..steps.len()).filter(|at| matches!(steps[*at], Step::Told(ExternalEvent::Said { .. })));
+        let send_steps: Vec<usize> = send_steps.collect();
+        (0..CUT_POINTS)
+            .map(|_| send_steps[rng.below(send_steps.len())] + 1)
+            .collect()
     };
-    let loss = |end: usize| Loss {
+    let loss = |end: usize| PowerLoss {
         end,
-        keep: KEEPS[dice.below(KEEPS.len())],
-        victim: match dice.below(VALIDATORS + 1) {
+        survival: SURVIVALS[rng.below(SURVIVALS.len())],
+        victim: match rng.below(VALIDATORS + 1) {
             VALIDATORS => None,
             one => Some(one),
         },
-        lie,
+        ignored_syncs,
         seed,
     };
     ends.into_iter().map(loss).collect()
 }
 
 #[test]
-fn a_validator_without_power_contradicts_nothing_it_said() {
+fn validator_never_equivocates_after_power_loss() {
     let seed = seed("validators");
-    let recorded = Recorded::new();
-    let losses = losses(&recorded, seed, None);
-    each(&losses, |loss| {
-        let twice = go_on(&recorded, loss, true);
-        assert!(twice.is_empty(), "{loss:?}: signed twice: {twice:?}");
+    let recording = Recording::new();
+    let losses = power_losses(&recording, seed, None);
+    run_parallel(&losses, |loss| {
+        let equivocations = restart_and_run(&recording, loss, true);
+        assert!(equivocations.is_empty(), "{loss:?}: signed twice: {equivocations:?}");
     });
-    println!("{} steps, power lost at {} of them", recorded.steps.len(), losses.len());
+    println!(
+        "{} steps, power lost at {} of them",
+        recording.steps.len(),
+        losses.len()
+    );
 }
 
-/// The disk says that it has synced and has not: then validators must be seen to contradict themselves, or this test tests nothing.
+/// Control: if the disk ignores syncs, validators must equivocate, or this test proves nothing.
 #[test]
-fn a_disk_that_lies_makes_a_validator_vote_twice() {
+fn disk_ignoring_syncs_causes_equivocation() {
     let seed = seed("lying votes");
-    let recorded = Recorded::new();
-    let from = recorded.founded();
-    let lie = Lie { from, file: ".db" };
-    let losses: Vec<Loss> = losses(&recorded, seed, Some(lie))
+    let recording = Recording::new();
+    let from = recording.first_step_after_founding();
+    let ignored_syncs = IgnoredSyncs { from, file: ".db" };
+    let losses: Vec<PowerLoss> = power_losses(&recording, seed, Some(ignored_syncs))
         .into_iter()
-        .take(PLACES)
-        .map(|loss| Loss {
-            keep: Keep::Nothing,
+        .take(CUT_POINTS)
+        .map(|loss| PowerLoss {
+            survival: Survival::Nothing,
             ..loss
         })
         .collect();
     let found = AtomicUsize::new(0);
-    each(&losses, |loss| {
+    run_parallel(&losses, |loss| {
         found.fetch_add(
-            usize::from(!go_on(&recorded, loss, false).is_empty()),
+            usize::from(!restart_and_run(&recording, loss, false).is_empty()),
             Ordering::Relaxed,
         );
     });

@@ -1,8 +1,8 @@
-//! Whole networks in one thread, driven by seeds: what must hold whatever goes wrong does hold; and where more goes wrong than any
-//! such network bears, or something is taken away that safety rests on, the checks say so.
+//! Deterministic simulation tests of whole networks in one thread. The invariants must hold under every tolerated
+//! fault, and the checks must fire when there are too many faults or a safety mechanism is removed.
 //!
-//! 200 seeds in the test command; `SEALROAD_LONG=1` has 4,000 (`cargo sim`). `SEALROAD_SEED` begins elsewhere,
-//! `SEALROAD_SEEDS` says how many.
+//! The normal run uses 200 seeds; `SEALROAD_LONG=1` uses 4,000 (`cargo sim`). `SEALROAD_SEED` sets the first seed and
+//! `SEALROAD_SEEDS` the count.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -12,23 +12,23 @@ mod seeds;
 mod too_many;
 mod two_faced;
 
-use app::terminal::sim::{Plan, Report, run};
+use app::terminal::sim::{Plan, SimReport, run};
 
-/// A number of the environment.
-fn number(name: &str) -> Option<u64> {
+/// Reads a number from an environment variable.
+fn env_number(name: &str) -> Option<u64> {
     std::env::var(name).ok()?.parse().ok()
 }
 
-/// Whether there is time for thousands.
-fn long() -> bool {
-    number("SEALROAD_LONG") == Some(1)
+/// Whether the long run was requested.
+fn is_long_run() -> bool {
+    env_number("SEALROAD_LONG") == Some(1)
 }
 
-fn simulate(plan: &Plan) -> Report {
+fn simulate(plan: &Plan) -> SimReport {
     run(plan).unwrap_or_else(|error| panic!("{}: {error:?}", plan.command()))
 }
 
-/// What was found, with the command that repeats it.
-fn said(report: &Report) -> String {
+/// Formats a report's violation with the command that reproduces it.
+fn describe_failure(report: &SimReport) -> String {
     format!("{}\n    {:?}", report.command, report.broken)
 }

@@ -1,4 +1,5 @@
-//! The planted mutants of `cargo xtask mutants` must still be possible: each text that is changed stands in its file exactly once.
+//! Checks that every mutant of `cargo xtask mutants` can still be applied: its search text occurs exactly once in its
+//! file.
 
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -16,7 +17,7 @@ struct Mutant {
 }
 
 #[test]
-fn every_mutant_can_be_planted() {
+fn every_mutant_applies_exactly_once() {
     let top = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
     let text = std::fs::read_to_string(top.join("tests/sim/mutants.json")).unwrap();
     let mutants: Vec<Mutant> = serde_json::from_str(&text).unwrap();

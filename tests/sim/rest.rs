@@ -1,24 +1,24 @@
-//! Where nothing is to be done nothing is done, whatever went wrong before.
+//! Tests that validators go idle when there is no work, whatever faults came before.
 
-use crate::{said, simulate};
+use crate::{describe_failure, simulate};
 use app::terminal::sim::{Plan, Scenario};
 
-fn rests(scenario: Scenario) {
+fn assert_goes_idle(scenario: Scenario) {
     for seed in 0..6 {
         let report = simulate(&Plan {
-            rests: true,
-            ..Plan::of(seed).with(scenario)
+            has_idle_phase: true,
+            ..Plan::from_seed(seed).with_scenario(scenario)
         });
-        assert!(report.ok, "{}", said(&report));
+        assert!(report.ok, "{}", describe_failure(&report));
     }
 }
 
 #[test]
-fn validators_rest_after_a_lossy_network() {
-    rests(Scenario::Lossy);
+fn validators_go_idle_after_lossy_network() {
+    assert_goes_idle(Scenario::Lossy);
 }
 
 #[test]
-fn validators_rest_after_stops() {
-    rests(Scenario::Crashes);
+fn validators_go_idle_after_crashes() {
+    assert_goes_idle(Scenario::Crashes);
 }

@@ -1,16 +1,16 @@
-//! Seeds that must be clean, and that are the same twice.
+//! Tests that a range of simulation seeds violates no invariant and that each seed is deterministic.
 
-use crate::{long, number, said, simulate};
-use app::terminal::sim::{Plan, Report, Scenario};
+use crate::{describe_failure, env_number, is_long_run, simulate};
+use app::terminal::sim::{Plan, Scenario, SimReport};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Seeds in the test command, and in the long run.
+/// Number of seeds in the normal and in the long run.
 const SEEDS: [u64; 2] = [200, 4_000];
-/// What is tried at the same time.
+/// Seeds simulated in parallel.
 const THREADS: u64 = 2;
 
-fn all(first: u64, count: u64) -> Vec<Report> {
+fn simulate_seeds(first: u64, count: u64) -> Vec<SimReport> {
     let next = AtomicU64::new(first);
     let work = || {
         let mut reports = Vec::new();
@@ -19,7 +19,7 @@ fn all(first: u64, count: u64) -> Vec<Report> {
             if seed >= first + count {
                 return reports;
             }
-            reports.push(simulate(&Plan::of(seed)));
+            reports.push(simulate(&Plan::from_seed(seed)));
         }
     };
     std::thread::scope(|scope| {
@@ -29,10 +29,10 @@ fn all(first: u64, count: u64) -> Vec<Report> {
 }
 
 #[test]
-fn every_seed_is_clean() {
-    let first = number("SEALROAD_SEED").unwrap_or(0);
-    let count = number("SEALROAD_SEEDS").unwrap_or(SEEDS[usize::from(long())]);
-    let reports = all(first, count);
+fn no_seed_violates_an_invariant() {
+    let first = env_number("SEALROAD_SEED").unwrap_or(0);
+    let count = env_number("SEALROAD_SEEDS").unwrap_or(SEEDS[usize::from(is_long_run())]);
+    let reports = simulate_seeds(first, count);
     let mut sums: BTreeMap<Scenario, BTreeMap<&str, u64>> = BTreeMap::new();
     for report in &reports {
         let sum = sums.entry(report.scenario).or_default();
@@ -44,7 +44,11 @@ fn every_seed_is_clean() {
         }
     }
     println!("{}", serde_json::to_string_pretty(&sums).unwrap());
-    let broken: Vec<String> = reports.iter().filter(|report| !report.ok).map(said).collect();
+    let broken: Vec<String> = reports
+        .iter()
+        .filter(|report| !report.ok)
+        .map(describe_failure)
+        .collect();
     assert!(
         broken.is_empty(),
         "{} of {}:\n{}",
@@ -52,7 +56,7 @@ fn every_seed_is_clean() {
         reports.len(),
         broken.join("\n")
     );
-    // What was to go wrong did go wrong.
+    // Check that every planned fault was actually injected.
     let happened = |scenario, fault| sums.get(&scenario).and_then(|sum| sum.get(fault)).copied().unwrap_or(0);
     for (scenario, fault) in [
         (Scenario::Lossy, "lost"),
@@ -91,23 +95,23 @@ fn every_seed_is_clean() {
 }
 
 #[test]
-fn one_seed_is_one_run() {
+fn same_seed_gives_same_run() {
     for seed in 0..9 {
-        let (once, again) = (simulate(&Plan::of(seed)), simulate(&Plan::of(seed)));
+        let (once, again) = (simulate(&Plan::from_seed(seed)), simulate(&Plan::from_seed(seed)));
         println!("seed {seed}: trace {}", once.trace);
         assert_eq!(once, again, "{}", once.command);
     }
-    assert_ne!(simulate(&Plan::of(0)).trace, simulate(&Plan::of(9)).trace);
+    assert_ne!(simulate(&Plan::from_seed(0)).trace, simulate(&Plan::from_seed(9)).trace);
 }
 
 #[test]
-fn the_terminal_runs_the_same() {
+fn cli_matches_in_process_simulation() {
     let command = std::process::Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"))
         .args(["sim", "--seed", "3", "--json"])
         .output()
         .unwrap();
-    let said: serde_json::Value = serde_json::from_slice(&command.stdout).unwrap();
-    let report = simulate(&Plan::of(3));
-    assert_eq!(said, serde_json::to_value(&report).unwrap());
+    let printed: serde_json::Value = serde_json::from_slice(&command.stdout).unwrap();
+    let report = simulate(&Plan::from_seed(3));
+    assert_eq!(printed, serde_json::to_value(&report).unwrap());
     assert_eq!(command.status.code(), Some(i32::from(!report.ok)));
 }

@@ -1,17 +1,19 @@
-//! The tests of the checks: one faulty validator more than is borne, or something taken away. Then a check must say so, each time.
+//! Negative controls for the simulator: with one faulty validator too many, or a safety mechanism removed, an invariant
+//! check must fire every time.
 
 use crate::simulate;
-use app::terminal::sim::{Mutant, Plan, Report, Scenario};
+use app::terminal::sim::{Mutant, Plan, Scenario, SimReport};
 
-/// With one too many, found by this rule for four validators and for seven. In these seeds none of the faulty has left the set by vote before.
-fn found(scenario: Scenario, rule: &str) -> Vec<Report> {
+/// Asserts that one fault too many violates `rule`, with four validators and with seven. In these seeds no faulty
+/// validator is voted out first.
+fn assert_excess_fault_violates(scenario: Scenario, rule: &str) -> Vec<SimReport> {
     let mut reports = Vec::new();
     for (validators, seed) in [(4, 14), (4, 12), (7, 13)] {
         let plan = Plan {
             validators,
             too_many: true,
-            patient_millis: 40_000,
-            ..Plan::of(seed).with(scenario)
+            liveness_millis: 40_000,
+            ..Plan::from_seed(seed).with_scenario(scenario)
         };
         let report = simulate(&plan);
         let broken = report.broken.as_ref();
@@ -29,43 +31,43 @@ fn found(scenario: Scenario, rule: &str) -> Vec<Report> {
 
 #[test]
 fn one_double_voter_too_many_forks_the_chain() {
-    found(Scenario::DoubleVoter, "fork");
+    assert_excess_fault_violates(Scenario::DoubleVoter, "fork");
 }
 
 #[test]
-fn one_liar_too_many_stops_it() {
-    found(Scenario::Liar, "liveness");
+fn one_byzantine_validator_too_many_breaks_liveness() {
+    assert_excess_fault_violates(Scenario::Liar, "liveness");
 }
 
 #[test]
-fn as_many_liars_as_certify_are_believed_by_light_nodes() {
-    found(Scenario::Light, "light-fork");
+fn byzantine_quorum_misleads_light_nodes() {
+    assert_excess_fault_violates(Scenario::Light, "light-fork");
 }
 
 #[test]
-fn one_validator_too_many_away_stops_it() {
-    found(Scenario::Crashes, "liveness");
-    found(Scenario::Governance, "liveness");
-    found(Scenario::Storm, "liveness");
+fn one_crashed_validator_too_many_breaks_liveness() {
+    assert_excess_fault_violates(Scenario::Crashes, "liveness");
+    assert_excess_fault_violates(Scenario::Governance, "liveness");
+    assert_excess_fault_violates(Scenario::Storm, "liveness");
 }
 
 #[test]
-fn one_wrong_clock_too_many_stops_it() {
-    found(Scenario::Clocks, "liveness");
+fn one_wrong_clock_too_many_breaks_liveness() {
+    assert_excess_fault_violates(Scenario::Clocks, "liveness");
 }
 
 #[test]
-fn one_validator_too_many_cut_off_stops_it() {
-    found(Scenario::Lossy, "liveness");
-    found(Scenario::Partitions, "liveness");
+fn one_isolated_validator_too_many_breaks_liveness() {
+    assert_excess_fault_violates(Scenario::Lossy, "liveness");
+    assert_excess_fault_violates(Scenario::Partitions, "liveness");
 }
 
-/// The first of some seeds in which the check finds what was taken away.
-fn caught(mutant: Mutant, scenario: Scenario, rule: &str) {
+/// Asserts that the mutant violates `rule` in at least one of twenty seeds.
+fn assert_mutant_caught(mutant: Mutant, scenario: Scenario, rule: &str) {
     let reports = (0..20).map(|seed| {
         simulate(&Plan {
             mutant: Some(mutant),
-            ..Plan::of(seed).with(scenario)
+            ..Plan::from_seed(seed).with_scenario(scenario)
         })
     });
     let rules: Vec<_> = reports
@@ -76,11 +78,11 @@ fn caught(mutant: Mutant, scenario: Scenario, rule: &str) {
 }
 
 #[test]
-fn forgotten_votes_are_found() {
-    caught(Mutant::VotesForgotten, Scenario::Crashes, "signed-twice");
+fn detects_forgotten_votes() {
+    assert_mutant_caught(Mutant::VotesForgotten, Scenario::Crashes, "signed-twice");
 }
 
 #[test]
-fn unchecked_signatures_are_found() {
-    caught(Mutant::SignaturesUnchecked, Scenario::Lossy, "record-bad");
+fn detects_unchecked_signatures() {
+    assert_mutant_caught(Mutant::SignaturesUnchecked, Scenario::Lossy, "record-bad");
 }

@@ -1,7 +1,7 @@
-//! The documents of the protocol.
+//! Fuzz targets for the protocol's documents: records, blocks, certificates, evidence and sealed documents.
 
-use super::world::World;
-use super::{both_forms, same, stable};
+use super::world::FuzzFixture;
+use super::{assert_exact_round_trip, assert_stable_round_trip, with_raw_and_canonical};
 use ledger::canonical::{self, Reason};
 use ledger::light::Checkpoint;
 use ledger::sealing::{RecipientSecret, open};
@@ -12,16 +12,17 @@ use ledger::{
 use node::stepped::Candidate;
 use serde_json::Value;
 
-/// Canonical bytes: what is said to be canonical is what another writer makes of it, and nothing else is.
+/// Checks that bytes pass as canonical exactly when an independent writer reproduces them, apart from the protocol's
+/// extra restrictions.
 pub fn canonical(bytes: &[u8]) {
-    stable("a state", bytes, systems::State::parse, systems::State::to_canonical);
+    assert_stable_round_trip("a state", bytes, systems::State::parse, systems::State::to_canonical);
     let checked = canonical::check(bytes, ledger::limits::DEPTH);
     let value = serde_json::from_slice::<Value>(bytes);
     let Ok(value) = value else {
         assert!(checked.is_err(), "canonical, and not JSON");
         return;
     };
-    // An independent writer of RFC 8785.
+    // An independent implementation of RFC 8785.
     let written = serde_json_canonicalizer::to_vec(&value).ok();
     match checked {
         Ok(()) => assert!(written.as_deref() == Some(bytes), "canonical, and written otherwise"),
@@ -41,56 +42,63 @@ pub fn canonical(bytes: &[u8]) {
         }
         Err(_) => {}
     }
-    if let Ok(ours) = canonical::to_bytes(&value) {
-        assert!(written == Some(ours), "two writers disagree");
+    if let Ok(own_bytes) = canonical::to_bytes(&value) {
+        assert!(written == Some(own_bytes), "two writers disagree");
     }
 }
 
-/// A record and its body.
+/// Parses a record and its body.
 pub fn record(bytes: &[u8]) {
-    both_forms(bytes, |bytes| {
-        let Some(record) = same("record", bytes, Record::parse(bytes), |record| record.bytes().to_vec()) else {
+    with_raw_and_canonical(bytes, |bytes| {
+        let Some(record) =
+            assert_exact_round_trip("record", bytes, Record::parse(bytes), |record| record.bytes().to_vec())
+        else {
             return;
         };
         let _verdict = record.verify_signature();
         let candidate = Candidate::read(record);
-        if let Err(violation) = candidate.spoken {
+        if let Err(violation) = candidate.payload {
             assert!(violation.rule != "node.rule-panicked", "the rules panicked");
         }
     });
 }
 
-/// What blocks are made of.
+/// Parses a header and a validator set change.
 pub fn block(bytes: &[u8]) {
-    both_forms(bytes, |bytes| {
-        same("header", bytes, Header::parse(bytes), Header::to_bytes);
-        if let Some(change) = same("set change", bytes, SetChange::parse(bytes), SetChange::to_bytes) {
-            let _verdict = change.verify(World::get().genesis.validators());
+    with_raw_and_canonical(bytes, |bytes| {
+        assert_exact_round_trip("header", bytes, Header::parse(bytes), Header::to_bytes);
+        if let Some(change) = assert_exact_round_trip("set change", bytes, SetChange::parse(bytes), SetChange::to_bytes)
+        {
+            let _verdict = change.verify(FuzzFixture::get().genesis.validators());
         }
     });
 }
 
-/// What validators sign.
+/// Parses the documents that validators sign.
 pub fn certificate(bytes: &[u8]) {
-    let world = World::get();
-    both_forms(bytes, |bytes| {
+    let fixture = FuzzFixture::get();
+    with_raw_and_canonical(bytes, |bytes| {
         let certificate = CommitCertificate::parse(bytes);
-        if let Some(certificate) = same("certificate", bytes, certificate, CommitCertificate::to_bytes) {
-            let good = certificate.verify(&world.header, world.genesis.validators()).is_ok();
+        if let Some(certificate) =
+            assert_exact_round_trip("certificate", bytes, certificate, CommitCertificate::to_bytes)
+        {
+            let good = certificate
+                .verify(&fixture.header, fixture.genesis.validators())
+                .is_ok();
             let signed = certificate.signatures.iter().map(|one| &one.key);
             let known = signed
-                .filter(|key| world.genesis.validators().get(key).is_some())
+                .filter(|key| fixture.genesis.validators().get(key).is_some())
                 .count();
             assert!(
-                !good || known * 3 > world.genesis.validators().validators().len() * 2,
+                !good || known * 3 > fixture.genesis.validators().validators().len() * 2,
                 "good with too few"
             );
         }
-        let network = &world.genesis.network();
-        if let Some(vote) = same("vote", bytes, SignedVote::parse(bytes), SignedVote::to_bytes) {
+        let network = &fixture.genesis.network();
+        if let Some(vote) = assert_exact_round_trip("vote", bytes, SignedVote::parse(bytes), SignedVote::to_bytes) {
             let _verdict = vote.verify(network);
         }
-        if let Some(proposal) = same(
+        if let Some(proposal) = assert_exact_round_trip(
             "proposal",
             bytes,
             SignedProposal::parse(bytes),
@@ -98,51 +106,55 @@ pub fn certificate(bytes: &[u8]) {
         ) {
             let _verdict = proposal.verify(network);
         }
-        if let Some(double) = same("double vote", bytes, DoubleVote::parse(bytes), DoubleVote::to_bytes) {
+        if let Some(double) =
+            assert_exact_round_trip("double vote", bytes, DoubleVote::parse(bytes), DoubleVote::to_bytes)
+        {
             let _verdict = double.verify(network);
         }
     });
 }
 
-/// What is handed on as a file, or kept by a light node.
-pub fn paper(bytes: &[u8]) {
-    both_forms(bytes, |bytes| {
-        same("anchor", bytes, Anchor::parse(bytes), Anchor::to_bytes);
-        same("genesis", bytes, Genesis::parse(bytes), Genesis::to_bytes);
-        same("trusted", bytes, Trusted::parse(bytes), Trusted::to_bytes);
-        if let Some(checkpoint) = same("checkpoint", bytes, Checkpoint::parse(bytes), Checkpoint::to_bytes) {
+/// Parses the trust documents: anchor, genesis, trusted state, checkpoint and fork proof.
+pub fn trust_documents(bytes: &[u8]) {
+    with_raw_and_canonical(bytes, |bytes| {
+        assert_exact_round_trip("anchor", bytes, Anchor::parse(bytes), Anchor::to_bytes);
+        assert_exact_round_trip("genesis", bytes, Genesis::parse(bytes), Genesis::to_bytes);
+        assert_exact_round_trip("trusted", bytes, Trusted::parse(bytes), Trusted::to_bytes);
+        if let Some(checkpoint) =
+            assert_exact_round_trip("checkpoint", bytes, Checkpoint::parse(bytes), Checkpoint::to_bytes)
+        {
             let _trusted = Trusted::from_checkpoint(&checkpoint);
         }
-        if let Some(fork) = same("fork", bytes, Fork::parse(bytes), Fork::to_bytes) {
+        if let Some(fork) = assert_exact_round_trip("fork", bytes, Fork::parse(bytes), Fork::to_bytes) {
             let _verdict = fork.verify();
         }
     });
 }
 
-/// Evidence: nothing is believed that was not read.
+/// Checks that evidence is never accepted unless it parses.
 pub fn evidence(bytes: &[u8]) {
-    let anchors = &World::get().anchors;
-    both_forms(bytes, |bytes| {
+    let anchors = &FuzzFixture::get().anchors;
+    with_raw_and_canonical(bytes, |bytes| {
         let read = Evidence::parse(bytes);
         let is_read = read.is_ok();
         let written = |evidence: &Evidence| evidence.to_bytes().unwrap_or_default();
-        same("evidence", bytes, read, written);
+        assert_exact_round_trip("evidence", bytes, read, written);
         for anchor in anchors {
             let report = ledger::verify(bytes, &Trust::Expect(anchor.clone()), None);
-            let believed = matches!(report.verdict(), Verdict::Accepted | Verdict::Consistent);
-            assert!(is_read || !believed, "believed, and not read");
+            let accepted = matches!(report.verdict(), Verdict::Accepted | Verdict::Consistent);
+            assert!(is_read || !accepted, "accepted although it does not parse");
         }
     });
 }
 
-/// A sealed document: whoever reads it reads what was sealed, or nothing.
+/// Checks that a sealed document opens to its original content or not at all.
 pub fn sealed(bytes: &[u8]) {
-    let world = World::get();
-    let secret = RecipientSecret::from_bytes(&world.reader).unwrap();
+    let fixture = FuzzFixture::get();
+    let secret = RecipientSecret::from_bytes(&fixture.reader).unwrap();
     if let Ok(content) = open(bytes, &secret) {
         assert!(
-            world.sealed.iter().any(|(_, sealed)| sealed == &content[..]),
-            "opened, and nobody sealed it"
+            fixture.sealed.iter().any(|(_, sealed)| sealed == &content[..]),
+            "opened to content that was never sealed"
         );
     }
 }

@@ -1,45 +1,45 @@
-//! What a person is given as a file, or as text.
+//! Fuzz targets for files and text that users receive: invitations, contact cards, labels and imports.
 
-use super::stable;
-use super::world::World;
-use app::foreign::{self, Imported};
+use super::assert_stable_round_trip;
+use super::world::FuzzFixture;
+use app::foreign::{self, ParsedImport};
 use node::Invitation;
 use std::io::{Cursor, Write as _};
 use systems::Payload;
 use zip::CompressionMethod;
 use zip::write::SimpleFileOptions;
 
-/// What lets somebody into a network, or introduces a desktop.
+/// Parses an invitation and a contact card.
 pub fn invitation(bytes: &[u8]) {
-    let invitation = stable("invitation", bytes, Invitation::parse, |invitation| {
+    let invitation = assert_stable_round_trip("invitation", bytes, Invitation::parse, |invitation| {
         invitation.to_text().into_bytes()
     });
     if let Some(invitation) = invitation {
         let _trusted = invitation.trusted();
     }
     let card = |bytes: &[u8]| foreign::card(std::str::from_utf8(bytes).unwrap_or_default());
-    stable("card", bytes, card, |card| card.clone().into_bytes());
+    assert_stable_round_trip("card", bytes, card, |card| card.clone().into_bytes());
 }
 
-/// What a scanner sends.
+/// Parses a scanned label.
 pub fn label(bytes: &[u8]) {
     for (ai, value) in foreign::label(&String::from_utf8_lossy(bytes)).unwrap_or_default() {
         assert!((2..=4).contains(&ai.len()) && !value.is_empty(), "({ai}){value}");
     }
 }
 
-/// A file to import, of whatever kind.
+/// Imports a file of any format.
 pub fn sheet(bytes: &[u8]) {
-    import(bytes);
+    check_import(bytes);
 }
 
-/// The rows of a spreadsheet: its other parts are good, and nothing is packed, so that every byte counts.
+/// Imports spreadsheet rows inside an otherwise valid, uncompressed workbook, so that every input byte matters.
 pub fn workbook(rows: &[u8]) {
-    import(&packed(rows));
+    check_import(&build_workbook(rows));
 }
 
 /// A workbook of one sheet with these XML rows.
-pub(super) fn packed(rows: &[u8]) -> Vec<u8> {
+pub(super) fn build_workbook(rows: &[u8]) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
     let office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -72,9 +72,14 @@ pub(super) fn packed(rows: &[u8]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-/// Every row is good or named as bad, and a good one says something that reads back.
-fn import(bytes: &[u8]) {
-    let Ok(Imported { lines, good, bad }) = foreign::import(bytes, World::get().party) else {
+/// Checks that every row is accepted or reported, and that each accepted payload round-trips.
+fn check_import(bytes: &[u8]) {
+    let Ok(ParsedImport {
+        lines,
+        valid: good,
+        errors: bad,
+    }) = foreign::import(bytes, FuzzFixture::get().party)
+    else {
         return;
     };
     assert!(good.len() <= lines, "{} good of {lines}", good.len());
@@ -88,7 +93,7 @@ fn import(bytes: &[u8]) {
         let again = Payload::parse(&payload.kind(), &body);
         assert!(
             again.as_ref() == Ok(&payload),
-            "what an import says is not read: {again:?}"
+            "an imported payload does not parse: {again:?}"
         );
     }
 }

@@ -1,26 +1,26 @@
-//! What comes over the network.
+//! Fuzz targets for network messages.
 
-use super::world::{LISTENER, World};
-use super::{both_forms, stable};
+use super::world::{FuzzFixture, LISTENER};
+use super::{assert_stable_round_trip, with_raw_and_canonical};
 use crate::stepped;
 use bytes::Bytes;
-use consensus::{Effect, Engine, Input, Message, Patience, Timer};
+use consensus::{Effect, Engine, Input, Message, Timeouts, Timer};
 use ledger::Header;
 use ledger::light::page::{self, Follower, HeadersAsked, HeadersTold, Page, PageAsked};
-use node::heard::{Exchanged, PieceAsked, records};
+use node::heard::{ChunkRequest, ExchangeMessage, records};
 use node::net::{decode_frames, encode_frames};
-use node::stepped::{SAID_BYTES, Said};
+use node::stepped::{MAX_MESSAGE_BYTES, PeerMessage};
 use rand::SeedableRng as _;
 use rand::rngs::StdRng;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Several messages in one body.
+/// Decodes several frames from one body.
 pub fn frames(bytes: &[u8]) {
     let body = Bytes::copy_from_slice(bytes);
-    for greatest in [64, SAID_BYTES] {
-        if let Ok(frames) = decode_frames(&body, greatest) {
-            assert!(frames.iter().all(|frame| (1..=greatest).contains(&frame.len())));
+    for max_len in [64, MAX_MESSAGE_BYTES] {
+        if let Ok(frames) = decode_frames(&body, max_len) {
+            assert!(frames.iter().all(|frame| (1..=max_len).contains(&frame.len())));
             assert!(
                 encode_frames(frames.iter()) == body,
                 "written otherwise than it was read"
@@ -29,18 +29,18 @@ pub fn frames(bytes: &[u8]) {
     }
 }
 
-/// What validators say, and the records that authors bring.
-pub fn said(bytes: &[u8]) {
-    stable("said", bytes, Said::parse, Said::to_bytes);
+/// Parses validators' messages and submitted records.
+pub fn peer_message(bytes: &[u8]) {
+    assert_stable_round_trip("said", bytes, PeerMessage::parse, PeerMessage::to_bytes);
     let _read = records(bytes);
 }
 
-/// An engine that is one of four hears what the others may have said, a line each; an empty line is time that passes.
+/// Feeds one engine of four with a message per line; an empty line fires a timer.
 pub fn consensus(bytes: &[u8]) {
-    let world = World::get();
-    let (set, network) = (world.genesis.validators(), world.genesis.network());
+    let fixture = FuzzFixture::get();
+    let (set, network) = (fixture.genesis.validators(), fixture.genesis.network());
     let key = Arc::new(stepped::vote_key(LISTENER));
-    let mut engine = Engine::new(network, key, set.clone(), Patience::default());
+    let mut engine = Engine::new(network, key, set.clone(), Timeouts::default());
     let mut timers: Vec<Timer> = Vec::new();
     let mut next = VecDeque::from([Input::Start {
         height: 1,
@@ -48,82 +48,86 @@ pub fn consensus(bytes: &[u8]) {
         log: Vec::new(),
     }]);
     let lines = bytes.split(|byte| *byte == b'\n').take(64);
-    // Each line is heard when the next one comes, the last one too.
+    // A line is processed on the next iteration, so append one more for the last.
     for line in lines.chain([&[][..]]) {
         while let Some(input) = next.pop_front() {
             for effect in engine.step(input) {
-                next.extend(carried_out(effect, &mut timers, world));
+                next.extend(execute_effect(effect, &mut timers, fixture));
             }
         }
         if line.is_empty() {
             timers.sort_unstable();
             next.extend(timers.pop().map(Input::Elapsed));
-        } else if let Some(message) = message(line) {
-            next.push_back(Input::Heard(message));
+        } else if let Some(message) = parse_consensus_message(line) {
+            next.push_back(Input::Received(message));
         }
     }
 }
 
-fn message(line: &[u8]) -> Option<Message> {
+fn parse_consensus_message(line: &[u8]) -> Option<Message> {
     let read = |bytes: &[u8]| serde_json::from_slice::<Message>(bytes);
     let write = |message: &Message| serde_json::to_vec(message).unwrap();
-    stable("message", line, read, write)
+    assert_stable_round_trip("message", line, read, write)
 }
 
-/// What follows from what the engine wants; what it says of others must be true.
-fn carried_out(effect: Effect, timers: &mut Vec<Timer>, world: &World) -> Option<Input> {
+/// Executes an effect and returns the resulting input. Offence proofs and certificates must verify.
+fn execute_effect(effect: Effect, timers: &mut Vec<Timer>, fixture: &FuzzFixture) -> Option<Input> {
     match effect {
         Effect::Build { round, .. } => {
             return Some(Input::Built {
                 round,
-                header: world.header.clone(),
+                header: fixture.header.clone(),
             });
         }
-        Effect::Check(check) => {
-            let good = check.header == world.header;
-            return Some(Input::Checked { check, good });
+        Effect::Validate(check) => {
+            let good = check.header == fixture.header;
+            return Some(Input::Validated { check, valid: good });
         }
         Effect::Schedule(timer, _) => timers.push(timer),
         Effect::Cancel(timer) => timers.retain(|other| *other != timer),
         Effect::CancelAll => timers.clear(),
         Effect::Offence(proof) => {
-            let verdict = proof.verify(&world.genesis.network());
+            let verdict = proof.verify(&fixture.genesis.network());
             assert!(
                 verdict.is_ok(),
-                "says that somebody voted twice who did not: {verdict:?}"
+                "reports a double vote that does not verify: {verdict:?}"
             );
         }
         Effect::Commit { header, certificate } => {
-            let verdict = certificate.verify(&header, world.genesis.validators());
+            let verdict = certificate.verify(&header, fixture.genesis.validators());
             assert!(verdict.is_ok(), "decides without a certificate: {verdict:?}");
         }
-        Effect::Broken(what) => panic!("the engine broke: {what}"),
-        Effect::Save(_) | Effect::Send(_) | Effect::Spread(_) | Effect::Ahead(_) => {}
+        Effect::Halted(reason) => panic!("the engine broke: {reason}"),
+        Effect::Save(_) | Effect::Send(_) | Effect::RestreamRecords(_) | Effect::PeerAhead(_) => {}
     }
     None
 }
 
-/// What a light node asks and is told about headers.
+/// Parses and applies light-client header requests and responses.
 pub fn headers(bytes: &[u8]) {
-    let world = World::get();
-    let asked = |bytes: &[u8]| serde_json::from_slice::<HeadersAsked>(bytes);
-    stable("question", bytes, asked, |asked| serde_json::to_vec(asked).unwrap());
-    both_forms(bytes, |bytes| {
+    let fixture = FuzzFixture::get();
+    let request = |bytes: &[u8]| serde_json::from_slice::<HeadersAsked>(bytes);
+    assert_stable_round_trip("question", bytes, request, |request| {
+        serde_json::to_vec(request).unwrap()
+    });
+    with_raw_and_canonical(bytes, |bytes| {
         let read = |bytes: &[u8]| serde_json::from_slice::<HeadersTold>(bytes);
-        let Some(told) = stable("answer", bytes, read, |told| serde_json::to_vec(told).unwrap()) else {
+        let Some(response) =
+            assert_stable_round_trip("answer", bytes, read, |response| serde_json::to_vec(response).unwrap())
+        else {
             return;
         };
-        let mut trusted = world.begun.clone();
-        if let Some(rival) = &told.rival {
-            let _why = world.trusted.refuse(rival);
+        let mut trusted = fixture.trusted_genesis.clone();
+        if let Some(rival) = &response.rival {
+            let _why = fixture.trusted.refuse(rival);
         }
-        for change in &told.changes {
-            if let Ok(next) = trusted.change(change, world.now) {
+        for change in &response.changes {
+            if let Ok(next) = trusted.change(change, fixture.now) {
                 trusted = next;
             }
         }
-        if let Some(head) = &told.head
-            && let Ok(next) = trusted.advance(&head.header, &head.commit, world.now)
+        if let Some(head) = &response.head
+            && let Ok(next) = trusted.advance(&head.header, &head.commit, fixture.now)
         {
             assert!(
                 next.header().map(Header::id) == Some(head.commit.block),
@@ -134,13 +138,15 @@ pub fn headers(bytes: &[u8]) {
     });
 }
 
-/// What a light node asks and is told about subjects.
+/// Parses and verifies light-client page requests and responses.
 pub fn page(bytes: &[u8]) {
-    let world = World::get();
-    let asked = |bytes: &[u8]| serde_json::from_slice::<PageAsked>(bytes);
-    stable("question", bytes, asked, |asked| serde_json::to_vec(asked).unwrap());
-    both_forms(bytes, |bytes| {
-        let Some(page) = stable("page", bytes, Page::parse, |page| page.to_bytes().unwrap()) else {
+    let fixture = FuzzFixture::get();
+    let request = |bytes: &[u8]| serde_json::from_slice::<PageAsked>(bytes);
+    assert_stable_round_trip("question", bytes, request, |request| {
+        serde_json::to_vec(request).unwrap()
+    });
+    with_raw_and_canonical(bytes, |bytes| {
+        let Some(page) = assert_stable_round_trip("page", bytes, Page::parse, |page| page.to_bytes().unwrap()) else {
             return;
         };
         let followers = page.subjects.iter().map(|shown| Follower {
@@ -149,27 +155,27 @@ pub fn page(bytes: &[u8]) {
         });
         let followers: Vec<Follower> = followers.collect();
         let mut random = StdRng::from_seed([7; 32]);
-        if let Ok(taken) = page::verify(&page, &world.trusted, &followers, &mut random) {
-            let shown = taken.iter().flat_map(|taken| &taken.records);
+        if let Ok(updates) = page::verify(&page, &fixture.trusted, &followers, &mut random) {
+            let shown = updates.iter().flat_map(|updates| &updates.records);
             assert!(
-                shown.copied().all(|at| world.stands(&page.records[at].record)),
-                "believes a record that is in no block"
+                shown.copied().all(|at| fixture.is_committed(&page.records[at].record)),
+                "accepts a record that is in no block"
             );
         }
     });
 }
 
-/// What desktops say to each other.
+/// Parses a direct exchange message between desktops.
 pub fn exchange(bytes: &[u8]) {
-    both_forms(bytes, |bytes| {
-        stable("exchange", bytes, Exchanged::parse, |message| {
+    with_raw_and_canonical(bytes, |bytes| {
+        assert_stable_round_trip("exchange", bytes, ExchangeMessage::parse, |message| {
             message.to_bytes().unwrap()
         });
     });
 }
 
-/// Which piece of a document is asked for.
+/// Parses a request for a document chunk.
 pub fn piece(bytes: &[u8]) {
-    let read = |bytes: &[u8]| PieceAsked::parse(std::str::from_utf8(bytes).map_err(|_| "text")?);
-    stable("piece", bytes, read, |piece| piece.to_query().into_bytes());
+    let read = |bytes: &[u8]| ChunkRequest::parse(std::str::from_utf8(bytes).map_err(|_| "text")?);
+    assert_stable_round_trip("piece", bytes, read, |piece| piece.to_query().into_bytes());
 }

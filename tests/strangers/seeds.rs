@@ -1,34 +1,34 @@
-//! What each reader is given to begin with: the frozen vectors, and what a small alliance really said.
+//! Seed corpora of the fuzz targets, from the frozen test vectors and the traffic of a small alliance.
 
-use super::world::{World, vector};
+use super::world::{FuzzFixture, vector};
 use app::foreign;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use ledger::{Checkpoint, PublicKey, Record};
-use node::heard::{Exchanged, PieceAsked};
-use node::net::{PIECE, encode_frames};
-use node::stepped::Said;
-use node::{Invitation, Seat};
+use node::heard::{ChunkRequest, ExchangeMessage};
+use node::net::{MAX_CHUNK_BYTES, encode_frames};
+use node::stepped::PeerMessage;
+use node::{Invitation, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Real and frozen inputs of a target.
+/// Returns a target's seed inputs.
 ///
 /// # Panics
-/// There is no target of this name.
+/// If there is no target of this name.
 #[must_use]
-pub fn of(target: &str) -> Vec<Vec<u8>> {
+pub fn for_target(target: &str) -> Vec<Vec<u8>> {
     match target {
         "canonical" => canonical(),
         "record" => records().iter().map(|record| record.bytes().to_vec()).collect(),
         "block" => blocks(),
         "certificate" => certificates(),
-        "paper" => papers(),
+        "paper" => trust_documents(),
         "evidence" => evidence(),
         "sealed" => sealed(),
         "frames" => frames(),
-        "said" => said(),
+        "said" => peer_messages(),
         "consensus" => consensus(),
         "headers" => headers(),
         "page" => pages(),
@@ -42,22 +42,22 @@ pub fn of(target: &str) -> Vec<Vec<u8>> {
     }
 }
 
-/// Words that stand in the seeds of a target: names of members above all.
+/// Returns a fuzzer dictionary of the most frequent tokens in a target's seeds, mostly member names.
 #[must_use]
-pub fn words(target: &str) -> Vec<String> {
+pub fn dictionary(target: &str) -> Vec<String> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for seed in of(target) {
+    for seed in for_target(target) {
         for word in String::from_utf8_lossy(&seed).split(['"', '&', '=', ';', ',', '<', '>', '\n']) {
-            // The fuzzer gives up on a dictionary in which anything else stands.
+            // The fuzzer rejects a dictionary with any other characters.
             let printed = word.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'\\');
             if (2..=40).contains(&word.len()) && printed {
                 *counts.entry(word.to_owned()).or_default() += 1;
             }
         }
     }
-    let mut words: Vec<(String, usize)> = counts.into_iter().collect();
-    words.sort_by(|one, other| other.1.cmp(&one.1).then_with(|| one.0.cmp(&other.0)));
-    words.into_iter().take(400).map(|(word, _)| word).collect()
+    let mut tokens: Vec<(String, usize)> = counts.into_iter().collect();
+    tokens.sort_by(|one, other| other.1.cmp(&one.1).then_with(|| one.0.cmp(&other.0)));
+    tokens.into_iter().take(400).map(|(word, _)| word).collect()
 }
 
 fn json_vector(name: &str) -> Value {
@@ -69,7 +69,7 @@ fn bytes_of(value: &Value) -> Vec<u8> {
         .unwrap_or_else(|_| serde_json::to_vec(value).unwrap())
 }
 
-/// Every value at these pointers, canonically.
+/// Returns the canonical bytes of every value at these pointers.
 fn values<'a>(of: &'a Value, list: &'a str, member: &'a str) -> impl Iterator<Item = Vec<u8>> + 'a {
     let rows = of.pointer(list).and_then(Value::as_array).into_iter().flatten();
     rows.filter_map(move |row| row.pointer(member))
@@ -97,10 +97,10 @@ fn canonical() -> Vec<Vec<u8>> {
     seeds
 }
 
-/// One of each kind.
+/// One record of each kind.
 fn records() -> Vec<Record> {
     let mut kinds = BTreeMap::new();
-    let all = World::get().blocks.iter().flat_map(|block| &block.records);
+    let all = FuzzFixture::get().blocks.iter().flat_map(|block| &block.records);
     for record in all {
         kinds
             .entry(record.kind().as_str().to_owned())
@@ -116,17 +116,17 @@ fn records() -> Vec<Record> {
 }
 
 fn blocks() -> Vec<Vec<u8>> {
-    let world = World::get();
-    let mut seeds = vec![world.header.to_bytes()];
-    seeds.extend(world.told.changes.iter().map(ledger::SetChange::to_bytes));
+    let fixture = FuzzFixture::get();
+    let mut seeds = vec![fixture.header.to_bytes()];
+    seeds.extend(fixture.headers_response.changes.iter().map(ledger::SetChange::to_bytes));
     seeds.extend(values(&json_vector("light.json"), "/changes", ""));
     seeds
 }
 
 fn certificates() -> Vec<Vec<u8>> {
-    let world = World::get();
+    let fixture = FuzzFixture::get();
     let votes = json_vector("votes.json");
-    let mut seeds: Vec<Vec<u8>> = world
+    let mut seeds: Vec<Vec<u8>> = fixture
         .blocks
         .iter()
         .take(2)
@@ -139,13 +139,13 @@ fn certificates() -> Vec<Vec<u8>> {
     seeds
 }
 
-fn papers() -> Vec<Vec<u8>> {
-    let world = World::get();
+fn trust_documents() -> Vec<Vec<u8>> {
+    let fixture = FuzzFixture::get();
     let mut seeds = vec![
         vector("anchor.json"),
-        world.genesis.to_bytes(),
-        world.begun.to_bytes(),
-        world.trusted.to_bytes(),
+        fixture.genesis.to_bytes(),
+        fixture.trusted_genesis.to_bytes(),
+        fixture.trusted.to_bytes(),
     ];
     seeds.extend(values(&json_vector("light.json"), "/cases", "/checkpoint").take(3));
     seeds.extend(checkpoint().map(|checkpoint| checkpoint.to_bytes()));
@@ -167,19 +167,19 @@ fn evidence() -> Vec<Vec<u8>> {
     ];
     let mut seeds: Vec<Vec<u8>> = files.into_iter().map(vector).collect();
     for file in ["evidence-lies.json", "evidence-sets.json"] {
-        let lies = json_vector(file);
-        let texts = lies["lies"]
+        let forgeries = json_vector(file);
+        let texts = forgeries["lies"]
             .as_array()
             .unwrap()
             .iter()
-            .filter_map(|lie| lie["text"].as_str());
+            .filter_map(|forgery| forgery["text"].as_str());
         seeds.extend(texts.map(|text| text.as_bytes().to_vec()));
     }
     seeds
 }
 
 fn sealed() -> Vec<Vec<u8>> {
-    let mut seeds: Vec<Vec<u8>> = World::get()
+    let mut seeds: Vec<Vec<u8>> = FuzzFixture::get()
         .sealed
         .iter()
         .map(|(document, _)| document.clone())
@@ -189,8 +189,8 @@ fn sealed() -> Vec<Vec<u8>> {
 }
 
 fn frames() -> Vec<Vec<u8>> {
-    let said = said();
-    let bodies: Vec<Bytes> = said.iter().map(|said| Bytes::from(said.clone())).collect();
+    let messages = peer_messages();
+    let bodies: Vec<Bytes> = messages.iter().map(|messages| Bytes::from(messages.clone())).collect();
     let whole = |some: &[Bytes]| encode_frames(some.iter()).to_vec();
     vec![
         whole(&bodies[..1]),
@@ -200,19 +200,19 @@ fn frames() -> Vec<Vec<u8>> {
     ]
 }
 
-/// The first few of each tag.
-fn said() -> Vec<Vec<u8>> {
-    let world = World::get();
+/// The first few messages of each tag.
+fn peer_messages() -> Vec<Vec<u8>> {
+    let fixture = FuzzFixture::get();
     let mut tags: BTreeMap<u8, Vec<Vec<u8>>> = BTreeMap::new();
-    let asked = [
-        Said::WantBlocks(1),
-        Said::Height(4),
-        Said::Want(vec![world.header.id(), world.header.previous]),
-        Said::Records(world.blocks[0].records.clone()),
-        Said::Block(Box::new(world.blocks[0].clone())),
+    let requests = [
+        PeerMessage::GetBlocks(1),
+        PeerMessage::Height(4),
+        PeerMessage::GetRecords(vec![fixture.header.id(), fixture.header.previous]),
+        PeerMessage::Records(fixture.blocks[0].records.clone()),
+        PeerMessage::Block(Box::new(fixture.blocks[0].clone())),
     ];
-    for said in world.heard.iter().chain(&asked) {
-        let bytes = said.to_bytes();
+    for message in fixture.messages.iter().chain(&requests) {
+        let bytes = message.to_bytes();
         let some = tags.entry(bytes[0]).or_default();
         if some.len() < 6 && bytes.len() < 64 << 10 {
             some.push(bytes);
@@ -221,13 +221,13 @@ fn said() -> Vec<Vec<u8>> {
     tags.into_values().flatten().collect()
 }
 
-/// What was said of the first height: all of it, and each message by itself.
+/// The consensus messages of the first height, together and individually.
 fn consensus() -> Vec<Vec<u8>> {
-    let heard = World::get().heard.iter().filter_map(|said| match said {
-        Said::Engine(message) if message.height() == 1 => Some(serde_json::to_vec(message).unwrap()),
+    let messages = FuzzFixture::get().messages.iter().filter_map(|said| match said {
+        PeerMessage::Engine(message) if message.height() == 1 => Some(serde_json::to_vec(message).unwrap()),
         _ => None,
     });
-    let lines: Vec<Vec<u8>> = heard.collect();
+    let lines: Vec<Vec<u8>> = messages.collect();
     let mut seeds = vec![
         lines.join(&b'\n'),
         [&lines.join(&b'\n')[..], b"\n\n\n\n\n\n"].concat(),
@@ -238,31 +238,30 @@ fn consensus() -> Vec<Vec<u8>> {
 }
 
 fn headers() -> Vec<Vec<u8>> {
-    let world = World::get();
+    let fixture = FuzzFixture::get();
     let mut seeds = vec![
-        serde_json::to_vec(&world.told).unwrap(),
+        serde_json::to_vec(&fixture.headers_response).unwrap(),
         br#"{"from":0,"known":null}"#.to_vec(),
     ];
-    let rival =
-        json!({"changes": [], "head": null, "rival": {"commit": world.blocks[0].certificate, "header": world.header}});
+    let rival = json!({"changes": [], "head": null, "rival": {"commit": fixture.blocks[0].certificate, "header": fixture.header}});
     seeds.push(serde_json::to_vec(&rival).unwrap());
     seeds
 }
 
 fn pages() -> Vec<Vec<u8>> {
-    let pages = World::get().pages.iter();
-    let both = pages.flat_map(|(asked, page)| [serde_json::to_vec(asked).unwrap(), page.to_bytes().unwrap()]);
+    let pages = FuzzFixture::get().pages.iter();
+    let both = pages.flat_map(|(request, page)| [serde_json::to_vec(request).unwrap(), page.to_bytes().unwrap()]);
     both.filter(|bytes| bytes.len() < 48 << 10).take(40).collect()
 }
 
 fn exchange() -> Vec<Vec<u8>> {
     let records = records();
-    let some = Exchanged {
+    let some = ExchangeMessage {
         have: records.iter().take(3).map(Record::id).collect(),
         records: records.into_iter().take(4).collect(),
         wanted: vec![ledger::Subject::validators()],
         evidence: vec![vector("evidence-absent.json")],
-        ..Exchanged::default()
+        ..ExchangeMessage::default()
     };
     let mut whole: Value = serde_json::from_slice(&some.to_bytes().unwrap()).unwrap();
     let id = whole["have"][0].clone();
@@ -272,22 +271,26 @@ fn exchange() -> Vec<Vec<u8>> {
     whole["openings"] = values(&json_vector("evidence-good.json"), "/openings", "")
         .map(|bytes| serde_json::from_slice::<Value>(&bytes).unwrap())
         .collect();
-    // A word longer than is kept, half of it letters of two bytes, and nothing beside it: what the fuzzer changes is mostly this word.
+    // A lone over-long string, half of it two-byte characters, so that most mutations hit its truncation.
     let word = ["x".repeat(100), "ü".repeat(101)].concat();
-    let mut wordy: Value = serde_json::from_slice(&Exchanged::default().to_bytes().unwrap()).unwrap();
-    wordy["not_kept"] = json!([{"against": [], "field": "turn", "id": id, "rule": word, "values": {}}]);
+    let mut long_string: Value = serde_json::from_slice(&ExchangeMessage::default().to_bytes().unwrap()).unwrap();
+    long_string["not_kept"] = json!([{"against": [], "field": "turn", "id": id, "rule": word, "values": {}}]);
     vec![
-        Exchanged::default().to_bytes().unwrap(),
+        ExchangeMessage::default().to_bytes().unwrap(),
         some.to_bytes().unwrap(),
         serde_json::to_vec(&whole).unwrap(),
-        serde_json::to_vec(&wordy).unwrap(),
+        serde_json::to_vec(&long_string).unwrap(),
     ]
 }
 
 fn pieces() -> Vec<Vec<u8>> {
-    let hash = World::get().header.id();
-    let asked = [(0, PIECE), (PIECE, 1), (u64::MAX, 1)].map(|(offset, length)| PieceAsked { hash, offset, length });
-    asked.iter().map(|asked| asked.to_query().into_bytes()).collect()
+    let hash = FuzzFixture::get().header.id();
+    let request = [(0, MAX_CHUNK_BYTES), (MAX_CHUNK_BYTES, 1), (u64::MAX, 1)].map(|(offset, length)| ChunkRequest {
+        hash,
+        offset,
+        length,
+    });
+    request.iter().map(|request| request.to_query().into_bytes()).collect()
 }
 
 fn labels() -> Vec<Vec<u8>> {
@@ -301,11 +304,11 @@ fn labels() -> Vec<Vec<u8>> {
 }
 
 fn invitations() -> Vec<Vec<u8>> {
-    let world = World::get();
-    let validators = world.genesis.validators().validators().iter();
-    let seat = |(at, validator): (usize, &ledger::Validator)| {
+    let fixture = FuzzFixture::get();
+    let validators = fixture.genesis.validators().validators().iter();
+    let descriptor = |(at, validator): (usize, &ledger::Validator)| {
         let address = format!("validator-{at}.example:7400").parse().unwrap();
-        Seat::new(
+        ValidatorDescriptor::new(
             format!("Validator {at}"),
             validator.party,
             validator.key,
@@ -313,14 +316,17 @@ fn invitations() -> Vec<Vec<u8>> {
             vec![address],
         )
     };
-    let mut invitation = Invitation::new(world.genesis.clone(), validators.enumerate().map(seat).collect());
+    let mut invitation = Invitation::new(
+        fixture.genesis.clone(),
+        validators.enumerate().map(descriptor).collect(),
+    );
     let mut seeds = vec![invitation.to_text().into_bytes()];
     invitation.checkpoint = checkpoint();
     seeds.push(invitation.to_text().into_bytes());
-    let node: PublicKey = world.genesis.validators().validators()[0].key;
+    let node: PublicKey = fixture.genesis.validators().validators()[0].key;
     let card = json!({"addresses": ["127.0.0.1:7400"], "form": "sealroad-desk.1", "name": {"en": "Jilin Home Textiles"},
-        "network": world.genesis.network(), "node": node, "party": world.party, "reading": world.header.id()});
-    seeds.push(format!("{}{}", foreign::CARD, URL_SAFE_NO_PAD.encode(card.to_string())).into_bytes());
+        "network": fixture.genesis.network(), "node": node, "party": fixture.party, "reading": fixture.header.id()});
+    seeds.push(format!("{}{}", foreign::CARD_PREFIX, URL_SAFE_NO_PAD.encode(card.to_string())).into_bytes());
     seeds
 }
 
@@ -349,7 +355,7 @@ fn sheets() -> Vec<Vec<u8>> {
         include_bytes!("../fixtures/import/files/layout.xls").to_vec(),
         include_bytes!("../fixtures/import/files/layout.ods").to_vec(),
         serde_json::to_vec(&document).unwrap(),
-        super::files::packed(ROWS.as_bytes()),
+        super::files::build_workbook(ROWS.as_bytes()),
     ]
 }
 

@@ -1,97 +1,98 @@
-//! A small alliance that really agreed on something: what the readers are held against, and where real messages come from.
+//! A fixture from a real run of a small alliance. It provides the fuzz targets' reference state and their seed
+//! messages.
 
-use crate::stepped::{self, Alliance, Seen, VALIDATORS};
+use crate::stepped::{self, Alliance, SimEvent, VALIDATORS};
 use ledger::light::page::{HeadersAsked, HeadersTold, Known, Page, PageAsked};
 use ledger::{Anchor, Genesis, Hash, Header, Party, Record, Subject, Time, Trusted};
 use node::DataFolder;
-use node::stepped::{Decided, Driver, Parts, Patience, Said};
+use node::stepped::{DecidedBlock, Driver, DriverConfig, PeerMessage, Timeouts};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-/// Which validator listens, where one does.
+/// The validator that receives the fuzzed messages.
 pub const LISTENER: usize = VALIDATORS - 1;
 
-/// What was said and decided.
-pub struct World {
-    /// Of the alliance.
+/// The messages and blocks of the run.
+pub struct FuzzFixture {
+    /// The alliance's genesis.
     pub genesis: Genesis,
-    /// Of its first block.
+    /// The first block's header.
     pub header: Header,
-    /// What a newcomer trusts.
-    pub begun: Trusted,
-    /// The newest header.
+    /// The trusted state at genesis.
+    pub trusted_genesis: Trusted,
+    /// The trusted state at the newest header.
     pub trusted: Trusted,
-    /// When that is.
+    /// The time of the newest header.
     pub now: Time,
     /// Anchors of this alliance and of the networks of the vectors.
     pub anchors: Vec<Anchor>,
-    /// What the others said to the one that listens, in their order.
-    pub heard: Vec<Said>,
+    /// The messages that the other validators sent, in order.
+    pub messages: Vec<PeerMessage>,
     /// All blocks.
-    pub blocks: Vec<Decided>,
-    /// The way from the beginning to the newest header.
-    pub told: HeadersTold,
-    /// A page about each of some subjects.
+    pub blocks: Vec<DecidedBlock>,
+    /// The header response from genesis to the newest header.
+    pub headers_response: HeadersTold,
+    /// A request and its page for each of some subjects.
     pub pages: Vec<(PageAsked, Page)>,
-    /// A firm.
+    /// A company.
     pub party: Party,
-    /// The secret of a reader of sealed documents.
+    /// The secret key of a recipient of sealed documents.
     pub reader: [u8; 32],
-    /// Sealed documents, and what is in them.
+    /// Sealed documents with their plaintexts.
     pub sealed: Vec<(Vec<u8>, Vec<u8>)>,
-    standing: BTreeSet<Hash>,
+    committed: BTreeSet<Hash>,
 }
 
-impl World {
-    /// The same one every time; made when it is first asked for.
+impl FuzzFixture {
+    /// Returns the shared fixture, building it on first use.
     pub fn get() -> &'static Self {
-        static WORLD: OnceLock<World> = OnceLock::new();
-        WORLD.get_or_init(make)
+        static FIXTURE: OnceLock<FuzzFixture> = OnceLock::new();
+        FIXTURE.get_or_init(build)
     }
 
     /// Whether a record is in a block.
     #[must_use]
-    pub fn stands(&self, record: &Record) -> bool {
-        self.standing.contains(&record.id())
+    pub fn is_committed(&self, record: &Record) -> bool {
+        self.committed.contains(&record.id())
     }
 }
 
-/// A file of `docs/vectors`.
+/// Reads a file of `docs/vectors`.
 #[must_use]
 pub fn vector(name: &str) -> Vec<u8> {
     std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/vectors").join(name)).unwrap()
 }
 
-fn make() -> World {
+fn build() -> FuzzFixture {
     let scratch = Scratch::new();
     let genesis = stepped::genesis();
-    let heard = agree(&scratch.0, &genesis);
-    let mut driver = Driver::open(Parts {
+    let messages = run_alliance(&scratch.0, &genesis);
+    let mut driver = Driver::open(DriverConfig {
         folder: scratch.0.join(stepped::folder(0)),
-        vote: None,
+        vote_key: None,
         clock: Arc::new(node::SimulatedClock::new(genesis.created())),
-        probe: None,
-        patience: Patience::default(),
-        follows: true,
+        failpoint: None,
+        timeouts: Timeouts::default(),
+        follow_only: true,
     })
     .unwrap();
-    let blocks: Vec<Decided> = (1..=driver.height()).map(|height| block(&driver, height)).collect();
+    let blocks: Vec<DecidedBlock> = (1..=driver.height()).map(|height| block(&driver, height)).collect();
     let now = blocks.last().unwrap().header.time;
     let anchor = Anchor::of(genesis.clone());
-    let begun = Trusted::from_anchor(&anchor);
-    let told = driver.headers_for(&HeadersAsked { from: 0, known: None }).unwrap();
-    let mut trusted = begun.clone();
-    for change in &told.changes {
+    let trusted_genesis = Trusted::from_anchor(&anchor);
+    let headers_response = driver.headers_for(&HeadersAsked { from: 0, known: None }).unwrap();
+    let mut trusted = trusted_genesis.clone();
+    for change in &headers_response.changes {
         trusted = trusted.change(change, now).unwrap();
     }
-    if let Some(head) = &told.head {
+    if let Some(head) = &headers_response.head {
         trusted = trusted.advance(&head.header, &head.commit, now).unwrap();
     }
-    let standing = blocks.iter().flat_map(|block| &block.records).map(Record::id);
+    let committed = blocks.iter().flat_map(|block| &block.records).map(Record::id);
     let reader = [21; 32];
-    World {
+    FuzzFixture {
         header: blocks[0].header.clone(),
         anchors: vec![
             anchor,
@@ -101,71 +102,72 @@ fn make() -> World {
         pages: pages(&mut driver, &blocks),
         party: blocks[0].records[0].party().to_owned(),
         sealed: sealed(&reader),
-        standing: standing.collect(),
+        committed: committed.collect(),
         genesis,
-        begun,
+        trusted_genesis,
         trusted,
         now,
-        heard,
+        messages,
         blocks,
-        told,
+        headers_response,
         reader,
     }
 }
 
-/// Four validators found an alliance, agree on a shipment and change their weights; gives what one of them heard.
-fn agree(root: &Path, genesis: &Genesis) -> Vec<Said> {
+/// Four validators found an alliance, commit shipments and change their weights. Returns the messages sent by all but
+/// [`LISTENER`].
+fn run_alliance(root: &Path, genesis: &Genesis) -> Vec<PeerMessage> {
     for at in 0..VALIDATORS {
         let folder = DataFolder::open(root.join(stepped::folder(at))).unwrap();
         node::Node::prepare(&folder, genesis).unwrap();
     }
-    let heard = RefCell::new(Vec::new());
-    let mut alliance = Alliance::new(root, 0, |seen| match seen {
-        Seen::Says(by, said) if by != LISTENER => heard.borrow_mut().push(said.clone()),
-        Seen::Says(..) | Seen::Keeps { .. } => {}
+    let messages = RefCell::new(Vec::new());
+    let mut alliance = Alliance::new(root, 0, |event| match event {
+        SimEvent::MessageSent(by, message) if by != LISTENER => messages.borrow_mut().push(message.clone()),
+        SimEvent::MessageSent(..) | SimEvent::BlockStored { .. } => {}
     });
     (0..VALIDATORS).for_each(|at| alliance.start(at));
     let mut traffic = stepped::traffic(genesis.network());
-    let mut batches = traffic.founding_alliance(VALIDATORS).unwrap();
+    let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
     batches.push(traffic.shipment(0).unwrap());
     let first = stepped::vote_key(0).public();
-    batches.extend(traffic.reweigh(VALIDATORS, &first, 2, 1).unwrap());
+    batches.extend(traffic.change_weight(VALIDATORS, &first, 2, 1).unwrap());
     batches.push(traffic.shipment(1).unwrap());
     for (number, batch) in batches.iter().enumerate() {
-        alliance.bring(number % VALIDATORS, batch);
-        alliance.until("a batch stands everywhere", |all| {
-            (0..VALIDATORS).all(|at| all.holds(at, batch.last().unwrap()))
+        alliance.submit(number % VALIDATORS, batch);
+        alliance.run_until("the batch is committed everywhere", |all| {
+            (0..VALIDATORS).all(|at| all.has_record(at, batch.last().unwrap()))
         });
     }
     alliance.stop();
     drop(alliance);
-    heard.into_inner()
+    messages.into_inner()
 }
 
-fn block(driver: &Driver, height: u64) -> Decided {
+fn block(driver: &Driver, height: u64) -> DecidedBlock {
     let stored = driver.block(height).unwrap().unwrap();
-    Decided {
+    DecidedBlock {
         header: stored.header,
         certificate: stored.certificate.unwrap(),
         records: driver.records(height).unwrap(),
     }
 }
 
-/// What a newcomer is told of each subject of a block, and of one that nobody wrote.
-fn pages(driver: &mut Driver, blocks: &[Decided]) -> Vec<(PageAsked, Page)> {
+/// Returns a new light node's page for some subjects of each block, and for an absent one.
+fn pages(driver: &mut Driver, blocks: &[DecidedBlock]) -> Vec<(PageAsked, Page)> {
     let subjects = blocks.iter().flat_map(|block| block.records.iter().take(2));
     let mut subjects: BTreeSet<Subject> = subjects.flat_map(|record| record.subjects().iter().cloned()).collect();
     subjects.insert(Subject::party(&Party::of(stepped::vote_key(LISTENER).public())));
-    let asked = subjects.into_iter().map(|subject| PageAsked {
+    let requests = subjects.into_iter().map(|subject| PageAsked {
         subjects: vec![Known { have: 0, subject }],
         ..PageAsked::default()
     });
-    asked
-        .filter_map(|asked| Some((asked.clone(), driver.page_for(&asked).unwrap()?)))
+    requests
+        .filter_map(|requests| Some((requests.clone(), driver.page_for(&requests).unwrap()?)))
         .collect()
 }
 
-/// The sealed document of the vectors, and two of this reader's.
+/// Seals two documents to this recipient.
 fn sealed(reader: &[u8; 32]) -> Vec<(Vec<u8>, Vec<u8>)> {
     use ledger::sealing::{RecipientSecret, seal};
     use rand::SeedableRng as _;
@@ -178,7 +180,7 @@ fn sealed(reader: &[u8; 32]) -> Vec<(Vec<u8>, Vec<u8>)> {
         .collect()
 }
 
-/// A folder that goes when it is no longer needed.
+/// A temporary folder, removed on drop.
 struct Scratch(PathBuf);
 
 impl Scratch {
@@ -192,6 +194,6 @@ impl Scratch {
 
 impl Drop for Scratch {
     fn drop(&mut self) {
-        let _left = std::fs::remove_dir_all(&self.0);
+        let _removed = std::fs::remove_dir_all(&self.0);
     }
 }

@@ -1,16 +1,16 @@
-//! Who may import whom.
+//! Lint rules for the allowed dependencies between crates, systems and UI layers.
 
 use super::{
     rust,
     tree::{Offence, Source, Tree},
 };
 
-/// A new edge between our crates is a decision (docs/decisions).
+/// A new dependency between our crates needs a decision record (docs/decisions).
 pub mod crate_edges {
     use super::super::tree::{Example, Offence, Tree};
 
-    /// Manifest, and the siblings it may name.
-    const MAY: &[(&str, &[&str])] = &[
+    /// Each manifest, with the workspace crates that it may depend on.
+    const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         ("src-tauri/ledger/Cargo.toml", &[]),
         ("src-tauri/systems/Cargo.toml", &["ledger"]),
         ("src-tauri/consensus/Cargo.toml", &["ledger"]),
@@ -21,7 +21,7 @@ pub mod crate_edges {
         ("tests/fuzz/Cargo.toml", &["sealroad-tests"]),
         ("Cargo.toml", &["app"]),
     ];
-    const OURS: &[&str] = &[
+    const WORKSPACE_CRATES: &[&str] = &[
         "ledger",
         "consensus",
         "systems",
@@ -43,7 +43,7 @@ pub mod crate_edges {
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         for source in tree.sources.iter().filter(|source| source.path.ends_with("Cargo.toml")) {
-            let Some((_, may)) = MAY.iter().find(|(path, _)| *path == source.path) else {
+            let Some((_, allowed)) = ALLOWED_DEPENDENCIES.iter().find(|(path, _)| *path == source.path) else {
                 found.push(source.offence(0, "a crate that the rule on edges does not know"));
                 continue;
             };
@@ -53,9 +53,10 @@ pub mod crate_edges {
                     section = line.trim_matches(['[', ']']);
                 }
                 let name = line.split(['.', '=', ' ']).next().unwrap_or_default();
-                let edge =
-                    section.ends_with("dependencies") && section != "workspace.dependencies" && OURS.contains(&name);
-                if edge && !may.contains(&name) {
+                let edge = section.ends_with("dependencies")
+                    && section != "workspace.dependencies"
+                    && WORKSPACE_CRATES.contains(&name);
+                if edge && !allowed.contains(&name) {
                     found.push(source.offence(number, format!("may not depend on {name}")));
                 }
             }
@@ -64,12 +65,12 @@ pub mod crate_edges {
     }
 }
 
-/// Only the shell speaks to Tauri.
+/// Only the shell uses Tauri.
 pub mod tauri_stays_in_the_shell {
     use super::super::tree::{Example, Offence, Tree};
 
     const SHELL: &[&str] = &["src-tauri/main.rs", "src-tauri/build.rs", "src-tauri/e2e/empty/main.rs"];
-    const DOOR: &str = "ui/src/api/tauri.ts";
+    const TRANSPORT_FILE: &str = "ui/src/api/tauri.ts";
     pub const BAD: Example = &[(
         "ui/src/app/Shell.tsx",
         "import { invoke } from '@tauri-apps/api/core';\n",
@@ -95,11 +96,11 @@ pub mod tauri_stays_in_the_shell {
             }
         }
         for source in tree.scripts().filter(|source| {
-            source.path.starts_with("ui/src/") && source.path != DOOR && !source.path.contains(".test.")
+            source.path.starts_with("ui/src/") && source.path != TRANSPORT_FILE && !source.path.contains(".test.")
         }) {
             for (number, specifier) in super::imports(source) {
                 if specifier.starts_with("@tauri-apps") {
-                    found.push(source.offence(number, format!("only {DOOR} imports {specifier}")));
+                    found.push(source.offence(number, format!("only {TRANSPORT_FILE} imports {specifier}")));
                 }
             }
         }
@@ -107,7 +108,7 @@ pub mod tauri_stays_in_the_shell {
     }
 }
 
-/// SQL is spoken in one place.
+/// Only `node` uses the database.
 pub mod database_stays_in_node {
     use super::super::tree::{Example, Offence, Tree, has_word};
 
@@ -129,8 +130,8 @@ pub mod database_stays_in_node {
     }
 }
 
-/// Inside `systems`: another room's records may be quoted, its rules, state and view may not; inside a room the order is
-/// records, state, rules; `view` reads the first two and only `lib.rs` reads it.
+/// Within `systems`, a system may use another's records but not its rules, state or view. Within a system the layers
+/// are records, state, rules; `view` reads the first two, and only `lib.rs` reads it.
 pub mod systems_rooms {
     use super::super::tree::{Example, Offence, Tree};
 
@@ -153,19 +154,19 @@ pub mod systems_rooms {
     ];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
-        super::rooms(tree)
+        super::check_system_layers(tree)
     }
 }
 
 const SYSTEMS: &str = "src-tauri/systems/src/";
 
-fn rooms(tree: &Tree) -> Vec<Offence> {
+fn check_system_layers(tree: &Tree) -> Vec<Offence> {
     let in_systems = |source: &&Source| source.path.starts_with(SYSTEMS) && !super::rust::is_test_file(&source.path);
-    let rooms: Vec<&str> = tree
+    let systems: Vec<&str> = tree
         .rust()
         .filter(in_systems)
-        .filter_map(|source| source.path[SYSTEMS.len()..].split_once('/').map(|(room, _)| room))
-        .filter(|room| *room != "shared")
+        .filter_map(|source| source.path[SYSTEMS.len()..].split_once('/').map(|(system, _)| system))
+        .filter(|system| *system != "shared")
         .collect();
     let mut found = Vec::new();
     for source in tree.rust().filter(in_systems) {
@@ -175,14 +176,14 @@ fn rooms(tree: &Tree) -> Vec<Offence> {
             .filter(|part| *part != "mod" && *part != "lib")
             .collect();
         for (line, path) in rust::named_paths(&source.product) {
-            let there = absolute(&here, &path);
-            let (Some(room), Some(part)) = (there.first(), there.get(1)) else {
+            let target = resolve_path(&here, &path);
+            let (Some(system), Some(part)) = (target.first(), target.get(1)) else {
                 continue;
             };
-            if rooms.contains(&room.as_str())
-                // Files beside the rooms put them together: one variant, one match arm for each.
-                && here.first().is_some_and(|own| rooms.contains(own))
-                && let Some(reason) = forbidden(&here, room, part)
+            if systems.contains(&system.as_str())
+                // Top-level files compose the systems, with one variant and one match arm each.
+                && here.first().is_some_and(|own| systems.contains(own))
+                && let Some(reason) = layer_violation(&here, system, part)
             {
                 found.push(source.offence(line, format!("{path}: {reason}")));
             }
@@ -191,8 +192,8 @@ fn rooms(tree: &Tree) -> Vec<Offence> {
     found
 }
 
-/// The path from the crate's top; empty for another crate's.
-fn absolute(here: &[&str], path: &str) -> Vec<String> {
+/// Resolves a path from the crate root; empty for another crate's.
+fn resolve_path(here: &[&str], path: &str) -> Vec<String> {
     let mut parts = path.split("::").peekable();
     let mut base: Vec<String> = here.iter().map(|part| (*part).to_owned()).collect();
     match parts.peek() {
@@ -214,10 +215,10 @@ fn absolute(here: &[&str], path: &str) -> Vec<String> {
     base
 }
 
-fn forbidden(here: &[&str], room: &str, part: &str) -> Option<&'static str> {
+fn layer_violation(here: &[&str], system: &str, part: &str) -> Option<&'static str> {
     let decides = matches!(part, "rules" | "state" | "view");
     match here {
-        [own, ..] if *own != room => decides.then_some("another room's rules, state and view are its own"),
+        [own, ..] if *own != system => decides.then_some("another room's rules, state and view are its own"),
         [_, "records", ..] if decides => Some("records know nothing else of their room"),
         [_, "state", ..] if matches!(part, "rules" | "view") => Some("a state knows records only"),
         [_, "rules", ..] if part == "view" => Some("only lib.rs reads a view"),
@@ -226,8 +227,8 @@ fn forbidden(here: &[&str], room: &str, part: &str) -> Option<&'static str> {
     }
 }
 
-/// Each room reacts by itself to what it hears. So no room looks where those of another stand, but reads what they publish; and whoever shows
-/// what a record moved asks all rooms alike.
+/// Each system reacts by itself to propagated records. So no system matches on another's state variant, but reads what
+/// it publishes; and code that shows a record's effects treats all systems alike.
 pub mod nobody_lists_the_rooms {
     use super::super::{
         rust::named_paths,
@@ -235,25 +236,25 @@ pub mod nobody_lists_the_rooms {
     };
     use std::collections::BTreeMap;
 
-    /// Puts the rooms' states together.
-    const STATES: &str = "src-tauri/systems/src/state.rs";
-    /// Shows what a record moved.
-    const SHOWN: &str = "src-tauri/app/src/consequences.rs";
-    /// Draws it.
-    const DRAWN: &str = "ui/src/features/ledger/Moved.tsx";
-    const TOGETHER: (&str, &str) = (
-        STATES,
+    /// Composes the systems' states.
+    const STATES_FILE: &str = "src-tauri/systems/src/state.rs";
+    /// Computes a record's effects.
+    const EFFECTS_FILE: &str = "src-tauri/app/src/consequences.rs";
+    /// Renders them.
+    const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/Moved.tsx";
+    const STATES_EXAMPLE: (&str, &str) = (
+        STATES_FILE,
         "use crate::logistics::state::ShipmentState;\nstates! {\n    Shipment(ShipmentState, Box<ShipmentState>) = 1,\n}\n",
     );
     pub const BAD: Example = &[
-        TOGETHER,
+        STATES_EXAMPLE,
         (
             "src-tauri/systems/src/credit/rules.rs",
             "fn there(state: &State) -> bool {\n    matches!(state, State::Shipment(_))\n}\n",
         ),
     ];
     pub const GOOD: Example = &[
-        TOGETHER,
+        STATES_EXAMPLE,
         (
             "src-tauri/systems/src/credit/rules.rs",
             "fn there(state: &State) -> bool {\n    state.shipment().is_some()\n}\n",
@@ -262,20 +263,20 @@ pub mod nobody_lists_the_rooms {
             "src-tauri/systems/src/logistics/rules.rs",
             "fn there(state: &State) -> bool {\n    matches!(state, State::Shipment(_))\n}\n",
         ),
-        (SHOWN, "use systems::State;\n"),
+        (EFFECTS_FILE, "use systems::State;\n"),
     ];
 
-    /// For each variant of the common state the room that it is of.
+    /// Maps each variant of the combined state to its system.
     fn owners(tree: &Tree) -> BTreeMap<&str, String> {
-        let Some(states) = tree.sources.iter().find(|source| source.path == STATES) else {
+        let Some(states) = tree.sources.iter().find(|source| source.path == STATES_FILE) else {
             return BTreeMap::new();
         };
-        let room_of = |(_, path): (usize, String)| {
-            let (room, inside) = path.strip_prefix("crate::")?.split_once("::")?;
+        let system_of = |(_, path): (usize, String)| {
+            let (system, inside) = path.strip_prefix("crate::")?.split_once("::")?;
             let (_, name) = inside.rsplit_once("::")?;
-            (room != "shared").then(|| (name.to_owned(), room.to_owned()))
+            (system != "shared").then(|| (name.to_owned(), system.to_owned()))
         };
-        let types: BTreeMap<String, String> = named_paths(&states.product).into_iter().filter_map(room_of).collect();
+        let types: BTreeMap<String, String> = named_paths(&states.product).into_iter().filter_map(system_of).collect();
         let variant = |line| {
             let (variant, state) = str::trim(line).split_once('(')?;
             Some((variant, types.get(state.split(',').next()?)?.clone()))
@@ -288,21 +289,24 @@ pub mod nobody_lists_the_rooms {
         let mut found = Vec::new();
         for source in tree.rust() {
             let inside = source.path.strip_prefix(super::SYSTEMS);
-            let room = inside.and_then(|inside| Some(inside.split_once('/')?.0));
-            if room.is_none() && source.path != SHOWN {
+            let system = inside.and_then(|inside| Some(inside.split_once('/')?.0));
+            if system.is_none() && source.path != EFFECTS_FILE {
                 continue;
             }
             for (line, path) in named_paths(&source.product) {
                 let (of, name) = path.rsplit_once("::").unwrap_or_default();
                 let is_state = of == "State" || of.ends_with("::State");
                 let owner = owners.get(name).filter(|_| is_state).map(String::as_str);
-                let named = room.is_none() && path.split("::").any(|part| owners.values().any(|room| room == part));
-                if named || owner.is_some_and(|owner| room != Some(owner)) {
+                let named = system.is_none()
+                    && path
+                        .split("::")
+                        .any(|part| owners.values().any(|system| system == part));
+                if named || owner.is_some_and(|owner| system != Some(owner)) {
                     found.push(source.offence(line, format!("{path}: ask what it publishes, whichever room it is of")));
                 }
             }
         }
-        for source in tree.scripts().filter(|source| source.path == DRAWN) {
+        for source in tree.scripts().filter(|source| source.path == EFFECTS_UI_FILE) {
             for (text, line) in source.product.lines().zip(1..) {
                 let named = |name: &&&str| text.contains(&format!("\"{}\"", name.to_lowercase()));
                 let named = owners.keys().find(named);
@@ -313,7 +317,7 @@ pub mod nobody_lists_the_rooms {
     }
 }
 
-/// `components` and `words` know nobody, a feature knows no other feature, only `app` composes.
+/// `components` and `words` import no higher layer, a feature imports no other feature, and only `app` composes.
 pub mod ui_imports {
     use super::super::tree::{Example, Offence, Tree};
 
@@ -331,8 +335,8 @@ pub mod ui_imports {
         for source in tree.scripts().filter(|source| source.path.starts_with("ui/src/")) {
             let here: Vec<&str> = source.path["ui/src/".len()..].split('/').collect();
             for (line, specifier) in super::imports(source) {
-                let there = super::inside_ui(&here, &specifier);
-                if let Some(reason) = super::not_for(&here, &there) {
+                let target = super::resolve_specifier(&here, &specifier);
+                if let Some(reason) = super::import_violation(&here, &target) {
                     found.push(source.offence(line, format!("{specifier}: {reason}")));
                 }
             }
@@ -341,23 +345,23 @@ pub mod ui_imports {
     }
 }
 
-fn not_for(here: &[&str], there: &[String]) -> Option<&'static str> {
-    let to = there.first()?.as_str();
+fn import_violation(here: &[&str], target: &[String]) -> Option<&'static str> {
+    let to = target.first()?.as_str();
     match here {
         ["components", ..] if matches!(to, "features" | "app" | "api" | "verify") => Some("components know nobody"),
         ["words", ..] if matches!(to, "features" | "app" | "api" | "components") => Some("words know nobody"),
         ["verify", ..] if matches!(to, "features" | "app" | "api") => Some("the verifier stands alone"),
         ["api", ..] if matches!(to, "features" | "app" | "components") => Some("the door knows nobody behind it"),
         ["features", ..] if to == "app" => Some("a feature does not compose"),
-        ["features", own, ..] if to == "features" && there.get(1).is_some_and(|other| other != own) => {
+        ["features", own, ..] if to == "features" && target.get(1).is_some_and(|other| other != own) => {
             Some("a feature never imports a feature")
         }
         _ => None,
     }
 }
 
-/// The path below `ui/src` that a relative or `@/` specifier means; empty for a package.
-fn inside_ui(here: &[&str], specifier: &str) -> Vec<String> {
+/// Resolves a relative or `@/` specifier to a path below `ui/src`; empty for a package.
+fn resolve_specifier(here: &[&str], specifier: &str) -> Vec<String> {
     if let Some(path) = specifier.strip_prefix("@/") {
         return path.split('/').map(str::to_owned).collect();
     }

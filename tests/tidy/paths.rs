@@ -1,6 +1,6 @@
-//! Paths in texts.
+//! Lint rules for paths in documents and sources.
 
-/// A path that a document names exists.
+/// Every path that a document names exists.
 pub mod named_paths_exist {
     use super::super::tree::{Example, Offence, Tree};
 
@@ -27,7 +27,7 @@ pub mod named_paths_exist {
             let folder = source.path.rsplit_once('/').map_or("", |(folder, _)| folder);
             for (number, line) in source.text.lines().enumerate() {
                 let links = super::links(line).filter_map(|link| super::resolve(folder, link));
-                let named = super::quoted(line)
+                let named = super::inline_code(line)
                     .filter(|word| super::is_path(tree, word))
                     .map(str::to_owned);
                 let missing = links.chain(named).filter(|path| !super::exists(tree, path));
@@ -40,12 +40,12 @@ pub mod named_paths_exist {
 
 use super::tree::Tree;
 
-/// Built, not written: they exist only after a run.
-const BUILT: &[&str] = &["target", "ui/dist", "ui/node_modules", "gen", "permissions"];
+/// Build outputs, which exist only after a run.
+const BUILD_OUTPUTS: &[&str] = &["target", "ui/dist", "ui/node_modules", "gen", "permissions"];
 
 fn exists(tree: &Tree, path: &str) -> bool {
     let path = path.trim_end_matches('/');
-    let built = BUILT.iter().any(|built| {
+    let built = BUILD_OUTPUTS.iter().any(|built| {
         path.strip_prefix(built)
             .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     });
@@ -72,22 +72,22 @@ fn resolve(folder: &str, link: &str) -> Option<String> {
     Some(parts.join("/"))
 }
 
-fn quoted(line: &str) -> impl Iterator<Item = &str> {
+fn inline_code(line: &str) -> impl Iterator<Item = &str> {
     line.split('`').skip(1).step_by(2)
 }
 
-/// A word in code marks is a path of ours when its first folder is one of ours.
+/// Inline code counts as a repository path when its first folder is in the repository.
 fn is_path(tree: &Tree, word: &str) -> bool {
     let plain = word.chars().all(|c| c.is_ascii_alphanumeric() || "._-/@".contains(c));
     let first = word.split('/').next().unwrap_or_default();
-    plain && word.contains('/') && (tree.paths.contains(first) || BUILT.contains(&first))
+    plain && word.contains('/') && (tree.paths.contains(first) || BUILD_OUTPUTS.contains(&first))
 }
 
-/// Nothing names a folder of the machine it was written on.
+/// No file names a folder of a developer's machine.
 pub mod no_machine_paths {
     use super::super::tree::{Example, Offence, Tree};
 
-    const STARTS: &[&str] = &[
+    const MACHINE_PREFIXES: &[&str] = &[
         concat!("/wo", "rk/"),
         concat!("/ro", "ot/"),
         concat!("/ho", "me/"),
@@ -104,7 +104,7 @@ pub mod no_machine_paths {
         let mut found = Vec::new();
         for source in &tree.sources {
             for (number, line) in source.text.lines().enumerate() {
-                for start in STARTS {
+                for start in MACHINE_PREFIXES {
                     let begins =
                         |at: usize| !line[..at].ends_with(|c: char| c.is_alphanumeric() || "/._-}".contains(c));
                     if line.match_indices(start).any(|(at, _)| begins(at)) {

@@ -1,10 +1,10 @@
-//! What product code never says.
+//! Lint rules for constructs that are banned in product code: panics, impurity in the pure crates, and test-only items.
 
-/// A user's data is never at the mercy of an assumption: errors are values.
+/// Product code does not panic: errors are values, so user data never depends on an assumption.
 pub mod no_way_to_stop {
     use super::super::tree::{Example, Offence, Tree, has_word};
 
-    const WORDS: &[&str] = &[".unwrap()", ".expect(", "panic!", "todo!", "unimplemented!"];
+    const BANNED: &[&str] = &[".unwrap()", ".expect(", "panic!", "todo!", "unimplemented!"];
     pub const BAD: Example = &[("src/a.rs", "fn a() { read().unwrap(); }\n")];
     pub const GOOD: Example = &[(
         "src/a.rs",
@@ -14,35 +14,35 @@ pub mod no_way_to_stop {
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         for source in tree.rust() {
-            let mut said = 0;
+            let mut exempt_until = 0;
             for (number, line) in source.product.lines().enumerate() {
-                // An assumption that was looked at stands with its reason, where the compiler sees it.
+                // A reviewed assumption carries its reason in an `#[expect]` attribute.
                 if line.contains("#[expect(clippy::expect_used, reason") {
-                    said = number + 4;
+                    exempt_until = number + 4;
                 }
-                if number < said {
+                if number < exempt_until {
                     continue;
                 }
-                // A parser's own `expect` gives an error value.
+                // A parser's own `expect` method returns an error value.
                 let line = line.replace("self.expect(", "");
-                let words = WORDS.iter().filter(|word| has_word(&line, word));
-                found.extend(words.map(|word| source.offence(number, format!("{word} outside a test"))));
+                let hits = BANNED.iter().filter(|word| has_word(&line, word));
+                found.extend(hits.map(|word| source.offence(number, format!("{word} outside a test"))));
             }
         }
         found
     }
 }
 
-/// `ledger`, `consensus` and `systems` give the same answer on every machine, whenever they are asked.
+/// `ledger`, `consensus` and `systems` are deterministic on every machine and at any time.
 pub mod pure_crates {
     use super::super::tree::{Example, Offence, Tree, has_word};
 
     #[rustfmt::skip]
-    const WORDS: &[&str] = &[
+    const BANNED: &[&str] = &[
         "HashMap", "HashSet", "SystemTime", "time::Instant", "Instant::now", "std::fs", "std::net", "std::env", "std::thread", "std::process",
         "std::io", "rand::", "getrandom", "OsRng", "Utc::now", "Local::now", "async fn", ".await", "rusqlite", "tokio",
     ];
-    const PURE: &[&str] = &[
+    const PURE_CRATES: &[&str] = &[
         "src-tauri/ledger/src/",
         "src-tauri/consensus/src/",
         "src-tauri/systems/src/",
@@ -60,18 +60,18 @@ pub mod pure_crates {
         let mut found = Vec::new();
         for source in tree
             .rust()
-            .filter(|source| PURE.iter().any(|pure| source.path.starts_with(pure)))
+            .filter(|source| PURE_CRATES.iter().any(|pure| source.path.starts_with(pure)))
         {
             for (number, line) in source.product.lines().enumerate() {
-                let words = WORDS.iter().filter(|word| has_word(line, word));
-                found.extend(words.map(|word| source.offence(number, format!("{word} in a pure crate"))));
+                let hits = BANNED.iter().filter(|word| has_word(line, word));
+                found.extend(hits.map(|word| source.offence(number, format!("{word} in a pure crate"))));
             }
         }
         found
     }
 }
 
-/// What is compiled for tests only is a module of tests, so that the product and what is tested are the same code.
+/// `#[cfg(test)]` applies only to modules, so that the tested code is the product code.
 pub mod test_code_apart {
     use super::super::tree::{Example, Offence, Tree};
 

@@ -1,4 +1,4 @@
-//! Just enough of Rust's grammar to tell code from comments, strings and tests.
+//! A minimal Rust lexer that separates code from comments, strings and tests.
 
 /// Blanks comments, strings and character literals, keeping every line break.
 pub fn blank(text: &str) -> String {
@@ -18,7 +18,7 @@ pub fn blank(text: &str) -> String {
     out
 }
 
-/// Where the comment or literal that starts here ends; `at` when none starts here.
+/// Returns the end of the comment or literal that starts at `at`, or `at` if there is none.
 fn literal_end(text: &[char], at: usize) -> usize {
     let next = text.get(at + 1).copied().unwrap_or(' ');
     match text[at] {
@@ -28,13 +28,13 @@ fn literal_end(text: &[char], at: usize) -> usize {
             .map_or(text.len(), |length| at + length),
         '/' if next == '*' => block_comment_end(text, at),
         '"' => string_end(text, at + 1),
-        'r' if !joined(text, at) && (next == '"' || next == '#') => raw_string_end(text, at),
+        'r' if !continues_identifier(text, at) && (next == '"' || next == '#') => raw_string_end(text, at),
         '\'' => character_end(text, at),
         _ => at,
     }
 }
 
-fn joined(text: &[char], at: usize) -> bool {
+fn continues_identifier(text: &[char], at: usize) -> bool {
     at > 0 && (text[at - 1].is_alphanumeric() && text[at - 1] != 'b' || text[at - 1] == '_')
 }
 
@@ -83,7 +83,7 @@ fn raw_string_end(text: &[char], start: usize) -> usize {
     text.len()
 }
 
-/// A character literal, not a lifetime.
+/// Returns the end of a character literal, or `at` for a lifetime.
 fn character_end(text: &[char], at: usize) -> usize {
     if text.get(at + 1) == Some(&'\\') {
         return text[at + 3..]
@@ -94,7 +94,7 @@ fn character_end(text: &[char], at: usize) -> usize {
     if text.get(at + 2) == Some(&'\'') { at + 3 } else { at }
 }
 
-/// A file that holds tests and what only tests use.
+/// Returns whether a file holds only tests and test support.
 pub fn is_test_file(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or(path);
     let folders = path
@@ -120,7 +120,7 @@ pub fn without_tests(code: &str) -> String {
     out
 }
 
-/// The byte after the item that starts here: its semicolon or its closing brace.
+/// Returns the offset after the item that starts here: after its semicolon or closing brace.
 fn item_end(code: &str, start: usize) -> usize {
     let rest = &code[start..];
     let semicolon = rest.find(';').unwrap_or(rest.len());
@@ -130,7 +130,7 @@ fn item_end(code: &str, start: usize) -> usize {
     }
 }
 
-/// The byte after the brace that closes the one at `open`.
+/// Returns the offset after the brace that closes the one at `open`.
 pub fn block_length(code: &str, open: usize) -> usize {
     let mut depth = 0_u32;
     for (at, byte) in code.bytes().enumerate().skip(open) {
@@ -148,7 +148,7 @@ pub fn block_length(code: &str, open: usize) -> usize {
     code.len()
 }
 
-/// Every path that is named: `use` trees are flattened, and other paths are taken as they stand.
+/// Returns every path in the code with its line; `use` trees are flattened.
 pub fn named_paths(code: &str) -> Vec<(usize, String)> {
     let mut found = Vec::new();
     for (number, line) in code.lines().enumerate() {
@@ -169,10 +169,10 @@ pub fn named_paths(code: &str) -> Vec<(usize, String)> {
     found
 }
 
-fn flatten(prefix: &str, tree: &str, keep: &mut dyn FnMut(String)) {
+fn flatten(prefix: &str, tree: &str, emit: &mut dyn FnMut(String)) {
     let Some(open) = tree.find('{') else {
         let name = tree.split(" as ").next().unwrap_or(tree).trim();
-        keep(format!("{prefix}{name}"));
+        emit(format!("{prefix}{name}"));
         return;
     };
     let head = format!("{prefix}{}", tree[..open].trim());
@@ -186,13 +186,13 @@ fn flatten(prefix: &str, tree: &str, keep: &mut dyn FnMut(String)) {
             '{' => depth += 1,
             '}' => depth = depth.saturating_sub(1),
             ',' if depth == 0 => {
-                flatten(&head, inside[start..at].trim(), keep);
+                flatten(&head, inside[start..at].trim(), emit);
                 start = at + 1;
             }
             _ => {}
         }
     }
     if !inside[start..].trim().is_empty() {
-        flatten(&head, inside[start..].trim(), keep);
+        flatten(&head, inside[start..].trim(), emit);
     }
 }

@@ -1,12 +1,12 @@
-//! Sizes, names, and nothing left half done.
+//! Lint rules for file and function length, type names and unfinished code.
 
 use super::tree::{Source, has_word};
 
-/// A file is one thought: at most 500 lines.
+/// A file has at most 500 lines.
 pub mod file_length {
     use super::super::tree::{Example, Offence, Tree};
 
-    const MOST: usize = 500;
+    const MAX_FILE_LINES: usize = 500;
     pub const BAD: Example = &[("src/long.rs", include_str!("long_example.txt"))];
     pub const GOOD: Example = &[("src/short.rs", "fn main() {}\n")];
 
@@ -15,19 +15,24 @@ pub mod file_length {
             .sources
             .iter()
             .filter(|source| source.is_script() || source.extension() == "rs");
-        let long = code.filter(|source| source.text.lines().count() > MOST);
-        long.map(|source| source.offence(0, format!("{} lines, at most {MOST}", source.text.lines().count())))
-            .collect()
+        let long = code.filter(|source| source.text.lines().count() > MAX_FILE_LINES);
+        long.map(|source| {
+            source.offence(
+                0,
+                format!("{} lines, at most {MAX_FILE_LINES}", source.text.lines().count()),
+            )
+        })
+        .collect()
     }
 }
 
-/// A function is read without scrolling: at most 70 lines, comments and all.
+/// A Rust function has at most 70 lines, comments included.
 pub mod rust_function_length {
     use super::super::{
         rust,
         tree::{Example, Offence, Tree},
     };
-    use super::MOST_IN_FUNCTION;
+    use super::MAX_FUNCTION_LINES;
 
     pub const BAD: Example = &[("src/long.rs", include_str!("long_example.txt"))];
     pub const GOOD: Example = &[("src/short.rs", "trait T { fn none(&self); }\nfn one() {\n}\n")];
@@ -45,11 +50,11 @@ pub mod rust_function_length {
                 let Some(brace) = signature.find('{').filter(|_| named && !joined) else {
                     continue;
                 };
-                // A declaration without a body; the semicolon of an array's type is not at the end of a line.
+                // Skip declarations without a body; the semicolon of an array type is never at the end of a line.
                 if signature[..brace].contains(";\n") {
                     continue;
                 }
-                // A list in the form of a function (one arm a call) says so with its reason, where the compiler sees it.
+                // A function that is only a long dispatch list opts out, with its reason, in an `#[expect]` attribute.
                 let above = source.code[..start].lines().rev().take(4);
                 if above
                     .into_iter()
@@ -58,10 +63,12 @@ pub mod rust_function_length {
                     continue;
                 }
                 let lines = signature[..rust::block_length(signature, brace)].lines().count();
-                if lines > MOST_IN_FUNCTION {
+                if lines > MAX_FUNCTION_LINES {
                     let line = source.code[..start].matches('\n').count();
-                    found
-                        .push(source.offence(line, format!("a function of {lines} lines, at most {MOST_IN_FUNCTION}")));
+                    found.push(source.offence(
+                        line,
+                        format!("a function of {lines} lines, at most {MAX_FUNCTION_LINES}"),
+                    ));
                 }
             }
         }
@@ -69,12 +76,12 @@ pub mod rust_function_length {
     }
 }
 
-const MOST_IN_FUNCTION: usize = 70;
+const MAX_FUNCTION_LINES: usize = 70;
 
-/// The same for TypeScript. The formatter puts the closing brace under the line that opened the function.
+/// The same limit for TypeScript. The formatter aligns the closing brace with the function's first line.
 pub mod script_function_length {
     use super::super::tree::{Example, Offence, Tree};
-    use super::{MOST_IN_FUNCTION, opens_function};
+    use super::{MAX_FUNCTION_LINES, opens_function};
 
     pub const BAD: Example = &[("ui/src/long.ts", include_str!("long_example_ts.txt"))];
     pub const GOOD: Example = &[("ui/src/short.ts", "export function one() {\n  return 1;\n}\n")];
@@ -90,10 +97,10 @@ pub mod script_function_length {
                     .iter()
                     .position(closes)
                     .map_or(0, |length| length + 2);
-                if length > MOST_IN_FUNCTION {
+                if length > MAX_FUNCTION_LINES {
                     found.push(source.offence(
                         number,
-                        format!("a function of {length} lines, at most {MOST_IN_FUNCTION}"),
+                        format!("a function of {length} lines, at most {MAX_FUNCTION_LINES}"),
                     ));
                 }
             }
@@ -102,7 +109,7 @@ pub mod script_function_length {
     }
 }
 
-/// Named functions and named arrows. A `describe` of tests is a list, not a function.
+/// Matches named functions and named arrow functions. A test `describe` block does not count.
 fn opens_function(line: &str) -> bool {
     let line = line.trim();
     let named = [
@@ -116,12 +123,12 @@ fn opens_function(line: &str) -> bool {
     line.ends_with('{') && (named.iter().any(|start| line.starts_with(start)) || arrow)
 }
 
-/// Types are called by the field's own words.
+/// Type names use domain terms, not generic suffixes.
 pub mod type_names {
     use super::super::tree::{Example, Offence, Tree};
     use super::declared_type;
 
-    const NOT_OURS: &[&str] = &[
+    const GENERIC_SUFFIXES: &[&str] = &[
         "Manager",
         "Service",
         "Helper",
@@ -147,12 +154,12 @@ pub mod type_names {
                 &source.code
             };
             for (number, line) in text.lines().enumerate() {
-                // A type inside an `impl` has the name that the trait gave it.
+                // An associated type's name is dictated by its trait.
                 if line.starts_with(' ') && line.trim_start().starts_with("type ") {
                     continue;
                 }
                 let name = declared_type(line).unwrap_or_default();
-                if let Some(ending) = NOT_OURS.iter().find(|ending| name.ends_with(**ending)) {
+                if let Some(ending) = GENERIC_SUFFIXES.iter().find(|ending| name.ends_with(**ending)) {
                     found.push(source.offence(number, format!("{name}: {ending} says nothing about trade")));
                 }
             }
@@ -171,10 +178,10 @@ fn declared_type(line: &str) -> Option<&str> {
     if kinds.contains(&keyword) { words.next() } else { None }
 }
 
-/// Nothing is left for later, switched off or left over from debugging.
+/// No to-do markers, disabled tests or debugging leftovers.
 pub mod unfinished {
     use super::super::tree::{Example, Offence, Tree};
-    use super::left_over;
+    use super::unfinished_marker;
 
     pub const BAD: Example = &[("ui/src/a.test.ts", "it.skip('later', () => {});\n")];
     pub const GOOD: Example = &[("src/a.rs", "fn a() { rows.iter().skip(1); }\n")];
@@ -187,15 +194,16 @@ pub mod unfinished {
             .filter(|source| !source.path.starts_with("tests/tidy"))
         {
             for (number, line) in source.text.lines().enumerate() {
-                found
-                    .extend(left_over(source, line).map(|word| source.offence(number, format!("{word} is left over"))));
+                found.extend(
+                    unfinished_marker(source, line).map(|word| source.offence(number, format!("{word} is left over"))),
+                );
             }
         }
         found
     }
 }
 
-fn left_over(source: &Source, line: &str) -> Option<&'static str> {
+fn unfinished_marker(source: &Source, line: &str) -> Option<&'static str> {
     let code = source.is_script() || matches!(source.extension(), "rs" | "py" | "sh" | "css" | "sql");
     let anywhere: &[&str] = if code {
         &["TODO", "FIXME", "XXX"]

@@ -1,11 +1,11 @@
-//! The sources, read once.
+//! Loads the repository's source files once for the lint rules.
 
 use std::{collections::BTreeSet, fmt, fs, path::Path, sync::OnceLock};
 
 use super::rust;
 
-/// Folders that hold nothing we wrote.
-const NOT_OURS: &[&str] = &[
+/// Folders of generated or third-party files.
+const SKIPPED_FOLDERS: &[&str] = &[
     "target",
     "node_modules",
     "dist",
@@ -18,22 +18,22 @@ const NOT_OURS: &[&str] = &[
     ".venv",
 ];
 
-/// Files that are read; pictures, fonts and data are not.
-const READ: &[&str] = &[
+/// Extensions of the files that are read; images, fonts and data are not.
+const SOURCE_EXTENSIONS: &[&str] = &[
     "rs", "ts", "tsx", "mjs", "css", "html", "json", "toml", "md", "py", "sh", "sql", "run",
 ];
 
-/// An example: paths and texts.
+/// An example tree, as pairs of path and text.
 pub type Example = &'static [(&'static str, &'static str)];
 
-/// One file.
+/// One source file.
 pub struct Source {
-    /// From the top of the checkout, with `/`.
+    /// Relative to the repository root, with `/`.
     pub path: String,
     pub text: String,
-    /// Rust only: the text with comments, strings and characters blanked, lines kept.
+    /// Rust only: the text with comments, strings and characters blanked, line breaks preserved.
     pub code: String,
-    /// Rust only: as `code`, and modules for tests blanked too; empty in a file of tests.
+    /// Rust only: like `code`, with test modules blanked too; empty for a test file.
     pub product: String,
 }
 
@@ -66,48 +66,48 @@ impl Source {
         matches!(self.extension(), "ts" | "tsx" | "mjs")
     }
 
-    /// An offence at a line that is counted from zero.
-    pub fn offence(&self, line: usize, what: impl Into<String>) -> Offence {
+    /// Creates an offence at a zero-based line.
+    pub fn offence(&self, line: usize, message: impl Into<String>) -> Offence {
         Offence {
             path: self.path.clone(),
             line: line + 1,
-            what: what.into(),
+            message: message.into(),
         }
     }
 }
 
-/// A place that breaks a rule.
+/// A violation of a rule.
 pub struct Offence {
     pub path: String,
     pub line: usize,
-    pub what: String,
+    pub message: String,
 }
 
 impl fmt::Display for Offence {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}:{}: {}", self.path, self.line, self.what)
+        write!(out, "{}:{}: {}", self.path, self.line, self.message)
     }
 }
 
-/// All files.
+/// A tree of source files.
 pub struct Tree {
     pub sources: Vec<Source>,
-    /// Every path there is, folders and unread files too.
+    /// Every path, including folders and files that are not read.
     pub paths: BTreeSet<String>,
 }
 
 impl Tree {
-    /// Our own.
-    pub fn house() -> &'static Self {
-        static HOUSE: OnceLock<Tree> = OnceLock::new();
-        HOUSE.get_or_init(|| {
+    /// The tree of this repository.
+    pub fn repository() -> &'static Self {
+        static REPOSITORY: OnceLock<Tree> = OnceLock::new();
+        REPOSITORY.get_or_init(|| {
             let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
             let mut tree = Self {
                 sources: Vec::new(),
                 paths: BTreeSet::new(),
             };
             tree.read(root, "");
-            assert!(tree.sources.len() > 50, "the house was not found");
+            assert!(tree.sources.len() > 50, "the repository was not found");
             tree
         })
     }
@@ -131,7 +131,7 @@ impl Tree {
             let name = entry.file_name().into_string().unwrap();
             let path = format!("{prefix}{name}");
             if entry.file_type().unwrap().is_dir() {
-                if !NOT_OURS.contains(&name.as_str()) {
+                if !SKIPPED_FOLDERS.contains(&name.as_str()) {
                     self.paths.insert(path.clone());
                     self.read(&entry.path(), &format!("{path}/"));
                 }
@@ -140,10 +140,10 @@ impl Tree {
             self.paths.insert(path.clone());
             let extension = name.rsplit_once('.').map_or(name.as_str(), |(_, extension)| extension);
             let lock = name == "package-lock.json" || name == "Cargo.lock";
-            // Vectors and code lists are data: long, and not prose.
+            // Vectors and code lists are long data files, not prose.
             let data =
                 path.starts_with("docs/vectors/") && extension == "json" || path.starts_with("assets/reference/");
-            if READ.contains(&extension) && !lock && !data {
+            if SOURCE_EXTENSIONS.contains(&extension) && !lock && !data {
                 self.sources
                     .push(Source::new(path, fs::read_to_string(entry.path()).unwrap()));
             }
@@ -159,7 +159,7 @@ impl Tree {
     }
 }
 
-/// Whether `word` stands in `line` with no letter, digit or underscore around it.
+/// Returns whether `word` occurs in `line` with no letter, digit or underscore next to it.
 pub fn has_word(line: &str, word: &str) -> bool {
     let inside = |character: Option<char>| character.is_some_and(|c| c.is_alphanumeric() || c == '_');
     line.match_indices(word).any(|(at, _)| {

@@ -1,4 +1,4 @@
-//! Every word a user sees, in three languages.
+//! Lint rules that all user-visible text exists in English, Chinese and German.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::tree::{Source, Tree};
 
-/// English has a twin in Chinese and in German with the same keys and the same places to fill.
+/// Every English catalogue has a Chinese and a German one with the same keys and placeholders.
 pub mod same_keys {
     use super::super::tree::{Example, Offence, Tree};
 
@@ -29,22 +29,22 @@ pub mod same_keys {
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
-        for (english, twin, other) in super::twins(tree) {
+        for (english, translated_path, other) in super::translation_pairs(tree) {
             let Some(other) = other else {
-                found.push(english.offence(0, format!("{twin} is missing")));
+                found.push(english.offence(0, format!("{translated_path} is missing")));
                 continue;
             };
-            let (ours, theirs) = (super::texts(english), super::texts(other));
-            if ours.is_empty() {
+            let (english_texts, translated_texts) = (super::texts(english), super::texts(other));
+            if english_texts.is_empty() {
                 found.push(english.offence(0, "no words, or not JSON"));
             }
-            for key in ours.keys().filter(|key| !theirs.contains_key(*key)) {
+            for key in english_texts.keys().filter(|key| !translated_texts.contains_key(*key)) {
                 found.push(other.offence(0, format!("{key} is missing")));
             }
-            for (key, texts) in &theirs {
-                match ours.get(key) {
+            for (key, texts) in &translated_texts {
+                match english_texts.get(key) {
                     None => found.push(other.offence(0, format!("{key} is not in English"))),
-                    Some(english) if super::places(english) != super::places(texts) => {
+                    Some(english) if super::placeholders(english) != super::placeholders(texts) => {
                         found.push(other.offence(0, format!("{key} has other places to fill")));
                     }
                     Some(_) => {}
@@ -55,7 +55,7 @@ pub mod same_keys {
     }
 }
 
-/// A text that is the same in English was forgotten, unless it is a name or a code (same_words.txt).
+/// A text identical to the English one is untranslated, unless it is a name or a code (same_words.txt).
 pub mod translated {
     use super::super::tree::{Example, Offence, Tree};
 
@@ -72,14 +72,16 @@ pub mod translated {
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
-        for (english, _, other) in super::twins(tree) {
+        for (english, _, other) in super::translation_pairs(tree) {
             let Some(other) = other else { continue };
-            let ours = super::texts(english);
+            let english_texts = super::texts(english);
             for (key, texts) in super::texts(other) {
-                let same = texts
-                    .iter()
-                    .find(|text| ours.get(&key).is_some_and(|ours| ours.contains(text)));
-                if let Some(text) = same.filter(|text| super::says_something(text)) {
+                let same = texts.iter().find(|text| {
+                    english_texts
+                        .get(&key)
+                        .is_some_and(|english_texts| english_texts.contains(text))
+                });
+                if let Some(text) = same.filter(|text| super::needs_translation(text)) {
                     found.push(other.offence(0, format!("{key}: {text:?} is still English")));
                 }
             }
@@ -88,7 +90,7 @@ pub mod translated {
     }
 }
 
-/// Every page of the guide is there in Chinese and in German, with the same headings and the same lines to copy.
+/// Every guide page exists in Chinese and German, with the same headings and code blocks.
 pub mod same_guide {
     use super::super::tree::{Example, Offence, Tree};
 
@@ -112,10 +114,10 @@ pub mod same_guide {
                 continue;
             };
             for language in ["zh", "de"] {
-                let twin = format!("{GUIDE}{language}/{page}");
-                match tree.sources.iter().find(|source| source.path == twin) {
-                    None => found.push(english.offence(0, format!("{twin} is missing"))),
-                    Some(other) if frame(&other.text) != frame(&english.text) => {
+                let translated_path = format!("{GUIDE}{language}/{page}");
+                match tree.sources.iter().find(|source| source.path == translated_path) {
+                    None => found.push(english.offence(0, format!("{translated_path} is missing"))),
+                    Some(other) if structure(&other.text) != structure(&english.text) => {
                         found.push(other.offence(0, "has other headings or other lines to copy than in English"));
                     }
                     Some(_) => {}
@@ -125,8 +127,8 @@ pub mod same_guide {
         found
     }
 
-    /// What every language shares: the depth of the headings, and whatever is fenced.
-    fn frame(text: &str) -> Vec<&str> {
+    /// Extracts what all languages share: heading levels and fenced blocks.
+    fn structure(text: &str) -> Vec<&str> {
         let mut fenced = false;
         let mut frame = Vec::new();
         for line in text.lines() {
@@ -142,8 +144,8 @@ pub mod same_guide {
     }
 }
 
-/// Every English file with the paths of its twins.
-fn twins(tree: &Tree) -> Vec<(&Source, String, Option<&Source>)> {
+/// Pairs every English catalogue with the path and source of each translation.
+fn translation_pairs(tree: &Tree) -> Vec<(&Source, String, Option<&Source>)> {
     let mut found = Vec::new();
     for english in tree
         .sources
@@ -151,15 +153,15 @@ fn twins(tree: &Tree) -> Vec<(&Source, String, Option<&Source>)> {
         .filter(|source| source.path.ends_with(".en.json") || source.path.ends_with("/en.json"))
     {
         for language in ["zh", "de"] {
-            let twin = format!("{}{language}.json", english.path.trim_end_matches("en.json"));
-            let other = tree.sources.iter().find(|source| source.path == twin);
-            found.push((english, twin, other));
+            let translated_path = format!("{}{language}.json", english.path.trim_end_matches("en.json"));
+            let other = tree.sources.iter().find(|source| source.path == translated_path);
+            found.push((english, translated_path, other));
         }
     }
     found
 }
 
-/// Key (without its plural ending, which differs between languages) and texts.
+/// Returns the texts by key, without the plural suffix, which differs between languages.
 fn texts(source: &Source) -> BTreeMap<String, Vec<String>> {
     let mut found = BTreeMap::new();
     if let Ok(json) = serde_json::from_str(&source.text) {
@@ -197,8 +199,8 @@ fn collect(key: &str, json: &Value, found: &mut BTreeMap<String, Vec<String>>) {
     }
 }
 
-/// The names in `{…}` and `{{…}}`, once each.
-fn places(texts: &[String]) -> Vec<String> {
+/// Returns the distinct placeholder names in `{…}` and `{{…}}`.
+fn placeholders(texts: &[String]) -> Vec<String> {
     let inside = |rest: &str| {
         rest.split('}')
             .next()
@@ -220,8 +222,8 @@ fn places(texts: &[String]) -> Vec<String> {
     names
 }
 
-/// Whether there are words left when places, digits and the words that are the same everywhere are taken away.
-fn says_something(text: &str) -> bool {
+/// Returns whether any words remain after removing placeholders, digits and language-neutral words.
+fn needs_translation(text: &str) -> bool {
     let same: Vec<&str> = include_str!("same_words.txt")
         .lines()
         .filter(|line| !line.starts_with('#'))

@@ -1,31 +1,35 @@
-//! `sealroad`: the application without a window.
+//! Entry point of `sealroad`, the command-line application.
 
-/// Records are made on one thread and freed on another, which the system's allocator answers with locks: a fifth of a flood's time.
-/// The window, which sees no floods, keeps the system's: that one gives memory back, such as the 64 MiB that a passphrase costs.
+/// Records are allocated on one thread and freed on another, which makes the system allocator lock: a fifth of the time
+/// under load. The desktop app sees no such load and uses the system allocator, which returns memory such as the 64 MiB
+/// needed to hash a passphrase.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> std::process::ExitCode {
     #[cfg(unix)]
-    keep_memory_longer();
+    reexec_with_purge_delay();
     app::terminal::run()
 }
 
-/// What a block of thousands of records took is free again when it is kept, and needed again by one of the next. The allocator gives
-/// back what was free for a second, which under load is not long enough: the system then clears the same pages again and again, an
-/// eighth of the processor's time for a record. It reads this once, before anything of ours runs; so the process begins anew.
+/// Re-executes the process with a longer mimalloc purge delay, which is read only once, before `main`. By default
+/// mimalloc returns memory that was free for a second. Under load the next large blocks need it again, so the OS keeps
+/// zeroing the same pages, at an eighth of the CPU time per record.
 #[cfg(unix)]
-fn keep_memory_longer() {
+fn reexec_with_purge_delay() {
     use std::os::unix::process::CommandExt as _;
-    /// After how many milliseconds free memory goes back to the system.
-    const DELAY: (&str, &str) = ("MIMALLOC_PURGE_DELAY", "10000");
-    let floods = std::env::args_os().any(|word| word == "validator" || word == "bench");
-    if floods
-        && std::env::var_os(DELAY.0).is_none()
-        && let Ok(own) = std::env::current_exe()
+    /// Milliseconds after which free memory is returned to the OS.
+    const PURGE_DELAY: (&str, &str) = ("MIMALLOC_PURGE_DELAY", "10000");
+    let is_high_load = std::env::args_os().any(|arg| arg == "validator" || arg == "bench");
+    if is_high_load
+        && std::env::var_os(PURGE_DELAY.0).is_none()
+        && let Ok(exe) = std::env::current_exe()
     {
-        let mut again = std::process::Command::new(own);
-        // It returns only if it failed; then it goes on as it is.
-        let _failed = again.args(std::env::args_os().skip(1)).env(DELAY.0, DELAY.1).exec();
+        let mut command = std::process::Command::new(exe);
+        // `exec` returns only on failure; the process then continues with the default delay.
+        let _failed = command
+            .args(std::env::args_os().skip(1))
+            .env(PURGE_DELAY.0, PURGE_DELAY.1)
+            .exec();
     }
 }

@@ -1,10 +1,10 @@
-//! What waits for the validators, and how things will stand once they have confirmed it.
+//! A view of the confirmed state with the unconfirmed records of the outbox applied on top.
 
 use crate::call::View;
 use crate::detail;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::timeline::{self, Heard};
+use crate::firm::Workspace;
+use crate::timeline::{self, DecodedRecord};
 use ledger::{Record, Subject};
 use node::NodeError;
 use std::cell::OnceCell;
@@ -12,33 +12,34 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::{Entry, State};
 
-/// On these two firms agree from desktop to desktop, whoever else is in reach: they are shown with what waits for the validators, as if it
-/// stood.
-const BETWEEN: [&str; 6] = ["order", "invoice", "contract", "inquiry", "guarantee", "finance"];
+/// Subject types that two firms can agree on by direct exchange, without a validator. They are shown with their pending
+/// records applied.
+const BILATERAL_TYPES: [&str; 6] = ["order", "invoice", "contract", "inquiry", "guarantee", "finance"];
 
-fn is_between(subject: &Subject) -> bool {
-    let of = subject.as_str().split(':').next();
-    of.is_some_and(|of| BETWEEN.contains(&of))
+fn is_bilateral(subject: &Subject) -> bool {
+    let type_name = subject.as_str().split(':').next();
+    type_name.is_some_and(|type_name| BILATERAL_TYPES.contains(&type_name))
 }
 
-/// Looks ahead. Thousands of records may wait: they are read and judged once for all that is asked here, and not before something is.
-pub(crate) struct Ahead<'a> {
-    pub(crate) firm: &'a Firm,
+/// The confirmed state plus the outbox. The outbox may hold thousands of records, so it is read and validated lazily
+/// and at most once.
+pub(crate) struct PendingView<'a> {
+    pub(crate) workspace: &'a Workspace,
     outbox: OnceCell<Vec<Record>>,
-    stands: OnceCell<BTreeMap<Subject, Entry>>,
+    pending_entries: OnceCell<BTreeMap<Subject, Entry>>,
 }
 
-/// A subject with what waits about it.
-pub(crate) struct Expected {
+/// A subject with its pending records applied.
+pub(crate) struct PendingSubject {
     pub(crate) entry: Entry,
-    /// The records that its page is made of …
-    pub(crate) heard: Vec<Heard>,
-    /// … of which so many are confirmed.
+    /// The records from which its view is built, confirmed ones first.
+    pub(crate) records: Vec<DecodedRecord>,
+    /// How many of `records` are confirmed.
     pub(crate) confirmed: usize,
 }
 
-/// What a cell holds, found when it is asked for first.
-fn once<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T, UserError> {
+/// Returns the value of a cell, computing it on first use.
+fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T, UserError> {
     if let Some(known) = cell.get() {
         return Ok(known);
     }
@@ -46,81 +47,88 @@ fn once<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> R
     Ok(cell.get_or_init(|| found))
 }
 
-impl<'a> Ahead<'a> {
-    pub(crate) fn of(firm: &'a Firm) -> Self {
+impl<'a> PendingView<'a> {
+    pub(crate) fn new(workspace: &'a Workspace) -> Self {
         Self {
-            firm,
+            workspace,
             outbox: OnceCell::new(),
-            stands: OnceCell::new(),
+            pending_entries: OnceCell::new(),
         }
     }
 
-    /// What was signed here or handed over and is not confirmed, the oldest first.
+    /// Unconfirmed records, signed here or received from peers, oldest first.
     pub(crate) fn outbox(&self) -> Result<&[Record], UserError> {
-        once(&self.outbox, || self.firm.node.outbox()).map(Vec::as_slice)
+        get_or_try_init(&self.outbox, || self.workspace.node.outbox()).map(Vec::as_slice)
     }
 
-    fn stands(&self) -> Result<&BTreeMap<Subject, Entry>, UserError> {
-        once(&self.stands, || self.firm.node.ahead())
+    fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>, UserError> {
+        get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
     }
 
-    /// The state of a subject; of one that only waits for the validators, how it will stand.
+    /// The confirmed state of a subject, or its pending state if it has no confirmed one.
     pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
-        self.firm.state(subject).or_else(|| {
-            let entry = self.stands().ok()?.get(subject)?;
+        self.workspace.state(subject).or_else(|| {
+            let entry = self.pending_entries().ok()?.get(subject)?;
             Some(Arc::clone(&entry.state))
         })
     }
 
     fn entry(&self, subject: &Subject) -> Result<Option<Entry>, UserError> {
-        let known = self.firm.node.entry(subject)?;
-        let ahead = self.stands()?.get(subject).cloned();
-        // What evidence proved may be older than what has come here since.
-        Ok(known.into_iter().chain(ahead).max_by_key(|entry| entry.count))
+        let known = self.workspace.node.entry(subject)?;
+        let pending = self.pending_entries()?.get(subject).cloned();
+        // An entry proved by evidence may be older than the one we have reached since.
+        Ok(known.into_iter().chain(pending).max_by_key(|entry| entry.count))
     }
 
-    /// A subject with what waits about it.
-    pub(crate) fn find(&self, subject: &Subject) -> Result<Option<Expected>, UserError> {
-        match is_between(subject) {
+    /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
+    pub(crate) fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>, UserError> {
+        match is_bilateral(subject) {
             true => self.find_with_outbox(subject),
-            false => self.with(subject, Vec::new()),
+            false => self.find_with_pending(subject, Vec::new()),
         }
     }
 
-    /// As [`Ahead::find`], whatever the type of the subject.
-    pub(crate) fn find_with_outbox(&self, subject: &Subject) -> Result<Option<Expected>, UserError> {
-        self.with(subject, timeline::ahead(self.firm, self.outbox()?, subject)?)
+    /// Like [`PendingView::find`], but applies pending records to any type of subject.
+    pub(crate) fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>, UserError> {
+        self.find_with_pending(
+            subject,
+            timeline::pending_records(self.workspace, self.outbox()?, subject)?,
+        )
     }
 
-    fn with(&self, subject: &Subject, waiting: Vec<Heard>) -> Result<Option<Expected>, UserError> {
-        let entry = match waiting.is_empty() {
-            true => self.firm.node.entry(subject)?,
+    fn find_with_pending(
+        &self,
+        subject: &Subject,
+        pending_records: Vec<DecodedRecord>,
+    ) -> Result<Option<PendingSubject>, UserError> {
+        let entry = match pending_records.is_empty() {
+            true => self.workspace.node.entry(subject)?,
             false => self.entry(subject)?,
         };
         let Some(entry) = entry else { return Ok(None) };
-        let mut heard = detail::heard(self.firm, subject, &entry)?;
-        let confirmed = heard.len();
-        heard.extend(waiting);
-        Ok(Some(Expected {
+        let mut records = detail::view_records(self.workspace, subject, &entry)?;
+        let confirmed = records.len();
+        records.extend(pending_records);
+        Ok(Some(PendingSubject {
             entry,
-            heard,
+            records,
             confirmed,
         }))
     }
 
-    /// The view of a subject with what waits about it.
+    /// The view of a subject as [`PendingView::find`] returns it.
     pub(crate) fn view(&self, subject: &Subject) -> Result<Option<View>, UserError> {
-        self.view_of(subject, self.find(subject)?)
+        self.build_view(subject, self.find(subject)?)
     }
 
-    /// As [`Ahead::view`], whatever the type of the subject.
+    /// Like [`PendingView::view`], but applies pending records to any type of subject.
     pub(crate) fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>, UserError> {
-        self.view_of(subject, self.find_with_outbox(subject)?)
+        self.build_view(subject, self.find_with_outbox(subject)?)
     }
 
-    fn view_of(&self, subject: &Subject, found: Option<Expected>) -> Result<Option<View>, UserError> {
+    fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>, UserError> {
         match found {
-            Some(found) => detail::view_of(self, subject, &found.entry, &found.heard),
+            Some(found) => detail::build_view(self, subject, &found.entry, &found.records),
             None => Ok(None),
         }
     }

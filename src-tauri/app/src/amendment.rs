@@ -1,11 +1,11 @@
-//! The amendment that an edit begins with, and subjects as they were before later amendments.
+//! Builds the initial amendment for an edit form, and views of a subject as it was before later amendments.
 
-use crate::ahead::Ahead;
+use crate::ahead::PendingView;
 use crate::call::View;
 use crate::detail;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::timeline::Heard;
+use crate::firm::Workspace;
+use crate::timeline::DecodedRecord;
 use ledger::{Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::Amendment;
@@ -22,36 +22,36 @@ pub(crate) const fn kind(state: &State) -> Option<&'static str> {
 }
 
 /// The next amendment of a subject with these records, changing nothing yet; none if it cannot be amended.
-pub(crate) fn next(state: &State, records: &[Heard]) -> Option<Payload> {
+pub(crate) fn initial(state: &State, records: &[DecodedRecord]) -> Option<Payload> {
     let version = state.version();
     let mut newest_first = records.iter().rev().map(|record| &record.payload);
     match state {
         State::Product(_) => {
             let mut details = newest_first.find_map(Payload::product)?.clone();
             details.brought = None;
-            Some(Payload::ProductAmended(Amendment::after(version, details)))
+            Some(Payload::ProductAmended(Amendment::following(version, details)))
         }
         State::Partner(_) => {
             let mut details = newest_first.find_map(Payload::partner)?.clone();
             details.brought = None;
-            Some(Payload::PartnerAmended(Amendment::after(version, details)))
+            Some(Payload::PartnerAmended(Amendment::following(version, details)))
         }
         State::Shipment(shipment) => {
             let mut details = newest_first.find_map(plan_of)?.clone();
             // An exception may have given a later ETA than the plan.
             details.eta = shipment.expected;
-            Some(Payload::ShipmentAmended(Amendment::after(version, details)))
+            Some(Payload::ShipmentAmended(Amendment::following(version, details)))
         }
         _ => None,
     }
 }
 
 /// A product, partner or party as a document issued at `time` shows it; without a time, as it is now.
-pub(crate) fn view_at(firm: &Firm, subject: &Subject, time: Option<Time>) -> Result<Option<View>, UserError> {
-    let Some(entry) = firm.node.entry(subject)? else {
+pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Time>) -> Result<Option<View>, UserError> {
+    let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
-    let mut records = detail::heard(firm, subject, &entry)?;
+    let mut records = detail::view_records(workspace, subject, &entry)?;
     records.retain(|record| {
         let edits = matches!(
             record.payload,
@@ -59,5 +59,5 @@ pub(crate) fn view_at(firm: &Firm, subject: &Subject, time: Option<Time>) -> Res
         );
         !edits || time.is_none_or(|time| record.stored.time <= time)
     });
-    detail::view_of(&Ahead::of(firm), subject, &entry, &records)
+    detail::build_view(&PendingView::new(workspace), subject, &entry, &records)
 }

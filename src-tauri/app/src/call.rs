@@ -1,5 +1,5 @@
-//! The whole surface of the application: what a window, a browser or a terminal may ask, and what it gets.
-//! One request, one answer, both JSON; files travel as base64. The UI knows nothing else of us.
+//! The application's API: every call that the desktop UI, a browser or the CLI can make. Requests and replies are JSON;
+//! files are base64. The UI uses no other interface.
 
 use crate::error::UserError;
 pub use crate::replies::*;
@@ -8,42 +8,42 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::contracts::records::Clause;
-use systems::credit::promise::{Dragged, Trade};
+use systems::credit::promise::{CurveParameter, Trade};
 use systems::customs::formats::ceb::Particulars;
 use systems::customs::records::Regime;
 use systems::marketplace::view::OfferFilter;
 use ts_rs::TS;
 
-/// What can be asked.
+/// An API request.
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(tag = "call", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Call {
-    /// Who we are, how old our knowledge is, what is unsent: the bottom line. → [`Session`]
+    /// The status line: our identity, how current the ledger is, and unsent records. → [`Session`]
     Session {},
-    /// First run: found a solo ledger for my firm, or join one that several keep. → [`Session`]
+    /// First run: create a solo ledger for our firm, or join an alliance. → [`Session`]
     SetUp {
         /// The firm.
         profile: systems::parties::records::Profile,
-        /// Protects the key file where the system has no keychain; at least 8 characters. None: keychain wanted.
+        /// Encrypts the keystore where the system has no keychain; at least 8 characters. None: use the keychain.
         passphrase: Option<String>,
-        /// Join the network of this invitation file, base64; the firm registers itself there once it is admitted. None: found a
-        /// ledger of one's own.
+        /// Invitation file of the network to join, base64; the firm registers once it is admitted. None: create a solo
+        /// ledger.
         #[serde(default)]
         #[ts(optional)]
         invitation: Option<String>,
     },
-    /// First run: work for a firm that is on a network already, from this machine: its key is made here and gets its mandate by the
-    /// firm's root key ([`KeysPage`]) or by its recovery kit (`recover`). → [`Session`]
+    /// First run: add this machine to a firm that is already on a network. Its key is generated here and gets its
+    /// mandate from the firm's root key ([`KeysPage`]) or recovery kit (`recover`). → [`Session`]
     JoinFirm {
         /// The network's invitation file, base64.
         invitation: String,
         /// did:key of the firm.
         party: String,
-        /// Protects the key file, as in `set-up`.
+        /// Encrypts the keystore, as in `set-up`.
         passphrase: Option<String>,
     },
-    /// First run: bring back a backup of a ledger. Its keys stay locked until the passphrase is given, or the recovery kit makes new
-    /// ones. → [`Session`]
+    /// First run: restore a backup. Its keys stay locked until the passphrase is given or the recovery kit replaces
+    /// them. → [`Session`]
     Restore {
         /// The backup's folder, an absolute path.
         folder: String,
@@ -57,23 +57,23 @@ pub enum Call {
         /// did:key.
         party: String,
     },
-    /// Give the passphrase of a locked ledger; from then on it can sign. → [`Session`]
+    /// Unlock the keystore to enable signing. → [`Session`]
     Unlock {
         /// The passphrase.
         passphrase: String,
     },
-    /// Home. → [`Home`]
+    /// The home page. → [`Home`]
     Home {},
-    /// Find anything. → [`Found`]
+    /// Search all subjects. → [`SearchResults`]
     Search {
-        /// Words, codes, scanned labels (GS1 element strings and Digital Links too).
+        /// Keywords, codes or scanned labels, including GS1 element strings and Digital Links.
         text: String,
         /// 1–100.
         limit: u32,
     },
-    /// Goods of the customs list (HS 2022), best first. → `TariffLine[]`
+    /// Search the tariff nomenclature (HS 2022), best match first. → `TariffLine[]`
     Tariff {
-        /// Words in any of our languages, or a number or its beginning.
+        /// Keywords in any supported language, or a tariff code or its prefix.
         text: String,
         /// 1–100.
         limit: u32,
@@ -86,13 +86,13 @@ pub enum Call {
     List {
         /// Which table.
         table: Table,
-        /// Words to filter by; empty for all.
+        /// Text filter; empty for all rows.
         text: String,
-        /// Only what this party (did:key) founded.
+        /// Only subjects created by this party (did:key).
         #[serde(default)]
         #[ts(optional)]
         by: Option<String>,
-        /// Of goods on offer only those.
+        /// Filter for listings.
         #[serde(default)]
         #[ts(optional)]
         offers: Option<OfferFilter>,
@@ -108,7 +108,7 @@ pub enum Call {
         /// 1–500.
         limit: u32,
     },
-    /// Everything about a subject. → [`Detail`]
+    /// The detail page of a subject. → [`Detail`]
     Open {
         /// The subject.
         subject: String,
@@ -120,57 +120,57 @@ pub enum Call {
     },
     /// Parties and partners for pick lists. → `PartyView[]`
     Parties {},
-    /// Keep a draft (also while typing). → [`Draft`]
+    /// Save a draft; also used for autosave. → [`Draft`]
     SaveDraft {
-        /// None: a new one.
+        /// None creates a new draft.
         id: Option<String>,
-        /// Whatever stands in the form.
+        /// The form's contents.
         form: Value,
         /// Which form.
         kind: String,
     },
     /// All drafts, newest first. → `Draft[]`
     Drafts {},
-    /// Throw a draft away. → [`Done`]
+    /// Discard a draft. → [`Done`]
     DiscardDraft {
-        /// Which.
+        /// The draft's id.
         id: String,
     },
-    /// Would this be allowed? → [`Checked`]
+    /// Validate a payload without signing it. → [`CheckResult`]
     Check {
-        /// What would be said.
+        /// The payload to validate.
         payload: Box<Payload>,
-        /// What would be said to some only: name of the private field → value.
+        /// Its private fields: name → value.
         #[serde(default)]
         #[ts(optional, type = "Record<string, unknown>")]
         private: Option<BTreeMap<String, Value>>,
     },
-    /// Make the bytes that will be signed and show them. → [`Review`]
+    /// Build the bytes to be signed and return them for review. → [`Review`]
     Review {
-        /// What will be said, in order; 1–1,000.
+        /// The payloads, in order; 1–1,000.
         payloads: Vec<Payload>,
-        /// Files attached to the one record of two sides that this is about, by their ids; at most 8.
+        /// Ids of attached files, at most 8; only for a single bilateral record.
         #[serde(default)]
         #[ts(optional)]
         attached: Option<Vec<String>>,
-        /// For each payload what is said to some only: name of the private field → value. Who may read it follows from the payload.
+        /// The private fields of each payload: name → value. The payload determines their readers.
         #[serde(default)]
         #[ts(optional, type = "Array<Record<string, unknown>>")]
         private: Option<Vec<BTreeMap<String, Value>>>,
     },
-    /// Sign what was reviewed. → [`Signed`]
+    /// Sign and submit a review. → [`SignResult`]
     Sign {
         /// From [`Review`].
         review: String,
         /// The draft this came from, discarded when signed.
         draft: Option<String>,
     },
-    /// A record with its proof in plain words. → [`RecordDetail`]
+    /// A record with an explanation of its proof. → [`RecordDetail`]
     Record {
         /// RecordId.
         id: String,
     },
-    /// What a record moved in all rooms, and what was said in answer to it. → [`Consequences`]
+    /// A record's effects in all systems, and the records that respond to it. → [`RecordEffects`]
     Consequences {
         /// RecordId.
         record: String,
@@ -199,50 +199,51 @@ pub enum Call {
     Verify {
         /// The file, base64.
         file: String,
-        /// Demand this anchor, base64; none: the networks pinned in this app (our own among them).
+        /// The required anchor, base64; none: any network pinned in this app, including our own.
         anchor: Option<String>,
         /// Refuse evidence older than this height.
         not_before: Option<u32>,
     },
-    /// What our own ledger can prove about a scanned or pasted code. → [`Verdict`]
+    /// Verify a scanned or pasted code against our own ledger. → [`Verdict`]
     VerifyCode {
         /// Code or subject.
         code: String,
     },
-    /// Pin a network for Verify. → `Pinned[]`
+    /// Pin a network for Verify. → `PinnedNetwork[]`
     PinNetwork {
         /// Anchor file, base64.
         anchor: String,
     },
-    /// Unpin. → `Pinned[]`
+    /// Unpin a network. → `PinnedNetwork[]`
     UnpinNetwork {
         /// Network, hex.
         network: String,
     },
-    /// Pinned networks. → `Pinned[]`
+    /// List the pinned networks. → `PinnedNetwork[]`
     Pinned {},
-    /// Make a file to hand to somebody. → [`Exported`]
+    /// Export a file for a third party. → [`ExportReply`]
     Export {
-        /// What about.
+        /// The subject to export.
         subject: Option<String>,
         /// Or one record.
         record: Option<String>,
-        /// `evidence`, `epcis`, `credential`, `anchor`, `verifier`; of a record also `first-evidence` (it was brought) and `vc` (itself).
+        /// `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
+        /// migrated) and `vc` (the record itself).
         r#as: String,
     },
-    /// Make a paper as PDF. → [`Exported`]
+    /// Render a document as PDF. → [`ExportReply`]
     Paper {
-        /// Which.
-        paper: PaperKind,
-        /// What about.
+        /// The type of document.
+        paper: PdfKind,
+        /// The subject it describes.
         subject: String,
         /// Its language: `en`, `zh`, `de`.
         language: String,
-        /// Embed the evidence, which names everybody in the history of the goods.
+        /// Embed the evidence, which names every party in the history of the goods.
         #[ts(optional)]
         evidence: Option<bool>,
     },
-    /// Look at a file: what is it, which columns, was it imported before. → [`ImportPreview`]
+    /// Preview an import: detect the file's type and columns, and whether it was imported before. → [`ImportPreview`]
     ImportPreview {
         /// File name.
         name: String,
@@ -252,233 +253,235 @@ pub enum Call {
         r#as: Option<String>,
         /// Column → field; none: remembered or guessed.
         mapping: Option<Mapping>,
-        /// How it is read, where that is not left to detection.
+        /// Overrides for format detection.
         #[ts(optional)]
         options: Option<ImportOptions>,
     },
-    /// An empty workbook for `shipments` or `products`, with headers in `language`. → [`FileMade`]
+    /// An empty workbook for `shipments` or `products`, with headers in `language`. → [`GeneratedFile`]
     ImportTemplate {
-        /// Which one.
+        /// `shipments` or `products`.
         r#as: String,
         /// `en`, `zh`, `de`.
         language: String,
     },
-    /// Import what was looked at; goes on in the background. → [`ImportProgress`]
+    /// Start a previewed import in the background. → [`ImportProgress`]
     ImportStart {
         /// From [`ImportPreview`].
         import: String,
         /// Mapping to use and remember.
         mapping: Option<Mapping>,
-        /// Cells mended by hand before signing.
-        mended: Vec<MendedCell>,
+        /// Cells corrected by hand before signing.
+        mended: Vec<CorrectedCell>,
     },
-    /// How far. → [`ImportProgress`]
+    /// The progress of an import. → [`ImportProgress`]
     ImportProgress {
-        /// Which.
+        /// The import's id.
         import: String,
     },
-    /// Stop; nothing half done is left. → [`ImportProgress`]
+    /// Cancel an import without leaving a partial batch. → [`ImportProgress`]
     ImportCancel {
-        /// Which.
+        /// The import's id.
         import: String,
     },
-    /// Language, scheme and such. → [`Settings`]
+    /// Read the settings. → [`Settings`]
     Settings {},
     /// Change settings. → [`Settings`]
     ChangeSettings {
-        /// All of them.
+        /// The complete new settings.
         settings: Settings,
     },
-    /// Write a backup into the data folder's `backups`, check it by reading it back. → [`FileMade`] without content
+    /// Write a backup to `backups` in the data folder and verify it by reading it back. → [`GeneratedFile`] without
+    /// content
     Backup {},
     /// Check everything stored. → [`Fsck`]
     Fsck {},
-    /// Close the ledger, mend it from what is left and from the other validators, and open it again; tells
-    /// `{"event":"repair","height":…,"of":…}` with every block. → [`RepairDone`]
+    /// Close the ledger, repair it from intact data and other validators, and reopen it; emits
+    /// `{"event":"repair","height":…,"of":…}` per block. → [`RepairResult`]
     Repair {},
-    /// The person's word that no later blocks were signed with our validator's key elsewhere; needed once after a backup was
-    /// restored (`halted` is `halt.votes-missing`). → [`Session`]
+    /// The user confirms that our validator key signed no later blocks elsewhere; needed once after restoring a backup
+    /// (`halted` is `halt.votes-missing`). → [`Session`]
     ConfirmVotesLost {},
-    /// Who keeps the ledger, how far it is, and who is in reach. → [`NetworkPage`]
+    /// Network status: validators, sync progress and peers. → [`NetworkPage`]
     Network {},
     /// As a validator's operator, approve the newest rule set, after a backup. → [`NetworkPage`]
     ApproveRules {},
-    /// Open our own ledger to others, who may then join it by an invitation and validate too; there is no way back. → [`NetworkPage`]
+    /// Open our solo ledger to others, who can then join by invitation and validate. Irreversible. → [`NetworkPage`]
     OpenToOthers {
         /// Where others reach this machine, `host:port`.
         address: String,
     },
-    /// Keep a ledger of others too: make the seat of a validator of ours, which an operator proposes. → [`FileMade`]
+    /// Create our validator file for an alliance, for an operator to propose. → [`GeneratedFile`]
     SeatMake {
-        /// What people call it.
+        /// The validator's display name.
         name: String,
         /// Where others reach this machine, `host:port`.
         address: String,
     },
-    /// An invitation to our network for a newcomer. → [`Invited`]
+    /// Create an invitation to our network. → [`InvitationReply`]
     Invite {},
     /// Trust the checkpoint of a new invitation to our network, after more than the trusting period without a validator. → [`NetworkPage`]
     Trust {
         /// The invitation file, base64.
         invitation: String,
     },
-    /// What a ledger that we kept alone has that can come to this one of several. → [`BringPage`]
+    /// List what can be migrated from a solo ledger to this alliance. → [`MigrationPreview`]
     BringLook {
-        /// Folder of the old ledger, an absolute path; nobody has it open.
+        /// Absolute path of the source ledger's folder, which must not be open elsewhere.
         folder: String,
     },
-    /// Say products and lots of an old ledger anew on this one, with all they need; what is here already is passed over. → [`BringDone`]
+    /// Migrate products and lots with their dependencies, skipping existing ones. → [`MigrationResult`]
     Bring {
         /// As in `bring-look`.
         folder: String,
-        /// Subjects there; none: all that can come.
+        /// Subjects of the source ledger; empty: all eligible ones.
         subjects: Vec<String>,
     },
-    /// Desktops of other firms, what passes straight between us, and what is to be chosen. → [`DesksPage`]
+    /// The direct exchange page: contacts, pending records and conflicts. → [`DirectExchangeOverview`]
     Desks {},
-    /// Lets other desktops reach ours on this port (0: any that is free), or no longer. → [`DesksPage`]
+    /// Start listening for peers on this port (0: any free one), or stop. → [`DirectExchangeOverview`]
     DeskListen {
-        /// The port; none: we only ask.
+        /// The port; none: outbound connections only.
         port: Option<u16>,
     },
-    /// Knows the desktop of another firm from now on. → [`DesksPage`]
+    /// Add another firm's desktop as a contact. → [`DirectExchangeOverview`]
     DeskMeet {
-        /// Its card, as [`DesksPage`] shows ours.
+        /// Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
         card: String,
     },
-    /// Knows it no longer. → [`DesksPage`]
+    /// Remove a contact. → [`DirectExchangeOverview`]
     DeskForget {
         /// did:key of its node.
         node: String,
     },
-    /// Chooses between a record of ours and one of theirs that contradicts it. → [`DesksPage`]
+    /// Resolve a conflict between our record and a peer's. → [`DirectExchangeOverview`]
     DeskChoose {
-        /// RecordId of theirs.
+        /// RecordId of the peer's record.
         rival: String,
-        /// Theirs stands, and ours is set aside; otherwise ours stays, and the validators decide by what reaches them first.
+        /// True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
+        /// reaches them first.
         theirs: bool,
     },
-    /// Has seen to a record that was set aside: it is not shown any more. → [`DesksPage`]
+    /// Dismiss a rejected record. → [`DirectExchangeOverview`]
     AsideDone {
         /// RecordId.
         id: String,
     },
-    /// Attach a file to a record that is being written; only we can read it yet. → [`Attached`]
+    /// Attach a file to a form; until the review only we can decrypt it. → [`AttachedFile`]
     DocumentAttach {
         /// Its file name.
         name: String,
-        /// What it is: `application/pdf`; empty if that is not known.
+        /// Media type, such as `application/pdf`; empty if unknown.
         media_type: String,
         /// The file, base64; at most 47 MiB.
         file: String,
     },
-    /// Let a file go that was attached to a form. → [`Done`]
+    /// Remove an attachment from a form. → [`Done`]
     DocumentDetach {
-        /// From [`Attached`].
+        /// From [`AttachedFile`].
         id: String,
     },
-    /// Take in a picture of goods for a page that is being written. → [`PictureKept`]
+    /// Store a product picture for a listing that is being edited. → [`StoredPicture`]
     PictureKeep {
         /// JPEG, PNG or WebP, base64; at most 1 MiB.
         file: String,
     },
-    /// A picture of goods on offer, from here or else from the desktop of who offers them. → [`PictureShown`]
+    /// Load a listing's picture, locally or from the seller's desktop. → [`PictureReply`]
     Picture {
-        /// SHA-256, as the page names it.
+        /// Its SHA-256, as given in the listing.
         hash: String,
-        /// did:key of who offers them.
+        /// did:key of the seller.
         seller: String,
     },
-    /// The documents that records name, ours and those opened to us. → [`DocumentsPage`]
+    /// Documents attached to records: ours and those disclosed to us. → [`DocumentsPage`]
     Documents {},
-    /// Open a document and write it as a file; its key never leaves this process. → [`FileMade`] without content
+    /// Decrypt a document and save it as a file; the key never leaves this process. → [`GeneratedFile`] without content
     DocumentSave {
-        /// RecordId of the record that names it.
+        /// RecordId of the record it is attached to.
         record: String,
         /// From [`DocumentLine`].
         place: String,
-        /// Folder to write to, or the file itself, an absolute path; none: the user's downloads. Nothing is written over.
+        /// Absolute path of the target folder or file; none: the user's downloads. Never overwrites a file.
         to: Option<String>,
     },
     /// The keys of our firm. → [`KeysPage`]
     Keys {},
-    /// Make a recovery kit and write its printable page; its secret stands there and nowhere else. → [`KitMade`]
+    /// Create a recovery kit and write its recovery sheet, the only copy of the secret. → [`CreatedKit`]
     KitMake {
         /// Folder to write to, or the file itself, an absolute path; none: the user's downloads.
         to: Option<String>,
         /// Language of the page: `en`, `zh`, `de`.
         language: String,
     },
-    /// Do these words give our kit? Only a kit that was tried counts as good. → [`KitTried`]
+    /// Check a recovery phrase against our kit; only a tested kit counts as usable. → [`KitTestResult`]
     KitTry {
         /// The 24 words, or the text of the QR code.
         words: String,
     },
-    /// Delete the printable pages of kits where they were written. → [`KeysPage`]
+    /// Delete the recovery sheet files that were written. → [`KeysPage`]
     KitForget {},
-    /// A key of ours to replace the root key with, in a record to review and sign. → [`NextKey`]
+    /// A local key to replace the root key, for a record to review and sign. → [`NextKey`]
     NextRoot {},
-    /// Come back with the printed kit: a fresh root key of ours, named by the kit's key in a record to be signed. Where the keys here
-    /// cannot be opened any more, new ones are made. → [`Review`]
+    /// Recover with the printed kit: prepares a record in which the kit's key names a new root key. If the keystore
+    /// cannot be unlocked, a new one is created. → [`Review`]
     Recover {
         /// The 24 words, or the text of the QR code.
         words: String,
-        /// Why, 1–200 characters; everybody can read it.
+        /// The reason, 1–200 characters; it is public.
         reason: String,
-        /// RFC 3339 in the protocol's form: what the old key signed since then is suspect.
+        /// RFC 3339 in the protocol's form; records signed by the old key since then are suspect.
         suspected_since: Option<String>,
-        /// Protects the new key file, where one is made.
+        /// Encrypts the new keystore, if one is created.
         passphrase: Option<String>,
     },
-    /// Clauses that a contract on an order can begin with. → `ClauseTemplate[]`
+    /// Clause templates for a contract on an order. → `ClauseTemplate[]`
     ContractTemplates {
         /// The order.
         order: String,
     },
-    /// A clause of a contract on an order, as it will read. → `LocalText`
+    /// Render a clause of a contract on an order as text. → `LocalText`
     ContractClause {
         /// The order.
         order: String,
         /// The clause.
         clause: Clause,
     },
-    /// Reckon a contract again from its records alone. → [`ContractReplay`]
+    /// Replay a contract from its records alone. → [`ContractReplay`]
     ContractReplay {
         /// The contract.
         contract: String,
         /// As of this height; none: the newest.
         height: Option<u32>,
     },
-    /// A firm's credit report as our records make it. → [`CreditPage`]
+    /// A firm's credit report, calculated from our records. → [`CreditPage`]
     Credit {
-        /// did:key of the firm; or an inquiry: then as the answer to it must be, compared with the one that came.
+        /// did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
         about: String,
     },
-    /// Will a promise be kept, and which deposit makes it worth keeping? → [`PromisePage`]
+    /// The deposit model: whether a party will perform, and which deposit makes performing pay. → [`DepositModelPage`]
     Promise {
-        /// What it is about.
+        /// The parameters of the trade.
         trade: Trade,
-        /// Which of its numbers the curve goes over …
-        dragged: Dragged,
-        /// … from where …
+        /// The parameter that the curve varies.
+        dragged: CurveParameter,
+        /// Start of its range.
         #[ts(type = "number")]
         from: i64,
-        /// … to where.
+        /// End of its range.
         #[ts(type = "number")]
         to: i64,
     },
-    /// A customs declaration drawn from what is known of a shipment. → [`FilingDraft`]
+    /// Prefill a customs declaration from a shipment's records. → [`FilingDraft`]
     FilingDraft {
         /// The shipment.
         shipment: String,
-        /// Under which rules; none: those that fit best.
+        /// The customs regime; none: the best fit.
         regime: Option<Regime>,
     },
-    /// What the papers say and what speaks against them: of a declaration being typed, of a filing, or else of all that wait for our
+    /// Trade documents and risk findings for a draft declaration, for a filing, or else for all filings that await our
     /// decision. → `CustomsCase[]`
     CustomsCheck {
-        /// What is being typed.
-        typed: Option<Box<FilingTyped>>,
+        /// The draft declaration.
+        typed: Option<Box<FilingInput>>,
         /// A filing.
         filing: Option<String>,
     },
@@ -486,12 +489,12 @@ pub enum Call {
     CebExport {
         /// The filing.
         filing: String,
-        /// What only that client asks; none: as it was used last.
+        /// Details that only that client needs; none: the last ones used.
         particulars: Option<Box<Particulars>>,
     },
-    /// Words for the support desk: versions, folder, sizes. → [`About`]
+    /// Support information: versions, folder, sizes. → [`About`]
     About {},
 }
 
-/// An answer, or what went wrong, as the UI gets it.
+/// The result of a call, as the UI receives it.
 pub type Reply = Result<Value, UserError>;

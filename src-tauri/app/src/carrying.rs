@@ -1,69 +1,78 @@
-//! What a desktop carries evidence of, so that it can be shown, and agreed on, where no validator is in reach.
+//! Chooses the subjects whose evidence a light node caches, so that they can be shown and agreed on offline.
 
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::Subject;
 use node::RowQuery;
 use systems::view::Row;
 
-/// What is under way and who hears of it, the newest first, so many in all …
-const UNDER_WAY: u32 = 352;
-/// … the newest goods that may be packed next …
-const LOTS: u32 = 96;
-/// … and the newest products of ours and of those we trade with.
-const PRODUCTS: u32 = 64;
+/// Limit on open contracts, orders and shipments, newest first, including their subscribers.
+const MAX_OPEN_SUBJECTS: u32 = 352;
+/// Limit on the newest lots, which may be packed next.
+const MAX_LOTS: u32 = 96;
+/// Limit on the newest products of ours and of our trading partners.
+const MAX_PRODUCTS: u32 = 64;
 
-/// Evidence is carried about these from now on.
-pub(crate) fn carry(firm: &Firm) -> Result<(), UserError> {
-    if !firm.node.is_light()? {
-        // Whoever keeps whole blocks makes evidence when it is asked for.
+/// Updates the set of subjects whose evidence is cached.
+pub(crate) fn refresh(workspace: &Workspace) -> Result<(), UserError> {
+    if !workspace.node.is_light()? {
+        // A full node builds evidence on demand.
         return Ok(());
     }
-    let most = usize::try_from(UNDER_WAY).unwrap_or(usize::MAX);
-    let mut carried = Vec::new();
-    for row in newest(firm, &["contract", "order", "shipment"], "all", UNDER_WAY)? {
-        if row.status != "delivered" && carried.len() < most {
-            add(firm, row.subject.parse().ok(), &mut carried)?;
+    let limit = usize::try_from(MAX_OPEN_SUBJECTS).unwrap_or(usize::MAX);
+    let mut subjects = Vec::new();
+    for row in newest_rows(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
+        if row.status != "delivered" && subjects.len() < limit {
+            add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
         }
     }
-    carried.truncate(most);
-    let lots = newest(firm, &["lot"], "all", LOTS)?.into_iter();
-    let left = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|left| left.value > 0));
-    carried.extend(left.filter_map(|lot| lot.subject.parse().ok()));
-    for product in firm.node.concerning("product", PRODUCTS)? {
-        add(firm, Some(product), &mut carried)?;
+    subjects.truncate(limit);
+    let lots = newest_rows(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
+    let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
+    subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
+    for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {
+        add_with_subscribers(workspace, Some(product), &mut subjects)?;
     }
-    firm.node.carry(carried);
+    workspace.node.set_offline_subjects(subjects);
     Ok(())
 }
 
-/// The rows of these types that moved last.
-pub(crate) fn newest(firm: &Firm, types: &[&str], chip: &str, limit: u32) -> Result<Vec<Row>, UserError> {
+/// The most recently changed rows of these types.
+pub(crate) fn newest_rows(
+    workspace: &Workspace,
+    types: &[&str],
+    chip: &str,
+    limit: u32,
+) -> Result<Vec<Row>, UserError> {
     let query = RowQuery {
-        types: types.iter().map(|of| (*of).to_owned()).collect(),
-        reader: Some(firm.party()),
+        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
+        reader: Some(workspace.party()),
         chip: chip.to_owned(),
         sort: "at".to_owned(),
         descending: true,
         limit,
-        now: firm.clock.now().to_string(),
+        now: workspace.clock.now().to_string(),
         ..RowQuery::default()
     };
-    Ok(firm.node.rows(&query)?.rows)
+    Ok(workspace.node.rows(&query)?.rows)
 }
 
-/// Adds a subject and all who hear of what happens to it: a record that moves it is written to them too, and nobody can judge it without
-/// knowing how they stand.
-fn add(firm: &Firm, subject: Option<Subject>, carried: &mut Vec<Subject>) -> Result<(), UserError> {
-    let mut open: Vec<Subject> = subject.into_iter().collect();
-    while let Some(next) = open.pop() {
-        if carried.contains(&next) {
+/// Adds a subject and, transitively, its subscribers. A record on the subject is also written to them, so validating it
+/// needs their states.
+fn add_with_subscribers(
+    workspace: &Workspace,
+    subject: Option<Subject>,
+    subjects: &mut Vec<Subject>,
+) -> Result<(), UserError> {
+    let mut queue: Vec<Subject> = subject.into_iter().collect();
+    while let Some(next) = queue.pop() {
+        if subjects.contains(&next) {
             continue;
         }
-        if let Some(entry) = firm.node.entry(&next)? {
-            open.extend(entry.state.tells().iter().cloned());
+        if let Some(entry) = workspace.node.entry(&next)? {
+            queue.extend(entry.state.subscribers().iter().cloned());
         }
-        carried.push(next);
+        subjects.push(next);
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
-//! From what a user says to the bytes that get signed.
+//! Turns payloads into record drafts and signs them.
 
 use crate::error::UserError;
-use crate::firm::{Acting, Firm};
+use crate::firm::{Identity, Workspace};
 use crate::private;
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::{Clock, Keystore, Node};
@@ -10,36 +10,36 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, MutexGuard};
 use systems::parties::records::{Profile, Registered};
-use systems::{Access, Alliance, At, Payload, State, Touches, Violation};
+use systems::{Access, AccessSet, Alliance, BlockContext, Payload, State, Violation};
 
-/// How long a signed record may wait for its block: a week, because an office may be offline that long (at most 30 days,
-/// protocol section 3).
-const WAITS: i64 = 7 * 24 * 60 * 60 * 1000;
+/// How long a signed record stays valid while unconfirmed: a week, since an office may be offline that long (at most 30
+/// days, protocol section 3).
+const VALIDITY_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
 
-/// Private fields of a record, by name: only those see them whom they are opened to.
-pub(crate) type Private = BTreeMap<String, Value>;
+/// A record's private fields by name, visible only to their readers.
+pub(crate) type PrivateValues = BTreeMap<String, Value>;
 
-/// What opens the private fields of a record that is not signed yet: name, salt, value.
-pub(crate) type Salted = Vec<(String, Hash, Value)>;
+/// Name, salt and value of each private field of an unsigned record.
+pub(crate) type SaltedFields = Vec<(String, Hash, Value)>;
 
-/// Drafts of records that will be submitted in this order; each knows how those before it move their subjects.
+/// Drafts records that will be submitted in order; each draft accounts for the effects of earlier ones.
 pub(crate) struct Composer<'a> {
     alliance: Alliance,
     clock: &'a dyn Clock,
     node: &'a Node,
-    /// Subjects as those before will leave them, where they may tell others than now.
+    /// Subject states after the earlier drafts, which may have changed their subscribers.
     states: RefCell<BTreeMap<Subject, Arc<State>>>,
     turns: BTreeMap<Subject, u64>,
 }
 
 impl<'a> Composer<'a> {
-    /// On the ledger as it stands.
-    pub(crate) fn new(firm: &'a Firm) -> Self {
-        Self::on(&firm.node, &*firm.clock)
+    /// A composer on the workspace's current state.
+    pub(crate) fn new(workspace: &'a Workspace) -> Self {
+        Self::for_node(&workspace.node, &*workspace.clock)
     }
 
-    /// On the ledger of a node that no firm works with.
-    pub(crate) fn on(node: &'a Node, clock: &'a dyn Clock) -> Self {
+    /// A composer on a node that has no workspace.
+    pub(crate) fn for_node(node: &'a Node, clock: &'a dyn Clock) -> Self {
         let genesis = node.genesis();
         Self {
             alliance: Alliance {
@@ -58,62 +58,63 @@ impl<'a> Composer<'a> {
         if let Some(state) = self.states.borrow().get(subject) {
             return Some(Arc::clone(state));
         }
-        // What cannot be read now is refused by the rules, with its reason.
-        let state = self.node.expected(subject).ok()??.state;
+        // If the state cannot be read, the rules reject the record later with a reason.
+        let state = self.node.pending_entry(subject).ok()??.state;
         self.states.borrow_mut().insert(subject.clone(), Arc::clone(&state));
         Some(state)
     }
 
-    /// Remembers whom the written subjects will tell. Only what is founded, or heard by others, changes that.
-    fn foresee(&self, party: &Party, payload: &Payload, touches: &Touches, time: Time) {
-        let at = At {
+    /// Previews the written states to track their subscribers, which only creating or propagating records can change.
+    fn preview(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) {
+        let context = BlockContext {
             height: self.node.head().map_or(0, |head| head.height),
             time,
             alliance: &self.alliance,
         };
-        for write in &touches.writes {
+        for write in &access_set.writes {
             let before = match write.access {
-                Access::Founds => None,
-                _ if payload.is_heard() => self.state(&write.subject),
+                Access::Create => None,
+                _ if payload.propagates() => self.state(&write.subject),
                 _ => continue,
             };
-            let state = systems::foresee(before.as_deref(), &write.subject, party, payload, &at);
+            let state = systems::preview(before.as_deref(), &write.subject, party, payload, &context);
             self.states.borrow_mut().insert(write.subject.clone(), Arc::new(state));
         }
     }
 
-    /// The record in which `party` says `payload`, claimed now by the ledger's clock.
+    /// Drafts the record of `payload` by `party`, with the ledger clock's time as claimed time.
     pub(crate) fn draft(&mut self, party: &Party, payload: &Payload) -> Result<RecordDraft, UserError> {
         self.draft_at(party, payload, self.clock.now())
     }
 
-    /// The record in which `party` says `payload`, claimed at `claimed`, committed to private fields for those whom the record is for; and
-    /// what opens them.
-    pub(crate) fn confide(
+    /// Drafts the record of `payload` by `party` at `claimed`, with commitments to its private fields. Also returns
+    /// their salts and values.
+    pub(crate) fn draft_with_private(
         &mut self,
         party: &Party,
         payload: &Payload,
-        private: &Private,
+        private: &PrivateValues,
         claimed: Time,
-    ) -> Result<(RecordDraft, Salted), UserError> {
-        // Whom it is for is said by the states that it finds.
+    ) -> Result<(RecordDraft, SaltedFields), UserError> {
+        // The readers depend on the states before this record.
         let readers = match private.is_empty() {
             true => BTreeSet::new(),
-            false => payload.confidants(party, &|subject: &Subject| self.state(subject)),
+            false => payload.readers(party, &|subject: &Subject| self.state(subject)),
         };
         let mut draft = self.draft_at(party, payload, claimed)?;
-        let salted = private::conceal(&mut draft, &readers, private)?;
+        let salted = private::commit_for_readers(&mut draft, &readers, private)?;
         Ok((draft, salted))
     }
 
     fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft, UserError> {
-        let touches = payload.touches_all(party, |subject| Some(self.state(subject)?.tells().to_vec()))?;
-        self.foresee(party, payload, &touches, claimed);
+        let access_set =
+            payload.access_set_with_subscribers(party, |subject| Some(self.state(subject)?.subscribers().to_vec()))?;
+        self.preview(party, payload, &access_set, claimed);
         let mut seen = BTreeMap::new();
-        for write in &touches.writes {
+        for write in &access_set.writes {
             match write.access {
-                Access::Hears | Access::Commuting | Access::Opens => {}
-                Access::Founds => {
+                Access::Notify | Access::Commuting | Access::Upsert => {}
+                Access::Create => {
                     self.turns.insert(write.subject.clone(), 0);
                 }
                 Access::Exclusive => {
@@ -127,12 +128,12 @@ impl<'a> Composer<'a> {
             network: self.node.network(),
             kind: payload.kind(),
             party: *party,
-            subjects: touches.subjects(),
-            reads: touches.reads,
+            subjects: access_set.subjects(),
+            reads: access_set.reads,
             seen,
-            refers: touches.refers,
+            refers: access_set.refers,
             claimed,
-            until: claimed.plus_millis(WAITS),
+            until: claimed.plus_millis(VALIDITY_MILLIS),
             nonce: node::random()?,
             body: payload.body(),
             commits: Vec::new(),
@@ -142,15 +143,19 @@ impl<'a> Composer<'a> {
     fn turn(&self, subject: &Subject) -> Result<u64, UserError> {
         match self.turns.get(subject) {
             Some(turn) => Ok(*turn),
-            None if self.node.is_newer(subject)? => Err(UserError::new("newer-state")),
-            None => Ok(self.node.expected(subject)?.map_or(0, |entry| entry.turn)),
+            None if self.node.needs_newer_version(subject)? => Err(UserError::new("newer-state")),
+            None => Ok(self.node.pending_entry(subject)?.map_or(0, |entry| entry.turn)),
         }
     }
 }
 
-/// Commits the draft to private fields; what opens them is given back and must be kept with the record's id.
-pub(crate) fn conceal(draft: &mut RecordDraft, fields: &Private) -> Result<Salted, UserError> {
-    let mut salted = Salted::with_capacity(fields.len());
+/// Adds commitments to the private fields to a draft. The returned salts and values must be stored with the record's
+/// id.
+pub(crate) fn commit_private_fields(
+    draft: &mut RecordDraft,
+    fields: &PrivateValues,
+) -> Result<SaltedFields, UserError> {
+    let mut salted = SaltedFields::with_capacity(fields.len());
     for (name, value) in fields {
         let salt = Hash(node::random::<32>()?);
         let commitment = Commitment::to(name, value, &salt)
@@ -162,7 +167,7 @@ pub(crate) fn conceal(draft: &mut RecordDraft, fields: &Private) -> Result<Salte
 }
 
 /// The openings of a signed record.
-pub(crate) fn openings(record: Hash, salted: Salted) -> Vec<Opening> {
+pub(crate) fn openings(record: Hash, salted: SaltedFields) -> Vec<Opening> {
     salted
         .into_iter()
         .map(|(name, salt, value)| Opening {
@@ -174,22 +179,22 @@ pub(crate) fn openings(record: Hash, salted: Salted) -> Vec<Opening> {
         .collect()
 }
 
-/// The key file, open at the key of who speaks; others wait for it meanwhile.
+/// Signs with the current identity's key, holding the keystore lock while it lives.
 pub(crate) struct Signer<'a> {
     keys: MutexGuard<'a, Option<Keystore>>,
     name: String,
 }
 
 impl<'a> Signer<'a> {
-    /// The key of the party that speaks.
-    pub(crate) fn of(firm: &'a Firm, acting: &Acting) -> Self {
+    /// Locks the keystore for signing as `identity`.
+    pub(crate) fn new(workspace: &'a Workspace, identity: &Identity) -> Self {
         Self {
-            keys: firm.keys(),
-            name: acting.key.clone(),
+            keys: workspace.keys(),
+            name: identity.key.clone(),
         }
     }
 
-    /// The key itself.
+    /// The secret key.
     pub(crate) fn key(&self) -> Result<&SecretKey, UserError> {
         let keys = self.keys.as_ref().ok_or_else(|| UserError::new("locked"))?;
         keys.get(&self.name).ok_or_else(|| UserError::new("no-key"))
@@ -203,13 +208,13 @@ impl<'a> Signer<'a> {
     }
 }
 
-/// Checks the form of a profile before a ledger is founded for it.
+/// Validates a profile before a ledger is created for it.
 pub(crate) fn check_profile(profile: &Profile) -> Result<(), UserError> {
-    let anybody = SecretKey::from_seed(&node::random()?).public();
+    let throwaway_key = SecretKey::from_seed(&node::random()?).public();
     Payload::Registered(Registered {
         profile: profile.clone(),
     })
-    .touches(&Party::of(anybody))?;
+    .access_set(&Party::of(throwaway_key))?;
     Ok(())
 }
 

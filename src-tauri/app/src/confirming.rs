@@ -1,27 +1,27 @@
-//! What others entered on our behalf, and what confirms it.
+//! Builds the confirmations of records that others entered on our behalf.
 
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::Hash;
-use node::Awaited;
+use node::AwaitedConfirmation;
 use std::collections::BTreeMap;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 use systems::{Payload, logistics, marketplace, supply_chain};
 
-/// What confirms each record of the outbox that waits for our word.
-pub(crate) fn to_confirm(firm: &Firm) -> Result<BTreeMap<Hash, Payload>, UserError> {
-    let us = firm.acting().party;
-    let awaited = firm.node.awaited()?.into_iter();
+/// The confirming payload for each outbox record that awaits our confirmation.
+pub(crate) fn pending_confirmations(workspace: &Workspace) -> Result<BTreeMap<Hash, Payload>, UserError> {
+    let us = workspace.identity().party;
+    let awaited = workspace.node.awaited_confirmations()?.into_iter();
     let ours = awaited.filter(|(_, awaited)| awaited.party == us);
-    let confirmed = ours.map(|(record, awaited)| (record, confirms(record, awaited)));
+    let confirmed = ours.map(|(record, awaited)| (record, confirmation_payload(record, awaited)));
     Ok(confirmed.collect())
 }
 
-fn confirms(record: Hash, awaited: Awaited) -> Payload {
-    let Awaited { about, who, .. } = awaited;
+fn confirmation_payload(record: Hash, awaited: AwaitedConfirmation) -> Payload {
+    let AwaitedConfirmation { about, who, .. } = awaited;
     let partner = match who {
-        Who::Party(_) => None,
-        Who::Partner(partner) => Some(partner),
+        PartyRef::Party(_) => None,
+        PartyRef::Partner(partner) => Some(partner),
     };
     let is = |kind: &str| about.as_str().starts_with(kind);
     let (shipment, order) = (is("shipment:"), is("order:"));

@@ -1,110 +1,114 @@
-//! What a record moved in all rooms, and what was said in answer to it.
+//! Computes a record's effects in all systems, and finds the records that respond to it.
 //!
-//! Nothing here knows a room. Each subject that the record is written to is made anew from its own records and looked at just before and just
-//! after this one: what people see of it is its line in tables and the phrase that its room has for it.
+//! This module is independent of the systems. It replays each written subject and compares its table row and summary
+//! just before and just after the record.
 
 use crate::App;
-use crate::call::{Consequences, Followed, Moved, Shift, Took};
+use crate::call::{RecordEffects, ResponseRecord, RowFieldChange, SubjectEffect, SubjectEffectKind};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::names;
-use crate::timeline::{self, Heard};
+use crate::timeline::{self, DecodedRecord};
 use ledger::{Hash, Subject};
-use node::Stored;
+use node::StoredRecord;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 use systems::{Entry, Lookup, State, view};
 
-/// Records that are shown: the one that was asked for, and answers.
-const MOST: usize = 16;
-/// Answers to answers of answers are shown, and no further ones.
-const DEEP: u8 = 3;
-/// So many later records of a subject are searched for answers.
-const SEARCHED: u64 = 2_000;
-/// A subject with more records than this is not made anew.
-const REPLAYED: u64 = 20_000;
-/// Records read at once.
-const PAGE: u32 = 500;
+/// Maximum records shown, including the requested one.
+const MAX_RECORDS: usize = 16;
+/// Maximum depth of responses to responses.
+const MAX_DEPTH: u8 = 3;
+/// Maximum later records of a subject that are searched for responses.
+const MAX_SEARCHED: u64 = 2_000;
+/// A subject with more records than this is not replayed.
+const MAX_REPLAYED: u64 = 20_000;
+/// Records read per page.
+const PAGE_SIZE: u32 = 500;
 
-/// A record among those that are shown.
-struct Link {
-    heard: Heard,
-    /// The one that it answers.
-    answers: Option<Hash>,
-    deep: u8,
+/// A record in the tree of responses.
+struct ResponseNode {
+    record: DecodedRecord,
+    /// The record it responds to.
+    responds_to: Option<Hash>,
+    depth: u8,
 }
 
-/// A subject just before and just after a record.
-struct Step {
+/// A subject's state just before and just after a record.
+struct Transition {
     before: Option<Arc<State>>,
     after: Arc<State>,
 }
 
-/// By record and subject.
-type Steps = BTreeMap<(Hash, Subject), Step>;
+/// Transitions by record and subject.
+type Transitions = BTreeMap<(Hash, Subject), Transition>;
 
-/// What a record moved, and the records that answer it with what these moved.
-pub(crate) fn of(app: &App, record: &str) -> Result<Consequences, UserError> {
-    let firm = app.firm()?;
+/// The effects of a record, and its responses with their effects.
+pub(crate) fn for_record(app: &App, record: &str) -> Result<RecordEffects, UserError> {
+    let workspace = app.workspace()?;
     let id: Hash = record
         .parse()
         .map_err(|_| UserError::new("unknown-record").at("record").with("value", record))?;
-    // What is in no block yet has moved nothing.
-    let Some(stored) = firm.node.record(&id)? else {
-        return Ok(Consequences::default());
+    // An unconfirmed record has no effects yet.
+    let Some(stored) = workspace.node.record(&id)? else {
+        return Ok(RecordEffects::default());
     };
-    let (links, cut) = chain(&firm, stored)?;
-    let steps = replay(&firm, &links)?;
-    let mut consequences = Consequences {
-        cut,
-        ..Consequences::default()
+    let (nodes, truncated) = collect_responses(&workspace, stored)?;
+    let transitions = replay(&workspace, &nodes)?;
+    let mut result = RecordEffects {
+        cut: truncated,
+        ..RecordEffects::default()
     };
-    for link in links {
-        let moved = moved(&firm, &link.heard, &steps)?;
-        match link.answers {
-            None => consequences.moved = moved,
-            Some(answers) => consequences.followed.push(Followed {
-                record: timeline::entry(&firm, &link.heard)?,
-                answers: answers.to_string(),
-                moved,
+    for node in nodes {
+        let effects = subject_effects(&workspace, &node.record, &transitions)?;
+        match node.responds_to {
+            None => result.moved = effects,
+            Some(responds_to) => result.followed.push(ResponseRecord {
+                record: timeline::entry(&workspace, &node.record)?,
+                answers: responds_to.to_string(),
+                moved: effects,
             }),
         }
     }
-    Ok(consequences)
+    Ok(result)
 }
 
-/// The record, those that answer it and those that answer these, nearest first; and whether there are more.
-fn chain(firm: &Firm, stored: Stored) -> Result<(Vec<Link>, bool), UserError> {
+/// Collects the record and its responses breadth first; the flag is true if the list was truncated.
+fn collect_responses(workspace: &Workspace, stored: StoredRecord) -> Result<(Vec<ResponseNode>, bool), UserError> {
     let mut known = BTreeSet::from([stored.record.id()]);
-    let mut open = VecDeque::from([Link {
-        heard: timeline::hear(stored)?,
-        answers: None,
-        deep: 0,
+    let mut queue = VecDeque::from([ResponseNode {
+        record: timeline::decode(stored)?,
+        responds_to: None,
+        depth: 0,
     }]);
-    let mut links = Vec::new();
-    while links.len() < MOST
-        && let Some(link) = open.pop_front()
+    let mut nodes = Vec::new();
+    while nodes.len() < MAX_RECORDS
+        && let Some(node) = queue.pop_front()
     {
-        if link.deep < DEEP {
-            let (answers, deep) = (Some(link.heard.stored.record.id()), link.deep + 1);
-            for heard in answers_to(firm, &link.heard)? {
-                if known.insert(heard.stored.record.id()) {
-                    open.push_back(Link { heard, answers, deep });
+        if node.depth < MAX_DEPTH {
+            let (responds_to, depth) = (Some(node.record.stored.record.id()), node.depth + 1);
+            for decoded in responses_to(workspace, &node.record)? {
+                if known.insert(decoded.stored.record.id()) {
+                    queue.push_back(ResponseNode {
+                        record: decoded,
+                        responds_to,
+                        depth,
+                    });
                 }
             }
         }
-        links.push(link);
+        nodes.push(node);
     }
-    Ok((links, !open.is_empty()))
+    Ok((nodes, !queue.is_empty()))
 }
 
-/// How many records of a subject were there before one of a block.
-fn place(firm: &Firm, subject: &Subject, stored: &Stored) -> Result<u64, UserError> {
-    let (mut low, mut high) = (0, firm.node.entry(subject)?.map_or(0, |entry| entry.count));
+/// The position of a confirmed record in a subject's history, by binary search.
+fn position_in_history(workspace: &Workspace, subject: &Subject, stored: &StoredRecord) -> Result<u64, UserError> {
+    let (mut low, mut high) = (0, workspace.node.entry(subject)?.map_or(0, |entry| entry.count));
     while low < high {
         let middle = u64::midpoint(low, high);
-        let found = firm.node.history(subject, middle, 1)?;
+        let found = workspace.node.history(subject, middle, 1)?;
         match found.first() {
             Some(one) if (one.height, one.index) < (stored.height, stored.index) => low = middle + 1,
             _ => high = middle,
@@ -113,125 +117,148 @@ fn place(firm: &Firm, subject: &Subject, stored: &Stored) -> Result<u64, UserErr
     Ok(low)
 }
 
-/// The records that answer one, oldest first. Whoever answers speaks of what it speaks of; those who only hear of it need not be searched.
-fn answers_to(firm: &Firm, heard: &Heard) -> Result<Vec<Heard>, UserError> {
-    let record = &heard.stored.record;
+/// The responses to a record, oldest first. A response shares a subject with it, so subjects that are only notified are
+/// not searched.
+fn responses_to(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<DecodedRecord>, UserError> {
+    let record = &decoded.stored.record;
     let id = record.id();
     let mut found = BTreeMap::new();
-    for subject in heard.payload.touches(record.party())?.subjects() {
-        let from = place(firm, &subject, &heard.stored)? + 1;
-        for at in (from..from + SEARCHED).step_by(PAGE as usize) {
-            let page = firm.node.history(&subject, at, PAGE)?;
-            let last = page.len() < PAGE as usize;
-            let answers = page.into_iter().filter(|stored| stored.record.refers().contains(&id));
-            found.extend(answers.map(|stored| ((stored.height, stored.index), stored)));
+    for subject in decoded.payload.access_set(record.party())?.subjects() {
+        let from = position_in_history(workspace, &subject, &decoded.stored)? + 1;
+        for at in (from..from + MAX_SEARCHED).step_by(PAGE_SIZE as usize) {
+            let page = workspace.node.history(&subject, at, PAGE_SIZE)?;
+            let last = page.len() < PAGE_SIZE as usize;
+            let responses = page.into_iter().filter(|stored| stored.record.refers().contains(&id));
+            found.extend(responses.map(|stored| ((stored.height, stored.index), stored)));
             if last {
                 break;
             }
         }
     }
-    found.into_values().map(timeline::hear).collect()
+    found.into_values().map(timeline::decode).collect()
 }
 
-/// Makes every subject of these records anew, once, and keeps how it stood around each of them.
-fn replay(firm: &Firm, links: &[Link]) -> Result<Steps, UserError> {
+/// Replays each subject of these records once and collects the transition at each record.
+fn replay(workspace: &Workspace, nodes: &[ResponseNode]) -> Result<Transitions, UserError> {
     let mut wanted: BTreeMap<Subject, BTreeSet<Hash>> = BTreeMap::new();
-    for record in links.iter().map(|link| &link.heard.stored.record) {
+    for record in nodes.iter().map(|node| &node.record.stored.record) {
         for subject in record.subjects() {
             wanted.entry(subject.clone()).or_default().insert(record.id());
         }
     }
-    let mut steps = Steps::new();
+    let mut transitions = Transitions::new();
     for (subject, wanted) in wanted {
-        let among = links.iter().map(|link| &link.heard.stored);
+        let among = nodes.iter().map(|node| &node.record.stored);
         let among = among.filter(|stored| wanted.contains(&stored.record.id()));
         let Some(last) = among.max_by_key(|stored| (stored.height, stored.index)) else {
             continue;
         };
-        let count = place(firm, &subject, last)? + 1;
-        if count <= REPLAYED {
-            fold(firm, &subject, count, &wanted, &mut steps)?;
+        let count = position_in_history(workspace, &subject, last)? + 1;
+        if count <= MAX_REPLAYED {
+            fold(workspace, &subject, count, &wanted, &mut transitions)?;
         }
     }
-    Ok(steps)
+    Ok(transitions)
 }
 
 /// Folds the first `count` records of a subject.
 fn fold(
-    firm: &Firm,
+    workspace: &Workspace,
     subject: &Subject,
     count: u64,
     wanted: &BTreeSet<Hash>,
-    steps: &mut Steps,
+    transitions: &mut Transitions,
 ) -> Result<(), UserError> {
     let mut state: Option<Arc<State>> = None;
-    for at in (0..count).step_by(PAGE as usize) {
-        let page = firm.node.history(subject, at, PAGE)?;
+    for at in (0..count).step_by(PAGE_SIZE as usize) {
+        let page = workspace.node.history(subject, at, PAGE_SIZE)?;
         for stored in page.into_iter().take(usize::try_from(count - at).unwrap_or(usize::MAX)) {
-            let heard = timeline::hear(stored)?;
-            let after = Arc::new(heard.after(firm, subject, state.as_deref())?);
+            let decoded = timeline::decode(stored)?;
+            let after = Arc::new(decoded.state_after(workspace, subject, state.as_deref())?);
             let before = state.replace(Arc::clone(&after));
-            let id = heard.stored.record.id();
+            let id = decoded.stored.record.id();
             if wanted.contains(&id) {
-                steps.insert((id, subject.clone()), Step { before, after });
+                transitions.insert((id, subject.clone()), Transition { before, after });
             }
         }
     }
     Ok(())
 }
 
-/// What a record did to each subject that it is written to.
-fn moved(firm: &Firm, heard: &Heard, steps: &Steps) -> Result<Vec<Moved>, UserError> {
-    let stored = &heard.stored;
+/// A record's effect on each subject it is written to.
+fn subject_effects(
+    workspace: &Workspace,
+    decoded: &DecodedRecord,
+    transitions: &Transitions,
+) -> Result<Vec<SubjectEffect>, UserError> {
+    let stored = &decoded.stored;
     let id = stored.record.id();
-    let step = |subject: &Subject| steps.get(&(id, subject.clone()));
-    let present = |subject: &Subject| firm.state(subject);
-    // A line may tell of another subject that the same record moved.
-    let then = |subject: &Subject| step(subject).map_or_else(|| present(subject), |step| step.before.clone());
-    let now = |subject: &Subject| step(subject).map_or_else(|| present(subject), |step| Some(Arc::clone(&step.after)));
-    let mut moved = Vec::new();
-    for subject in &as_told(heard, &now)? {
-        let collects = systems::only_hears(subject);
-        // That such a file has heard it the record says itself, also where the file is not here.
-        let (mut took, mut changes) = (if collects { Took::Heard } else { Took::Unread }, Vec::new());
-        if let Some(Step { before, after }) = step(subject) {
-            let was = before.as_ref().map(|before| line(subject, before, stored, &then));
-            changes = differences(&was.unwrap_or_default(), line(subject, after, stored, &now));
-            took = match before {
-                None => Took::Began,
-                Some(_) if !changes.is_empty() => Took::Changed,
-                Some(before) if before != after => Took::Noted,
-                Some(_) => Took::Heard,
+    let transition = |subject: &Subject| transitions.get(&(id, subject.clone()));
+    let present = |subject: &Subject| workspace.state(subject);
+    // A row may depend on another subject that the same record changed.
+    let then = |subject: &Subject| {
+        transition(subject).map_or_else(|| present(subject), |transition| transition.before.clone())
+    };
+    let now = |subject: &Subject| {
+        transition(subject).map_or_else(|| present(subject), |transition| Some(Arc::clone(&transition.after)))
+    };
+    let mut effects = Vec::new();
+    for subject in &in_propagation_order(decoded, &now)? {
+        let is_passive = systems::is_sink(subject);
+        // The record itself shows that such a subject was notified, even if we do not hold the subject.
+        let (mut effect, mut changes) = (
+            if is_passive {
+                SubjectEffectKind::Heard
+            } else {
+                SubjectEffectKind::Unread
+            },
+            Vec::new(),
+        );
+        if let Some(Transition { before, after }) = transition(subject) {
+            let was = before
+                .as_ref()
+                .map(|before| visible_fields(subject, before, stored, &then));
+            changes = differences(&was.unwrap_or_default(), visible_fields(subject, after, stored, &now));
+            effect = match before {
+                None => SubjectEffectKind::Began,
+                Some(_) if !changes.is_empty() => SubjectEffectKind::Changed,
+                Some(before) if before != after => SubjectEffectKind::Noted,
+                Some(_) => SubjectEffectKind::Heard,
             };
         }
-        moved.push(Moved {
-            row: names::row(firm, subject)?,
-            took,
-            collects,
+        effects.push(SubjectEffect {
+            row: names::row(workspace, subject)?,
+            took: effect,
+            collects: is_passive,
             changes,
         });
     }
-    Ok(moved)
+    Ok(effects)
 }
 
-/// The subjects of a record as one leads to the next: what it is about, whom these tell, and so on.
-fn as_told(heard: &Heard, lookup: &Lookup<'_>) -> Result<Vec<Subject>, UserError> {
-    let record = &heard.stored.record;
-    let mut left: BTreeSet<Subject> = record.subjects().iter().cloned().collect();
-    let mut open = VecDeque::from_iter(heard.payload.touches(record.party())?.subjects());
-    let mut told = Vec::new();
-    while let Some(subject) = open.pop_front() {
-        if left.remove(&subject) {
-            open.extend(lookup(&subject).iter().flat_map(|state| state.tells()).cloned());
-            told.push(subject);
+/// A record's subjects in propagation order: those it is about, then their subscribers, and so on.
+fn in_propagation_order(decoded: &DecodedRecord, lookup: &Lookup<'_>) -> Result<Vec<Subject>, UserError> {
+    let record = &decoded.stored.record;
+    let mut remaining: BTreeSet<Subject> = record.subjects().iter().cloned().collect();
+    let mut queue = VecDeque::from_iter(decoded.payload.access_set(record.party())?.subjects());
+    let mut ordered = Vec::new();
+    while let Some(subject) = queue.pop_front() {
+        if remaining.remove(&subject) {
+            queue.extend(lookup(&subject).iter().flat_map(|state| state.subscribers()).cloned());
+            ordered.push(subject);
         }
     }
-    told.extend(left);
-    Ok(told)
+    ordered.extend(remaining);
+    Ok(ordered)
 }
 
-/// What people see of a subject.
-fn line(subject: &Subject, state: &Arc<State>, stored: &Stored, lookup: &Lookup<'_>) -> Map<String, Value> {
+/// The visible fields of a subject: its table row and summary.
+fn visible_fields(
+    subject: &Subject,
+    state: &Arc<State>,
+    stored: &StoredRecord,
+    lookup: &Lookup<'_>,
+) -> Map<String, Value> {
     let entry = Entry {
         state: Arc::clone(state),
         count: 1,
@@ -243,15 +270,15 @@ fn line(subject: &Subject, state: &Arc<State>, stored: &Stored, lookup: &Lookup<
         Ok(Value::Object(line)) => line,
         _ => Map::new(),
     };
-    line.insert("gist".to_owned(), json!(state.gist(stored.time)));
+    line.insert("gist".to_owned(), json!(state.summary(stored.time)));
     line
 }
 
-/// What differs between two lines.
-fn differences(before: &Map<String, Value>, after: Map<String, Value>) -> Vec<Shift> {
+/// The fields that differ between two rows.
+fn differences(before: &Map<String, Value>, after: Map<String, Value>) -> Vec<RowFieldChange> {
     let differing = after.into_iter().filter_map(|(what, after)| {
         let before = before.get(&what).cloned().unwrap_or_default();
-        (before != after).then_some(Shift { what, before, after })
+        (before != after).then_some(RowFieldChange { what, before, after })
     });
     differing.collect()
 }

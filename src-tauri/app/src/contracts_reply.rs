@@ -1,4 +1,4 @@
-//! What the application answers about contracts, see [`crate::call`].
+//! Reply types of the contract calls; see [`crate::call`].
 
 use serde::Serialize;
 use serde_json::Value;
@@ -6,22 +6,22 @@ use std::collections::BTreeMap;
 use systems::view::ContractView;
 use ts_rs::TS;
 
-/// A contract reckoned again from its records alone.
+/// A contract replayed from its records alone.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ContractReplay {
-    /// As it stood at this height, with what each clause had come to.
+    /// The contract at this height, with the result of each clause.
     pub contract: ContractView,
-    /// That height …
+    /// The replayed height.
     pub height: u32,
-    /// … and its witnessed time.
+    /// The witnessed time of that block.
     pub time: String,
     /// Its records up to there, oldest first.
     pub records: Vec<ReplayedRecord>,
-    /// SHA-256 of the state that all its records make, also later ones; hex.
+    /// SHA-256 of the state replayed from all its records, including later ones; hex.
     pub state: String,
     /// SHA-256 of the state in the ledger.
     pub ledger: String,
-    /// They are the same.
+    /// Whether the two hashes match.
     pub equal: bool,
 }
 
@@ -32,13 +32,13 @@ pub struct ReplayedRecord {
     pub record: String,
     /// Its kind.
     pub kind: String,
-    /// Who said it.
+    /// Its author.
     pub party: String,
     /// Its block.
     pub height: u32,
     /// Witnessed time.
     pub time: String,
-    /// What stands in the state since then: JSON pointer (RFC 6901) → value, null where nothing does any more.
+    /// Changes to the state: JSON pointer (RFC 6901) → new value, null if removed.
     #[ts(type = "Record<string, unknown>")]
     pub changed: BTreeMap<String, Value>,
 }

@@ -1,71 +1,73 @@
-//! What the application answers about credit, see [`crate::call`].
+//! Reply types of the credit calls; see [`crate::call`].
 
 use serde::{Deserialize, Serialize};
 use systems::contracts::records::Side;
-use systems::credit::promise::{Point, Proposal};
-use systems::credit::score::{Facts, Score};
+use systems::credit::promise::{DepositPoint, DepositProposal};
+use systems::credit::score::{CreditFacts, Score};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
-/// A firm's credit report: the private field `report` of an answer, and what everybody makes of the same records.
+/// A firm's credit report, the private field `report` of an answer to an inquiry. The same records always give the same
+/// report.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct CreditReport {
     /// did:key of the firm.
     pub party: String,
-    /// As of this block …
+    /// The block height it is calculated at.
     #[ts(type = "number")]
     pub height: u64,
-    /// … and its witnessed time.
+    /// The witnessed time of that block.
     pub time: String,
-    /// As a seller: does it deliver?
+    /// Its delivery record as a seller.
     pub merchant: CreditRole,
-    /// As a buyer: does it pay?
+    /// Its payment record as a buyer.
     pub buyer: CreditRole,
-    /// As what it is scored where only one number is asked for.
+    /// The role whose score is used where a single number is needed.
     pub overall: Side,
 }
 
-/// What a firm is worth in one of its roles.
+/// A firm's credit rating in one role.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct CreditRole {
-    /// The score; of the records behind each reason the first ones are named.
+    /// The score; each reason lists the first records behind it.
     pub score: Score,
-    /// The file in numbers.
-    pub facts: Facts,
+    /// Statistics of the credit file.
+    pub facts: CreditFacts,
 }
 
-/// A credit report as this desktop makes it.
+/// A credit report calculated locally.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct CreditPage {
     /// The report.
     pub report: CreditReport,
-    /// How many files and contracts of other firms it also rests on that are not here. The first of them are asked for, and it changes when they come.
+    /// Number of other firms' credit files and contracts that it depends on and that are not held locally. The first
+    /// ones are requested, and the report changes when they arrive.
     pub missing: u32,
-    /// What we make of the report that answered the inquiry; null if there is none that we can read.
+    /// Our check of the report that answered the inquiry; null if there is none that we can read.
     pub answer: Option<ReportCheck>,
 }
 
-/// What our own records say to a report that somebody gave.
+/// Result of comparing a received report with our own records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReportCheck {
-    /// They make the same report.
+    /// Our records give the same report.
     Same,
-    /// They make another one.
+    /// Our records give a different report.
     Differs,
-    /// It is not as of the block in which it was asked for: something may be left out.
+    /// It is not calculated at the block of the inquiry, so records may be omitted.
     OtherBlock,
-    /// Some records that it rests on are not here.
+    /// Some records that it depends on are not held locally.
     Unsure,
 }
 
-/// Whether a promise will be kept, and with which deposit.
+/// Result of the deposit model: whether a party will perform, and with which deposit.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct PromisePage {
-    /// What follows from the numbers.
-    pub proposal: Proposal,
-    /// The deposit over one of the numbers, the others as they are.
-    pub curve: Vec<Point>,
-    /// To those who know the founding paper, which prints other thresholds.
+pub struct DepositModelPage {
+    /// The deposit proposed for these parameters.
+    pub proposal: DepositProposal,
+    /// The deposit as a function of one parameter, with the others fixed.
+    pub curve: Vec<DepositPoint>,
+    /// A note for readers of the original publication, which gives different thresholds.
     pub note: LocalText,
 }

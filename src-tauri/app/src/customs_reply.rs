@@ -1,14 +1,14 @@
-//! What the application answers about customs, see [`crate::call`].
+//! Reply types of the customs calls; see [`crate::call`].
 
-use crate::call::FileMade;
+use crate::call::GeneratedFile;
 use crate::error::UserError;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use systems::customs::checks::Finding;
-use systems::customs::duty::Landed;
-use systems::customs::duty::modes::{Choice, Sale};
+use systems::customs::duty::LandedCost;
+use systems::customs::duty::modes::{ExportChoice, Sale};
 use systems::customs::formats::ceb::{KnownUnit, Particulars};
 use systems::customs::packs::Basis;
 use systems::customs::papers::{Measure, Papers};
@@ -16,53 +16,53 @@ use systems::customs::records::{Decision, Regime};
 use systems::customs::valuation::Valuation;
 use systems::customs::view::FilingClockView;
 use systems::marketplace::state::Validity;
-use systems::shared::goods::{LocalText, Place, When};
+use systems::shared::goods::{EventTime, LocalText, Place};
 use systems::shared::money::Bps;
 use systems::view::Row;
 use ts_rs::TS;
 
-/// A declaration drawn from what the ledger knows of a shipment.
+/// A declaration prefilled from a shipment's records.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct FilingDraft {
-    /// Under which rules it is drawn.
+    /// The customs regime it is drafted for.
     pub regime: Regime,
     /// The body of `customs.filed`, as far as it is known.
     pub body: Value,
-    /// Its private fields, as far as they are.
+    /// Its private fields, as far as they are known.
     #[ts(type = "Record<string, unknown>")]
     pub private: BTreeMap<String, Value>,
-    /// What each cell is called, and where it comes from.
-    pub cells: Vec<DrawnCell>,
-    /// Cells that nobody has said yet.
+    /// The official code and source of each prefilled cell.
+    pub cells: Vec<PrefilledCell>,
+    /// Cells that have no value yet.
     pub missing: Vec<String>,
-    /// Ways out of China, for each kind of sale.
-    pub ways: Vec<ExportWays>,
+    /// China export modes for each kind of sale.
+    pub ways: Vec<ExportModes>,
 }
 
-/// A cell of a declaration that was filled in.
+/// A prefilled cell of a declaration.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct DrawnCell {
-    /// Which, as findings name it: `declaration.lines.0.tariff`.
+pub struct PrefilledCell {
+    /// Its path, as used in findings: `declaration.lines.0.tariff`.
     pub cell: String,
-    /// What authorities call it: `18 09`, `gcode`.
+    /// Its official code: `18 09`, `gcode`.
     pub code: Option<String>,
-    /// RecordId of where it stands.
+    /// RecordId of its source.
     pub record: Option<String>,
 }
 
-/// The ways out of China that fit a sale.
+/// The China export modes that fit a kind of sale.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct ExportWays {
+pub struct ExportModes {
     /// The sale.
     pub sale: Sale,
-    /// The ways, the best first.
-    pub ways: Vec<Choice>,
+    /// The modes, best first.
+    pub ways: Vec<ExportChoice>,
 }
 
-/// A declaration as it is being typed.
+/// A declaration that is still being edited.
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub struct FilingTyped {
+pub struct FilingInput {
     /// The shipment.
     #[ts(type = "string")]
     pub shipment: Subject,
@@ -76,16 +76,16 @@ pub struct FilingTyped {
     #[serde(default)]
     #[ts(type = "Record<string, unknown>")]
     pub private: BTreeMap<String, Value>,
-    /// What to reckon the landed cost with.
+    /// Parameters for calculating the landed cost.
     #[serde(default)]
     #[ts(optional)]
-    pub landing: Option<LandingChoices>,
+    pub landing: Option<LandedCostOptions>,
 }
 
-/// What a person changes to see what the goods would cost then.
+/// User overrides for the landed cost calculation.
 #[derive(Clone, Debug, Default, Deserialize, TS)]
 #[serde(default, deny_unknown_fields)]
-pub struct LandingChoices {
+pub struct LandedCostOptions {
     /// How value added tax is paid: `F48`, `F49`, `F53`.
     #[ts(optional)]
     pub vat: Option<String>,
@@ -96,71 +96,71 @@ pub struct LandingChoices {
     pub rates: BTreeMap<String, Bps>,
 }
 
-/// A consignment on the desk: what speaks against it, and the papers.
+/// A consignment under review, with its risk findings and trade documents.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CustomsCase {
     /// The filing; null while it is being typed.
     pub row: Option<Row>,
-    /// How long it takes.
+    /// Its processing time and deadlines.
     pub clock: Option<FilingClockView>,
-    /// Why its declarant appeals decisions, as far as that waits for an answer.
+    /// The declarant's reasons for appeals that are still unanswered.
     pub appeals: Vec<LocalText>,
-    /// What the checks found, the gravest first.
+    /// The findings, most severe first.
     pub findings: Vec<CaseFinding>,
-    /// What was compared with another paper and agrees: `value`, `quantity`, `origin`, `mass`, `packages`, `transport`.
+    /// Fields that match across the trade documents: `value`, `quantity`, `origin`, `mass`, `packages`, `transport`.
     #[ts(type = "Array<string>")]
     pub agreed: Vec<&'static str>,
-    /// When goods of this declarant were held before, newest first; without holds that an appeal set aside.
+    /// Earlier holds of this declarant's goods, newest first, except those overturned on appeal.
     pub holds: Vec<CaseHold>,
-    /// All that speaks against it, added up.
+    /// Total risk points.
     pub points: u32,
-    /// What belongs to it; null in a list of cases.
+    /// The supporting details; null in a list of cases.
     pub file: Option<Box<CaseFile>>,
 }
 
-/// A finding, and how much it weighs.
+/// A finding with its risk points.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseFinding {
     /// Its part of the case's points.
     pub points: u32,
-    /// What was found.
+    /// The finding.
     #[serde(flatten)]
     pub finding: Finding,
 }
 
-/// Goods of the same declarant that were held.
+/// An earlier hold of the same declarant's goods.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseHold {
-    /// Its part of the case's points: none where the declarant gave no cause.
+    /// Its part of the case's points; zero if the declarant was not at fault.
     pub points: u32,
     /// The filing.
     pub filing: String,
     /// RecordId of the decision.
     pub record: String,
-    /// What was decided.
+    /// The decision.
     pub decision: Decision,
-    /// Why.
+    /// Its reason.
     pub reason: LocalText,
-    /// When.
-    pub at: When,
+    /// Its time.
+    pub at: EventTime,
 }
 
-/// What belongs to a case.
+/// The supporting details of a customs case.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseFile {
-    /// What the papers say, each apart.
+    /// The contents of each trade document.
     pub papers: Papers,
     /// The steps from the invoice to the customs value; null for H7, and without prices or an Incoterm.
     pub valuation: Option<Valuation>,
-    /// What the goods cost when they have arrived in the EU; null where that cannot be reckoned.
-    pub landed: Option<Landed>,
+    /// The landed cost in the EU; null if it cannot be calculated.
+    pub landed: Option<LandedCost>,
     /// Certificates of the goods.
     pub certificates: Vec<CaseCertificate>,
     /// Where the goods come from, back to the raw material.
     pub origins: Vec<CaseOrigin>,
-    /// Laws that a decision can rest on today.
+    /// Legal bases currently available for a decision.
     pub bases: Vec<Basis>,
-    /// Lines of subjects that are mentioned.
+    /// Table rows of the mentioned subjects.
     pub names: BTreeMap<String, Row>,
 }
 
@@ -171,7 +171,7 @@ pub struct CaseCertificate {
     pub subject: String,
     /// Standard or scheme.
     pub standard: String,
-    /// Who issued it.
+    /// Its issuer.
     pub issuer: String,
     /// Whether it could be relied on when the goods were declared.
     pub declared: Validity,
@@ -179,32 +179,32 @@ pub struct CaseCertificate {
     pub today: Validity,
 }
 
-/// The making of a lot.
+/// The production of a lot.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CaseOrigin {
     /// The lot.
     pub lot: String,
-    /// RecordId of who says so.
+    /// RecordId of the production record.
     pub record: String,
-    /// Where.
+    /// Place of production.
     pub place: Place,
-    /// When.
-    pub at: When,
-    /// Country of origin, as its maker said it.
+    /// Time of production.
+    pub at: EventTime,
+    /// Country of origin, as declared by its maker.
     pub origin: Option<String>,
 }
 
 /// Messages for China's customs client.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct CebExport {
-    /// What only China's customs ask, as it was used last or follows from the ledger.
+    /// Details that only China's customs need, as last used or derived from the ledger.
     pub particulars: Particulars,
     /// The statutory units to choose from.
     pub known_units: Vec<KnownUnit>,
     /// The quantities of each line in its statutory units.
     pub measures: Vec<Vec<Measure>>,
-    /// What customs would send the messages back for.
+    /// Problems for which customs would reject the messages.
     pub problems: Vec<UserError>,
-    /// The messages that are ready but for the signature.
-    pub files: Vec<FileMade>,
+    /// The finished messages, still unsigned.
+    pub files: Vec<GeneratedFile>,
 }

@@ -1,4 +1,4 @@
-//! What the application answers about desktops of other firms, see [`crate::call`].
+//! Reply types of the direct exchange calls; see [`crate::call`].
 
 use crate::documents_reply::DocumentLine;
 use crate::error::UserError;
@@ -10,116 +10,116 @@ use systems::shared::goods::LocalText;
 use systems::view::Row;
 use ts_rs::TS;
 
-/// Straight between desktops: who is known, what waits, what they agreed on, and what a person has to choose.
+/// The direct exchange page: contacts, pending records, conflicts and rejected records.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct DesksPage {
-    /// Where our desktop listens, `host:port` as others may reach it; null while it only asks.
+pub struct DirectExchangeOverview {
+    /// The `host:port` at which peers reach us; null if we are not listening.
     pub listening: Option<String>,
-    /// What introduces our desktop to another: a text to copy, or to show as a QR code; null while the ledger is not kept by several.
+    /// Our contact card, as text to copy or show as a QR code; null unless the ledger is an alliance.
     pub card: Option<String>,
-    /// Desktops that were introduced, by name.
-    pub desks: Vec<DeskLine>,
-    /// What waits for the validators, ours and theirs, oldest first.
-    pub waiting: Vec<WaitingLine>,
-    /// Theirs that contradict ours: a person chooses.
-    pub choices: Vec<ChoiceLine>,
-    /// Ours that can never be confirmed, or were taken back, until somebody has seen to them.
-    pub aside: Vec<AsideLine>,
-    /// The newest documents that records name, newest first.
+    /// The contacts, sorted by name.
+    pub desks: Vec<ContactLine>,
+    /// Unconfirmed records, ours and peers', oldest first.
+    pub waiting: Vec<PendingRecordLine>,
+    /// Conflicts between our records and peers', for the user to resolve.
+    pub choices: Vec<ConflictLine>,
+    /// Our rejected or withdrawn records, until the user dismisses them.
+    pub aside: Vec<RejectedRecordLine>,
+    /// The newest attached documents, newest first.
     pub documents: Vec<DocumentLine>,
 }
 
-/// A desktop of another firm.
+/// A contact: another firm's desktop.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct DeskLine {
+pub struct ContactLine {
     /// did:key of its node key.
     pub node: String,
     /// did:key of its firm.
     pub party: String,
-    /// Name of its firm, as registered, else as it introduced itself.
+    /// Its firm's registered name, or else the name on its card.
     pub name: LocalText,
-    /// Where it may be reached; empty: it reaches us.
+    /// Its addresses; empty if it only connects to us.
     pub addresses: Vec<String>,
-    /// Seconds since it was last heard; null: not since the last start.
+    /// Seconds since the last contact; null if there was none since startup.
     pub heard: Option<u32>,
-    /// Why it could not be reached the last time, a code for words (`net.unreachable` …); null: it could.
+    /// Error code of the last connection attempt (`net.unreachable` …); null if it succeeded.
     pub failed: Option<String>,
-    /// Whether documents can be sealed to it: its card has a reading key.
+    /// Whether its card has a key that documents can be encrypted to.
     pub reads: bool,
 }
 
-/// How far a waiting record has come.
+/// The status of a pending record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum Progress {
-    /// Signed; nobody else has it that we know of.
+pub enum ExchangeStatus {
+    /// Signed; no peer is known to hold it.
     Signed,
-    /// The desktop of another firm that it concerns has it too, and found it good.
+    /// The desktop of another firm that it concerns has validated and stored it.
     Shared,
-    /// Both sides have signed, and each has what the other signed. Not final until it is confirmed.
+    /// Both sides have signed and hold each other's record. Not final until confirmed.
     Agreed,
 }
 
-/// A record that waits for the validators.
+/// A record that is not confirmed yet.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct WaitingLine {
+pub struct PendingRecordLine {
     /// RecordId.
     pub id: String,
-    /// What it says.
+    /// Its payload.
     pub payload: Payload,
-    /// did:key of who says it.
+    /// did:key of its author.
     pub party: String,
-    /// Its name.
+    /// The author's name.
     pub name: LocalText,
-    /// We ourselves say it.
+    /// Whether we are the author.
     pub mine: bool,
     /// The author's clock.
     pub claimed: String,
-    /// How far it has come.
-    pub progress: Progress,
-    /// Who else has it.
+    /// Its status.
+    pub progress: ExchangeStatus,
+    /// Names of the other firms that hold it.
     pub held_by: Vec<LocalText>,
     /// It is an offer to us, or was entered on our behalf, and waits for our answer.
     pub to_answer: bool,
-    /// What we say to confirm it, where it was entered on our behalf; null otherwise.
+    /// The payload that confirms it, if it was entered on our behalf; null otherwise.
     pub to_confirm: Option<Payload>,
-    /// What the first subject it writes is called here.
+    /// Table row of its main subject.
     pub subject: Row,
-    /// Why the desktop of another firm does not take it.
+    /// Why a peer refused it.
     pub not_kept: Option<UserError>,
-    /// The documents that it names, as far as they were opened to us.
+    /// Its attached documents, as far as they are disclosed to us.
     pub documents: Vec<DocumentLine>,
-    /// What its private fields say, as far as they are open to us.
+    /// Its private fields, as far as they are disclosed to us.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[ts(type = "Record<string, unknown>")]
     pub private: BTreeMap<String, Value>,
 }
 
-/// Two records that cannot both stand.
+/// Two conflicting records.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct ChoiceLine {
-    /// Ours, which waits here.
-    pub ours: WaitingLine,
-    /// Theirs, which was handed over.
-    pub theirs: WaitingLine,
+pub struct ConflictLine {
+    /// Our pending record.
+    pub ours: PendingRecordLine,
+    /// The record received from the peer.
+    pub theirs: PendingRecordLine,
 }
 
-/// A record that was signed here and set aside.
+/// A record that was signed here and rejected.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct AsideLine {
+pub struct RejectedRecordLine {
     /// RecordId.
     pub id: String,
-    /// What it says.
+    /// Its payload.
     pub payload: Payload,
-    /// What the first subject it writes is called here.
+    /// Table row of its main subject.
     pub subject: Row,
-    /// The rule that keeps it out.
+    /// The rule it violates.
     pub why: UserError,
-    /// Since when.
+    /// When it was rejected.
     pub at: String,
-    /// The newest confirmed record about that subject, which may have come before it; null: none.
+    /// The newest confirmed record on that subject, which may have superseded it; null if there is none.
     pub instead: Option<String>,
-    /// What its private fields say: who says it again need not type them again.
+    /// Its private fields, to prefill the form when it is submitted again.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[ts(type = "Record<string, unknown>")]
     pub private: BTreeMap<String, Value>,

@@ -1,4 +1,4 @@
-//! What the application answers about documents, see [`crate::call`].
+//! Reply types of the document calls; see [`crate::call`].
 
 use crate::error::UserError;
 use serde::Serialize;
@@ -7,80 +7,80 @@ use ts_rs::TS;
 
 /// A file that was attached to a form.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Attached {
-    /// By which a review is told of it.
+pub struct AttachedFile {
+    /// The id to pass to `review`.
     pub id: String,
-    /// Its name, as it will be kept.
+    /// Its sanitised file name.
     pub name: String,
-    /// What it is: `application/pdf`.
+    /// Its media type, such as `application/pdf`.
     pub media_type: String,
     /// Bytes of its content.
     pub size: u32,
 }
 
-/// A document that a record will name.
+/// A document attached to a record under review.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct EnclosedDocument {
+pub struct ReviewDocument {
     /// Its file name.
     pub name: String,
-    /// What it is: `application/pdf`.
+    /// Its media type, such as `application/pdf`.
     pub media_type: String,
     /// Bytes of its content.
     pub size: u32,
-    /// Who else will be able to read it.
+    /// The other firms that will be able to read it.
     pub readers: Vec<LocalText>,
 }
 
-/// Where a document stands.
+/// The download status of a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum DocumentStanding {
-    /// Whole, and can be opened.
+pub enum DownloadStatus {
+    /// Fully downloaded.
     Here,
-    /// Some of it is here.
+    /// Partly downloaded.
     Coming,
-    /// Nothing of it is here yet.
+    /// Not downloaded yet.
     Awaited,
 }
 
-/// A document that a record names.
+/// A document attached to a record.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct DocumentLine {
     /// RecordId.
     pub record: String,
-    /// The record's private field that names it: `document.1`.
+    /// The record's private field that refers to it: `document.1`.
     pub place: String,
     /// Its file name.
     pub name: String,
-    /// What it is: `application/pdf`.
+    /// Its media type, such as `application/pdf`.
     pub media_type: String,
     /// Bytes of its content.
     pub size: u32,
-    /// Who attached it.
+    /// The firm that attached it.
     pub author: LocalText,
-    /// We ourselves attached it.
+    /// Whether we attached it.
     pub mine: bool,
-    /// Since when we know of it.
+    /// When we first learned of it.
     pub at: String,
-    /// Who can read it beside us.
+    /// The other firms that can read it.
     pub readers: Vec<LocalText>,
-    /// Where it stands.
-    pub standing: DocumentStanding,
-    /// Bytes of it that are here, as it travels …
+    /// Its download status.
+    pub standing: DownloadStatus,
+    /// Encrypted bytes downloaded.
     pub have: u32,
-    /// … and how many there are.
+    /// Encrypted bytes in total.
     pub of: u32,
-    /// Why it did not come when it was last tried; null: it did, or it is here.
+    /// Why the last download failed; null if it did not, or the document is complete.
     pub failed: Option<UserError>,
-    /// Of ours: whose desktops know of it and have not fetched it yet.
+    /// For our documents: firms that were notified and have not fetched it yet.
     pub shown_to: Vec<LocalText>,
-    /// Of ours: whose desktops have fetched it.
+    /// For our documents: firms that have fetched it.
     pub fetched_by: Vec<LocalText>,
-    /// Of ours: why the desktop of another firm does not believe that the record names it.
+    /// For our documents: why a peer rejected the proof that the record refers to it.
     pub refused: Option<UserError>,
 }
 
-/// The documents that records name.
+/// The documents attached to records.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct DocumentsPage {
     /// The newest 200, newest first.

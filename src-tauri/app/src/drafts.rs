@@ -1,17 +1,17 @@
-//! Drafts: what stands in forms, kept while it is typed, on the desk and not on the ledger.
+//! Saves unfinished forms as drafts in the local store, outside the ledger.
 
 use crate::App;
 use crate::call::{Done, Draft};
 use crate::documents::attach;
 use crate::error::UserError;
-use node::Desk;
+use node::LocalStore;
 use serde_json::{Value, json};
 
-const SPACE: &str = "drafts";
+const NAMESPACE: &str = "drafts";
 
-/// Keeps a draft under its id, or under a new one.
+/// Saves a draft under its id, or under a new one.
 pub(crate) fn save(app: &App, id: Option<String>, kind: String, form: Value) -> Result<Draft, UserError> {
-    let firm = app.firm()?;
+    let workspace = app.workspace()?;
     let id = match id {
         Some(id) => id,
         None => hex::encode(node::random::<8>()?),
@@ -20,33 +20,33 @@ pub(crate) fn save(app: &App, id: Option<String>, kind: String, form: Value) -> 
         id,
         kind,
         form,
-        changed: firm.clock.now().to_string(),
+        changed: workspace.clock.now().to_string(),
     };
-    firm.desk.put(SPACE, &draft.id, &json!(draft))?;
-    app.listeners.tell(&json!({ "event": "session" }));
+    workspace.local_store.put(NAMESPACE, &draft.id, &json!(draft))?;
+    app.listeners.emit(&json!({ "event": "session" }));
     Ok(draft)
 }
 
 /// All drafts, newest first.
-pub(crate) fn all(desk: &Desk) -> Result<Vec<Draft>, UserError> {
-    let drafts = desk.list(SPACE)?.into_iter();
+pub(crate) fn all(local_store: &LocalStore) -> Result<Vec<Draft>, UserError> {
+    let drafts = local_store.list(NAMESPACE)?.into_iter();
     Ok(drafts
         .filter_map(|(_, value, _)| serde_json::from_value(value).ok())
         .collect())
 }
 
-/// How many there are.
-pub(crate) fn count(desk: &Desk) -> Result<usize, UserError> {
-    Ok(desk.list(SPACE)?.len())
+/// The number of drafts.
+pub(crate) fn count(local_store: &LocalStore) -> Result<usize, UserError> {
+    Ok(local_store.list(NAMESPACE)?.len())
 }
 
-/// Throws a draft away.
+/// Deletes a draft and its attachments.
 pub(crate) fn discard(app: &App, id: &str) -> Result<Done, UserError> {
-    let firm = app.firm()?;
-    if let Some(draft) = firm.desk.get(SPACE, id)? {
-        attach::discarded(&firm, draft.get("form").unwrap_or(&Value::Null))?;
+    let workspace = app.workspace()?;
+    if let Some(draft) = workspace.local_store.get(NAMESPACE, id)? {
+        attach::delete_for_draft(&workspace, draft.get("form").unwrap_or(&Value::Null))?;
     }
-    firm.desk.delete(SPACE, id)?;
-    app.listeners.tell(&json!({ "event": "session" }));
+    workspace.local_store.delete(NAMESPACE, id)?;
+    app.listeners.emit(&json!({ "event": "session" }));
     Ok(Done {})
 }

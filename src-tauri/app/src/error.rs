@@ -1,20 +1,21 @@
-//! The one error that reaches a user: a code with words in three languages, never a library's text.
+//! The user-facing error type: a code that is translated into three languages, never a library's message.
 
 use node::NodeError;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use ts_rs::TS;
 
-/// What went wrong, in a form that every face can word: the sentence belongs to `code` (see `words`), with `values` put in.
+/// An error that any front end can localise: `code` selects the message (see `i18n`) and `values` fill its
+/// placeholders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct UserError {
-    /// Code for words: `logistics.not-holder`, `import.row-refused`, `disk-full`.
+    /// Message code: `logistics.not-holder`, `import.row-refused`, `disk-full`.
     pub code: String,
     /// The field it is about, as a path in the form: `packages.0.mark`.
     pub field: Option<String>,
-    /// Values for the sentence: what stood there (`value`), what was expected (`expected`), and others by name.
+    /// Placeholder values: the actual value (`value`), the expected one (`expected`), and others by name.
     pub values: BTreeMap<String, String>,
-    /// Trying again may help without changing anything.
+    /// Whether an unchanged retry may succeed.
     pub retry: bool,
 }
 
@@ -30,21 +31,21 @@ impl UserError {
         }
     }
 
-    /// With a value for its sentence.
+    /// Adds a placeholder value.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl ToString) -> Self {
         self.values.insert(name.to_owned(), value.to_string());
         self
     }
 
-    /// About this field of the form.
+    /// Sets the form field that the error refers to.
     #[must_use]
     pub fn at(mut self, field: &str) -> Self {
         self.field = Some(field.to_owned());
         self
     }
 
-    /// A file of the user's own that could not be read or written.
+    /// An I/O error on one of the user's files.
     #[must_use]
     pub fn file(path: &std::path::Path, error: &std::io::Error) -> Self {
         let code = match error.kind() {
@@ -56,14 +57,14 @@ impl UserError {
         Self::new(code).with("path", path.display()).with("what", error)
     }
 
-    /// The sentence in one of our languages.
+    /// The localised message.
     #[must_use]
-    pub fn words(&self, language: crate::words::Language) -> String {
+    pub fn message(&self, language: crate::words::Language) -> String {
         let mut values = self.values.clone();
         if let Some(field) = &self.field {
             values.entry("field".to_owned()).or_insert_with(|| field.clone());
         }
-        crate::words::sentence(language, &self.code, &values)
+        crate::words::format_message(language, &self.code, &values)
     }
 }
 
@@ -73,7 +74,7 @@ impl From<NodeError> for UserError {
             code: error.code().to_owned(),
             field: None,
             values: error.values(),
-            retry: error.retry(),
+            retry: error.is_retryable(),
         }
     }
 }

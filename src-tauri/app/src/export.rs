@@ -1,136 +1,147 @@
-//! Files to hand to somebody: evidence, the anchor, EPCIS, a verifiable credential.
+//! Exports files for third parties: evidence, the anchor, EPCIS and verifiable credentials.
 
 mod credential;
 mod disclosure;
 mod epcis;
 
-pub(crate) use disclosure::Findings;
+pub(crate) use disclosure::DisclosureScan;
 
 use crate::App;
-use crate::call::{Exported, FileMade};
+use crate::call::{ExportReply, GeneratedFile};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::session::small;
-use crate::timeline::{self, Heard};
+use crate::firm::Workspace;
+use crate::session::saturating_u32;
+use crate::timeline::{self, DecodedRecord};
 use crate::{names, private, rooms, settings};
 use ledger::{Hash, Opening, Subject, Trust, Verdict};
-use node::{Documents, Node};
+use node::{BlobStore, Node};
 use std::collections::BTreeSet;
 
-/// The page with which a buyer opens evidence; missing if the user interface was not built.
+/// The standalone page with which a buyer verifies evidence; missing if the UI was not built.
 #[derive(rust_embed::Embed)]
 #[folder = "../../ui/dist"]
 #[include = "verify.html"]
 #[allow_missing = true]
-struct Verifier;
+struct VerifierAssets;
 
-/// Makes a file about a subject or of a record, and works out what it reveals.
+/// Exports a subject or record and reports what the file discloses.
 pub(crate) fn export(
     app: &App,
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
-) -> Result<Exported, UserError> {
-    let firm = app.firm()?;
-    let (name, content) = make(app, &firm, subject, record, kind)?;
-    let mut findings = Findings::default();
-    // The anchor is the network's public founding document.
+) -> Result<ExportReply, UserError> {
+    let workspace = app.workspace()?;
+    let (name, content) = build_file(app, &workspace, subject, record, kind)?;
+    let mut findings = DisclosureScan::default();
+    // The anchor is the network's public genesis document.
     if !matches!(kind, "anchor" | "verifier") {
-        findings.json(&content);
+        findings.scan_json(&content);
     }
-    exported(&firm, name, &content, findings)
+    export_reply(&workspace, name, &content, findings)
 }
 
-/// A file as the reply of a call.
-pub(crate) fn exported(firm: &Firm, name: String, content: &[u8], findings: Findings) -> Result<Exported, UserError> {
-    Ok(Exported {
-        file: FileMade {
+/// Wraps a file and its disclosure summary as a reply.
+pub(crate) fn export_reply(
+    workspace: &Workspace,
+    name: String,
+    content: &[u8],
+    findings: DisclosureScan,
+) -> Result<ExportReply, UserError> {
+    Ok(ExportReply {
+        file: GeneratedFile {
             name,
-            content: settings::encode(content),
+            content: settings::encode_base64(content),
             path: None,
-            size: small(content.len() as u64),
+            size: saturating_u32(content.len() as u64),
         },
-        disclosure: findings.finish(firm)?,
+        disclosure: findings.finish(workspace)?,
     })
 }
 
-/// The name and content of a file.
-fn make(
+/// Builds the file's name and content.
+fn build_file(
     app: &App,
-    firm: &Firm,
+    workspace: &Workspace,
     subject: Option<String>,
     record: Option<String>,
     kind: &str,
 ) -> Result<(String, Vec<u8>), UserError> {
     Ok(match (kind, subject, record) {
-        ("anchor", None, None) => ("anchor.json".to_owned(), firm.node.anchor().to_bytes()),
+        ("anchor", None, None) => ("anchor.json".to_owned(), workspace.node.anchor().to_bytes()),
         ("anchor", ..) => return Err(UserError::new("export-anchor-alone")),
         ("verifier", ..) => {
-            let page = Verifier::get("verify.html").ok_or_else(|| UserError::new("export-no-verifier"))?;
+            let page = VerifierAssets::get("verify.html").ok_or_else(|| UserError::new("export-no-verifier"))?;
             ("verify.html".to_owned(), page.data.into_owned())
         }
         ("evidence", Some(subject), None) => {
-            let subject = names::subject(&subject)?;
+            let subject = names::parse_subject(&subject)?;
             (
                 file_name(&subject, "evidence.json"),
-                evidence(&firm.node, &subject, Vec::new())?,
+                evidence(&workspace.node, &subject, Vec::new())?,
             )
         }
-        // One record's private fields are opened with it: whoever hands a record over by itself means to show all of it.
+        // Exporting a single record deliberately discloses its private fields too.
         ("evidence", None, Some(record)) => {
-            let heard = record_of(firm, &record)?;
-            let subject = crate::ledger_pages::about(&heard.stored.record).cloned();
+            let decoded = verified_record(workspace, &record)?;
+            let subject = crate::ledger_pages::display_subject(&decoded.stored.record).cloned();
             let subject = subject.ok_or_else(|| UserError::new("bad-record"))?;
-            let openings = openings(firm, &heard.stored.record.id())?;
+            let openings = openings(workspace, &decoded.stored.record.id())?;
             (
                 file_name(&subject, "evidence.json"),
-                evidence(&firm.node, &subject, openings)?,
+                evidence(&workspace.node, &subject, openings)?,
             )
         }
         ("first-evidence", None, Some(record)) => {
-            let heard = record_of(firm, &record)?;
-            (short_name(&record, "evidence.json"), kept(app, &heard)?)
+            let decoded = verified_record(workspace, &record)?;
+            (short_name(&record, "evidence.json"), migration_evidence(app, &decoded)?)
         }
         ("epcis", Some(subject), None) => {
-            let subject = names::subject(&subject)?;
-            sound(firm, &subject)?;
-            let text = epcis::document(firm, &story(firm, &subject)?)?;
+            let subject = names::parse_subject(&subject)?;
+            verify_subject(workspace, &subject)?;
+            let text = epcis::document(workspace, &related_records(workspace, &subject)?)?;
             (file_name(&subject, "epcis.json"), text.into_bytes())
         }
         ("epcis", None, Some(record)) => {
-            let text = epcis::document(firm, &[record_of(firm, &record)?])?;
+            let text = epcis::document(workspace, &[verified_record(workspace, &record)?])?;
             (short_name(&record, "epcis.json"), text.into_bytes())
         }
         ("credential", None, Some(record)) => {
-            let heard = record_of(firm, &record)?;
-            (short_name(&record, "vc.json"), credential::of_record(firm, &heard)?)
+            let decoded = verified_record(workspace, &record)?;
+            (
+                short_name(&record, "vc.json"),
+                credential::for_record(workspace, &decoded)?,
+            )
         }
-        // Programs read this as a record, and without a passphrase: it stays one.
+        // Scripts read this as a plain record and without a passphrase, so the format must not change.
         ("vc", None, Some(record)) => {
-            let heard = record_of(firm, &record)?;
-            (short_name(&record, "json"), heard.stored.record.bytes().to_vec())
+            let decoded = verified_record(workspace, &record)?;
+            (short_name(&record, "json"), decoded.stored.record.bytes().to_vec())
         }
         ("credential" | "vc", Some(subject), None) => {
-            let subject = names::subject(&subject)?;
-            sound(firm, &subject)?;
-            (file_name(&subject, "vc.json"), credential::of_subject(firm, &subject)?)
+            let subject = names::parse_subject(&subject)?;
+            verify_subject(workspace, &subject)?;
+            (
+                file_name(&subject, "vc.json"),
+                credential::for_subject(workspace, &subject)?,
+            )
         }
-        ("customs-data", filing, None) => rooms::customs::elements(firm, &filing.unwrap_or_default())?,
+        ("customs-data", filing, None) => rooms::customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
         ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
             return Err(UserError::new("export-one").at("subject"));
         }
-        _ => return Err(unknown_form(kind)),
+        _ => return Err(unknown_format(kind)),
     })
 }
 
-fn unknown_form(kind: &str) -> UserError {
+fn unknown_format(kind: &str) -> UserError {
     let expected = "evidence, first-evidence, epcis, credential, vc, customs-data, anchor, verifier";
     let error = UserError::new("unknown-choice").at("as");
     error.with("value", kind).with("expected", expected)
 }
 
-/// Evidence about a subject, checked as whoever gets it will check it: a damaged ledger must not say what is not so.
-/// Internal notes are never opened in it.
+/// Builds evidence for a subject and verifies it as the recipient will, so that a damaged ledger cannot export false
+/// claims. Internal notes are never disclosed.
 pub(crate) fn evidence(node: &Node, subject: &Subject, mut openings: Vec<Opening>) -> Result<Vec<u8>, UserError> {
     openings.retain(|opening| !private::is_internal(opening));
     let bytes = node.evidence(subject, openings)?;
@@ -147,29 +158,32 @@ pub(crate) fn evidence(node: &Node, subject: &Subject, mut openings: Vec<Opening
         .with("what", what))
 }
 
-/// The evidence that was kept when a record was brought here from another ledger.
-fn kept(app: &App, heard: &Heard) -> Result<Vec<u8>, UserError> {
-    let brought = heard.payload.brought().ok_or_else(|| UserError::new("not-brought"))?;
-    let kept = Documents::of(&app.folder).get(&brought.evidence)?;
-    kept.ok_or_else(|| UserError::new("first-evidence-elsewhere").with("hash", brought.evidence))
+/// The evidence that was stored when a record was migrated from another ledger.
+fn migration_evidence(app: &App, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
+    let provenance = decoded
+        .payload
+        .provenance()
+        .ok_or_else(|| UserError::new("not-brought"))?;
+    let stored = BlobStore::for_folder(&app.folder).get(&provenance.evidence)?;
+    stored.ok_or_else(|| UserError::new("first-evidence-elsewhere").with("hash", provenance.evidence))
 }
 
-/// That what the ledger says of a subject holds, before it is told in another form. A story too long for one file of evidence is
-/// told all the same.
-pub(crate) fn sound(firm: &Firm, subject: &Subject) -> Result<(), UserError> {
-    match evidence(&firm.node, subject, Vec::new()) {
+/// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file is
+/// still exported.
+pub(crate) fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<(), UserError> {
+    match evidence(&workspace.node, subject, Vec::new()) {
         Err(error) if error.code != "node.unknown" => Err(error),
         _ => Ok(()),
     }
 }
 
-/// The first digits of a RecordId, enough to tell files apart.
-fn short_name(record: &str, ending: &str) -> String {
-    format!("{}.{ending}", record.get(..12).unwrap_or("record"))
+/// A file name from the first digits of a RecordId, enough to be distinct.
+fn short_name(record: &str, extension: &str) -> String {
+    format!("{}.{extension}", record.get(..12).unwrap_or("record"))
 }
 
-/// The own number of a subject as the name of a file.
-pub(crate) fn file_name(subject: &Subject, ending: &str) -> String {
+/// A file name from a subject's own number.
+pub(crate) fn file_name(subject: &Subject, extension: &str) -> String {
     let last = subject.as_str().rsplit(':').next().unwrap_or_default();
     let plain: String = last
         .chars()
@@ -181,44 +195,47 @@ pub(crate) fn file_name(subject: &Subject, ending: &str) -> String {
             }
         })
         .collect();
-    format!("{plain}.{ending}")
+    format!("{plain}.{extension}")
 }
 
-fn record_of(firm: &Firm, id: &str) -> Result<Heard, UserError> {
+fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord, UserError> {
     let unknown = || UserError::new("unknown-record").at("record").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
-    let stored = firm.node.record(&hash)?.ok_or_else(unknown)?;
+    let stored = workspace.node.record(&hash)?.ok_or_else(unknown)?;
     if let Err(error) = stored.record.verify_signature() {
         let what = format!("record {id} in block {}: {error}", stored.height);
         return Err(UserError::new("export-does-not-hold")
             .with("subject", id)
             .with("what", what));
     }
-    timeline::hear(stored)
+    timeline::decode(stored)
 }
 
-/// What we can open of a record's private fields.
-fn openings(firm: &Firm, record: &Hash) -> Result<Vec<Opening>, UserError> {
-    let mut openings = private::openings(firm, record)?;
-    let documents = firm.shelf().into_iter().flat_map(|shelf| shelf.of(record));
+/// The openings we hold for a record's private fields.
+fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserError> {
+    let mut openings = private::openings(workspace, record)?;
+    let documents = workspace
+        .attachments()
+        .into_iter()
+        .flat_map(|attachments| attachments.for_record(record));
     openings.extend(documents.map(|one| one.opening));
     openings.sort_by(|one, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
     Ok(openings)
 }
 
-/// The records of a subject and of the goods it rests on and the shipments it travels in, oldest first, none twice.
-fn story(firm: &Firm, subject: &Subject) -> Result<Vec<Heard>, UserError> {
-    let mut subjects = crate::trace::origins(firm, subject)?;
+/// The records of a subject, its source goods and its shipments, oldest first and deduplicated.
+fn related_records(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
+    let mut subjects = crate::trace::origins(workspace, subject)?;
     subjects.push(subject.clone());
-    subjects.extend(crate::trace::shipments(firm, subject)?);
+    subjects.extend(crate::trace::shipments(workspace, subject)?);
     let mut seen = BTreeSet::new();
-    let mut story = Vec::new();
+    let mut records = Vec::new();
     for subject in subjects {
-        let fresh = timeline::history(firm, &subject)?
+        let fresh = timeline::history(workspace, &subject)?
             .into_iter()
-            .filter(|heard| seen.insert(heard.stored.record.id()));
-        story.extend(fresh);
+            .filter(|decoded| seen.insert(decoded.stored.record.id()));
+        records.extend(fresh);
     }
-    story.sort_by_key(|heard| (heard.stored.height, heard.stored.index));
-    Ok(story)
+    records.sort_by_key(|decoded| (decoded.stored.height, decoded.stored.index));
+    Ok(records)
 }

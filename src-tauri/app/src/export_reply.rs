@@ -1,26 +1,26 @@
-//! Replies of the calls that make a file for somebody else.
+//! Reply types of the export calls.
 
-use crate::call::FileMade;
+use crate::call::GeneratedFile;
 use serde::Serialize;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 
-/// A file to hand over, with what its reader will learn.
+/// An exported file and what it discloses.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Exported {
+pub struct ExportReply {
     /// The file.
     #[serde(flatten)]
-    pub file: FileMade,
-    /// None where it reveals nothing about anybody.
+    pub file: GeneratedFile,
+    /// None if it discloses nothing about any party.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub disclosure: Option<Disclosure>,
 }
 
-/// What the reader of a file learns, computed from its content.
+/// Summary of what a file discloses, computed from its content.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Disclosure {
-    /// Firms and persons, those that it names first.
+    /// Firms and persons, named ones first.
     pub firms: Vec<DisclosedFirm>,
     /// Products, lots, shipments, orders and so on, by type.
     pub groups: Vec<DisclosedGroup>,

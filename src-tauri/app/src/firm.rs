@@ -1,116 +1,116 @@
-//! The open ledger and who we are on it.
+//! The workspace: an open ledger with its keys, caches and our identity on it.
 
-use crate::alliance::{self, Attendant, Part};
+use crate::alliance::{self, BackgroundTask, NodeOptions};
 use crate::documents::attach;
 use crate::error::UserError;
-use crate::rooms::credit::Files;
+use crate::rooms::credit::CreditFileCache;
 use crate::{Listeners, desks, import, keys, sign};
 use ledger::validators::{Clock as GenesisClock, Profile};
 use ledger::{Genesis, Party, PublicKey, SecretKey, Subject, Time, Validator, ValidatorSet};
 use node::{
-    Clock, Committed, DataFolder, Desk, Documents, Invitation, KeyLock, Keystore, Network, Node, PrivateFields, Shelf,
-    SimulatedClock, SystemClock,
+    AttachmentIndex, BlobStore, Clock, CommitEvent, DataFolder, Invitation, KeyLock, Keystore, LocalStore, Network,
+    Node, PrivateFields, SimulatedClock, SystemClock,
 };
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
-/// Name of the validator's key in the key file: a key of its own, which signs votes and no records.
-pub(crate) const VOTE: &str = "vote";
+/// Keystore name of the validator key, which signs votes and never records.
+pub(crate) const VOTE_KEY: &str = "vote";
 
-/// A ledger that is open, its keys, and what stands on the desk beside it.
-pub(crate) struct Firm {
+/// An open ledger with its keystore, local store and caches.
+pub(crate) struct Workspace {
     pub(crate) node: Arc<Node>,
-    /// Where the ledger lies.
+    /// The ledger's folder.
     pub(crate) path: PathBuf,
-    pub(crate) desk: Arc<Desk>,
-    /// What records say to some only, as far as it is open here.
+    pub(crate) local_store: Arc<LocalStore>,
+    /// The private fields that we can read.
     pub(crate) private: Arc<PrivateFields>,
-    /// Credit files that were read.
-    pub(crate) credit: Arc<Files>,
+    /// Cache of credit files.
+    pub(crate) credit: Arc<CreditFileCache>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) reviews: Mutex<sign::Reviews>,
     pub(crate) imports: Mutex<import::Imports>,
     pub(crate) listeners: Listeners,
     /// None while the ledger is open for reading only.
     keys: Mutex<Option<Keystore>>,
-    acting: RwLock<Acting>,
+    identity: RwLock<Identity>,
     /// Dropped last: it may hold the lock of the folder.
-    whose: Whose,
+    kind: LedgerKind,
 }
 
-/// Whose ledger it is, and what only such a ledger has.
-enum Whose {
-    /// Our own, kept by nobody else.
-    Own,
+/// The kind of ledger, with the resources specific to it.
+enum LedgerKind {
+    /// A solo ledger, operated only by us.
+    Solo,
     /// The sample company's.
     Sample {
-        /// It follows the real one once the story has been played.
+        /// Follows the system clock once the sample script has run.
         clock: Arc<SimulatedClock>,
         folder: DataFolder,
     },
-    /// One that several firms keep.
-    Shared {
-        /// Our end of the network; none while the keys are locked.
+    /// An alliance ledger, operated by several firms.
+    Alliance {
+        /// The peer-to-peer network; `None` while the keystore is locked.
         network: Option<Network>,
-        /// The documents that records name.
-        shelf: Arc<Shelf>,
-        attendant: Mutex<Option<Attendant>>,
+        /// The documents attached to records.
+        attachments: Arc<AttachmentIndex>,
+        background: Mutex<Option<BackgroundTask>>,
     },
 }
 
-/// Who speaks at the moment.
+/// The party and key that currently sign.
 #[derive(Clone)]
-pub(crate) struct Acting {
+pub(crate) struct Identity {
     /// The party.
     pub(crate) party: Party,
     /// Its key's name in the key file.
     pub(crate) key: String,
 }
 
-/// What a ledger is founded with.
-pub(crate) struct Founding<'a> {
+/// Parameters for creating a ledger.
+pub(crate) struct NewLedger<'a> {
     /// The network's name.
     pub(crate) name: &'a str,
-    /// How the keys are kept.
+    /// How the keystore is protected.
     pub(crate) lock: KeyLock,
     /// Names of the parties' root keys; the first runs the validator.
     pub(crate) roots: &'a [&'a str],
 }
 
-impl Firm {
-    /// Founds a ledger in `folder` with fresh keys.
-    pub(crate) fn found(
-        folder: Place,
-        desk: Arc<Desk>,
+impl Workspace {
+    /// Creates a ledger in `folder` with new keys.
+    pub(crate) fn create(
+        folder: LedgerFolder,
+        local_store: Arc<LocalStore>,
         listeners: &Listeners,
-        founding: Founding<'_>,
+        params: NewLedger<'_>,
     ) -> Result<Arc<Self>, UserError> {
-        let mut keys = Keystore::create(folder.folder(), &founding.lock)?;
+        let mut keys = Keystore::create(folder.folder(), &params.lock)?;
         let mut first = None;
-        for root in founding.roots {
-            let key = keys.make(root)?;
-            first.get_or_insert(Acting {
+        for root in params.roots {
+            let key = keys.get_or_create(root)?;
+            first.get_or_insert(Identity {
                 party: Party::of(key),
                 key: (*root).to_owned(),
             });
         }
-        let acting = first.ok_or_else(|| UserError::new("no-key"))?;
-        keys.make(VOTE)?;
+        let identity = first.ok_or_else(|| UserError::new("no-key"))?;
+        keys.get_or_create(VOTE_KEY)?;
         let vote = vote_key(&mut keys)?;
         let validators = ValidatorSet::new(vec![Validator {
             key: vote.public(),
-            party: acting.party,
+            party: identity.party,
             weight: 1,
         }])
         .map_err(|error| UserError::new("bad-founding").with("what", error))?;
         let mode = match &folder {
-            Place::Own(_) => GenesisClock::System,
-            Place::Sample(..) => GenesisClock::Simulated,
+            LedgerFolder::Own(_) => GenesisClock::System,
+            LedgerFolder::Sample(..) => GenesisClock::Simulated,
         };
         let clock = folder.clock();
         let genesis = Genesis::new(
-            founding.name,
+            params.name,
             Profile::Solo,
             mode,
             clock.now(),
@@ -118,194 +118,216 @@ impl Firm {
             validators,
         )
         .map_err(|error| UserError::new("bad-founding").with("what", error))?;
-        let node = Node::found(folder.folder(), &genesis, vote, Arc::clone(&clock))?;
-        let opened = Opened {
+        let node = Node::create(folder.folder(), &genesis, vote, Arc::clone(&clock))?;
+        let opened = OpenedLedger {
             node: Arc::new(node),
             keys: Some(keys),
-            among: None,
+            alliance: None,
         };
-        Ok(Self::assemble(opened, acting, folder, desk, listeners))
+        Ok(Self::assemble(opened, identity, folder, local_store, listeners))
     }
 
-    /// Opens the ledger in `folder`; the first of its root keys in `roots` that is there speaks. A ledger that several keep is opened
-    /// among them.
+    /// Opens the ledger in `folder`, signing with the first of `roots` that is in the keystore. For an alliance it also
+    /// starts networking.
     pub(crate) fn open(
-        folder: Place,
-        desk: Arc<Desk>,
+        folder: LedgerFolder,
+        local_store: Arc<LocalStore>,
         listeners: &Listeners,
         lock: KeyLock,
         roots: &[&str],
-        part: Part,
+        node_options: NodeOptions,
     ) -> Result<Arc<Self>, UserError> {
         let keys = Keystore::open(folder.folder(), &lock)?;
-        Self::open_with(folder, desk, listeners, keys, roots, part)
+        Self::open_with(folder, local_store, listeners, keys, roots, node_options)
     }
 
-    /// As [`Firm::open`], with keys that are open already.
+    /// Like [`Workspace::open`], with the keystore already unlocked.
     pub(crate) fn open_with(
-        folder: Place,
-        desk: Arc<Desk>,
+        folder: LedgerFolder,
+        local_store: Arc<LocalStore>,
         listeners: &Listeners,
         mut keys: Keystore,
         roots: &[&str],
-        part: Part,
+        node_options: NodeOptions,
     ) -> Result<Arc<Self>, UserError> {
         let key = roots
             .iter()
             .find(|root| keys.get(root).is_some())
             .ok_or_else(|| UserError::new("no-key"))?;
         let secret = keys.get(key).ok_or_else(|| UserError::new("no-key"))?;
-        let mut acting = Acting {
+        let mut identity = Identity {
             party: Party::of(secret.public()),
             key: (*key).to_owned(),
         };
         let clock = folder.clock();
-        let (node, among) = match Invitation::of_folder(folder.folder().path())? {
-            Some(papers) => {
-                // The firm keeps its name when its keys are others.
-                let party = alliance::party_of(folder.folder().path(), &desk)?.unwrap_or(acting.party);
-                if party != acting.party {
-                    keys.speak_for(party)?;
+        let (node, alliance) = match Invitation::load(folder.folder().path())? {
+            Some(invitation) => {
+                // The firm's identifier does not change when its keys do.
+                let party = alliance::local_party(folder.folder().path(), &local_store)?.unwrap_or(identity.party);
+                if party != identity.party {
+                    keys.set_party(party)?;
                 }
-                acting.party = party;
-                attach::make_key(&mut keys)?;
-                let (node, network) = alliance::open(folder.folder(), &desk, papers, &mut keys, &clock, party, part)?;
-                let shelf = shelf_of(folder.folder(), &desk, acting.party)?;
-                (node, Some((Some(network), shelf)))
+                identity.party = party;
+                attach::ensure_decryption_key(&mut keys)?;
+                let (node, network) = alliance::open(
+                    folder.folder(),
+                    &local_store,
+                    invitation,
+                    &mut keys,
+                    &clock,
+                    party,
+                    node_options,
+                )?;
+                let attachments = open_attachments(folder.folder(), &local_store, identity.party)?;
+                (node, Some((Some(network), attachments)))
             }
             None => {
                 let vote = vote_key(&mut keys)?;
                 let node = Node::open(folder.folder(), Some(vote), Arc::clone(&clock))?;
-                if matches!(folder, Place::Own(_)) {
-                    acting.party = founder(&node).unwrap_or(acting.party);
+                if matches!(folder, LedgerFolder::Own(_)) {
+                    identity.party = founder(&node).unwrap_or(identity.party);
                 }
                 (Arc::new(node), None)
             }
         };
-        let opened = Opened {
+        let opened = OpenedLedger {
             node,
             keys: Some(keys),
-            among,
+            alliance,
         };
-        let firm = Self::assemble(opened, acting, folder, desk, listeners);
-        crate::upgrade::on_start(&firm);
-        if let Whose::Shared { attendant, .. } = &firm.whose {
-            desks::open(&firm)?;
-            let started = Attendant::start(Arc::downgrade(&firm), part)?;
-            *attendant.lock().unwrap_or_else(PoisonError::into_inner) = Some(started);
+        let workspace = Self::assemble(opened, identity, folder, local_store, listeners);
+        crate::upgrade::on_start(&workspace);
+        if let LedgerKind::Alliance { background, .. } = &workspace.kind {
+            desks::open(&workspace)?;
+            let started = BackgroundTask::start(Arc::downgrade(&workspace), node_options)?;
+            *background.lock().unwrap_or_else(PoisonError::into_inner) = Some(started);
         }
-        Ok(firm)
+        Ok(workspace)
     }
 
-    /// Opens the application's own ledger for reading: nothing can be signed, and nothing new is confirmed.
-    pub(crate) fn open_to_read(
+    /// Opens the application's own ledger read-only: nothing is signed or confirmed.
+    pub(crate) fn open_read_only(
         folder: &DataFolder,
-        desk: Arc<Desk>,
+        local_store: Arc<LocalStore>,
         listeners: &Listeners,
         root: &str,
-        part: Part,
+        node_options: NodeOptions,
     ) -> Result<Arc<Self>, UserError> {
-        let clock = Place::Own(folder).clock();
-        let shared = Invitation::of_folder(folder.path())?.is_some();
-        let node = alliance::open_to_read(folder, shared, &clock, part)?;
-        let ours = if shared {
-            alliance::party_of(folder.path(), &desk)?
+        let clock = LedgerFolder::Own(folder).clock();
+        let is_alliance = Invitation::load(folder.path())?.is_some();
+        let node = alliance::open_read_only(folder, is_alliance, &clock, node_options)?;
+        let own_party = if is_alliance {
+            alliance::local_party(folder.path(), &local_store)?
         } else {
             founder(&node)
         };
-        let acting = Acting {
-            party: ours.ok_or_else(|| UserError::new("no-key"))?,
+        let identity = Identity {
+            party: own_party.ok_or_else(|| UserError::new("no-key"))?,
             key: root.to_owned(),
         };
-        let among = match shared {
-            true => Some((None, shelf_of(folder, &desk, acting.party)?)),
+        let alliance = match is_alliance {
+            true => Some((None, open_attachments(folder, &local_store, identity.party)?)),
             false => None,
         };
-        let opened = Opened {
+        let opened = OpenedLedger {
             node: Arc::new(node),
             keys: None,
-            among,
+            alliance,
         };
-        Ok(Self::assemble(opened, acting, Place::Own(folder), desk, listeners))
+        Ok(Self::assemble(
+            opened,
+            identity,
+            LedgerFolder::Own(folder),
+            local_store,
+            listeners,
+        ))
     }
 
-    fn assemble(opened: Opened, acting: Acting, place: Place, desk: Arc<Desk>, listeners: &Listeners) -> Arc<Self> {
-        let tell = listeners.clone();
-        opened.node.on_commit(Box::new(move |committed: &Committed| {
-            tell.tell(&json!({
+    fn assemble(
+        opened: OpenedLedger,
+        identity: Identity,
+        place: LedgerFolder,
+        local_store: Arc<LocalStore>,
+        listeners: &Listeners,
+    ) -> Arc<Self> {
+        let notifier = listeners.clone();
+        opened.node.on_commit(Box::new(move |committed: &CommitEvent| {
+            notifier.emit(&json!({
                 "event": "touched",
                 "height": committed.height,
                 "subjects": committed.subjects.iter().map(Subject::as_str).collect::<Vec<_>>(),
             }));
         }));
         Arc::new(Self {
-            credit: Files::following(&opened.node),
+            credit: CreditFileCache::subscribed_to(&opened.node),
             node: opened.node,
             path: place.folder().path().to_path_buf(),
-            private: Arc::new(PrivateFields::new(acting.party, Arc::clone(&desk))),
-            desk,
+            private: Arc::new(PrivateFields::new(identity.party, Arc::clone(&local_store))),
+            local_store,
             clock: place.clock(),
             reviews: Mutex::default(),
             imports: Mutex::default(),
             listeners: listeners.clone(),
             keys: Mutex::new(opened.keys),
-            acting: RwLock::new(acting),
-            whose: match (opened.among, place) {
-                (Some((network, shelf)), _) => Whose::Shared {
+            identity: RwLock::new(identity),
+            kind: match (opened.alliance, place) {
+                (Some((network, attachments)), _) => LedgerKind::Alliance {
                     network,
-                    shelf,
-                    attendant: Mutex::default(),
+                    attachments,
+                    background: Mutex::default(),
                 },
-                (None, Place::Own(_)) => Whose::Own,
-                (None, Place::Sample(folder, clock)) => Whose::Sample { clock, folder },
+                (None, LedgerFolder::Own(_)) => LedgerKind::Solo,
+                (None, LedgerFolder::Sample(folder, clock)) => LedgerKind::Sample { clock, folder },
             },
         })
     }
 
-    /// Whether several firms keep the ledger.
-    pub(crate) fn is_shared(&self) -> bool {
-        matches!(self.whose, Whose::Shared { .. })
+    /// Whether this is an alliance ledger.
+    pub(crate) fn is_alliance(&self) -> bool {
+        matches!(self.kind, LedgerKind::Alliance { .. })
     }
 
-    /// Our end of the network of several; none in a ledger of our own, and while the keys are locked.
+    /// The peer-to-peer network; `None` on a solo ledger and while the keystore is locked.
     pub(crate) fn network(&self) -> Option<&Network> {
-        match &self.whose {
-            Whose::Shared { network, .. } => network.as_ref(),
-            Whose::Own | Whose::Sample { .. } => None,
+        match &self.kind {
+            LedgerKind::Alliance { network, .. } => network.as_ref(),
+            LedgerKind::Solo | LedgerKind::Sample { .. } => None,
         }
     }
 
-    /// A desktop holds what concerns its firm. What else is looked at is asked for, and comes a moment later.
-    pub(crate) fn ask_for(&self, subjects: Vec<Subject>) -> Result<(), UserError> {
+    /// Makes a light node follow these subjects, which arrive shortly after. By default it holds only those that
+    /// concern its firm.
+    pub(crate) fn request_subjects(&self, subjects: Vec<Subject>) -> Result<(), UserError> {
         if subjects.is_empty() || self.is_locked() || !self.node.is_light()? {
             return Ok(());
         }
         Ok(self.node.follow(subjects)?)
     }
 
-    /// The documents that records name; none in a ledger of our own.
-    pub(crate) fn shelf(&self) -> Option<&Arc<Shelf>> {
-        match &self.whose {
-            Whose::Shared { shelf, .. } => Some(shelf),
-            Whose::Own | Whose::Sample { .. } => None,
+    /// The index of attached documents; `None` on a solo ledger.
+    pub(crate) fn attachments(&self) -> Option<&Arc<AttachmentIndex>> {
+        match &self.kind {
+            LedgerKind::Alliance { attachments, .. } => Some(attachments),
+            LedgerKind::Solo | LedgerKind::Sample { .. } => None,
         }
     }
 
-    /// Who speaks at the moment, with the key of ours that the ledger lets speak for them, if there is one.
-    pub(crate) fn acting(&self) -> Acting {
-        let mut acting = self.acting.read().unwrap_or_else(PoisonError::into_inner).clone();
+    /// The current identity, with a local key that has a valid mandate if there is one.
+    pub(crate) fn identity(&self) -> Identity {
+        let mut identity = self.identity.read().unwrap_or_else(PoisonError::into_inner).clone();
         if !self.is_sample() {
-            // A ledger that cannot be read says so wherever something is asked of it.
-            let state = keys::state(self, &acting.party).ok().flatten();
-            let speaking = state.and_then(|state| keys::speaking(&state, &keys::ours(self), self.clock.now()));
-            acting.key = speaking.unwrap_or(acting.key);
+            // A read error is ignored here; every other query reports it.
+            let state = keys::party_state(self, &identity.party).ok().flatten();
+            let signing_key =
+                state.and_then(|state| keys::signing_key_name(&state, &keys::local_keys(self), self.clock.now()));
+            identity.key = signing_key.unwrap_or(identity.key);
         }
-        acting
+        identity
     }
 
-    /// The party that speaks at the moment.
+    /// The party that currently signs.
     pub(crate) fn party(&self) -> Party {
-        self.acting.read().unwrap_or_else(PoisonError::into_inner).party
+        self.identity.read().unwrap_or_else(PoisonError::into_inner).party
     }
 
     /// The state of a subject, if there is one that can be read.
@@ -313,9 +335,9 @@ impl Firm {
         Some(self.node.entry(subject).ok()??.state)
     }
 
-    /// From now on this party speaks (the sample only).
-    pub(crate) fn step_into(&self, acting: Acting) {
-        *self.acting.write().unwrap_or_else(PoisonError::into_inner) = acting;
+    /// Switches the signing identity (sample only).
+    pub(crate) fn switch_identity(&self, identity: Identity) {
+        *self.identity.write().unwrap_or_else(PoisonError::into_inner) = identity;
     }
 
     /// The keys, for as long as the guard lives; none while the ledger is open for reading only.
@@ -323,8 +345,8 @@ impl Firm {
         self.keys.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The public key of that name.
-    pub(crate) fn public(&self, name: &str) -> Option<PublicKey> {
+    /// The public key with this keystore name.
+    pub(crate) fn public_key(&self, name: &str) -> Option<PublicKey> {
         let keys = self.keys();
         let key = keys.as_ref().and_then(|keys| keys.get(name));
         key.map(SecretKey::public)
@@ -337,36 +359,39 @@ impl Firm {
 
     /// Whether this is the sample company.
     pub(crate) fn is_sample(&self) -> bool {
-        matches!(self.whose, Whose::Sample { .. })
+        matches!(self.kind, LedgerKind::Sample { .. })
     }
 
     /// The folder of the sample, if this is it.
     pub(crate) fn sample_path(&self) -> Option<&Path> {
-        match &self.whose {
-            Whose::Sample { folder, .. } => Some(folder.path()),
-            Whose::Own | Whose::Shared { .. } => None,
+        match &self.kind {
+            LedgerKind::Sample { folder, .. } => Some(folder.path()),
+            LedgerKind::Solo | LedgerKind::Alliance { .. } => None,
         }
     }
 
-    /// Lets the sample's clock follow the real one.
-    pub(crate) fn tick(&self) {
+    /// Advances the sample's clock to the system time.
+    pub(crate) fn sync_clock(&self) {
         self.set_clock(SystemClock.now());
     }
 
-    /// Sets the sample's clock while its story is played.
+    /// Sets the sample's clock while its script runs.
     pub(crate) fn set_clock(&self, time: Time) {
-        if let Whose::Sample { clock, .. } = &self.whose {
+        if let LedgerKind::Sample { clock, .. } = &self.kind {
             clock.set(time);
         }
     }
 
-    /// Closes the ledger, so that its folder can be deleted or opened again. Calls under way read on; whatever else they ask is
-    /// answered with `node.stopped`.
+    /// Closes the ledger so that its folder can be deleted or reopened. Calls in progress can still read; their other
+    /// requests fail with `node.stopped`.
     pub(crate) fn close(&self) {
-        if let Whose::Shared { network, attendant, .. } = &self.whose {
-            let attendant = attendant.lock().unwrap_or_else(PoisonError::into_inner).take();
-            if let Some(attendant) = attendant {
-                attendant.stop();
+        if let LedgerKind::Alliance {
+            network, background, ..
+        } = &self.kind
+        {
+            let background = background.lock().unwrap_or_else(PoisonError::into_inner).take();
+            if let Some(background) = background {
+                background.stop();
             }
             if let Some(network) = network {
                 network.stop();
@@ -376,33 +401,37 @@ impl Firm {
     }
 }
 
-/// Whose a ledger of one's own is: it has one validator, and that is us.
+/// The party of the first genesis validator, which on a solo ledger is us.
 pub(crate) fn founder(node: &Node) -> Option<Party> {
     let first = node.genesis().validators().validators().first();
     first.map(|validator| validator.party)
 }
 
-/// The documents of a firm among others; what a stop left over of forms and reviews is let go.
-fn shelf_of(folder: &DataFolder, desk: &Arc<Desk>, us: Party) -> Result<Arc<Shelf>, UserError> {
-    let shelf = Shelf::open(us, Documents::of(folder), Arc::clone(desk))?;
-    attach::tidy(desk, &shelf)?;
-    Ok(Arc::new(shelf))
+/// Opens the attachment index of an alliance member and deletes files orphaned by forms and reviews.
+fn open_attachments(
+    folder: &DataFolder,
+    local_store: &Arc<LocalStore>,
+    us: Party,
+) -> Result<Arc<AttachmentIndex>, UserError> {
+    let attachments = AttachmentIndex::open(us, BlobStore::for_folder(folder), Arc::clone(local_store))?;
+    attach::delete_orphans(local_store, &attachments)?;
+    Ok(Arc::new(attachments))
 }
 
 /// The validator's key.
 fn vote_key(keys: &mut Keystore) -> Result<SecretKey, UserError> {
-    keys.take(VOTE).ok_or_else(|| UserError::new("no-key"))
+    keys.take(VOTE_KEY).ok_or_else(|| UserError::new("no-key"))
 }
 
-/// Whose folder a ledger lives in.
-pub(crate) enum Place<'a> {
+/// The folder that holds a ledger.
+pub(crate) enum LedgerFolder<'a> {
     /// The application's own, held open by it.
     Own(&'a DataFolder),
     /// The sample's, held by the ledger itself, and the clock it runs on.
     Sample(DataFolder, Arc<SimulatedClock>),
 }
 
-impl Place<'_> {
+impl LedgerFolder<'_> {
     fn folder(&self) -> &DataFolder {
         match self {
             Self::Own(folder) => folder,
@@ -418,10 +447,10 @@ impl Place<'_> {
     }
 }
 
-/// A ledger with its keys, as it was opened.
-struct Opened {
+/// The result of opening a ledger.
+struct OpenedLedger {
     node: Arc<Node>,
     keys: Option<Keystore>,
-    /// Where several firms keep it: our end of the network, and the documents.
-    among: Option<(Option<Network>, Arc<Shelf>)>,
+    /// For an alliance: the network and the attachment index.
+    alliance: Option<(Option<Network>, Arc<AttachmentIndex>)>,
 }

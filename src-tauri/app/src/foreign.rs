@@ -1,31 +1,31 @@
-//! What is read of files and texts that others made, by itself: no ledger is open, and nothing is kept.
+//! Entry points for fuzzing the parsers of untrusted input; they need no open ledger and store nothing.
 
-use crate::desks::Card;
+use crate::desks::ContactCard;
 use crate::error::UserError;
 use crate::import;
 use ledger::Party;
 use systems::Payload;
 
-/// How the text of a desktop's card begins.
-pub const CARD: &str = crate::desks::CARD;
+/// Prefix of an encoded contact card.
+pub const CARD_PREFIX: &str = crate::desks::CARD_PREFIX;
 
-/// What a file says that may be imported.
+/// The result of parsing an import file.
 #[derive(Clone, Debug)]
-pub struct Imported {
+pub struct ParsedImport {
     /// Rows of a sheet, events of a document.
     pub lines: usize,
-    /// What the good ones would have us say.
-    pub good: Vec<Payload>,
-    /// Faults of the others; of a document as a whole, too.
-    pub bad: usize,
+    /// Payloads of the valid rows or events.
+    pub valid: Vec<Payload>,
+    /// Number of errors in the other rows or events, or in the document as a whole.
+    pub errors: usize,
 }
 
-/// Reads a file as an import does whose columns nobody assigned, for a firm in China.
+/// Parses a file as an import without a column mapping would, for a firm in China.
 ///
 /// # Errors
-/// It is no file that can be imported.
-pub fn import(bytes: &[u8], party: Party) -> Result<Imported, UserError> {
-    import::read(bytes, party)
+/// The file cannot be imported.
+pub fn import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
+    import::parse_standalone(bytes, party)
 }
 
 /// Reads a scanned GS1 label as pairs of application identifier and value; none if it is other text.
@@ -34,10 +34,10 @@ pub fn label(text: &str) -> Option<Vec<(String, String)>> {
     crate::scan::Label::parse(text).map(|label| label.elements)
 }
 
-/// Reads the text that introduces a desktop, and writes it again.
+/// Parses a contact card and encodes it again.
 ///
 /// # Errors
-/// It is none.
+/// The text is not a contact card.
 pub fn card(text: &str) -> Result<String, UserError> {
-    Card::parse(text)?.to_text()
+    ContactCard::parse(text)?.to_text()
 }

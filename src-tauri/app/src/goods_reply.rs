@@ -1,4 +1,4 @@
-//! Parts of the replies about scans and traces.
+//! Reply types used by label scans and goods traces.
 
 use serde::Serialize;
 use systems::shared::goods::Quantity;
@@ -15,7 +15,7 @@ pub struct UnknownGoods {
     pub product: String,
 }
 
-/// An amount that went into several lots at once. No record says how much went into which.
+/// An input shared by several lots; the records do not give the split.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct SharedInput {
     /// The whole amount.

@@ -1,9 +1,9 @@
-//! One exhaustive match: which call is answered where.
+//! Routes each API call to its handler.
 
 use crate::alliance::{self, opening, page};
 use crate::call::Call;
 use crate::error::UserError;
-use crate::keys::recover::Recovery;
+use crate::keys::recover::RecoveryRequest;
 use crate::rooms::{self, contracts, credit, customs};
 use crate::{
     App, bring, consequences, desks, detail, documents, drafts, export, home, import, keys, ledger_pages, mend, search,
@@ -12,10 +12,10 @@ use crate::{
 use serde::Serialize;
 use serde_json::Value;
 
-/// Answers a call given as JSON.
+/// Parses a JSON call and dispatches it.
 pub(crate) fn call(app: &App, request: Value) -> Result<Value, UserError> {
     let call: Call = serde_json::from_value(request).map_err(|error| UserError::new("bad-call").with("what", error))?;
-    answer(app, call)
+    dispatch(app, call)
 }
 
 fn json(reply: impl Serialize) -> Result<Value, UserError> {
@@ -23,7 +23,7 @@ fn json(reply: impl Serialize) -> Result<Value, UserError> {
 }
 
 #[expect(clippy::too_many_lines, reason = "one exhaustive match, an arm a call")]
-fn answer(app: &App, call: Call) -> Result<Value, UserError> {
+fn dispatch(app: &App, call: Call) -> Result<Value, UserError> {
     match call {
         Call::Session {} => json(session::session(app)?),
         Call::SetUp {
@@ -39,12 +39,12 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
         Call::Restore { folder } => json(session::restore(app, &folder)?),
         Call::LoadSample {} => json(session::load_sample(app)?),
         Call::LeaveSample {} => json(session::leave_sample(app)?),
-        Call::StepInto { party } => json(session::step_into(app, &party)?),
+        Call::StepInto { party } => json(session::switch_sample_party(app, &party)?),
         Call::Unlock { passphrase } => json(session::unlock(app, passphrase)?),
         Call::Home {} => json(home::home(app)?),
         Call::Search { text, limit } => json(search::search(app, &text, limit)?),
         Call::Tariff { text, limit } => {
-            let (language, limit) = (import::language(app)?, search::within(limit, 100)?);
+            let (language, limit) = (import::language(app)?, search::check_limit(limit, 100)?);
             json(tariff::search(&text, language, limit as usize))
         }
         Call::Places(query) => json(crate::gazetteer::calls::places(&query)?),
@@ -61,7 +61,7 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
             limit,
         } => json(search::list(
             app,
-            search::Page {
+            search::PageRequest {
                 table,
                 text,
                 by,
@@ -77,7 +77,7 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
         Call::Trace { subject } => json(trace::trace(app, &subject)?),
         Call::Parties {} => json(detail::parties(app)?),
         Call::SaveDraft { id, form, kind } => json(drafts::save(app, id, kind, form)?),
-        Call::Drafts {} => json(drafts::all(&app.firm()?.desk)?),
+        Call::Drafts {} => json(drafts::all(&app.workspace()?.local_store)?),
         Call::DiscardDraft { id } => json(drafts::discard(app, &id)?),
         Call::Check { payload, private } => json(sign::check(app, *payload, private.unwrap_or_default())?),
         Call::Review {
@@ -90,7 +90,7 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
         }
         Call::Sign { review, draft } => json(sign::sign(app, &review, draft.as_deref())?),
         Call::Record { id } => json(ledger_pages::record(app, &id)?),
-        Call::Consequences { record } => json(consequences::of(app, &record)?),
+        Call::Consequences { record } => json(consequences::for_record(app, &record)?),
         Call::Blocks { below, limit } => json(ledger_pages::blocks(app, below, limit)?),
         Call::Records {
             from,
@@ -100,7 +100,7 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
             limit,
         } => json(ledger_pages::records(
             app,
-            ledger_pages::Range {
+            ledger_pages::RecordQuery {
                 from,
                 to,
                 height,
@@ -116,14 +116,14 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
         Call::VerifyCode { code } => json(verify::verify_code(app, &code)?),
         Call::PinNetwork { anchor } => json(settings::pin(app, &anchor)?),
         Call::UnpinNetwork { network } => json(settings::unpin(app, &network)?),
-        Call::Pinned {} => json(settings::pinned(app)?),
+        Call::Pinned {} => json(settings::trusted_networks(app)?),
         Call::Export { subject, record, r#as } => json(export::export(app, subject, record, &r#as)?),
         Call::Paper {
-            paper,
+            paper: kind,
             subject,
             language,
             evidence,
-        } => json(rooms::paper::make(app, paper, &subject, &language, evidence)?),
+        } => json(rooms::paper::export_pdf(app, kind, &subject, &language, evidence)?),
         Call::ImportPreview {
             name,
             file,
@@ -142,78 +142,85 @@ fn answer(app: &App, call: Call) -> Result<Value, UserError> {
         Call::ImportStart {
             import,
             mapping,
-            mended,
-        } => json(import::start(app, &import, mapping, mended)?),
+            mended: corrections,
+        } => json(import::start(app, &import, mapping, corrections)?),
         Call::ImportProgress { import } => json(import::progress(app, &import)?),
         Call::ImportCancel { import } => json(import::cancel(app, &import)?),
-        Call::Settings {} => json(settings::read(&app.desk)?),
-        Call::ChangeSettings { settings } => json(settings::change(app, settings)?),
+        Call::Settings {} => json(settings::read(&app.local_store)?),
+        Call::ChangeSettings { settings } => json(settings::save(app, settings)?),
         Call::Backup {} => json(storage::backup(app)?),
         Call::Fsck {} => json(storage::fsck(app)?),
         Call::Repair {} => json(mend::repair(app)?),
         Call::ConfirmVotesLost {} => json(session::confirm_votes_lost(app)?),
         Call::Network {} => json(page::network(app)?),
         Call::ApproveRules {} => {
-            crate::upgrade::approve(&*app.firm()?)?;
+            crate::upgrade::approve(&*app.workspace()?)?;
             json(page::network(app)?)
         }
         Call::OpenToOthers { address } => {
             opening::open_to_others(app, &address)?;
             json(page::network(app)?)
         }
-        Call::SeatMake { name, address } => json(opening::seat(app, &name, &address)?),
+        Call::SeatMake { name, address } => json(opening::create_validator_file(app, &name, &address)?),
         Call::Invite {} => json(page::invite(app)?),
         Call::Trust { invitation } => {
-            alliance::trust(app, &settings::decode(&invitation, "invitation")?)?;
+            alliance::trust_invitation(app, &settings::decode_base64(&invitation, "invitation")?)?;
             json(page::network(app)?)
         }
-        Call::BringLook { folder } => json(bring::look(app, &folder)?),
-        Call::Bring { folder, subjects } => json(bring::bring(app, &folder, &subjects)?),
+        Call::BringLook { folder } => json(bring::preview(app, &folder)?),
+        Call::Bring { folder, subjects } => json(bring::migrate(app, &folder, &subjects)?),
         Call::Desks {} => json(desks::page(app)?),
         Call::DeskListen { port } => json(desks::listen(app, port).and_then(|()| desks::page(app))?),
-        Call::DeskMeet { card } => json(desks::meet(app, &card).and_then(|()| desks::page(app))?),
-        Call::DeskForget { node } => json(desks::forget(app, &node).and_then(|()| desks::page(app))?),
-        Call::DeskChoose { rival, theirs } => json(desks::choose(app, &rival, theirs).and_then(|()| desks::page(app))?),
-        Call::AsideDone { id } => json(desks::dismiss(app, &id).and_then(|()| desks::page(app))?),
+        Call::DeskMeet { card } => json(desks::add_contact(app, &card).and_then(|()| desks::page(app))?),
+        Call::DeskForget { node } => json(desks::remove_contact(app, &node).and_then(|()| desks::page(app))?),
+        Call::DeskChoose {
+            rival: conflicting,
+            theirs,
+        } => json(desks::resolve_conflict(app, &conflicting, theirs).and_then(|()| desks::page(app))?),
+        Call::AsideDone { id } => json(desks::dismiss_rejected(app, &id).and_then(|()| desks::page(app))?),
         Call::DocumentAttach { name, media_type, file } => {
             json(documents::attach::attach(app, &name, &media_type, &file)?)
         }
         Call::DocumentDetach { id } => json(documents::attach::detach(app, &id)?),
-        Call::PictureKeep { file } => json(rooms::marketplace::pictures::keep(app, &file)?),
-        Call::Picture { hash, seller } => json(rooms::marketplace::pictures::picture(app, &hash, &seller)?),
+        Call::PictureKeep { file } => json(rooms::marketplace::pictures::store(app, &file)?),
+        Call::Picture { hash, seller } => json(rooms::marketplace::pictures::load(app, &hash, &seller)?),
         Call::Documents {} => json(documents::page(app)?),
         Call::DocumentSave { record, place, to } => json(documents::save(app, &record, &place, to.as_deref())?),
         Call::Keys {} => json(keys::page(app)?),
-        Call::KitMake { to, language } => json(keys::kit::make(app, to.as_deref(), settings::language(&language)?)?),
-        Call::KitTry { words } => json(keys::kit::attempt(app, &words)?),
-        Call::KitForget {} => json(keys::kit::forget(app)?),
-        Call::NextRoot {} => json(keys::next(app)?),
+        Call::KitMake { to, language } => json(keys::kit::create(
+            app,
+            to.as_deref(),
+            settings::parse_language(&language)?,
+        )?),
+        Call::KitTry { words: phrase } => json(keys::kit::test_phrase(app, &phrase)?),
+        Call::KitForget {} => json(keys::kit::delete_sheets(app)?),
+        Call::NextRoot {} => json(keys::next_root_key(app)?),
         Call::Recover {
-            words,
+            words: phrase,
             reason,
             suspected_since,
             passphrase,
         } => json(keys::recover::recover(
             app,
-            Recovery {
-                words,
+            RecoveryRequest {
+                phrase,
                 reason,
                 suspected_since: suspected_since
-                    .map(|text| settings::time(&text, "suspected_since"))
+                    .map(|text| settings::parse_time(&text, "suspected_since"))
                     .transpose()?,
                 passphrase,
             },
         )?),
         Call::ContractTemplates { order } => json(contracts::templates(app, &order)?),
-        Call::ContractClause { order, clause } => json(contracts::worded(app, &order, &clause)?),
+        Call::ContractClause { order, clause } => json(contracts::clause_text(app, &order, &clause)?),
         Call::ContractReplay { contract, height } => json(contracts::replay(app, &contract, height)?),
-        Call::Credit { about } => json(credit::credit(app, &about)?),
+        Call::Credit { about } => json(credit::credit_page(app, &about)?),
         Call::Promise {
             trade,
             dragged,
             from,
             to,
-        } => json(credit::promise(&trade, dragged, (from, to))?),
+        } => json(credit::deposit_model(&trade, dragged, (from, to))?),
         Call::FilingDraft { shipment, regime } => json(customs::draft(app, &shipment, regime)?),
         Call::CustomsCheck { typed, filing } => json(customs::check(app, typed.as_deref(), filing.as_deref())?),
         Call::CebExport { filing, particulars } => {

@@ -1,30 +1,30 @@
-//! Home: what needs me, what waits for others, what to watch.
+//! Builds the home page: actions required, answers awaited from others, and items to watch.
 
 mod goods;
 
 use crate::App;
-use crate::ahead::Ahead;
-use crate::call::{Home, HomeEntry, OwnStanding, View};
+use crate::ahead::PendingView;
+use crate::call::{Home, HomeEntry, KeyAuthority, View};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::keys::{self, kit};
-use crate::rooms::Column;
+use crate::rooms::HomeColumn;
 use crate::{desks, drafts, names, rooms, sample};
 use ledger::{Subject, Time};
 use node::{RowPage, RowQuery};
 use std::collections::BTreeMap;
 use systems::parties::state::Mandate;
-use systems::shared::goods::{LocalText, Who};
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::{Row, ShipmentView, Stage};
 
-/// Rows looked at per table: those that moved last …
-const LOOKED: u32 = 200;
-/// … and so many on which firms wait for each other.
-const OPENED: u32 = 400;
-/// A shortage that was counted at delivery, and that nobody can resolve, is shown this long after the last record: 30 days.
-const SHORTAGE_SHOWN: i64 = 30 * 24 * 60 * 60 * 1000;
-/// Drafts shown.
-const DRAFTS: usize = 20;
+/// Maximum rows examined per table, most recently changed first.
+const MAX_ROWS: u32 = 200;
+/// Maximum open subjects examined for pending answers.
+const MAX_OPEN_SUBJECTS: u32 = 400;
+/// How long after the last record a shortage found at delivery, which cannot be resolved, is shown: 30 days.
+const SHORTAGE_VISIBLE_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+/// Maximum drafts listed.
+const MAX_DRAFTS: usize = 20;
 
 pub(crate) fn entry(code: &str, row: Option<Row>, time: Option<String>, values: &[(&str, String)]) -> HomeEntry {
     HomeEntry {
@@ -41,38 +41,38 @@ pub(crate) fn entry(code: &str, row: Option<Row>, time: Option<String>, values: 
     }
 }
 
-/// As [`entry`], about somebody.
-fn about(code: &str, row: &Row, time: Option<String>, party: LocalText) -> HomeEntry {
+/// Like [`entry`], with the name of a party.
+fn entry_with_party(code: &str, row: &Row, time: Option<String>, party: LocalText) -> HomeEntry {
     let mut line = entry(code, Some(row.clone()), time, &[]);
     line.names.insert("party".to_owned(), party);
     line
 }
 
-/// The three columns.
+/// Builds the three columns of the home page.
 pub(crate) fn home(app: &App) -> Result<Home, UserError> {
-    let firm = app.firm()?;
+    let workspace = app.workspace()?;
     let mut home = Home {
         now: Vec::new(),
         waiting: Vec::new(),
         watch: Vec::new(),
-        thread: thread(&firm)?,
+        thread: tour_entry(&workspace)?,
     };
-    let now = firm.clock.now();
-    shipments(&firm, now, &mut home)?;
-    answers(&firm, OPENED, &mut home)?;
-    goods::watch(&firm, now, &mut home)?;
-    home.watch.extend(rooms::marketplace::watched(&firm, now)?);
-    key_ends(&firm, now, &mut home)?;
-    recovery(&firm, &mut home)?;
-    for draft in drafts::all(&firm.desk)?.into_iter().take(DRAFTS) {
+    let now = workspace.clock.now();
+    add_shipments(&workspace, now, &mut home)?;
+    add_answers(&workspace, MAX_OPEN_SUBJECTS, &mut home)?;
+    goods::add_entries(&workspace, now, &mut home)?;
+    home.watch.extend(rooms::marketplace::home_warnings(&workspace, now)?);
+    add_expiring_keys(&workspace, now, &mut home)?;
+    add_recovery_tasks(&workspace, &mut home)?;
+    for draft in drafts::all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
         let mut line = entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
         line.draft = Some(draft.id);
         home.now.push(line);
     }
-    for (code, count) in desks::to_do(&firm)? {
+    for (code, count) in desks::action_counts(&workspace)? {
         home.now.push(entry(code, None, None, &[("count", count.to_string())]));
     }
-    let unsent = firm.node.outbox()?;
+    let unsent = workspace.node.outbox()?;
     if let Some(oldest) = unsent.first() {
         let time = Some(oldest.claimed().to_string());
         home.now
@@ -81,8 +81,8 @@ pub(crate) fn home(app: &App) -> Result<Home, UserError> {
     Ok(home)
 }
 
-/// Subjects on which one firm waits for another's word.
-const ANSWERED: [&str; 7] = [
+/// Subject types on which one firm can await another's answer.
+const ANSWERABLE_TYPES: [&str; 7] = [
     "order",
     "invoice",
     "contract",
@@ -92,95 +92,101 @@ const ANSWERED: [&str; 7] = [
     "finance",
 ];
 
-/// What is open between us and others, what moved last first. Whoever keeps the whole ledger has everybody's.
-fn between(firm: &Firm, types: &[&str], most: u32) -> Result<RowPage, UserError> {
+/// Our open subjects of these types, most recently changed first. Filtered by party, since a full node holds every
+/// firm's.
+fn open_subjects(workspace: &Workspace, types: &[&str], limit: u32) -> Result<RowPage, UserError> {
     let query = RowQuery {
-        types: types.iter().map(|of| (*of).to_owned()).collect(),
-        reader: Some(firm.party()),
+        type_filter: types.iter().map(|of| (*of).to_owned()).collect(),
+        reader: Some(workspace.party()),
         open: true,
         sort: "at".to_owned(),
         descending: true,
-        limit: most,
-        now: firm.clock.now().to_string(),
+        limit,
+        now: workspace.clock.now().to_string(),
         ..RowQuery::default()
     };
-    Ok(firm.node.with_outbox(|tables| tables.rows(&query))?)
+    Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?)
 }
 
-/// As [`between`]; how much does not fit is told.
-fn open(firm: &Firm, types: &[&str], most: u32, home: &mut Home) -> Result<Vec<Row>, UserError> {
-    let page = between(firm, types, most)?;
-    if page.total > most {
-        let count = (page.total - most).to_string();
+/// Like [`open_subjects`], and adds an entry with the number of rows beyond the limit.
+fn open_rows(workspace: &Workspace, types: &[&str], limit: u32, home: &mut Home) -> Result<Vec<Row>, UserError> {
+    let page = open_subjects(workspace, types, limit)?;
+    if page.total > limit {
+        let count = (page.total - limit).to_string();
         home.watch.push(entry("further", None, None, &[("count", count)]));
     }
     Ok(page.rows)
 }
 
-/// Answers that we owe and those that we wait for, and what else the rooms have to tell of these subjects; `most` of them are opened.
-pub(crate) fn answers(firm: &Firm, most: u32, home: &mut Home) -> Result<(), UserError> {
-    let party = firm.party();
-    let us = Who::Party(party);
-    let ahead = Ahead::of(firm);
+/// Adds the answers that we owe or await, and the systems' other notes, for at most `limit` open subjects.
+pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) -> Result<(), UserError> {
+    let party = workspace.party();
+    let us = PartyRef::Party(party);
+    let pending = PendingView::new(workspace);
     let mut subjects = Vec::new();
-    for row in open(firm, &ANSWERED, most, home)? {
-        let view = ahead.view(&names::subject(&row.subject)?)?;
+    for row in open_rows(workspace, &ANSWERABLE_TYPES, limit, home)? {
+        let view = pending.view(&names::parse_subject(&row.subject)?)?;
         subjects.extend(view.map(|view| (row, view)));
     }
     for (row, view) in subjects {
-        for owed in rooms::owed(&view) {
+        for owed in rooms::pending_actions(&view) {
             let (code, other, column) = match (owed.by == us, owed.to == us) {
                 (true, _) => ("answer-owed", &owed.to, &mut home.now),
                 (_, true) => ("answer-awaited", &owed.by, &mut home.waiting),
-                // We have a part in it, and others wait for each other.
+                // We are involved, but the answer is owed between other parties.
                 _ => continue,
             };
-            let mut line = about(code, &row, owed.until, names::who(firm, other)?);
+            let mut line = entry_with_party(code, &row, owed.until, names::display_name(workspace, other)?);
             line.values.insert("kind".to_owned(), owed.kind.to_owned());
             column.push(line);
         }
-        for note in rooms::notes(&view, &party) {
-            let mut line = about(note.code, &row, note.until, names::who(firm, &note.party)?);
+        for note in rooms::home_notes(&view, &party) {
+            let mut line = entry_with_party(
+                note.code,
+                &row,
+                note.until,
+                names::display_name(workspace, &note.party)?,
+            );
             let values = note.values.into_iter().map(|(name, text)| (name.to_owned(), text));
             line.names.extend(values);
             match note.column {
-                Column::Now => home.now.push(line),
-                Column::Waiting => home.waiting.push(line),
-                Column::Watch => home.watch.push(line),
+                HomeColumn::Now => home.now.push(line),
+                HomeColumn::Waiting => home.waiting.push(line),
+                HomeColumn::Watch => home.watch.push(line),
             }
         }
     }
     Ok(())
 }
 
-fn shipments(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
-    let we = Who::Party(firm.party());
-    let ahead = Ahead::of(firm);
-    for row in open(firm, &["shipment"], LOOKED, home)? {
-        let Some(View::Shipment(view)) = ahead.view_with_outbox(&names::subject(&row.subject)?)? else {
+fn add_shipments(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+    let we = PartyRef::Party(workspace.party());
+    let pending = PendingView::new(workspace);
+    for row in open_rows(workspace, &["shipment"], MAX_ROWS, home)? {
+        let Some(View::Shipment(view)) = pending.view_with_outbox(&names::parse_subject(&row.subject)?)? else {
             continue;
         };
-        // An offer that is not confirmed is answered where it was handed over.
+        // An unconfirmed offer is answered on the direct exchange page.
         let confirmed = |id: &str| {
-            ahead
+            pending
                 .outbox()
                 .is_ok_and(|outbox| outbox.iter().all(|record| record.id().to_string() != id))
         };
         if let Some(offer) = view.offer.as_ref().filter(|offer| confirmed(&offer.record)) {
             let time = Some(offer.at.time.to_string());
             if offer.to == we {
-                let from = names::who(firm, &offer.from)?;
-                home.now.push(about("offer-to-accept", &row, time, from));
+                let from = names::display_name(workspace, &offer.from)?;
+                home.now.push(entry_with_party("offer-to-accept", &row, time, from));
             } else if offer.from == we {
-                let to = names::who(firm, &offer.to)?;
-                home.waiting.push(about("offer-unanswered", &row, time, to));
+                let to = names::display_name(workspace, &offer.to)?;
+                home.waiting.push(entry_with_party("offer-unanswered", &row, time, to));
             }
         }
-        let ours = [&view.holder, &view.consignor, &view.consignee].contains(&&we);
-        if !ours && view.owner != firm.party().to_string() {
+        let is_involved = [&view.holder, &view.consignor, &view.consignee].contains(&&we);
+        if !is_involved && view.owner != workspace.party().to_string() {
             continue;
         }
-        home.watch.extend(problems(&row, &view, now));
+        home.watch.extend(shipment_problems(&row, &view, now));
         if view.stage == Stage::Delivered {
             continue;
         }
@@ -199,7 +205,7 @@ fn shipments(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
                     &[("due", due.to_string())],
                 ));
             }
-            // Without an agreed date, the ETA is the date to keep.
+            // Without an agreed date, the ETA is the deadline.
             None if expected.is_some_and(|expected| expected < now) && row.expected.is_some() => {
                 home.watch
                     .push(entry("late", Some(row.clone()), view.expected.clone(), &[]));
@@ -211,11 +217,11 @@ fn shipments(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
 }
 
 /// Missing packages, and the open exceptions that still matter.
-fn problems(row: &Row, view: &ShipmentView, now: Time) -> Vec<HomeEntry> {
+fn shipment_problems(row: &Row, view: &ShipmentView, now: Time) -> Vec<HomeEntry> {
     let delivered = view.stage == Stage::Delivered;
     let mut found = Vec::new();
     let missing = i64::from(row.discrepancy.map_or(0, |found| found.missing));
-    if missing > 0 && (!delivered || row.at >= now.plus_millis(-SHORTAGE_SHOWN).to_string()) {
+    if missing > 0 && (!delivered || row.at >= now.plus_millis(-SHORTAGE_VISIBLE_MILLIS).to_string()) {
         let sent = row.quantity.as_ref().map_or(0, |packages| packages.value);
         let values = [("counted", (sent - missing).to_string()), ("sent", sent.to_string())];
         found.push(entry("shortage", Some(row.clone()), Some(row.at.clone()), &values));
@@ -234,21 +240,21 @@ fn problems(row: &Row, view: &ShipmentView, now: Time) -> Vec<HomeEntry> {
     found
 }
 
-/// Keys that soon speak no more, or have just ceased to. It warns and locks nobody out: whoever grants can grant anew.
-fn key_ends(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
-    let Some(state) = keys::state(firm, &firm.acting().party)? else {
+/// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
+fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
+    let Some(state) = keys::party_state(workspace, &workspace.identity().party)? else {
         return Ok(());
     };
-    let days = i64::from(keys::SOON_DAYS) * 24 * 60 * 60 * 1000;
+    let days = i64::from(keys::EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000;
     let ended = |mandate: &&Mandate| {
         let ended = mandate
             .until
             .is_some_and(|until| until < now && now.plus_millis(-days) <= until);
-        let again = |other: &Mandate| other.key == mandate.key && other.stands(now);
-        ended && mandate.revoked.is_none() && !state.keys.iter().any(again)
+        let renews = |other: &Mandate| other.key == mandate.key && other.is_active(now);
+        ended && mandate.revoked.is_none() && !state.keys.iter().any(renews)
     };
     let ending = state
-        .expiring(now, keys::SOON_DAYS)
+        .expiring(now, keys::EXPIRY_WARNING_DAYS)
         .into_iter()
         .map(|mandate| ("key-expiring", mandate));
     let ended = state.keys.iter().filter(ended).map(|mandate| ("key-expired", mandate));
@@ -260,46 +266,46 @@ fn key_ends(firm: &Firm, now: Time, home: &mut Home) -> Result<(), UserError> {
     Ok(())
 }
 
-/// That the key here cannot speak, and what is left to do about the recovery kit, said to who holds the root key.
-fn recovery(firm: &Firm, home: &mut Home) -> Result<(), UserError> {
-    let acting = firm.acting();
-    if let Some(own) = keys::own(firm)?.filter(|_| !firm.is_sample()) {
+/// Warns if the local key has no mandate, and reminds the root key's holder of open recovery kit tasks.
+fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<(), UserError> {
+    let identity = workspace.identity();
+    if let Some(own) = keys::own_key(workspace)?.filter(|_| !workspace.is_sample()) {
         let code = match own.standing {
-            OwnStanding::Waiting => Some("key-waiting"),
-            OwnStanding::Ended => Some("key-ended"),
-            OwnStanding::Root | OwnStanding::Granted => None,
+            KeyAuthority::Waiting => Some("key-waiting"),
+            KeyAuthority::Ended => Some("key-ended"),
+            KeyAuthority::Root | KeyAuthority::Granted => None,
         };
         home.now.extend(code.map(|code| entry(code, None, None, &[])));
     }
-    let Some(state) = keys::state(firm, &acting.party)?.filter(|_| !firm.is_sample()) else {
+    let Some(state) = keys::party_state(workspace, &identity.party)?.filter(|_| !workspace.is_sample()) else {
         return Ok(());
     };
-    if state.root_key() != firm.public(&acting.key).as_ref() {
+    if state.root_key() != workspace.public_key(&identity.key).as_ref() {
         return Ok(());
     }
-    let kits = kit::kept(firm)?;
-    if kit::lies_about(&state, &kits) {
+    let kits = kit::load_all(workspace)?;
+    if kit::sheet_is_on_disk(&state, &kits) {
         home.now.push(entry("kit-file", None, None, &[]));
     }
     match state.kit_key() {
         None => home.watch.push(entry("kit-missing", None, None, &[])),
-        Some(key) if !kit::is_tried(&kits, key) => home.watch.push(entry("kit-untried", None, None, &[])),
+        Some(key) if !kit::is_tested(&kits, key) => home.watch.push(entry("kit-untried", None, None, &[])),
         Some(_) => {}
     }
     Ok(())
 }
 
-fn thread(firm: &Firm) -> Result<Option<HomeEntry>, UserError> {
-    let Some(next) = sample::next_step(firm)? else {
+fn tour_entry(workspace: &Workspace) -> Result<Option<HomeEntry>, UserError> {
+    let Some(next) = sample::next_step(workspace)? else {
         return Ok(None);
     };
-    let row = names::row(firm, &next.from)?;
-    let party = names::row(firm, &Subject::party(&next.party))?;
-    let mut line = about(next.code, &row, None, party.name);
+    let row = names::row(workspace, &next.from)?;
+    let party = names::row(workspace, &Subject::party(&next.party))?;
+    let mut line = entry_with_party(next.code, &row, None, party.name);
     line.values = BTreeMap::from([
         ("shoes".to_owned(), next.party.to_string()),
-        ("place".to_owned(), next.place.to_string()),
-        ("of".to_owned(), next.of.to_string()),
+        ("place".to_owned(), next.position.to_string()),
+        ("of".to_owned(), next.total.to_string()),
         ("kind".to_owned(), next.payload.kind().without_form().to_owned()),
         ("body".to_owned(), next.payload.body().to_string()),
     ]);

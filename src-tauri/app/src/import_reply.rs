@@ -1,4 +1,4 @@
-//! What the application answers about imports, see [`crate::call`].
+//! Request and reply types of the import calls; see [`crate::call`].
 
 use crate::error::UserError;
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use systems::shared::goods::{LocalText, Mode, Place, Unit};
 use ts_rs::TS;
 
-/// Which column means what: column header → field name, and per field a default.
+/// Maps column headers to field names, with optional defaults per field.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Mapping {
@@ -17,10 +17,10 @@ pub struct Mapping {
     pub defaults: BTreeMap<String, String>,
 }
 
-/// A cell the user mended.
+/// A cell that the user corrected.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub struct MendedCell {
+pub struct CorrectedCell {
     /// Row of the sheet: 2 is the first below the header.
     pub row: u32,
     /// Field.
@@ -40,8 +40,8 @@ pub struct ImportOptions {
     pub encoding: Option<String>,
     /// The row on which the header starts, from 1; none: detected.
     pub header_row: Option<u32>,
-    /// Field → `point`, `comma`, `dmy`, `mdy` or `ymd`. The keys `numbers` and `dates` stand for all such columns.
-    /// The key `mode` gives new shipments that state none their mode: `rail`, `sea`, `air`, `road` or `barge`.
+    /// Field → `point`, `comma`, `dmy`, `mdy` or `ymd`. The keys `numbers` and `dates` apply to all such columns. The
+    /// key `mode` sets the mode of new shipments that have none: `rail`, `sea`, `air`, `road` or `barge`.
     pub formats: Option<BTreeMap<String, String>>,
     /// Import hidden rows too.
     pub hidden_rows: Option<bool>,
@@ -52,7 +52,7 @@ pub struct ImportOptions {
     /// Take the file's value in every conflict.
     pub overwrite_all: Option<bool>,
     /// Corrected cells. The previewed values include them; the report is that of the file itself.
-    pub corrections: Option<Vec<MendedCell>>,
+    pub corrections: Option<Vec<CorrectedCell>>,
     /// Language of the report; none: that of the settings.
     pub language: Option<String>,
 }
@@ -72,7 +72,7 @@ pub struct ImportQuestion {
     pub chosen: Option<String>,
 }
 
-/// What the rows that are not refused will become.
+/// Preview of the rows that are not rejected.
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct ImportValues {
     /// Number of rows that are new.
@@ -101,7 +101,7 @@ pub struct ImportRow {
     pub state: String,
     /// The fields of a new row.
     pub values: BTreeMap<String, ImportValue>,
-    /// Where it differs from what is stored.
+    /// Its differences from the stored values.
     pub changes: Vec<ImportChange>,
 }
 
@@ -133,7 +133,7 @@ pub enum ImportValue {
     /// A day, `2027-03-15`.
     Day(String),
     /// A moment, and the offset from UTC at its place.
-    Time(systems::shared::goods::When),
+    Time(systems::shared::goods::EventTime),
     /// A place.
     Place(Place),
     /// A unit.
@@ -153,10 +153,10 @@ pub enum ImportValue {
     },
 }
 
-/// What a file is.
+/// The preview of an import file.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ImportPreview {
-    /// To start with.
+    /// The id to pass to `import-start`.
     pub import: String,
     /// `epcis`, `shipments`, `products`.
     pub r#as: String,
@@ -186,7 +186,7 @@ pub struct ImportPreview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub header_row: Option<u32>,
-    /// What the rows of a table will become.
+    /// Preview of a table's rows.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub values: Option<ImportValues>,
@@ -205,31 +205,31 @@ pub struct Worksheet {
     pub hidden: bool,
 }
 
-/// Something that was guessed or passed over in a file as a whole.
+/// A note on something guessed or skipped in the file as a whole.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ImportNote {
-    /// What kind of note it is.
+    /// Its message code.
     pub code: String,
     /// The sheets, rows, columns or encoding it names.
     pub value: String,
-    /// As a sentence, in the language asked for.
+    /// The message, in the requested language.
     pub reason: String,
 }
 
-/// What an import did or would do (the form of `sealroad import --json`).
+/// The outcome of an import or dry run (the format of `sealroad import --json`).
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct ImportReport {
     /// Rows or events in the file.
     pub rows: u32,
-    /// Good ones.
+    /// Number of valid ones.
     pub accepted: u32,
-    /// Bad ones with reasons.
+    /// Errors of the rejected ones.
     pub refused: Vec<RowProblem>,
-    /// Taken, but worth a look.
+    /// Warnings about accepted ones.
     pub doubtful: Vec<RowProblem>,
-    /// This very file was imported before: when.
+    /// When this exact file was imported before, if it was.
     pub already_imported: Option<String>,
-    /// What was guessed or passed over in the file as a whole; absent if nothing was.
+    /// Notes on the file as a whole; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<ImportNote>>", optional)]
     pub notes: Vec<ImportNote>,
@@ -244,24 +244,24 @@ pub struct RowProblem {
     pub id: String,
     /// Field.
     pub field: String,
-    /// What stood there.
+    /// The offending value.
     pub value: String,
-    /// Code for words.
+    /// Message code.
     pub code: String,
-    /// In words, in the language asked for.
+    /// The message, in the requested language.
     pub reason: String,
 }
 
-/// How far an import is.
+/// The progress of an import.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ImportProgress {
     /// `running`, `done`, `cancelled`, `failed`.
     pub state: String,
     /// Rows done.
     pub done: u32,
-    /// Of how many.
+    /// Total rows to import.
     pub of: u32,
-    /// So far.
+    /// The report so far.
     pub report: ImportReport,
     /// Why it failed.
     pub error: Option<UserError>,

@@ -1,31 +1,31 @@
-//! What the application answers about the keys of a firm, see [`crate::call`].
+//! Reply types of the key management calls; see [`crate::call`].
 
-use crate::call::FileMade;
+use crate::call::GeneratedFile;
 use serde::Serialize;
 use systems::parties::records::Holder;
 use ts_rs::TS;
 
-/// Whether a key may speak.
+/// The status of a key's mandate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum KeyStanding {
-    /// It may.
+pub enum MandateStatus {
+    /// Valid.
     InForce,
-    /// It may, and its mandate ends within 30 days.
+    /// Valid, but expires within 30 days.
     Expiring,
-    /// Its time is over.
+    /// Expired.
     Expired,
-    /// It was revoked, or another took its place.
+    /// Revoked or replaced.
     Revoked,
 }
 
-/// What the key of this installation is to the firm.
+/// The authority of this installation's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum OwnStanding {
+pub enum KeyAuthority {
     /// The root key.
     Root,
-    /// A clerk's or device's key with a mandate that stands.
+    /// A clerk's or device's key with a valid mandate.
     Granted,
     /// It had a mandate, which has ended or was revoked.
     Ended,
@@ -33,7 +33,7 @@ pub enum OwnStanding {
     Waiting,
 }
 
-/// A key that may speak for the firm, or might once.
+/// A key that has or had a mandate of the firm.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct KeyLine {
     /// did:key.
@@ -42,27 +42,27 @@ pub struct KeyLine {
     pub fingerprint: String,
     /// Clerk or device; null for a root key.
     pub holder: Option<Holder>,
-    /// What people call it; empty for root keys.
+    /// Its display name; empty for root keys.
     pub label: String,
     /// Kinds it may sign.
     pub kinds: Vec<String>,
-    /// Block of the record that granted it; it holds from the next one on.
+    /// Block of the record that granted it; it is valid from the next block.
     pub height: u32,
     /// Witnessed time of that block.
     pub since: Option<String>,
-    /// Last witnessed time at which it is good; null: until revoked.
+    /// Last witnessed time at which it is valid; null: until revoked.
     pub until: Option<String>,
-    /// Whether it may speak.
-    pub standing: KeyStanding,
-    /// Block of the record that ended it; it held up to that one.
+    /// The status of its mandate.
+    pub standing: MandateStatus,
+    /// Block of the record that ended it; it was valid up to that block.
     pub revoked_height: Option<u32>,
     /// Witnessed time of that block.
     pub revoked: Option<String>,
-    /// What it signed since then is suspect.
+    /// Records that it signed since this time are suspect.
     pub suspected_since: Option<String>,
-    /// It is not revoked, and was granted, or given another end, while the root key may have been stolen.
+    /// It is not revoked, and was granted or extended while the root key may have been stolen.
     pub doubtful: bool,
-    /// It is kept on this machine.
+    /// Whether it is stored on this machine.
     pub here: bool,
 }
 
@@ -73,15 +73,15 @@ pub struct KitLine {
     pub key: String,
     /// As printed on it.
     pub fingerprint: String,
-    /// When it was named on the ledger (witnessed time); null: not named yet.
+    /// When it was registered on the ledger (witnessed time); null if it is not yet.
     pub named: Option<String>,
-    /// It was named while the root key may have been stolen.
+    /// It was registered while the root key may have been stolen.
     pub doubtful: bool,
     /// When it was made here; null if elsewhere.
     pub made: Option<String>,
-    /// When its words were last typed in here and gave this key; null: never.
+    /// When its phrase was last tested successfully here; null if never.
     pub tried: Option<String>,
-    /// The printable file, while it still lies where it was written.
+    /// The path of the recovery sheet, while that file exists.
     pub file: Option<String>,
 }
 
@@ -103,8 +103,8 @@ pub struct OwnKey {
     pub key: String,
     /// Four groups of four hex digits.
     pub fingerprint: String,
-    /// What it is to the firm.
-    pub standing: OwnStanding,
+    /// Its authority for the firm.
+    pub standing: KeyAuthority,
 }
 
 /// The keys of our firm.
@@ -112,41 +112,41 @@ pub struct OwnKey {
 pub struct KeysPage {
     /// did:key of the firm, which never changes.
     pub party: String,
-    /// The root key that stands; null while the firm is not registered or not seen here yet.
+    /// The current root key; null until the firm is registered and synced.
     pub root: Option<KeyLine>,
-    /// The recovery kit that stands.
+    /// The current recovery kit.
     pub kit: Option<KitLine>,
-    /// A kit that was made here and is not named yet.
+    /// A kit that was created here and is not registered yet.
     pub new_kit: Option<KitLine>,
     /// Clerks' and devices' keys and former root keys, newest first.
     pub keys: Vec<KeyLine>,
     /// The key this installation signs with; null while locked.
     pub ours: Option<OwnKey>,
-    /// What is signed and not confirmed yet.
+    /// Unconfirmed records about keys.
     pub pending: Vec<PendingKey>,
-    /// Where a kit is written unless told otherwise.
+    /// The default folder for recovery sheets.
     pub folder: String,
 }
 
-/// A kit that was made and written.
+/// A newly created recovery kit.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct KitMade {
+pub struct CreatedKit {
     /// did:key, to be named by `parties.recovery-named`.
     pub key: String,
     /// As printed on it.
     pub fingerprint: String,
-    /// The printable page: written to disk, never passed on.
-    pub file: FileMade,
+    /// The recovery sheet; it is written to disk and its content is never returned.
+    pub file: GeneratedFile,
 }
 
-/// Words that were typed in and are right.
+/// The result of a successful test of a recovery phrase.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct KitTried {
-    /// did:key they give.
+pub struct KitTestResult {
+    /// did:key derived from the phrase.
     pub key: String,
     /// As printed on the kit.
     pub fingerprint: String,
-    /// It stands on the ledger; false: it was made here and is still to be named.
+    /// True if the kit is on the ledger; false if it was created here and is not registered yet.
     pub named: bool,
 }
 

@@ -1,21 +1,21 @@
-//! The ledger's own pages: blocks, records by time, and a record's proof in plain words.
+//! Builds the ledger explorer's pages: blocks, records by time, and a record with its explained proof.
 
 use crate::App;
 use crate::call::{BlockRow, Blocks, ProofStep, RecordDetail, Records};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::search::within;
-use crate::session::small;
-use crate::timeline::{self, hear};
+use crate::firm::Workspace;
+use crate::search::check_limit;
+use crate::session::saturating_u32;
+use crate::timeline::{self, decode};
 use crate::{documents, names};
 use ledger::{CommitCertificate, Hash, Header, Record, Subject, Time, Trust, Verdict};
-use node::Stored;
+use node::StoredRecord;
 use std::collections::BTreeMap;
 use systems::Payload;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 
-/// Which records, as asked for.
-pub(crate) struct Range {
+/// A query for a page of records.
+pub(crate) struct RecordQuery {
     /// Inclusive.
     pub(crate) from: Option<String>,
     /// Exclusive.
@@ -24,12 +24,12 @@ pub(crate) struct Range {
     pub(crate) height: Option<u32>,
     /// How many to skip.
     pub(crate) offset: u32,
-    /// How many.
+    /// Maximum number to return.
     pub(crate) limit: u32,
 }
 
-/// A time as RFC 3339 writes it; brought to UTC with three decimals.
-pub(crate) fn time(text: &str, field: &str) -> Result<Time, UserError> {
+/// Parses an RFC 3339 time and normalises it to UTC with millisecond precision.
+pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
     let bad = || UserError::new("bad-time").at(field).with("value", text);
     if let Ok(time) = text.parse() {
         return Ok(time);
@@ -40,117 +40,131 @@ pub(crate) fn time(text: &str, field: &str) -> Result<Time, UserError> {
 
 /// Blocks, newest first.
 pub(crate) fn blocks(app: &App, below: Option<u32>, limit: u32) -> Result<Blocks, UserError> {
-    let firm = app.firm()?;
-    let stored = firm.node.blocks(below.map(u64::from), within(limit, 200)?)?;
+    let workspace = app.workspace()?;
+    let stored = workspace.node.blocks(below.map(u64::from), check_limit(limit, 200)?)?;
     let row = |block: node::StoredBlock| -> Result<BlockRow, UserError> {
-        let of = firm.node.validators_of(block.header.height)?.validators().len();
+        let of = workspace.node.validators_of(block.header.height)?.validators().len();
         let certificate = block.certificate.as_ref();
         let signers = certificate.map_or(0, |certificate| certificate.signatures.len());
         Ok(BlockRow {
-            height: small(block.header.height),
+            height: saturating_u32(block.header.height),
             id: block.header.id().to_string(),
             time: block.header.time.to_string(),
-            records: small(block.header.records_count),
+            records: saturating_u32(block.header.records_count),
             header: String::from_utf8_lossy(&block.header.to_bytes()).into_owned(),
-            signers: (small(signers as u64), small(of as u64)),
+            signers: (saturating_u32(signers as u64), saturating_u32(of as u64)),
         })
     };
     Ok(Blocks {
         blocks: stored.into_iter().map(row).collect::<Result<_, _>>()?,
-        height: small(firm.node.head().map_or(0, |head| head.height)),
+        height: saturating_u32(workspace.node.head().map_or(0, |head| head.height)),
     })
 }
 
 /// Records by witnessed time, newest first.
-pub(crate) fn records(app: &App, range: Range) -> Result<Records, UserError> {
-    let firm = app.firm()?;
-    let bound = |text: &Option<String>, field| text.as_deref().map(|text| time(text, field)).transpose();
-    let (from, to) = (bound(&range.from, "from")?, bound(&range.to, "to")?);
-    let limit = within(range.limit, 500)?;
+pub(crate) fn records(app: &App, query: RecordQuery) -> Result<Records, UserError> {
+    let workspace = app.workspace()?;
+    let bound = |text: &Option<String>, field| text.as_deref().map(|text| parse_time(text, field)).transpose();
+    let (from, to) = (bound(&query.from, "from")?, bound(&query.to, "to")?);
+    let limit = check_limit(query.limit, 500)?;
     let (stored, total) =
-        firm.node
-            .records_between(from, to, range.height.map(u64::from), u64::from(range.offset), limit)?;
+        workspace
+            .node
+            .records_between(from, to, query.height.map(u64::from), u64::from(query.offset), limit)?;
     let mut records = Vec::with_capacity(stored.len());
     for stored in stored {
-        records.push(timeline::entry(&firm, &hear(stored)?)?);
+        records.push(timeline::entry(&workspace, &decode(stored)?)?);
     }
     Ok(Records {
         records,
-        total: small(total),
+        total: saturating_u32(total),
     })
 }
 
 /// A record with its proof.
 pub(crate) fn record(app: &App, id: &str) -> Result<RecordDetail, UserError> {
-    let firm = app.firm()?;
+    let workspace = app.workspace()?;
     let unknown = || UserError::new("unknown-record").at("id").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
-    // What moves on, into a block or aside, while it is looked for is found by looking once more.
-    let found = match find(&firm, &hash)? {
-        None => find(&firm, &hash)?,
+    // A record may be confirmed or rejected between the two look-ups, so a miss is retried once.
+    let found = match find(&workspace, &hash)? {
+        None => find(&workspace, &hash)?,
         found => found,
     };
     let (record, entry, proof) = match found.ok_or_else(unknown)? {
-        Found::Confirmed(stored) => {
-            let proof = match proof(&firm, &stored) {
-                // Out of reach of the validators a light desktop can still show what was said, and by whom.
-                Err(error) if error.code == "node.unreachable" => vec![signature(&stored.record)],
+        LocatedRecord::Confirmed(stored) => {
+            let proof = match proof_steps(&workspace, &stored) {
+                // Without a reachable validator, a light node can still show the record and verify its signature.
+                Err(error) if error.code == "node.unreachable" => vec![signature_step(&stored.record)],
                 proof => proof?,
             };
-            let heard = hear(*stored)?;
-            let record = heard.stored.record.clone();
-            // Read with the records of its first subject, which say who confirmed or corrected it.
-            let related = match about(&record) {
-                Some(subject) => timeline::entries(&firm, &timeline::history(&firm, subject)?)?,
+            let decoded = decode(*stored)?;
+            let record = decoded.stored.record.clone();
+            // Built from its main subject's history, which shows who confirmed or corrected it.
+            let related = match display_subject(&record) {
+                Some(subject) => timeline::entries(&workspace, &timeline::history(&workspace, subject)?)?,
                 None => Vec::new(),
             };
             let entry = related.into_iter().find(|entry| entry.id == id);
-            (record, entry.map_or_else(|| timeline::entry(&firm, &heard), Ok)?, proof)
+            (
+                record,
+                entry.map_or_else(|| timeline::entry(&workspace, &decoded), Ok)?,
+                proof,
+            )
         }
-        Found::Waiting(record) => {
+        LocatedRecord::Unconfirmed(record) => {
             let payload = Payload::parse(record.kind(), record.body_json())?;
-            let entry = timeline::signed(&firm, &record, payload)?;
-            let signature = vec![signature(&record)];
+            let entry = timeline::unconfirmed_entry(&workspace, &record, payload)?;
+            let signature = vec![signature_step(&record)];
             (record, entry, signature)
         }
     };
     let mut subjects = Vec::new();
     for subject in record.subjects() {
-        subjects.push(names::row(&firm, subject)?);
+        subjects.push(names::row(&workspace, subject)?);
     }
     Ok(RecordDetail {
         entry,
         text: record.text().to_owned(),
         subjects,
         proof,
-        documents: documents::of_record(&firm, &hash)?,
+        documents: documents::for_record(&workspace, &hash)?,
     })
 }
 
-enum Found {
-    Confirmed(Box<Stored>),
-    Waiting(Record),
+enum LocatedRecord {
+    Confirmed(Box<StoredRecord>),
+    Unconfirmed(Record),
 }
 
-fn find(firm: &Firm, id: &Hash) -> Result<Option<Found>, UserError> {
-    Ok(match firm.node.record(id)? {
-        Some(stored) => Some(Found::Confirmed(Box::new(stored))),
-        None => unconfirmed(firm, id)?.map(Found::Waiting),
+fn find(workspace: &Workspace, id: &Hash) -> Result<Option<LocatedRecord>, UserError> {
+    Ok(match workspace.node.record(id)? {
+        Some(stored) => Some(LocatedRecord::Confirmed(Box::new(stored))),
+        None => find_unconfirmed(workspace, id)?.map(LocatedRecord::Unconfirmed),
     })
 }
 
-/// A record that waits, contradicts one that waits, or was set aside.
-fn unconfirmed(firm: &Firm, id: &Hash) -> Result<Option<Record>, UserError> {
-    let beside = firm.node.rivals()?.into_iter().map(|rival| rival.record);
-    let aside = firm.node.aside()?.into_iter().map(|aside| aside.record);
-    let mut all = firm.node.outbox()?.into_iter().chain(beside).chain(aside);
+/// Finds a pending, conflicting or rejected record.
+fn find_unconfirmed(workspace: &Workspace, id: &Hash) -> Result<Option<Record>, UserError> {
+    let conflicting = workspace
+        .node
+        .conflicting_records()?
+        .into_iter()
+        .map(|conflict| conflict.record);
+    let rejected = workspace
+        .node
+        .rejected_records()?
+        .into_iter()
+        .map(|rejected| rejected.record);
+    let mut all = workspace.node.outbox()?.into_iter().chain(conflicting).chain(rejected);
     Ok(all.find(|record| record.id() == *id))
 }
 
-/// What a record is shown with: not the credit file of a firm, which tells of all its trade and is here only where it is ours.
-pub(crate) fn about(record: &Record) -> Option<&Subject> {
+/// The subject that a record is shown with. It is never a credit file, which covers all of a firm's trade and is held
+/// locally only if it is ours.
+pub(crate) fn display_subject(record: &Record) -> Option<&Subject> {
     let mut subjects = record.subjects().iter();
-    subjects.find(|subject| !systems::only_hears(subject))
+    subjects.find(|subject| !systems::is_sink(subject))
 }
 
 fn step(code: &str, passed: bool, values: &[(&str, String)], detail: String) -> ProofStep {
@@ -167,7 +181,7 @@ fn step(code: &str, passed: bool, values: &[(&str, String)], detail: String) -> 
     }
 }
 
-fn signature(record: &Record) -> ProofStep {
+fn signature_step(record: &Record) -> ProofStep {
     let detail = format!(
         "key {}\nsigned {}\nsignature {}",
         record.key(),
@@ -182,12 +196,12 @@ fn signature(record: &Record) -> ProofStep {
     )
 }
 
-/// Every step from the record up to the validators' signatures, done again now.
-fn proof(firm: &Firm, stored: &Stored) -> Result<Vec<ProofStep>, UserError> {
+/// Verifies each step from the record to the validators' signatures.
+fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<ProofStep>, UserError> {
     let record = &stored.record;
-    let mut steps = vec![signature(record)];
+    let mut steps = vec![signature_step(record)];
     let party = Subject::party(record.party());
-    let state = firm
+    let state = workspace
         .node
         .entry(&party)?
         .map(|entry| serde_json::to_value(&*entry.state).unwrap_or_default());
@@ -207,10 +221,10 @@ fn proof(firm: &Firm, stored: &Stored) -> Result<Vec<ProofStep>, UserError> {
         &[("kind", record.kind().without_form().to_owned())],
         format!("party {}\nkey {}", record.party(), record.key()),
     );
-    let name = names::who(firm, &Who::Party(*record.party()))?;
+    let name = names::display_name(workspace, &PartyRef::Party(*record.party()))?;
     mandate.names.insert("party".to_owned(), name);
     steps.push(mandate);
-    let Some((inclusion, header, certificate)) = firm.node.inclusion(&record.id())? else {
+    let Some((inclusion, header, certificate)) = workspace.node.inclusion(&record.id())? else {
         return Ok(steps);
     };
     let path: Vec<String> = inclusion.path.iter().map(ToString::to_string).collect();
@@ -231,31 +245,35 @@ fn proof(firm: &Firm, stored: &Stored) -> Result<Vec<ProofStep>, UserError> {
         &values,
         detail,
     ));
-    steps.push(quorum(firm, &header, &certificate)?);
-    if let Some(subject) = about(record) {
-        steps.push(completeness(firm, subject)?);
+    steps.push(quorum_step(workspace, &header, &certificate)?);
+    if let Some(subject) = display_subject(record) {
+        steps.push(completeness_step(workspace, subject)?);
     }
     Ok(steps)
 }
 
-/// That enough validators of the block's set signed it.
-fn quorum(firm: &Firm, header: &Header, certificate: &CommitCertificate) -> Result<ProofStep, UserError> {
-    let set = firm.node.validators_of(header.height)?;
+/// Verifies that a quorum of the block's validators signed it.
+fn quorum_step(
+    workspace: &Workspace,
+    header: &Header,
+    certificate: &CommitCertificate,
+) -> Result<ProofStep, UserError> {
+    let set = workspace.node.validators_of(header.height)?;
     let values = [
         ("signers", certificate.signatures.len().to_string()),
         ("of", set.validators().len().to_string()),
     ];
     let text = String::from_utf8_lossy(&certificate.to_bytes()).into_owned();
     let detail = format!("block {}\n{text}", header.id());
-    let good = certificate.verify(header, &set).is_ok();
-    Ok(step("quorum", good, &values, detail))
+    let passed = certificate.verify(header, &set).is_ok();
+    Ok(step("quorum", passed, &values, detail))
 }
 
-/// That nothing about the subject is left out: its evidence, made and checked now.
-fn completeness(firm: &Firm, subject: &Subject) -> Result<ProofStep, UserError> {
-    let evidence = firm.node.evidence(subject, Vec::new())?;
-    let report = ledger::verify(&evidence, &Trust::Expect(firm.node.anchor()), None);
-    let entry = firm.node.entry(subject)?;
+/// Verifies that the subject's history is complete, by building and checking its evidence.
+fn completeness_step(workspace: &Workspace, subject: &Subject) -> Result<ProofStep, UserError> {
+    let evidence = workspace.node.evidence(subject, Vec::new())?;
+    let report = ledger::verify(&evidence, &Trust::Expect(workspace.node.anchor()), None);
+    let entry = workspace.node.entry(subject)?;
     let (count, changed) = entry.map_or((0, 0), |entry| (entry.count, entry.changed));
     let values = [
         ("subject", subject.to_string()),

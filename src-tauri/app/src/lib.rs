@@ -1,7 +1,7 @@
-//! What a user can do, without a window: one request, one answer.
+//! The application layer: every user operation as a JSON request and reply, independent of any UI.
 //!
-//! Every face (the window, the browser on `sealroad serve`, the terminal) sends a [`call::Call`] and gets the reply that
-//! stands beside it. Nothing here opens a socket or says SQL: that is `node`'s.
+//! Every front end (the desktop window, a browser on `sealroad serve`, the CLI) sends a [`call::Call`] and gets the
+//! reply documented there. Sockets and SQL belong to `node`, not to this crate.
 
 mod ahead;
 mod alliance;
@@ -71,62 +71,62 @@ mod tests;
 pub use error::UserError;
 pub use words::Language;
 
-use alliance::Part;
-use firm::Firm;
-use node::{DataFolder, Desk};
+use alliance::NodeOptions;
+use firm::Workspace;
+use node::{DataFolder, LocalStore};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
-/// How to open the application.
+/// Options for opening the application.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// The data folder; none: the system's place for application data, `Sealroad` in it.
+    /// The data folder; `None` means `Sealroad` in the system's application data folder.
     pub data: Option<PathBuf>,
 }
 
 /// Called with every change, see [`App::subscribe`].
 pub type Listener = Box<dyn Fn(Value) + Send + Sync>;
 
-/// Those who want to hear of changes.
+/// The subscribers to change events.
 #[derive(Clone, Default)]
 pub(crate) struct Listeners(Arc<Mutex<Vec<Listener>>>);
 
 impl Listeners {
-    /// Tells everybody.
-    pub(crate) fn tell(&self, event: &Value) {
+    /// Sends an event to every subscriber.
+    pub(crate) fn emit(&self, event: &Value) {
         for listener in self.0.lock().unwrap_or_else(PoisonError::into_inner).iter() {
             listener(event.clone());
         }
     }
 }
 
-/// Where the application stands.
+/// The application's lifecycle state.
 pub(crate) enum Stage {
-    /// Nothing founded yet.
+    /// No ledger exists yet.
     FirstRun,
-    /// The ledger cannot be opened, and why: it can only be mended.
+    /// The ledger cannot be opened, for this reason; only repair is possible.
     Damaged(UserError),
-    /// A ledger is open: our own, for reading only until the passphrase is given, or the sample company's.
-    Ready(Arc<Firm>),
+    /// A ledger is open: the sample company's, or our own, which is read-only until unlocked.
+    Ready(Arc<Workspace>),
 }
 
-/// The opened application: one data folder, which no other instance can open meanwhile.
+/// The running application. It holds an exclusive lock on its data folder.
 pub struct App {
     pub(crate) folder: DataFolder,
-    /// Settings and pinned networks; with our own ledger its drafts too.
-    pub(crate) desk: Arc<Desk>,
+    /// Settings, pinned networks and the drafts of our own ledger.
+    pub(crate) local_store: Arc<LocalStore>,
     pub(crate) stage: RwLock<Stage>,
     pub(crate) listeners: Listeners,
-    /// How it takes part, where several keep the ledger.
-    pub(crate) part: Part,
+    /// Node options for an alliance ledger.
+    pub(crate) node_options: NodeOptions,
 }
 
 impl Drop for App {
     fn drop(&mut self) {
-        // Before the folder's lock is given up, whoever else still holds the ledger.
-        if let Stage::Ready(firm) = &*self.stage.read().unwrap_or_else(PoisonError::into_inner) {
-            firm.close();
+        // Close the ledger before the folder's lock is released, even if others still hold a reference.
+        if let Stage::Ready(workspace) = &*self.stage.read().unwrap_or_else(PoisonError::into_inner) {
+            workspace.close();
         }
     }
 }
@@ -137,44 +137,45 @@ impl App {
     /// # Errors
     /// The folder is in use by a running instance, cannot be written, or what is in it is damaged.
     pub fn open(options: Options) -> Result<Self, UserError> {
-        Self::open_as(options, Part::default())
+        Self::open_with(options, NodeOptions::default())
     }
 
-    /// As [`App::open`], for a face on which a person can have the ledger mended: where it is damaged every call says so, and `repair` works.
+    /// Like [`App::open`], for a front end that offers repair: on a damaged ledger every call but `repair` reports the
+    /// damage.
     ///
     /// # Errors
-    /// As there, but for a damaged ledger.
-    pub fn open_to_mend(options: Options) -> Result<Self, UserError> {
-        Self::open_or(options, Part::default(), |error| match error.code.as_str() {
+    /// As for [`App::open`], except for a damaged ledger.
+    pub fn open_repairable(options: Options) -> Result<Self, UserError> {
+        Self::open_or(options, NodeOptions::default(), |error| match error.code.as_str() {
             "node.damaged" => Ok(Stage::Damaged(error)),
             _ => Err(error),
         })
     }
 
-    /// As [`App::open`], taking part as told where several keep the ledger.
-    pub(crate) fn open_as(options: Options, part: Part) -> Result<Self, UserError> {
-        Self::open_or(options, part, Err)
+    /// Like [`App::open`], with node options for an alliance ledger.
+    pub(crate) fn open_with(options: Options, node_options: NodeOptions) -> Result<Self, UserError> {
+        Self::open_or(options, node_options, Err)
     }
 
     fn open_or(
         options: Options,
-        part: Part,
-        failed: impl FnOnce(UserError) -> Result<Stage, UserError>,
+        node_options: NodeOptions,
+        on_error: impl FnOnce(UserError) -> Result<Stage, UserError>,
     ) -> Result<Self, UserError> {
         let path = match options.data {
             Some(path) => path,
             None => default_folder()?,
         };
         let folder = DataFolder::open(&path)?;
-        let desk = Arc::new(Desk::open(&folder)?);
+        let local_store = Arc::new(LocalStore::open(&folder)?);
         let listeners = Listeners::default();
-        let stage = session::first_stage(&folder, &desk, &listeners, part).or_else(failed)?;
+        let stage = session::initial_stage(&folder, &local_store, &listeners, node_options).or_else(on_error)?;
         Ok(Self {
             folder,
-            desk,
+            local_store,
             stage: RwLock::new(stage),
             listeners,
-            part,
+            node_options,
         })
     }
 
@@ -187,7 +188,7 @@ impl App {
     }
 
     /// Calls `listener` with an object after every change: `{"event":"touched","height":…,"subjects":[…]}`,
-    /// `{"event":"import","import":…}`, `{"event":"session"}` (who we are, drafts, settings).
+    /// `{"event":"import","import":…}`, `{"event":"session"}` (identity, drafts, settings).
     pub fn subscribe(&self, listener: Listener) {
         self.listeners
             .0
@@ -202,12 +203,12 @@ impl App {
         &self.folder
     }
 
-    /// The open ledger.
-    pub(crate) fn firm(&self) -> Result<Arc<Firm>, UserError> {
+    /// The open workspace.
+    pub(crate) fn workspace(&self) -> Result<Arc<Workspace>, UserError> {
         match &*self.stage.read().unwrap_or_else(PoisonError::into_inner) {
-            Stage::Ready(firm) => {
-                firm.tick();
-                Ok(Arc::clone(firm))
+            Stage::Ready(workspace) => {
+                workspace.sync_clock();
+                Ok(Arc::clone(workspace))
             }
             Stage::FirstRun => Err(UserError::new("first-run")),
             Stage::Damaged(error) => Err(error.clone()),
@@ -215,8 +216,8 @@ impl App {
     }
 }
 
-/// The system's place for application data: `XDG_DATA_HOME` or `~/.local/share` on Linux, `~/Library/Application Support`
-/// on macOS, `APPDATA` on Windows.
+/// The default data folder, under `XDG_DATA_HOME` or `~/.local/share` on Linux, `~/Library/Application Support` on
+/// macOS, `APPDATA` on Windows.
 ///
 /// # Errors
 /// The environment names none of them.

@@ -1,18 +1,18 @@
-//! What the application answers about pictures of goods, see [`crate::call`].
+//! Reply types of the product picture calls; see [`crate::call`].
 
 use serde::Serialize;
 use ts_rs::TS;
 
-/// A picture that was taken in.
+/// A picture that was stored.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct PictureKept {
-    /// SHA-256, by which a page names it.
+pub struct StoredPicture {
+    /// Its SHA-256, by which a listing refers to it.
     pub hash: String,
 }
 
-/// A picture of goods.
+/// A product picture.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct PictureShown {
-    /// The picture itself, as a `data:` address; null: it has not come yet.
+pub struct PictureReply {
+    /// The picture as a `data:` URL; null if it has not arrived yet.
     pub address: Option<String>,
 }

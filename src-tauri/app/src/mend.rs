@@ -1,84 +1,84 @@
-//! Mending the open ledger: what `sealroad repair` does, asked for on the screen that tells of the damage.
+//! Repairs the open ledger from the UI, as `sealroad repair` does from the CLI.
 
-use crate::call::{Fault, RepairDone};
+use crate::call::{Fault, RepairResult};
 use crate::error::UserError;
-use crate::session::{first_stage, small};
+use crate::session::{initial_stage, saturating_u32};
 use crate::{App, Stage, alliance, import};
-use node::{Invitation, Repaired};
+use node::{Invitation, RepairReport};
 use serde_json::json;
 use std::sync::PoisonError;
 
-/// The event in which it is told how far it is.
-const EVENT: &str = "repair";
+/// Name of the progress event.
+const PROGRESS_EVENT: &str = "repair";
 
-/// Closes the ledger, mends it, and opens it again. Other calls wait meanwhile.
-pub(crate) fn repair(app: &App) -> Result<RepairDone, UserError> {
-    while_closed(app, || mend(app))
+/// Closes the ledger, repairs it and reopens it. Other calls block meanwhile.
+pub(crate) fn repair(app: &App) -> Result<RepairResult, UserError> {
+    while_closed(app, || run_repair(app))
 }
 
-/// Begins anew from a new invitation, which is kept already, because the network has forked.
-pub(crate) fn begin_after_fork(app: &App) -> Result<(), UserError> {
-    let party = alliance::party(&app.desk)?;
+/// Restarts from the newly stored invitation after the network has forked.
+pub(crate) fn restart_after_fork(app: &App) -> Result<(), UserError> {
+    let party = alliance::stored_party(&app.local_store)?;
     while_closed(app, || {
-        node::begin_after_fork(&app.folder, party.as_ref())?;
+        node::reset_after_fork(&app.folder, party.as_ref())?;
         Ok(())
     })
 }
 
 fn while_closed<T>(app: &App, work: impl FnOnce() -> Result<T, UserError>) -> Result<T, UserError> {
-    let done = {
+    let result = {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
-        if let Stage::Ready(firm) = &*stage {
-            if firm.is_sample() {
+        if let Stage::Ready(workspace) = &*stage {
+            if workspace.is_sample() {
                 return Err(UserError::new("repair-sample"));
             }
-            import::stop_all(firm);
-            firm.close();
+            import::stop_all(workspace);
+            workspace.close();
         }
-        // Files that are still open could not be replaced on every system.
+        // Not every OS can replace files that are still open.
         drop(std::mem::replace(&mut *stage, Stage::FirstRun));
-        let done = work();
-        *stage = match first_stage(&app.folder, &app.desk, &app.listeners, app.part) {
+        let result = work();
+        *stage = match initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options) {
             Ok(opened) => opened,
             Err(error) => Stage::Damaged(error),
         };
-        done
+        result
     };
-    app.listeners.tell(&json!({ "event": "session" }));
-    done
+    app.listeners.emit(&json!({ "event": "session" }));
+    result
 }
 
-fn mend(app: &App) -> Result<RepairDone, UserError> {
-    let shared = Invitation::of_folder(app.folder.path())?.is_some();
-    let light = shared && !alliance::keeps_whole(&app.folder, &app.desk)?;
+fn run_repair(app: &App) -> Result<RepairResult, UserError> {
+    let is_alliance = Invitation::load(app.folder.path())?.is_some();
+    let light = is_alliance && !alliance::is_full_node(&app.folder, &app.local_store)?;
     let report = node::repair(&app.folder, light, &mut |height, of| {
-        let (height, of) = (small(height), small(of));
+        let (height, of) = (saturating_u32(height), saturating_u32(of));
         app.listeners
-            .tell(&json!({ "event": EVENT, "height": height, "of": of }));
+            .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));
     })?;
-    Ok(told(&report))
+    Ok(to_reply(&report))
 }
 
-fn told(report: &Repaired) -> RepairDone {
-    let left = report.after.faults.iter().map(|fault| Fault {
+fn to_reply(report: &RepairReport) -> RepairResult {
+    let remaining = report.after.faults.iter().map(|fault| Fault {
         file: fault.file.to_owned(),
-        height: fault.height.map(small),
+        height: fault.height.map(saturating_u32),
         record: fault.record.map(|record| record.to_string()),
-        what: fault.what.clone(),
+        what: fault.description.clone(),
     });
-    RepairDone {
+    RepairResult {
         clean: report.after.clean,
-        height: small(report.after.height),
-        found: small(report.before.len() as u64),
-        left: left.collect(),
-        given: small(report.given.values().sum()),
-        begun_again: report.begun_again,
-        votes_anew: report.votes_anew,
-        lost: small(report.lost),
-        unmended: report.unmended.map(|why| {
+        height: saturating_u32(report.after.height),
+        found: saturating_u32(report.before.len() as u64),
+        left: remaining.collect(),
+        given: saturating_u32(report.blocks_by_peer.values().sum()),
+        begun_again: report.light_reset,
+        votes_anew: report.votes_reset,
+        lost: saturating_u32(report.lost_records),
+        unmended: report.failure.map(|why| {
             let height = why.height().map(|height| height.to_string()).unwrap_or_default();
             UserError::new(why.code()).with("height", height)
         }),
-        aside: report.aside.as_ref().map(|folder| folder.display().to_string()),
+        aside: report.quarantine.as_ref().map(|folder| folder.display().to_string()),
     }
 }

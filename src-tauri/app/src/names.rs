@@ -1,18 +1,18 @@
-//! Names for subjects and parties that screens mention.
+//! Resolves subjects and parties to display names and table rows.
 
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::search;
 use crate::words::Language;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
-use systems::shared::goods::{LocalText, Who};
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
 
-/// Any language of a name: English, else Chinese, else German.
-pub(crate) fn any(name: &LocalText) -> &str {
+/// A name in any language: English, else Chinese, else German.
+pub(crate) fn any_language(name: &LocalText) -> &str {
     name.en
         .as_deref()
         .or(name.zh.as_deref())
@@ -27,115 +27,121 @@ pub(crate) fn in_language(name: &LocalText, language: Language) -> &str {
         Language::Zh => &name.zh,
         Language::De => &name.de,
     };
-    wanted.as_deref().unwrap_or_else(|| any(name))
+    wanted.as_deref().unwrap_or_else(|| any_language(name))
 }
 
-/// The line of a subject; of one that the ledger does not hold (yet), its number and nothing else.
-pub(crate) fn row(firm: &Firm, subject: &Subject) -> Result<Row, UserError> {
-    if let Some(row) = firm.node.row(subject)? {
-        return Ok(row.read_by(&firm.party()));
+/// The table row of a subject; only its number if the ledger does not hold it.
+pub(crate) fn row(workspace: &Workspace, subject: &Subject) -> Result<Row, UserError> {
+    if let Some(row) = workspace.node.row(subject)? {
+        return Ok(row.for_reader(&workspace.party()));
     }
     let mut row = Row::bare(subject);
     if let SubjectParts::Code { .. } = subject.parts() {
         row.r#type = "code".to_owned();
     }
-    // Another firm's file is on no desktop that has not asked for it, and is called as that firm is.
-    if let Some(owner) = subject.owner().filter(|_| systems::only_hears(subject)) {
-        row.name = party(firm, &owner)?;
+    // Another firm's credit file is not held unless requested, so it takes that firm's name.
+    if let Some(owner) = subject.owner().filter(|_| systems::is_sink(subject)) {
+        row.name = party_name(workspace, &owner)?;
     }
     Ok(row)
 }
 
-/// Replaces rows by those that `tables` have of the same subjects.
+/// Replaces each row with its version in `tables`.
 pub(crate) fn refresh<'a>(
-    firm: &Firm,
+    workspace: &Workspace,
     tables: &Tables<'_>,
     rows: impl IntoIterator<Item = &'a mut Row>,
 ) -> Result<(), NodeError> {
     for row in rows {
         let found = row.subject.parse::<Subject>().ok().map(|subject| tables.row(&subject));
         if let Some(found) = found.transpose()?.flatten() {
-            *row = found.read_by(&firm.party());
+            *row = found.for_reader(&workspace.party());
         }
     }
     Ok(())
 }
 
 /// The name of a party; empty if it is not registered here.
-pub(crate) fn party(firm: &Firm, party: &Party) -> Result<LocalText, UserError> {
-    Ok(row(firm, &Subject::party(party))?.name)
+pub(crate) fn party_name(workspace: &Workspace, party: &Party) -> Result<LocalText, UserError> {
+    Ok(row(workspace, &Subject::party(party))?.name)
 }
 
-/// The name of who is meant in every language there is, else the identifier.
-pub(crate) fn who(firm: &Firm, who: &Who) -> Result<LocalText, UserError> {
-    let row = row(firm, &subject_of(who))?;
+/// The name of a party or partner, or else its identifier.
+pub(crate) fn display_name(workspace: &Workspace, who: &PartyRef) -> Result<LocalText, UserError> {
+    let row = row(workspace, &subject_of(who))?;
     let named = row.name.texts().next().is_some();
     Ok(if named {
         row.name
     } else {
-        LocalText::everywhere(&row.number)
+        LocalText::in_all_languages(&row.number)
     })
 }
 
-/// The did:key or the partner's subject of who is meant.
-pub(crate) fn id_of(who: &Who) -> String {
+/// The did:key of a party, or the subject of a partner.
+pub(crate) fn id_of(who: &PartyRef) -> String {
     match who {
-        Who::Party(party) => party.to_string(),
-        Who::Partner(partner) => partner.to_string(),
+        PartyRef::Party(party) => party.to_string(),
+        PartyRef::Partner(partner) => partner.to_string(),
     }
 }
 
-/// The subject under which who is meant is found.
-pub(crate) fn subject_of(who: &Who) -> Subject {
+/// The subject of a party or partner.
+pub(crate) fn subject_of(who: &PartyRef) -> Subject {
     match who {
-        Who::Party(party) => Subject::party(party),
-        Who::Partner(partner) => partner.clone(),
+        PartyRef::Party(party) => Subject::party(party),
+        PartyRef::Partner(partner) => partner.clone(),
     }
 }
 
-/// Whose side `author` enters on their behalf by saying `payload`.
-pub(crate) fn on_behalf(author: &Party, payload: &Payload) -> Vec<Who> {
-    let others: Vec<Who> = match payload {
+/// The parties and partners on whose behalf `author` enters `payload`.
+pub(crate) fn on_behalf(author: &Party, payload: &Payload) -> Vec<PartyRef> {
+    let others: Vec<PartyRef> = match payload {
         Payload::LotMade(made) => made.maker.iter().cloned().collect(),
         Payload::Inspected(inspected) => inspected.inspector.iter().cloned().collect(),
         Payload::CustodyStated(stated) => vec![stated.from.clone(), stated.to.clone()],
         _ => Vec::new(),
     };
-    others.into_iter().filter(|who| *who != Who::Party(*author)).collect()
+    others
+        .into_iter()
+        .filter(|who| *who != PartyRef::Party(*author))
+        .collect()
 }
 
-/// Rows for every subject, did:key and Digital Link of goods we know found anywhere in `values`, by the text as it stands there.
-pub(crate) fn mentioned(firm: &Firm, values: &[serde_json::Value]) -> Result<BTreeMap<String, Row>, UserError> {
+/// Rows for every subject, did:key and known Digital Link that occurs in `values`, keyed by its text.
+pub(crate) fn mentioned_rows(
+    workspace: &Workspace,
+    values: &[serde_json::Value],
+) -> Result<BTreeMap<String, Row>, UserError> {
     let mut texts = BTreeSet::new();
-    values.iter().for_each(|value| collect(value, &mut texts));
+    values.iter().for_each(|value| collect_identifiers(value, &mut texts));
     let mut names = BTreeMap::new();
     for text in texts {
         let subject = match text.parse::<Party>() {
             Ok(party) => Some(Subject::party(&party)),
-            // What another system names by a link may be goods of ours.
-            Err(_) if text.starts_with("http") => search::resolve(firm, &text)?.known.into_iter().next(),
+            // Another system's link may refer to our goods.
+            Err(_) if text.starts_with("http") => search::resolve(workspace, &text)?.known.into_iter().next(),
             Err(_) => text.parse::<Subject>().ok(),
         };
         if let Some(subject) = subject {
-            names.insert(text, row(firm, &subject)?);
+            names.insert(text, row(workspace, &subject)?);
         }
     }
     Ok(names)
 }
 
-fn collect(value: &serde_json::Value, texts: &mut BTreeSet<String>) {
+fn collect_identifiers(value: &serde_json::Value, texts: &mut BTreeSet<String>) {
     match value {
         serde_json::Value::String(text) if text.contains(':') && !text.contains(' ') => {
             texts.insert(text.clone());
         }
-        serde_json::Value::Array(list) => list.iter().for_each(|one| collect(one, texts)),
-        serde_json::Value::Object(members) => members.values().for_each(|one| collect(one, texts)),
+        serde_json::Value::Array(list) => list.iter().for_each(|one| collect_identifiers(one, texts)),
+        serde_json::Value::Object(members) => members.values().for_each(|one| collect_identifiers(one, texts)),
         _ => {}
     }
 }
 
-/// A subject from a call.
-pub(crate) fn subject(text: &str) -> Result<Subject, UserError> {
+/// Parses a subject from a call.
+pub(crate) fn parse_subject(text: &str) -> Result<Subject, UserError> {
     text.parse()
         .map_err(|_| UserError::new("bad-subject").at("subject").with("value", text))
 }

@@ -1,19 +1,19 @@
-//! What the application answers about a ledger that several keep, see [`crate::call`].
+//! Reply types of the network, migration and repair calls; see [`crate::call`].
 
 use crate::error::UserError;
 use crate::reply::Fault;
 use serde::Serialize;
 use std::collections::BTreeMap;
-use systems::alliance::state::MemberStanding;
+use systems::alliance::state::MemberStatus;
 use systems::alliance::view::{MemberVoteView, OffenceView, ProposalView, ValidatorView};
 use systems::shared::goods::{LocalText, Quantity};
 use systems::view::Row;
 use ts_rs::TS;
 
-/// Who keeps the ledger, how far it is, and who is in reach.
+/// Network status: validators, members, sync progress and peers.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct NetworkPage {
-    /// `solo`: kept by one firm alone; `alliance`: open to others.
+    /// `solo`: operated by one firm; `alliance`: open to others.
     pub profile: String,
     /// Its name.
     pub name: String,
@@ -21,53 +21,53 @@ pub struct NetworkPage {
     pub network: String,
     /// Height of the newest block here.
     pub height: u32,
-    /// Height up to which blocks are being fetched, as the others say; missing when there is nothing to fetch.
+    /// Target height of the running sync, as reported by peers; absent when we are up to date.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub catching_up: Option<u32>,
-    /// Its witnessed time; null before the first block.
+    /// Witnessed time of the newest block; null before the first block.
     pub time: Option<String>,
     /// How long ago that was, in seconds by this machine's clock.
     pub age: Option<u32>,
     /// Our party, did:key.
     pub party: String,
-    /// Our node key, did:key; null while no other node is talked to.
+    /// Our node key, did:key; null while networking is off.
     pub node: Option<String>,
-    /// Where our node listens, `host:port`; null for one that only asks.
+    /// Where our node listens, `host:port`; null if it only connects out.
     pub listen: Option<String>,
     /// We run a validator in force: we vote on members and validators.
     pub operator: bool,
-    /// A validator in force sits on this machine.
+    /// Whether a current validator runs on this machine.
     pub seated: bool,
     /// The set in force, sorted by key.
     pub validators: Vec<ValidatorLine>,
-    /// Validators no more that were caught voting twice, sorted by key; their weight is 0.
+    /// Former validators with a proven double vote, sorted by key; their weight is 0.
     pub removed: Vec<ValidatorLine>,
-    /// How much of it signed the newest certificate.
+    /// The weight that signed the newest certificate.
     pub quorum: Quorum,
     /// A set that was decided and is in force two blocks later.
     pub pending: Option<Vec<ValidatorView>>,
     /// Proposals that can be voted on, oldest first.
     pub proposals: Vec<ProposalView>,
-    /// Parties that were voted on, sorted by party; empty where no tables are kept.
+    /// Parties that were voted on, sorted by party; empty if the indexes are disabled.
     pub members: Vec<MemberLine>,
-    /// Nodes that are known, sorted by key.
+    /// Known peers, sorted by key.
     pub peers: Vec<PeerLine>,
-    /// What went wrong with connections before a node was known, by code.
+    /// Counts of connection errors before a peer was identified, by code.
     pub faults: BTreeMap<String, u32>,
     /// Records signed here and not confirmed.
     pub unsent: u32,
-    /// Why nothing new is confirmed here, a code for words; null when all is well.
+    /// Message code of the reason why the node is halted; null if it is not.
     pub halted: Option<String>,
-    /// The fork that was seen, its document; null: none was.
+    /// The proof of a detected fork; null if there is none.
     pub fork: Option<String>,
-    /// What is kept here of the ledger; null: all of it.
-    pub following: Option<FollowingLine>,
-    /// The rule set in force, and how far an upgrade is.
+    /// Light node status; null for a full node.
+    pub following: Option<LightNodeStatus>,
+    /// The current rule set and upgrade progress.
     pub rules: RuleSetStatus,
 }
 
-/// The rule set in force, and how far an upgrade is.
+/// The current rule set and upgrade progress.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct RuleSetStatus {
     /// Number of the set under which records are validated.
@@ -82,21 +82,21 @@ pub struct RuleSetStatus {
     pub approving_weight: Option<u32>,
 }
 
-/// What a light node keeps.
+/// The status of a light node.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct FollowingLine {
+pub struct LightNodeStatus {
     /// Subjects that are followed: their records are here, complete up to the newest certified header that a validator has shown.
     pub subjects: u32,
-    /// Those of them that wait for their first answer.
+    /// How many of them await their first response.
     pub waiting: u32,
-    /// Until when it can go on by itself without hearing from a validator.
+    /// The end of its trusting period, unless it reaches a validator before.
     pub good_until: String,
 }
 
 /// A validator.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ValidatorLine {
-    /// Name of its party, or of its seat until that has registered; empty where neither is known.
+    /// Its party's name, or the name in its validator file until the party registers; empty if neither is known.
     pub name: LocalText,
     /// did:key of its party.
     pub party: String,
@@ -108,20 +108,20 @@ pub struct ValidatorLine {
     pub mine: bool,
     /// It signed the newest certificate.
     pub agreed: bool,
-    /// It can agree on something new, as far as is known: it can be reached, or goes on signing.
+    /// Whether it is believed able to vote: it is reachable or still signing.
     pub reached: bool,
     /// Its double votes on record.
     pub offences: Vec<OffenceView>,
 }
 
-/// Weights around the newest certificate.
+/// The voting weights of the newest certificate.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Quorum {
-    /// Of those that signed it.
+    /// Weight that signed it.
     pub weight: u32,
-    /// Of all.
+    /// Total weight.
     pub of: u32,
-    /// That certifies a block: more than two thirds.
+    /// Weight needed to certify a block: more than two thirds.
     pub needed: u32,
 }
 
@@ -132,20 +132,20 @@ pub struct MemberLine {
     pub party: String,
     /// Its name; empty until it registered.
     pub name: LocalText,
-    /// Where it stands.
-    pub standing: MemberStanding,
-    /// Votes that count, for it to stand elsewhere.
+    /// Its membership status.
+    pub standing: MemberStatus,
+    /// Valid votes to change that status.
     pub votes: Vec<MemberVoteView>,
 }
 
-/// Another node.
+/// A peer node.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct PeerLine {
     /// did:key of its node key.
     pub key: String,
-    /// Name of its seat; null if it has none.
+    /// Its validator name; null if it is not a validator.
     pub name: Option<String>,
-    /// Where it is, best first.
+    /// Its addresses, best first.
     pub addresses: Vec<String>,
     /// Seconds since something last came from it; null: never.
     pub seen: Option<u32>,
@@ -153,90 +153,90 @@ pub struct PeerLine {
     pub standing: String,
     /// For how many seconds it is slowed or dropped, or not tried again.
     pub wait: u32,
-    /// Points against it.
+    /// Its penalty points.
     pub points: u32,
-    /// What we refused it, by code.
+    /// Counts of its requests that we refused, by code.
     pub refused_by_us: BTreeMap<String, u32>,
-    /// What it refused us, or failed in, by code.
+    /// Counts of our requests that it refused or failed, by code.
     pub refused_by_them: BTreeMap<String, u32>,
 }
 
-/// An invitation for a newcomer.
+/// An invitation for a new member.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Invited {
+pub struct InvitationReply {
     /// The file.
-    pub file: crate::reply::FileMade,
-    /// The same as a QR code, in half blocks for a screen of dark letters on light ground; null: it is too large for one, or would let
-    /// nobody in any more.
+    pub file: crate::reply::GeneratedFile,
+    /// The invitation as a QR code in half-block characters, for dark text on a light background; null if it is too
+    /// large or has expired.
     pub qr: Option<String>,
-    /// Until when a desktop can join with the code, which has no newer block to begin from than the genesis.
+    /// When the QR code expires; it holds no checkpoint newer than the genesis.
     pub qr_until: String,
 }
 
-/// What a ledger that we kept alone has, and what of it can come to the one that is open.
+/// The goods of a solo ledger, and which can be migrated to the open one.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct BringPage {
-    /// The old ledger's name.
+pub struct MigrationPreview {
+    /// The source ledger's name.
     pub network: String,
     /// Its products and lots.
-    pub lines: Vec<BringLine>,
+    pub lines: Vec<MigrationLine>,
 }
 
-/// A product or lot of the old ledger.
+/// A product or lot of the source ledger.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct BringLine {
-    /// Its line there.
+pub struct MigrationLine {
+    /// Its table row there.
     pub row: Row,
-    /// `ready`; `here`: it stands here already; or why it stays: `gone` (nothing is left of it), `recalled`, `foreign` (made of goods of
-    /// another owner).
+    /// `ready`; `here` (already migrated); or why it is skipped: `gone` (no stock left), `recalled`, `foreign` (made
+    /// from another owner's goods).
     pub state: String,
-    /// Of a lot, how much of it comes.
+    /// For a lot, the amount to migrate.
     pub amount: Option<Quantity>,
-    /// Numbers of what comes with it.
+    /// Numbers of the subjects that migrate with it.
     pub along: Vec<String>,
 }
 
-/// What became of bringing them.
+/// The result of a migration.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct BringDone {
+pub struct MigrationResult {
     /// Records that were signed.
     pub records: u32,
-    /// What the rules here did not allow.
-    pub refused: Vec<BringRefused>,
-    /// How it stands now.
-    pub page: BringPage,
+    /// Subjects that were rejected.
+    pub refused: Vec<MigrationRefusal>,
+    /// The updated migration page.
+    pub page: MigrationPreview,
 }
 
-/// Something that was not brought.
+/// A subject that could not be migrated.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct BringRefused {
+pub struct MigrationRefusal {
     /// Its number.
     pub number: String,
-    /// Why.
+    /// The reason.
     pub why: UserError,
 }
 
-/// What mending the ledger found and did.
+/// The result of repairing the ledger.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct RepairDone {
-    /// Nothing is wrong any more.
+pub struct RepairResult {
+    /// Whether no faults remain.
     pub clean: bool,
     /// Height of the newest block.
     pub height: u32,
-    /// How much was wrong.
+    /// Number of faults found.
     pub found: u32,
-    /// What is wrong still.
+    /// The remaining faults.
     pub left: Vec<Fault>,
-    /// Blocks that came from other validators.
+    /// Number of blocks fetched from other validators.
     pub given: u32,
-    /// What is followed here is fetched anew from the validators.
+    /// Whether the light node was reset, to fetch its subjects again.
     pub begun_again: bool,
-    /// Our validator follows the others for a while before it votes again.
+    /// Whether our validator only follows for a while before it votes again.
     pub votes_anew: bool,
     /// Records that were signed here, never confirmed, and could not be read.
     pub lost: u32,
-    /// Why it could not be mended; then nothing was changed.
+    /// Why the repair failed; in that case nothing was changed.
     pub unmended: Option<UserError>,
-    /// Folder with what was damaged, while it is kept.
+    /// Folder that holds the damaged files, while it exists.
     pub aside: Option<String>,
 }

@@ -1,10 +1,10 @@
-//! A mark names one package of a shipment.
+//! Checks that package marks are unique within a shipment.
 //!
-//! The ledger's rule sees one packing record at a time, since a shipment's state has no space for its marks. So earlier records are
-//! compared here, before signing.
+//! The ledger's rule sees only one packing record, since a shipment's state does not store its marks. Earlier records
+//! are therefore compared here, before signing.
 
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::timeline;
 use ledger::{Record, Subject};
 use std::collections::BTreeSet;
@@ -13,7 +13,7 @@ use systems::logistics::records::Packed;
 
 const PACKED: &str = "logistics.packed.1";
 
-fn packing(record: &Record) -> Result<Option<Packed>, UserError> {
+fn parse_packing(record: &Record) -> Result<Option<Packed>, UserError> {
     if record.kind().as_str() != PACKED {
         return Ok(None);
     }
@@ -24,34 +24,39 @@ fn packing(record: &Record) -> Result<Option<Packed>, UserError> {
 }
 
 /// The marks in a shipment: confirmed, waiting in the outbox, or in `earlier`.
-fn marks(firm: &Firm, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>, UserError> {
-    let (history, outbox) = (timeline::history(firm, shipment)?, firm.node.outbox()?);
+fn marks(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<BTreeSet<String>, UserError> {
+    let (history, outbox) = (timeline::history(workspace, shipment)?, workspace.node.outbox()?);
     let records = history
         .iter()
-        .map(|heard| &heard.stored.record)
+        .map(|decoded| &decoded.stored.record)
         .chain(&outbox)
         .chain(earlier);
     let mut marks = BTreeSet::new();
     for record in records.filter(|record| record.subjects().contains(shipment)) {
         // A packing also writes the shipments that its goods came with.
-        if let Some(packed) = packing(record)?.filter(|packed| packed.shipment == *shipment) {
+        if let Some(packed) = parse_packing(record)?.filter(|packed| packed.shipment == *shipment) {
             marks.extend(packed.packages.into_iter().map(|package| package.mark));
         }
     }
     Ok(marks)
 }
 
-/// The refusal of a record that packs under a mark which its shipment already has. `earlier` are signed together with it.
-pub(crate) fn repeated(firm: &Firm, record: &Record, earlier: &[Record]) -> Result<Option<UserError>, UserError> {
-    let Some(packed) = packing(record)? else {
+/// The error for a packing record that reuses a mark of its shipment. `earlier` are the records signed together with
+/// it.
+pub(crate) fn find_duplicate(
+    workspace: &Workspace,
+    record: &Record,
+    earlier: &[Record],
+) -> Result<Option<UserError>, UserError> {
+    let Some(packed) = parse_packing(record)? else {
         return Ok(None);
     };
-    let known = marks(firm, &packed.shipment, earlier)?;
+    let known = marks(workspace, &packed.shipment, earlier)?;
     let mut packages = packed.packages.iter().enumerate();
     let repeated = packages.find(|(_, package)| known.contains(&package.mark));
-    Ok(repeated.map(|(place, package)| {
+    Ok(repeated.map(|(index, package)| {
         UserError::new("logistics.mark-twice")
-            .at(&format!("packages.{place}.mark"))
+            .at(&format!("packages.{index}.mark"))
             .with("mark", &package.mark)
     }))
 }

@@ -1,18 +1,19 @@
-//! What records say to some only: prices, amounts and words, for those whom the record is for (`docs/protocol.md`, section 19).
+//! Commits to, stores and reads private fields: prices, amounts and notes that only a record's readers see
+//! (`docs/protocol.md`, section 19).
 
-use crate::call::ConfidedFields;
-use crate::compose::{self, Private, Salted};
+use crate::call::ReviewPrivateFields;
+use crate::compose::{self, PrivateValues, SaltedFields};
 use crate::desks;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::sign;
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
-use node::{Confided, Outcome, PREFIX, Receipt};
+use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 
-/// The field that passes on what several other records say to some only.
+/// The field that forwards the private fields of several other records.
 pub(crate) const ENCLOSED: &str = "enclosed";
 /// A note for our own firm: its only reader is its author, and no PDF or export holds it.
 pub(crate) const INTERNAL_NOTE: &str = "internal_note";
@@ -21,166 +22,191 @@ const NOTE: &str = "note";
 /// A note to be printed for the partner, who may have no key and so be no reader.
 pub(crate) const PARTNER_NOTE: &str = "partner_note";
 
-/// Whether an opening must stay with us. A plain note without another reader was reviewed as ours alone, so it must too.
+/// Whether an opening must never leave our firm. This includes a plain note with no other reader, since it was reviewed
+/// as internal.
 pub(crate) fn is_internal(opening: &Opening) -> bool {
-    let alone = || Confided::of(opening).is_some_and(|confided| confided.readers.len() < 2);
-    opening.name == INTERNAL_NOTE || (opening.name == NOTE && alone())
+    let has_no_other_reader =
+        || PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.len() < 2);
+    opening.name == INTERNAL_NOTE || (opening.name == NOTE && has_no_other_reader())
 }
 
 /// The private fields that [`printed_note`] reads.
 pub(crate) const PRINTED_NOTES: [&str; 2] = [NOTE, PARTNER_NOTE];
 
-/// What a record tells the partner, to be printed.
-pub(crate) fn printed_note(firm: &Firm, record: &Hash) -> Result<Option<String>, UserError> {
-    let mut notes = openings(firm, record)?;
+/// A record's notes for the partner, to be printed.
+pub(crate) fn printed_note(workspace: &Workspace, record: &Hash) -> Result<Option<String>, UserError> {
+    let mut notes = openings(workspace, record)?;
     notes.retain(|opening| PRINTED_NOTES.contains(&opening.name.as_str()) && !is_internal(opening));
-    let notes = said(&notes, |_| None);
+    let notes = values_of(&notes, |_| None);
     let texts: Vec<&str> = notes.values().filter_map(Value::as_str).collect();
     Ok((!texts.is_empty()).then(|| texts.join("\n")))
 }
 
-/// Commits a draft to private fields that `readers` may read; what opens them is given back.
-pub(crate) fn conceal(
+/// Adds commitments to private fields for `readers` to a draft, and returns their salts and values.
+pub(crate) fn commit_for_readers(
     draft: &mut RecordDraft,
     readers: &BTreeSet<Party>,
-    private: &Private,
-) -> Result<Salted, UserError> {
-    if let Some(name) = private.keys().find(|name| name.starts_with(PREFIX)) {
-        // Such a field names a document, which is attached.
+    private: &PrivateValues,
+) -> Result<SaltedFields, UserError> {
+    if let Some(name) = private.keys().find(|name| name.starts_with(ATTACHMENT_PREFIX)) {
+        // Such names are reserved for attached documents.
         return Err(UserError::new("bad-call").with("what", name));
     }
-    let confide = |(name, value): (&String, &Value)| {
-        let confided = Confided {
+    let with_readers = |(name, value): (&String, &Value)| {
+        let private_value = PrivateValue {
             readers: match name == INTERNAL_NOTE {
                 true => vec![draft.party],
                 false => readers.iter().copied().collect(),
             },
             value: value.clone(),
         };
-        (name.clone(), confided)
+        (name.clone(), private_value)
     };
-    let fields: Vec<(String, Confided)> = private.iter().map(confide).collect();
-    let values = fields.iter().map(|(name, confided)| (name.clone(), json!(confided)));
-    let values: Private = values.collect();
-    // Texts that cannot be signed are refused here, with the reason.
-    let salted = compose::conceal(draft, &values)?;
-    match fields.iter().find(|(_, confided)| !confided.is_good()) {
+    let fields: Vec<(String, PrivateValue)> = private.iter().map(with_readers).collect();
+    let values = fields
+        .iter()
+        .map(|(name, private_value)| (name.clone(), json!(private_value)));
+    let values: PrivateValues = values.collect();
+    // Texts that cannot be signed are rejected here, with the reason.
+    let salted = compose::commit_private_fields(draft, &values)?;
+    match fields.iter().find(|(_, private_value)| !private_value.is_valid()) {
         Some((name, _)) => Err(UserError::new("private-too-long").at(name)),
         None => Ok(salted),
     }
 }
 
-/// Records are about to be submitted: what opens their private fields is kept first, so that nobody has them without.
-pub(crate) fn keep(firm: &Firm, records: &[Record], salted: Vec<Salted>) -> Result<(), UserError> {
+/// Stores the openings of private fields before the records are submitted, so that no record exists without them.
+pub(crate) fn store_openings(
+    workspace: &Workspace,
+    records: &[Record],
+    salted: Vec<SaltedFields>,
+) -> Result<(), UserError> {
     let Some(author) = records.first().map(Record::party) else {
         return Ok(());
     };
     let opened = records.iter().zip(salted);
     let openings = opened.flat_map(|(record, salted)| compose::openings(record.id(), salted));
-    Ok(firm.private.keep(author, openings.collect())?)
+    Ok(workspace.private.save_own(author, openings.collect())?)
 }
 
-/// Lets go what opens the private fields of those that were refused.
-pub(crate) fn let_go(firm: &Firm, receipts: &[Receipt]) -> Result<(), UserError> {
+/// Deletes the openings of the records that were refused.
+pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Result<(), UserError> {
     for receipt in receipts {
         if matches!(receipt.outcome, Outcome::Refused(_)) {
-            firm.private.withdraw(&receipt.id)?;
+            workspace.private.withdraw(&receipt.id)?;
         }
     }
     Ok(())
 }
 
-/// What opens the private fields of a record that we may read: in the sample all parties have one desk.
-pub(crate) fn openings(firm: &Firm, record: &Hash) -> Result<Vec<Opening>, UserError> {
-    let us = firm.party();
-    let mut openings = firm.private.openings(record)?;
-    openings.retain(|opening| Confided::of(opening).is_some_and(|confided| confided.readers.contains(&us)));
+/// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
+/// local store.
+pub(crate) fn openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>, UserError> {
+    let us = workspace.party();
+    let mut openings = workspace.private.openings(record)?;
+    openings.retain(|opening| {
+        PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.contains(&us))
+    });
     Ok(openings)
 }
 
-/// What the private fields of a record say, as far as we may read them: name → value.
-pub(crate) fn of(firm: &Firm, record: &Hash) -> Result<Private, UserError> {
-    Ok(said(&openings(firm, record)?, |id| here(firm, id)))
+/// The private fields of a record that we may read: name → value.
+pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues, UserError> {
+    Ok(values_of(&openings(workspace, record)?, |id| {
+        find_record(workspace, id)
+    }))
 }
 
-/// A record that is confirmed or waits here.
-pub(crate) fn here(firm: &Firm, id: &Hash) -> Option<Record> {
-    let confirmed = firm.node.record(id).ok().flatten().map(|stored| stored.record);
-    confirmed.or_else(|| firm.node.outbox().ok()?.into_iter().find(|record| record.id() == *id))
+/// Finds a confirmed or pending record.
+pub(crate) fn find_record(workspace: &Workspace, id: &Hash) -> Option<Record> {
+    let confirmed = workspace.node.record(id).ok().flatten().map(|stored| stored.record);
+    confirmed.or_else(|| {
+        workspace
+            .node
+            .outbox()
+            .ok()?
+            .into_iter()
+            .find(|record| record.id() == *id)
+    })
 }
 
-/// What openings say; those that name documents say nothing here. `find` looks up records.
-pub(crate) fn said<'a>(
+/// The values of these openings, except those of attached documents. `find` looks up records.
+pub(crate) fn values_of<'a>(
     openings: impl IntoIterator<Item = &'a Opening>,
     find: impl Fn(&Hash) -> Option<Record>,
-) -> Private {
-    let said = |opening: &Opening| {
-        let value = Confided::of(opening)?.value;
-        let value = match passed_on(&value) {
-            _ if opening.name == ENCLOSED => enclosed(&value, &find),
-            Some(passed) => meant(opening, &passed, &find)?,
+) -> PrivateValues {
+    let value_of = |opening: &Opening| {
+        let value = PrivateValue::from_opening(opening)?.value;
+        let value = match forwarded_opening(&value) {
+            _ if opening.name == ENCLOSED => enclosed_values(&value, &find),
+            Some(forwarded) => forwarded_value(opening, &forwarded, &find)?,
             None => value,
         };
         Some((opening.name.clone(), value))
     };
-    openings.into_iter().filter_map(said).collect()
+    openings.into_iter().filter_map(value_of).collect()
 }
 
-/// A field can pass on what another record says to some only: then it says the opening of that one's field.
-fn passed_on(value: &Value) -> Option<Opening> {
+/// Parses a field that forwards another record's private field, whose opening is its value.
+fn forwarded_opening(value: &Value) -> Option<Opening> {
     value.get("salt")?;
     serde_json::from_value(value.clone()).ok()
 }
 
-/// What is passed on, if it is what it must be: the field of the same name in the record that founded what this one speaks of.
-fn meant(by: &Opening, passed: &Opening, find: impl Fn(&Hash) -> Option<Record>) -> Option<Value> {
-    let (speaks, says) = (find(&by.record)?, find(&passed.record)?);
-    let payload = Payload::parse(says.kind(), says.body_json()).ok()?;
-    let founded = sign::founded(&payload, says.party());
-    let about = founded.iter().any(|subject| speaks.reads().contains(subject));
-    opened(passed, &says).filter(|_| about && passed.name == by.name)
+/// The forwarded value, provided it is the field of the same name in the record that created a subject which this
+/// record reads.
+fn forwarded_value(by: &Opening, forwarded: &Opening, find: impl Fn(&Hash) -> Option<Record>) -> Option<Value> {
+    let (referrer, origin) = (find(&by.record)?, find(&forwarded.record)?);
+    let payload = Payload::parse(origin.kind(), origin.body_json()).ok()?;
+    let created = sign::created_subjects(&payload, origin.party());
+    let about = created.iter().any(|subject| referrer.reads().contains(subject));
+    verified_value(forwarded, &origin).filter(|_| about && forwarded.name == by.name)
 }
 
-/// What an opening says, if the record commits to it.
-fn opened(passed: &Opening, says: &Record) -> Option<Value> {
-    let holds = says.commits().iter().any(|commitment| passed.opens(commitment));
-    Some(Confided::of(passed).filter(|_| holds)?.value)
+/// An opening's value, if the record commits to it.
+fn verified_value(forwarded: &Opening, origin: &Record) -> Option<Value> {
+    let is_committed = origin.commits().iter().any(|commitment| forwarded.opens(commitment));
+    Some(PrivateValue::from_opening(forwarded).filter(|_| is_committed)?.value)
 }
 
-/// Of what is enclosed all that holds: record → name → value.
-fn enclosed(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Value {
-    let mut found: BTreeMap<Hash, Private> = BTreeMap::new();
-    for passed in list.as_array().into_iter().flatten().filter_map(passed_on) {
-        if let Some(value) = find(&passed.record).and_then(|says| opened(&passed, &says)) {
-            found.entry(passed.record).or_default().insert(passed.name, value);
+/// The valid forwarded fields of a list: record → name → value.
+fn enclosed_values(list: &Value, find: impl Fn(&Hash) -> Option<Record>) -> Value {
+    let mut found: BTreeMap<Hash, PrivateValues> = BTreeMap::new();
+    for forwarded in list.as_array().into_iter().flatten().filter_map(forwarded_opening) {
+        if let Some(value) = find(&forwarded.record).and_then(|origin| verified_value(&forwarded, &origin)) {
+            found.entry(forwarded.record).or_default().insert(forwarded.name, value);
         }
     }
     json!(found)
 }
 
-/// What the review of a record shows of its private fields.
-pub(crate) fn shown(firm: &Firm, record: &Record, salted: &Salted) -> Result<Option<ConfidedFields>, UserError> {
+/// A record's private fields and their readers, for its review.
+pub(crate) fn review_fields(
+    workspace: &Workspace,
+    record: &Record,
+    salted: &SaltedFields,
+) -> Result<Option<ReviewPrivateFields>, UserError> {
     let openings = compose::openings(record.id(), salted.clone());
     if openings.is_empty() {
         return Ok(None);
     }
-    let shared = openings.iter().filter_map(Confided::of);
-    let shared: BTreeSet<Party> = shared.flat_map(|confided| confided.readers).collect();
+    let shared = openings.iter().filter_map(PrivateValue::from_opening);
+    let shared: BTreeSet<Party> = shared.flat_map(|private_value| private_value.readers).collect();
     let internal = openings.iter().filter(|opening| is_internal(opening));
     let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
-    let cards = desks::cards(firm)?;
+    let cards = desks::contact_cards(workspace)?;
     let (mut readers, mut unknown) = (Vec::new(), Vec::new());
     for party in shared.iter().filter(|party| *party != record.party()) {
-        let name = desks::name(firm, &cards, party)?;
-        if firm.is_shared() && cards.iter().all(|card| card.party != *party) {
+        let name = desks::party_name(workspace, &cards, party)?;
+        if workspace.is_alliance() && cards.iter().all(|card| card.party != *party) {
             unknown.push(name.clone());
         }
         readers.push(name);
     }
-    Ok(Some(ConfidedFields {
-        fields: said(&openings, |id| {
+    Ok(Some(ReviewPrivateFields {
+        fields: values_of(&openings, |id| {
             let this = (*id == record.id()).then(|| record.clone());
-            this.or_else(|| here(firm, id))
+            this.or_else(|| find_record(workspace, id))
         }),
         readers,
         unknown,

@@ -1,6 +1,6 @@
-//! What the application answers about records: before they are signed, on time lines, and with their proof; see [`crate::call`].
+//! Reply types for reviewing records, listing their history and showing their proofs and effects; see [`crate::call`].
 
-use crate::documents_reply::{DocumentLine, EnclosedDocument};
+use crate::documents_reply::{DocumentLine, ReviewDocument};
 use crate::error::UserError;
 use serde::Serialize;
 use serde_json::Value;
@@ -10,21 +10,21 @@ use systems::shared::goods::LocalText;
 use systems::view::Row;
 use ts_rs::TS;
 
-/// Would it be allowed?
+/// The result of validating a payload.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Checked {
+pub struct CheckResult {
     /// Empty when allowed.
     pub problems: Vec<UserError>,
-    /// What it says to some only, and to whom.
+    /// Its private fields and their readers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub private: Option<ConfidedFields>,
+    pub private: Option<ReviewPrivateFields>,
 }
 
-/// What will be signed, made from the very bytes.
+/// The records to be signed, derived from their exact bytes.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Review {
-    /// To sign with.
+    /// The id to pass to `sign`.
     pub review: String,
     /// One per record.
     pub records: Vec<ReviewRecord>,
@@ -37,31 +37,31 @@ pub struct Review {
 /// One record of a review.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ReviewRecord {
-    /// What it says, parsed back from the bytes.
+    /// Its payload, parsed back from the bytes.
     pub payload: Payload,
     /// The canonical bytes without the proof, as text.
     pub text: String,
-    /// What it writes, with names.
+    /// Rows of the subjects it writes.
     pub subjects: Vec<Row>,
-    /// What follows from it: codes for words with values.
-    pub consequences: Vec<Consequence>,
-    /// The documents that it names, by commitments; only those who may read them are told what they are.
-    pub documents: Vec<EnclosedDocument>,
-    /// What it says to some only, by commitments too.
+    /// The effects of signing it, as message codes with values.
+    pub consequences: Vec<SigningEffect>,
+    /// Its attached documents; the record holds only commitments, opened to their readers.
+    pub documents: Vec<ReviewDocument>,
+    /// Its private fields, which are also commitments.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub private: Option<ConfidedFields>,
+    pub private: Option<ReviewPrivateFields>,
 }
 
 /// The private fields of a record that will be signed.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct ConfidedFields {
-    /// Name → what it says.
+pub struct ReviewPrivateFields {
+    /// Name → value.
     #[ts(type = "Record<string, unknown>")]
     pub fields: BTreeMap<String, Value>,
-    /// Who else will be able to read them.
+    /// The other firms that will be able to read them.
     pub readers: Vec<LocalText>,
-    /// Those of them whose desktops we do not know: they read it when we are introduced.
+    /// Those readers that are not contacts yet; they receive the fields once they are.
     pub unknown: Vec<LocalText>,
     /// Names of the fields that are not for `readers`: only we read them, and no PDF or export holds them.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -69,34 +69,34 @@ pub struct ConfidedFields {
     pub internal: Option<Vec<String>>,
 }
 
-/// Something that follows.
+/// An effect of signing a record, shown in its review.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Consequence {
-    /// Code for words.
+pub struct SigningEffect {
+    /// Message code.
     pub code: String,
-    /// Values for the sentence; `by` and `until` are moments, RFC 3339.
+    /// Placeholder values; `by` and `until` are RFC 3339 times.
     pub values: BTreeMap<String, String>,
-    /// Values that are names, in the languages there are.
+    /// Localised placeholder values.
     pub names: BTreeMap<String, LocalText>,
 }
 
-/// What was signed.
+/// The result of signing a review.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Signed {
+pub struct SignResult {
     /// RecordIds in order with their status (`signed` or `confirmed`).
     pub records: Vec<(String, String)>,
 }
 
-/// A record on a time line.
+/// A record in a subject's history.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct TimelineEntry {
     /// RecordId.
     pub id: String,
-    /// What was said.
+    /// Its payload.
     pub payload: Payload,
-    /// By whom: did:key and name.
+    /// did:key of its author.
     pub party: String,
-    /// Its name.
+    /// The author's name.
     pub party_name: LocalText,
     /// Author's clock.
     pub claimed: String,
@@ -106,7 +106,7 @@ pub struct TimelineEntry {
     pub height: Option<u32>,
     /// `signed`, `confirmed`, `refused`.
     pub status: String,
-    /// On whose behalf somebody else's side was entered: did:key or partner's subject; null if nobody's.
+    /// The did:key or partner subject on whose behalf it was entered; null if none.
     pub on_behalf: Option<String>,
     /// Its name.
     pub on_behalf_name: Option<LocalText>,
@@ -114,16 +114,16 @@ pub struct TimelineEntry {
     pub sources: u32,
     /// RecordId of the correction, if corrected.
     pub corrected_by: Option<String>,
-    /// The key that signed it was reported stolen, as of a time before.
+    /// Whether its key was reported stolen as of an earlier time.
     pub suspected: bool,
-    /// What its private fields say, as far as they are open to us: name → value (`prices`, `amount`, `note` …).
+    /// The private fields disclosed to us: name → value (`prices`, `amount`, `note` …).
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[ts(type = "Record<string, unknown>")]
     pub private: BTreeMap<String, Value>,
-    /// Names of those that are not: they are for others, or have not come yet.
+    /// Names of the other private fields, which are for other readers or have not arrived yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub private_closed: Vec<String>,
-    /// What each of them was committed to with: name → hash. Who accepts one repeats it.
+    /// The commitment of each private field: name → hash. A record that accepts a field repeats its hash.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[ts(type = "Record<string, string>")]
     pub committed: BTreeMap<String, String>,
@@ -132,88 +132,88 @@ pub struct TimelineEntry {
 /// A record with its proof.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct RecordDetail {
-    /// Its line.
+    /// Its history entry.
     pub entry: TimelineEntry,
     /// The record, canonical text.
     pub text: String,
-    /// What it writes.
+    /// Rows of the subjects it writes.
     pub subjects: Vec<Row>,
     /// The proof, step by step: name of the step, what was compared.
     pub proof: Vec<ProofStep>,
-    /// The documents that it names, as far as they were opened to us.
+    /// Its attached documents, as far as they are disclosed to us.
     pub documents: Vec<DocumentLine>,
 }
 
-/// A step of a proof in plain words (code for words, values, and the raw thing).
+/// One step of a proof: a message code, its values and the raw data.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ProofStep {
     /// `signature`, `mandate`, `inclusion`, `quorum`, `completeness`.
     pub code: String,
-    /// Holds.
+    /// Whether the check passed.
     pub passed: bool,
-    /// Values for the sentence.
+    /// Placeholder values.
     pub values: BTreeMap<String, String>,
-    /// Values that are names, in the languages there are.
+    /// Localised placeholder values.
     pub names: BTreeMap<String, LocalText>,
     /// The raw values, for those who want them.
     pub detail: String,
 }
 
-/// What a record moved in all rooms.
+/// The effects of a record in all systems.
 #[derive(Clone, Debug, Default, Serialize, TS)]
-pub struct Consequences {
-    /// The subjects that it is written to; none while it is in no block.
-    pub moved: Vec<Moved>,
-    /// Records that answer it, and those that answer these, nearest first.
-    pub followed: Vec<Followed>,
-    /// There are more.
+pub struct RecordEffects {
+    /// Its effect on each subject it writes; empty while it is unconfirmed.
+    pub moved: Vec<SubjectEffect>,
+    /// Its responses and their responses, nearest first.
+    pub followed: Vec<ResponseRecord>,
+    /// Whether the list was truncated.
     pub cut: bool,
 }
 
-/// A record that answers another.
+/// A record that responds to another.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Followed {
-    /// It.
+pub struct ResponseRecord {
+    /// The responding record.
     pub record: TimelineEntry,
-    /// RecordId of the one that it answers.
+    /// RecordId of the record it responds to.
     pub answers: String,
-    /// The subjects that it is written to.
-    pub moved: Vec<Moved>,
+    /// Its effect on each subject it writes.
+    pub moved: Vec<SubjectEffect>,
 }
 
-/// What a record did to a subject.
+/// A record's effect on one subject.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Moved {
-    /// The subject as it stands now.
+pub struct SubjectEffect {
+    /// The subject's current row.
     pub row: Row,
-    /// How it took the record.
-    pub took: Took,
-    /// It is a file of all that its party does: a record counts there by being heard.
+    /// The kind of effect.
+    pub took: SubjectEffectKind,
+    /// Whether the subject is a file of all its party's activity, where a record counts by notification alone.
     pub collects: bool,
-    /// What people see of it that was otherwise just before; of one that began, all there is.
-    pub changes: Vec<Shift>,
+    /// The visible fields that changed; all fields of a created subject.
+    pub changes: Vec<RowFieldChange>,
 }
 
-/// How a subject took a record.
+/// The kind of effect that a record had on a subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum Took {
-    /// It came into being.
+pub enum SubjectEffectKind {
+    /// The subject was created.
     Began,
-    /// It looks otherwise since.
+    /// Visible fields changed.
     Changed,
-    /// It has kept what was said, and looks as before.
+    /// Its state changed, but no visible field.
     Noted,
-    /// It has heard of it, and nothing else.
+    /// It was only notified.
     Heard,
-    /// It has too long a story to be told anew.
+    /// Its history is too long to replay.
     Unread,
 }
 
-/// Something that looks otherwise.
+/// A change of one visible field.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Shift {
-    /// A member of [`Row`]; or `gist`: a phrase of its room, by the code of its words and the number in it.
+pub struct RowFieldChange {
+    /// A member of [`Row`], or `gist` for the subject's summary, given as a message code and a number.
     pub what: String,
     /// Before.
     #[ts(type = "unknown")]

@@ -1,4 +1,4 @@
-//! The reply types of all calls, which [`crate::call`] exports.
+//! Re-exports the reply types of all calls for [`crate::call`].
 
 pub use crate::contracts_reply::*;
 pub use crate::credit_reply::*;

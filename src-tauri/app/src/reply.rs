@@ -1,11 +1,11 @@
-//! What the application answers, see [`crate::call`].
+//! The general reply types of the API; see [`crate::call`].
 
 use crate::goods_reply::{SharedInput, UnknownGoods};
 use crate::record_reply::TimelineEntry;
 use serde::{Deserialize, Serialize};
 use systems::logistics::view::ShipmentView;
 use systems::parties::view::PartyView;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::captured::EventView;
 use systems::supply_chain::view::{LotView, ProductView, SerialView};
 use systems::view::{
@@ -14,36 +14,37 @@ use systems::view::{
 };
 use ts_rs::TS;
 
-/// The bottom line and the first-run state.
+/// The data of the status line and the first-run state.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Session {
     /// `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
     pub stage: String,
-    /// The passphrase has not been given: whatever signs (`check`, `review`, `sign`, imports) is refused with the code `locked`.
+    /// Whether the keystore is locked; calls that sign (`check`, `review`, `sign`, imports) then fail with the code
+    /// `locked`.
     pub locked: bool,
     /// We are in the sample company.
     pub sample: bool,
-    /// Who signs: party did:key, null before set-up.
+    /// did:key of the signing party; null before set-up.
     pub party: Option<String>,
-    /// Its name.
+    /// That party's profile.
     pub party_view: Option<PartyView>,
     /// Label of the key in use; empty for the root key.
     pub key_label: String,
     /// did:key of the key in use.
     pub key: Option<String>,
-    /// What it is to the firm; null while locked.
-    pub key_standing: Option<crate::keys_reply::OwnStanding>,
-    /// In the sample: whose shoes one can step into.
+    /// The key's authority for the firm; null while locked.
+    pub key_standing: Option<crate::keys_reply::KeyAuthority>,
+    /// In the sample: the parties that the user can act as.
     pub shoes: Vec<PartyView>,
     /// Network name and id.
-    pub network: Option<Pinned>,
+    pub network: Option<PinnedNetwork>,
     /// Height of the newest block.
     pub height: u32,
     /// Its witnessed time; null before the first block.
     pub time: Option<String>,
-    /// How many validators confirm, of how many.
+    /// The number of reachable validators, and the total.
     pub validators: (u32, u32),
-    /// The ledger is open to others, whoever validates.
+    /// Whether the ledger is an alliance, whatever its validators.
     pub shared: bool,
     /// Records signed and not confirmed.
     pub unsent: u32,
@@ -51,15 +52,16 @@ pub struct Session {
     pub drafts: u32,
     /// The ledger's clock is simulated.
     pub simulated_clock: bool,
-    /// Where keys are kept: `keychain`, `file`, `none`.
+    /// Where keys are stored: `keychain`, `file`, `none`.
     pub key_store: String,
     /// Language setting: `en`, `zh`, `de`, or `system`.
     pub language: String,
-    /// Why the ledger takes no new records (`halt.votes-missing`, `halt.disk-full`), a code for words; null when all is well.
+    /// Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
+    /// if it is not halted.
     pub halted: Option<String>,
 }
 
-/// Which table.
+/// A table that can be listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Table {
@@ -85,11 +87,11 @@ pub enum Table {
     Contracts,
     /// Customs filings.
     Filings,
-    /// Inquiries after credit.
+    /// Credit inquiries.
     Inquiries,
     /// Guarantees.
     Guarantees,
-    /// Finance of invoices.
+    /// Invoice financing.
     Finance,
 }
 
@@ -104,12 +106,12 @@ pub struct Rows {
     pub chips: std::collections::BTreeMap<String, u32>,
 }
 
-/// What a search found.
+/// The results of a search.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Found {
+pub struct SearchResults {
     /// Best first.
     pub rows: Vec<Row>,
-    /// What the text was taken for: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `record`, `words`.
+    /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `record`, `words`.
     pub read_as: String,
     /// The one subject an exact code or RecordId names, if any.
     pub exact: Option<String>,
@@ -117,7 +119,7 @@ pub struct Found {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub unknown: Option<UnknownGoods>,
-    /// Recalls that stand on what the code names, or on the only row, or on anything that comes from.
+    /// Active recalls of the scanned subject or the only row, including those of its origins.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalls: Option<Vec<systems::supply_chain::view::RecallView>>,
@@ -127,25 +129,25 @@ pub struct Found {
     pub sscc: Option<String>,
 }
 
-/// Everything about a subject.
+/// The detail page of a subject.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Detail {
-    /// The line it has in tables.
+    /// Its table row.
     pub row: Row,
-    /// What it is.
+    /// Its type-specific view.
     pub view: View,
     /// Its records, oldest first.
     pub timeline: Vec<TimelineEntry>,
     /// Names of subjects and parties that the view mentions: subject or did → row.
     pub names: std::collections::BTreeMap<String, Row>,
-    /// What we (as the party we are) may do next: kinds with the reason when not allowed.
+    /// The actions available to our party, each with the reason if it is not allowed.
     pub actions: Vec<Action>,
-    /// The answers that are awaited on it, by whomever.
+    /// The answers awaited on it, from any party.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub owed: Vec<OwedAnswer>,
-    /// Recalls that stand on anything it comes from, or on lots and items of a product or listing: subject, and the recall.
+    pub owed: Vec<AwaitedAnswer>,
+    /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
     pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
-    /// The file a foreign event was taken from, where it was taken from one on this machine.
+    /// The file that an external event was imported from, if that happened on this machine.
     pub source: Option<SourceFile>,
     /// Of a product, partner or shipment: its next amendment, with nothing changed yet.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -199,28 +201,28 @@ pub enum View {
     Filing(Box<FilingView>),
     /// Credit file of a party.
     Credit(CreditFileView),
-    /// Inquiry after a party's credit.
+    /// Credit inquiry.
     Inquiry(InquiryView),
     /// Guarantee.
     Guarantee(GuaranteeView),
-    /// Finance of an invoice.
+    /// Invoice financing.
     Finance(FinanceView),
 }
 
-/// An answer that somebody waits for.
+/// An answer that one party awaits from another.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct OwedAnswer {
-    /// Kind that gives it, without form: `marketplace.accepted`.
+pub struct AwaitedAnswer {
+    /// The record kind of the answer, without form: `marketplace.accepted`.
     pub kind: String,
-    /// Who is to give it.
-    pub by: Who,
-    /// Who waits for it.
-    pub to: Who,
-    /// Until when.
+    /// The party that must answer.
+    pub by: PartyRef,
+    /// The waiting party.
+    pub to: PartyRef,
+    /// The deadline.
     pub until: Option<String>,
 }
 
-/// Something one may do next.
+/// An action offered on a subject.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Action {
     /// Kind without form: `logistics.departed`.
@@ -229,10 +231,10 @@ pub struct Action {
     pub refused: Option<String>,
 }
 
-/// Where goods come from and where they went: a graph.
+/// The graph of the origins and destinations of goods.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Trace {
-    /// Subjects, the asked one among them.
+    /// The subjects, including the traced one.
     pub nodes: Vec<TraceNode>,
     /// From input to output.
     pub edges: Vec<TraceEdge>,
@@ -243,9 +245,9 @@ pub struct Trace {
 /// A node.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct TraceNode {
-    /// Its line.
+    /// Its table row.
     pub row: Row,
-    /// Steps from the asked subject: negative towards the raw material, positive towards the buyer.
+    /// Distance from the traced subject: negative towards the raw material, positive towards the buyer.
     pub step: i32,
 }
 
@@ -256,13 +258,13 @@ pub struct TraceEdge {
     pub from: String,
     /// Subject.
     pub to: String,
-    /// How much, over all records; null where the input is shared.
+    /// The quantity over all records; null if the input is shared.
     pub quantity: Option<systems::shared::goods::Quantity>,
     /// The input of a processing step with several output lots.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub shared: Option<SharedInput>,
-    /// The first record that says so.
+    /// The first record that establishes this edge.
     pub record: String,
 }
 
@@ -273,7 +275,7 @@ pub struct Draft {
     pub id: String,
     /// Which form.
     pub kind: String,
-    /// What stands in the form.
+    /// The form's contents.
     #[ts(type = "unknown")]
     pub form: serde_json::Value,
     /// Last change.
@@ -302,7 +304,7 @@ pub struct BlockRow {
     pub records: u32,
     /// The header, canonical text.
     pub header: String,
-    /// Who signed it, of how many.
+    /// The number of signers, and of validators.
     pub signers: (u32, u32),
 }
 
@@ -321,38 +323,38 @@ pub struct Verdict {
     /// As `sealroad verify --json` prints it.
     #[ts(type = "VerifyReport")]
     pub report: serde_json::Value,
-    /// What the file is about, when it could be read: its time line, only when accepted or consistent.
+    /// The file's subject, if it could be read; its history is given only when accepted or consistent.
     pub about: Option<String>,
-    /// Name of what it is about.
+    /// The subject's name.
     pub name: Option<systems::shared::goods::LocalText>,
-    /// Who made it.
+    /// Its maker.
     pub maker: Option<systems::shared::goods::LocalText>,
-    /// Of a shipment: what goes where, from whom to whom.
+    /// For a shipment: its goods, route and parties.
     pub journey: Option<Journey>,
     /// The record that the reason of a refusal names, if the file shows it: kind and author's clock. Nothing in it is proved.
     pub named: Option<(String, String)>,
     /// Its records, oldest first.
     pub timeline: Vec<TimelineEntry>,
-    /// Recalls that stand on it or anything it comes from; without reason and time where the file does not show the record.
+    /// Active recalls of it or its origins; without reason and time if the file lacks the record.
     pub recalls: Vec<systems::supply_chain::view::RecallView>,
 }
 
-/// What evidence of a shipment is about.
+/// Summary of a shipment in an evidence file.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Journey {
     /// Names of the goods packed, each once, and the lot's or piece's own number.
     pub goods: Vec<(systems::shared::goods::LocalText, String)>,
-    /// Where it begins and where it is to go.
+    /// Its origin and destination.
     pub ends: Option<(systems::shared::goods::Place, systems::shared::goods::Place)>,
-    /// Who sends; null if the file names nobody.
+    /// The consignor; null if the file names none.
     pub consignor: Option<systems::shared::goods::LocalText>,
-    /// Who receives.
+    /// The consignee.
     pub consignee: Option<systems::shared::goods::LocalText>,
 }
 
-/// A network Verify trusts.
+/// A network that Verify trusts.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct Pinned {
+pub struct PinnedNetwork {
     /// Its name.
     pub name: String,
     /// Its id, hex.
@@ -361,9 +363,9 @@ pub struct Pinned {
     pub own: bool,
 }
 
-/// A file for the user.
+/// A file generated for the user.
 #[derive(Clone, Debug, Serialize, TS)]
-pub struct FileMade {
+pub struct GeneratedFile {
     /// Proposed name.
     pub name: String,
     /// Content, base64; empty when it was written to disk.
@@ -374,13 +376,13 @@ pub struct FileMade {
     pub size: u32,
 }
 
-/// A paper that can be made as PDF.
+/// A type of document that can be rendered as PDF.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum PaperKind {
-    /// A seller's price; of an order.
+pub enum PdfKind {
+    /// Quotation; of an order.
     Quotation,
-    /// What both have agreed on; of an order.
+    /// Order confirmation; of an order.
     OrderConfirmation,
     /// Commercial invoice; of an invoice.
     Invoice,
@@ -388,9 +390,9 @@ pub enum PaperKind {
     PackingList,
     /// Of a contract.
     Contract,
-    /// What clauses have come to; of a contract.
+    /// Statement of penalties; of a contract.
     Penalties,
-    /// Of an inquiry after credit, or of our own credit file.
+    /// Of a credit inquiry, or of our own credit file.
     CreditReport,
     /// Of a customs filing.
     CustomsCase,
@@ -408,7 +410,7 @@ pub struct Settings {
     pub sounds: bool,
 }
 
-/// What a check of everything stored found.
+/// The result of a storage integrity check.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Fsck {
     /// Nothing wrong.
@@ -417,11 +419,11 @@ pub struct Fsck {
     pub height: u32,
     /// BlockId of the head, hex.
     pub root: String,
-    /// What is wrong.
+    /// The faults found.
     pub faults: Vec<Fault>,
 }
 
-/// Something wrong in storage.
+/// A fault in storage.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Fault {
     /// `ledger.db`, `views.db`, `votes.db`, `keys`, `documents`.
@@ -430,11 +432,11 @@ pub struct Fault {
     pub height: Option<u32>,
     /// RecordId.
     pub record: Option<String>,
-    /// What.
+    /// Its description.
     pub what: String,
 }
 
-/// For the support desk.
+/// Information for support.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct About {
     /// Version.
@@ -447,38 +449,39 @@ pub struct About {
     pub last_backup: Option<String>,
 }
 
-/// Nothing to say.
+/// An empty reply.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Done {}
 
 /// Home: three columns by urgency.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct Home {
-    /// Needs me now.
+    /// Action required.
     pub now: Vec<HomeEntry>,
     /// Waiting for others.
     pub waiting: Vec<HomeEntry>,
     /// Watch: late, at risk, expiring.
     pub watch: Vec<HomeEntry>,
-    /// The sample's thread to follow: the next step, a code for words; null outside the sample or at its end.
+    /// The next step of the sample's guided tour; null outside the sample or at its end.
     pub thread: Option<HomeEntry>,
 }
 
-/// One thing on Home.
+/// An entry on the home page.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct HomeEntry {
-    /// Code for words: `offer-to-accept`, `draft`, `late`, `exception`, `recall`, `unsent`, `offer-unanswered`, `certificate-expiring`, …
+    /// Message code: `offer-to-accept`, `draft`, `late`, `exception`, `recall`, `unsent`, `offer-unanswered`,
+    /// `certificate-expiring`, …
     pub code: String,
     /// Subject to open, if any.
     pub subject: Option<String>,
-    /// Its line.
+    /// Its table row.
     pub row: Option<Row>,
     /// Draft, if it is one.
     pub draft: Option<String>,
     /// Since when or due when.
     pub time: Option<String>,
-    /// Values for the sentence.
+    /// Placeholder values.
     pub values: std::collections::BTreeMap<String, String>,
-    /// Values that are names, in the languages there are.
+    /// Localised placeholder values.
     pub names: std::collections::BTreeMap<String, systems::shared::goods::LocalText>,
 }

@@ -1,112 +1,114 @@
-//! The sample company: an invented trade that is really signed, by keys made when it is loaded.
+//! Loads the sample company: a fictional trade, signed with keys generated at load time.
 //!
-//! The story is data (`assets/sample`). What happened until yesterday is played on loading, day by day; what is left is the thread that the user
-//! follows.
+//! The story is data (`assets/sample`). Steps up to yesterday are replayed day by day on loading; the rest is the
+//! guided tour.
 
 mod story;
 mod teller;
 mod thread;
 
-pub(crate) use story::{MINUTE, Step, midnight, roots, story};
-pub(crate) use teller::Teller;
+pub(crate) use story::{MINUTE, Step, midnight, root_key_names, story};
+pub(crate) use teller::ScriptResolver;
 pub(crate) use thread::next_step;
 
 use crate::Listeners;
 use crate::compose::{Composer, Signer};
 use crate::error::UserError;
-use crate::firm::{Acting, Firm, Founding, Place};
+use crate::firm::{Identity, LedgerFolder, NewLedger, Workspace};
 use crate::private;
 use crate::rooms;
 use ledger::{Hash, Party, Record, Subject, Time};
-use node::{Clock as _, DataFolder, Desk, KeyLock, Outcome, SimulatedClock, SystemClock};
+use node::{Clock as _, DataFolder, KeyLock, LocalStore, Outcome, SimulatedClock, SystemClock};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The sample's keys guard nothing; the key file wants a passphrase all the same.
+/// The sample's keys protect nothing, but the keystore requires a passphrase.
 pub(crate) const PASSPHRASE: &str = "sample company";
 
-/// Where the desk keeps what is known of the loading.
-const SPACE: &str = "story";
-const LOADED: &str = "loaded";
+/// Local store namespace of the sample's [`LoadState`].
+const STORE_NAMESPACE: &str = "story";
+const LOAD_STATE_KEY: &str = "loaded";
 
-/// What is known of the loading: later steps build on it.
+/// The result of loading the sample, on which the tour builds.
 #[derive(Serialize, Deserialize)]
-struct Loaded {
-    /// The last block of what happened until then.
+struct LoadState {
+    /// Height of the last block written during loading.
     height: u64,
-    /// Records of the story by their names, and by `name.field` the hashes of private fields.
+    /// Record ids by step name, and private field commitments by `name.field`.
     records: BTreeMap<String, Hash>,
-    /// Midnight of that day.
+    /// Midnight UTC of the day of loading.
     today: Time,
 }
 
-impl Loaded {
-    fn of(firm: &Firm) -> Result<Option<Self>, UserError> {
-        let kept = firm.desk.get(SPACE, LOADED)?;
-        Ok(kept.and_then(|kept| serde_json::from_value(kept).ok()))
+impl LoadState {
+    fn read(workspace: &Workspace) -> Result<Option<Self>, UserError> {
+        let stored = workspace.local_store.get(STORE_NAMESPACE, LOAD_STATE_KEY)?;
+        Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
     }
 }
 
-/// Founds the sample's ledger in an empty folder and plays the story up to yesterday.
-pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Firm>, UserError> {
+/// Creates the sample ledger in an empty folder and replays the story up to yesterday.
+pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Workspace>, UserError> {
     let story = story()?;
     let today = midnight(SystemClock.now());
-    let desk = Arc::new(Desk::open(&folder)?);
-    let founding = Founding {
+    let local_store = Arc::new(LocalStore::open(&folder)?);
+    let founding = NewLedger {
         name: &story.network,
         lock: KeyLock::Passphrase(PASSPHRASE.to_owned()),
-        roots: &roots(),
+        roots: &root_key_names(),
     };
-    let clock = Arc::new(SimulatedClock::new(story.begins(today)?));
-    let firm = Firm::found(Place::Sample(folder, clock), desk, listeners, founding)?;
-    let mut teller = teller(&firm, today, BTreeMap::new());
+    let clock = Arc::new(SimulatedClock::new(story.start_time(today)?));
+    let workspace = Workspace::create(LedgerFolder::Sample(folder, clock), local_store, listeners, founding)?;
+    let mut resolver = script_resolver(&workspace, today, BTreeMap::new());
     for day in story.days() {
-        play(&firm, &mut teller, day)?;
+        play_day(&workspace, &mut resolver, day)?;
     }
-    let loaded = Loaded {
-        height: firm.node.head().map_or(0, |head| head.height),
-        records: teller.records().clone(),
+    let loaded = LoadState {
+        height: workspace.node.head().map_or(0, |head| head.height),
+        records: resolver.records().clone(),
         today,
     };
-    firm.desk.put(SPACE, LOADED, &json!(loaded))?;
+    workspace
+        .local_store
+        .put(STORE_NAMESPACE, LOAD_STATE_KEY, &json!(loaded))?;
     let particulars = include_str!("../../../assets/sample/particulars.json");
-    let particulars = serde_json::from_str(&particulars.replace("@jilin", &firm.party().to_string()));
+    let particulars = serde_json::from_str(&particulars.replace("@jilin", &workspace.party().to_string()));
     let particulars = particulars.map_err(|error| UserError::new("bad-reply").with("what", error))?;
-    rooms::customs::remember(&firm, &particulars)?;
-    firm.node.views_ready();
-    Ok(firm)
+    rooms::customs::save_particulars(&workspace, &particulars)?;
+    workspace.node.wait_for_views();
+    Ok(workspace)
 }
 
-fn teller(firm: &Firm, today: Time, records: BTreeMap<String, Hash>) -> Teller<'_> {
-    let party = |root: &'static str| firm.public(root).map(|key| (root, Party::of(key)));
-    let parties = roots().into_iter().filter_map(party).collect();
-    Teller::new(&firm.node, today, parties, records)
+fn script_resolver(workspace: &Workspace, today: Time, records: BTreeMap<String, Hash>) -> ScriptResolver<'_> {
+    let party = |root: &'static str| workspace.public_key(root).map(|key| (root, Party::of(key)));
+    let parties = root_key_names().into_iter().filter_map(party).collect();
+    ScriptResolver::new(&workspace.node, today, parties, records)
 }
 
-/// All steps of a day, in one batch.
-fn play(firm: &Firm, teller: &mut Teller<'_>, steps: &[Step]) -> Result<(), UserError> {
-    let mut composer = Composer::new(firm);
+/// Signs and submits one day's steps as a batch.
+fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[Step]) -> Result<(), UserError> {
+    let mut composer = Composer::new(workspace);
     let mut batch: Vec<Record> = Vec::with_capacity(steps.len());
-    let mut now = firm.clock.now();
+    let mut now = workspace.clock.now();
     for step in steps {
-        let at = teller.moment(step, now)?;
+        let at = resolver.step_time(step, now)?;
         now = now.max(at.plus_millis(MINUTE));
-        let (payload, mut fields) = teller.said(step, at)?;
-        fields.extend(rooms::made(firm, &payload)?);
-        let acting = Acting {
-            party: teller.party(&step.r#as)?,
+        let (payload, mut fields) = resolver.build_payload(step, at)?;
+        fields.extend(rooms::derived_private_fields(workspace, &payload)?);
+        let identity = Identity {
+            party: resolver.party(&step.r#as)?,
             key: step.r#as.clone(),
         };
-        let (draft, salted) = composer.confide(&acting.party, &payload, &fields, now)?;
-        let record = Signer::of(firm, &acting).sign(draft)?;
-        private::keep(firm, std::slice::from_ref(&record), vec![salted])?;
-        teller.note(step, &record);
+        let (draft, salted) = composer.draft_with_private(&identity.party, &payload, &fields, now)?;
+        let record = Signer::new(workspace, &identity).sign(draft)?;
+        private::store_openings(workspace, std::slice::from_ref(&record), vec![salted])?;
+        resolver.register_record(step, &record);
         batch.push(record);
     }
-    firm.set_clock(now);
-    for (receipt, step) in firm.node.submit(batch)?.into_iter().zip(steps) {
+    workspace.set_clock(now);
+    for (receipt, step) in workspace.node.submit(batch)?.into_iter().zip(steps) {
         if let Outcome::Refused(violation) = receipt.outcome {
             return Err(UserError::from(violation).with("step", step));
         }
@@ -114,7 +116,7 @@ fn play(firm: &Firm, teller: &mut Teller<'_>, steps: &[Step]) -> Result<(), User
     Ok(())
 }
 
-/// The piece whose journey the demonstration proves.
-pub(crate) fn travelled(firm: &Firm) -> Result<Subject, UserError> {
-    teller(firm, firm.clock.now(), BTreeMap::new()).subject(&story()?.travelled)
+/// The serialised item whose journey the demo proves.
+pub(crate) fn demo_item(workspace: &Workspace) -> Result<Subject, UserError> {
+    script_resolver(workspace, workspace.clock.now(), BTreeMap::new()).subject(&story()?.travelled)
 }

@@ -1,4 +1,4 @@
-//! Scanned GS1 labels: their syntax, and the subjects they name.
+//! Parses scanned GS1 labels and resolves them to subjects.
 
 mod ai;
 mod label;
@@ -7,4 +7,4 @@ mod resolve;
 mod tests;
 
 pub(crate) use label::{Label, escape, without_symbology};
-pub(crate) use resolve::{Resolved, recalls, resolve};
+pub(crate) use resolve::{ResolvedCode, recalls, resolve};

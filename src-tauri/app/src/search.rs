@@ -1,10 +1,10 @@
-//! Tables, and the one field that finds anything.
+//! Paged table listings and the global search field.
 
 use crate::App;
-use crate::call::{Found, Rows, Table};
+use crate::call::{Rows, SearchResults, Table};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::scan::{self, Label, Resolved};
+use crate::firm::Workspace;
+use crate::scan::{self, Label, ResolvedCode};
 use crate::{names, papers};
 use ledger::{Hash, Subject};
 use node::RowQuery;
@@ -13,29 +13,29 @@ use systems::marketplace::view::OfferFilter;
 use systems::shared::codes::{ContainerNumber, Gtin, S10, Sscc};
 use systems::view::Row;
 
-/// A page of a table, as asked for.
-pub(crate) struct Page {
+/// A request for one page of a table.
+pub(crate) struct PageRequest {
     /// Which table.
     pub(crate) table: Table,
-    /// Words.
+    /// Search text.
     pub(crate) text: String,
-    /// Whose.
+    /// Filter by owning party.
     pub(crate) by: Option<String>,
-    /// Which goods on offer.
+    /// Filter for listings.
     pub(crate) offers: Option<OfferFilter>,
-    /// Chip.
+    /// Selected filter chip.
     pub(crate) chip: String,
-    /// Column.
+    /// Sort column.
     pub(crate) sort: String,
     /// Largest first.
     pub(crate) descending: bool,
-    /// First row.
+    /// Index of the first row.
     pub(crate) offset: u32,
-    /// How many.
+    /// Maximum number of rows.
     pub(crate) limit: u32,
 }
 
-fn types(table: Table) -> Vec<String> {
+fn subject_types(table: Table) -> Vec<String> {
     let types: &[&str] = match table {
         Table::Products => &["product"],
         Table::Lots => &["lot"],
@@ -56,10 +56,10 @@ fn types(table: Table) -> Vec<String> {
 }
 
 /// One page of a table.
-pub(crate) fn list(app: &App, page: Page) -> Result<Rows, UserError> {
-    let firm = app.firm()?;
+pub(crate) fn list(app: &App, page: PageRequest) -> Result<Rows, UserError> {
+    let workspace = app.workspace()?;
     let query = RowQuery {
-        types: types(page.table),
+        type_filter: subject_types(page.table),
         text: page.text,
         by: page.by.unwrap_or_default(),
         offers: page.offers.unwrap_or_default(),
@@ -67,12 +67,12 @@ pub(crate) fn list(app: &App, page: Page) -> Result<Rows, UserError> {
         sort: page.sort,
         descending: page.descending,
         offset: page.offset,
-        limit: within(page.limit, 500)?,
-        now: firm.clock.now().to_string(),
-        reader: Some(firm.party()),
+        limit: check_limit(page.limit, 500)?,
+        now: workspace.clock.now().to_string(),
+        reader: Some(workspace.party()),
         ..RowQuery::default()
     };
-    let page = firm.node.with_outbox(|tables| tables.rows(&query))?;
+    let page = workspace.node.with_outbox(|tables| tables.rows(&query))?;
     Ok(Rows {
         rows: page.rows,
         total: page.total,
@@ -80,43 +80,43 @@ pub(crate) fn list(app: &App, page: Page) -> Result<Rows, UserError> {
     })
 }
 
-/// A limit between 1 and `most`.
-pub(crate) fn within(limit: u32, most: u32) -> Result<u32, UserError> {
-    let good = (1..=most).contains(&limit);
+/// Checks that `limit` is between 1 and `max`.
+pub(crate) fn check_limit(limit: u32, max: u32) -> Result<u32, UserError> {
+    let good = (1..=max).contains(&limit);
     good.then_some(limit).ok_or_else(|| {
         UserError::new("bad-limit")
             .at("limit")
             .with("value", limit)
-            .with("expected", most)
+            .with("expected", max)
     })
 }
 
-/// What a text was taken for.
-struct Reading {
+/// A search text, classified by the kind of code it contains.
+struct ParsedQuery {
     read_as: &'static str,
     /// The GS1 data in it.
     label: Option<Label>,
-    /// The subject it may name, if it is no label.
+    /// The subject it may identify, if it is not a label.
     subject: Option<Subject>,
-    /// What to look for in tables.
+    /// The text to search for in tables.
     text: String,
 }
 
-/// What a text asks for: of the code on a paper the record or subject in it.
-fn asked(text: &str) -> &str {
+/// Trims a search text and, for the code printed on a PDF, extracts its record id or subject.
+fn normalize_query(text: &str) -> &str {
     let text = text.trim();
-    let code = scan::without_symbology(text).strip_prefix(papers::CODE);
+    let code = scan::without_symbology(text).strip_prefix(papers::CODE_PREFIX);
     code.map_or(text, |code| code.split('?').next().unwrap_or(code))
 }
 
-fn read(scanned: &str) -> Reading {
-    let plain = |read_as, prefix: &str, text: &str| Reading {
+fn parse_query(scanned: &str) -> ParsedQuery {
+    let plain = |read_as, prefix: &str, text: &str| ParsedQuery {
         read_as,
         label: None,
         subject: format!("{prefix}{text}").parse().ok(),
         text: text.to_owned(),
     };
-    let labelled = |read_as, label: Label| Reading {
+    let labelled = |read_as, label: Label| ParsedQuery {
         read_as: if label.sscc().is_some() { "sscc" } else { read_as },
         text: label.search_term().to_owned(),
         label: Some(label),
@@ -146,19 +146,19 @@ fn read(scanned: &str) -> Reading {
     plain("words", "", text)
 }
 
-/// What the ledger holds of a code or identifier.
-pub(crate) fn resolve(firm: &Firm, text: &str) -> Result<Resolved, UserError> {
-    read(asked(text)).resolve(firm)
+/// Resolves a code or identifier to ledger subjects.
+pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<ResolvedCode, UserError> {
+    parse_query(normalize_query(text)).resolve(workspace)
 }
 
-impl Reading {
-    fn resolve(&self, firm: &Firm) -> Result<Resolved, UserError> {
+impl ParsedQuery {
+    fn resolve(&self, workspace: &Workspace) -> Result<ResolvedCode, UserError> {
         if let Some(label) = &self.label {
-            return scan::resolve(firm, label);
+            return scan::resolve(workspace, label);
         }
-        let mut resolved = Resolved::default();
+        let mut resolved = ResolvedCode::default();
         if let Some(subject) = &self.subject
-            && let Some(entry) = firm.node.entry(subject)?
+            && let Some(entry) = workspace.node.entry(subject)?
         {
             let claim = match &*entry.state {
                 systems::State::Code(code) => code.claims.first(),
@@ -171,49 +171,50 @@ impl Reading {
         Ok(resolved)
     }
 
-    /// Whether the only row found is what the code names. Goods that merely share a number with a label's lot or serial are not.
-    fn names(&self, row: &Row) -> bool {
+    /// Whether the only row found is an exact match. Goods that merely share a number with a label's lot or serial are
+    /// not.
+    fn is_exact_match(&self, row: &Row) -> bool {
         let has_gtin = self.label.as_ref().is_some_and(|label| label.gtin().is_some());
         self.read_as != "words" && (!has_gtin || row.r#type == "event")
     }
 }
 
-/// Finds anything: words, numbers, codes, scanned labels, RecordIds.
-pub(crate) fn search(app: &App, text: &str, limit: u32) -> Result<Found, UserError> {
-    let firm = app.firm()?;
-    let limit = within(limit, 100)?;
-    let reading = read(asked(text));
-    let text = scan::without_symbology(asked(text));
-    let mut resolved = reading.resolve(&firm)?;
+/// Searches by free text, number, code, scanned label or record id.
+pub(crate) fn search(app: &App, text: &str, limit: u32) -> Result<SearchResults, UserError> {
+    let workspace = app.workspace()?;
+    let limit = check_limit(limit, 100)?;
+    let query = parse_query(normalize_query(text));
+    let text = scan::without_symbology(normalize_query(text));
+    let mut resolved = query.resolve(&workspace)?;
     let mut exact = resolved.exact().map(ToString::to_string);
     let mut rows = Vec::new();
     if let Some(subject) = resolved.known.first() {
-        rows.push(names::row(&firm, subject)?);
+        rows.push(names::row(&workspace, subject)?);
     }
-    // What somebody has told us of and does not concern us is not on a desktop: its page asks for it.
-    let told = text.parse::<Subject>().ok().filter(|subject| subject.owner().is_some());
-    if let Some(subject) = told.filter(|_| exact.is_none())
-        && firm.node.is_light()?
+    // A light node does not store subjects unrelated to it, so list a bare row; its page fetches the subject.
+    let named_subject = text.parse::<Subject>().ok().filter(|subject| subject.owner().is_some());
+    if let Some(subject) = named_subject.filter(|_| exact.is_none())
+        && workspace.node.is_light()?
     {
-        rows.push(names::row(&firm, &subject)?);
+        rows.push(names::row(&workspace, &subject)?);
     }
-    let id = text.parse::<Hash>().ok().filter(|_| reading.read_as == "record");
-    if let Some(stored) = id.map(|id| firm.node.record(&id)).transpose()?.flatten() {
+    let id = text.parse::<Hash>().ok().filter(|_| query.read_as == "record");
+    if let Some(stored) = id.map(|id| workspace.node.record(&id)).transpose()?.flatten() {
         exact = Some(text.to_owned());
         for subject in stored.record.subjects() {
-            rows.push(names::row(&firm, subject)?);
+            rows.push(names::row(&workspace, subject)?);
         }
     }
-    let mut found = firm.node.with_outbox(|tables| {
-        names::refresh(&firm, tables, &mut rows)?;
-        let mut found = tables.search(&reading.text, limit)?;
-        if reading.text != text {
-            // An own number may look like a code.
+    let mut found = workspace.node.with_outbox(|tables| {
+        names::refresh(&workspace, tables, &mut rows)?;
+        let mut found = tables.search(&query.text, limit)?;
+        if query.text != text {
+            // A firm's own number may look like a code.
             found.extend(tables.search(text, limit)?);
         }
         Ok(found
             .into_iter()
-            .map(|row| row.read_by(&firm.party()))
+            .map(|row| row.for_reader(&workspace.party()))
             .collect::<Vec<Row>>())
     })?;
     found.sort_by_key(|row| !row.number.eq_ignore_ascii_case(text));
@@ -221,18 +222,18 @@ pub(crate) fn search(app: &App, text: &str, limit: u32) -> Result<Found, UserErr
     let mut seen = BTreeSet::new();
     rows.retain(|row| row.r#type != "code" && seen.insert(row.subject.clone()));
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
-        exact = reading.names(row).then(|| row.subject.clone());
-        if exact.is_some() || reading.label.is_none() {
-            resolved.known.push(names::subject(&row.subject)?);
+        exact = query.is_exact_match(row).then(|| row.subject.clone());
+        if exact.is_some() || query.label.is_none() {
+            resolved.known.push(names::parse_subject(&row.subject)?);
         }
     }
     rows.truncate(limit as usize);
-    Ok(Found {
+    Ok(SearchResults {
         rows,
-        read_as: reading.read_as.to_owned(),
+        read_as: query.read_as.to_owned(),
         exact,
-        recalls: Some(scan::recalls(&firm, &resolved.known)?).filter(|recalls| !recalls.is_empty()),
+        recalls: Some(scan::recalls(&workspace, &resolved.known)?).filter(|recalls| !recalls.is_empty()),
         unknown: resolved.unknown,
-        sscc: reading.label.as_ref().and_then(Label::sscc).map(str::to_owned),
+        sscc: query.label.as_ref().and_then(Label::sscc).map(str::to_owned),
     })
 }

@@ -1,13 +1,13 @@
-//! First run, unlocking, the sample company, and the bottom line of every screen.
+//! Manages the session: first run, unlocking, the sample company, and the state shown in the status bar.
 
-use crate::alliance::founding::{self, As};
-use crate::alliance::{self, Part};
-use crate::call::{Pinned, Session};
+use crate::alliance::founding::{self, JoinAs};
+use crate::alliance::{self, NodeOptions};
+use crate::call::{PinnedNetwork, Session};
 use crate::error::UserError;
-use crate::firm::{Acting, Firm, Founding, Place};
+use crate::firm::{Identity, LedgerFolder, NewLedger, Workspace};
 use crate::{App, Listeners, Stage, compose, drafts, keys, names, sample, settings, sign};
 use ledger::{Party, Subject};
-use node::{Clock, DataFolder, Desk, Invitation, KeyLock, KeyState, Keystore, SimulatedClock, SystemClock};
+use node::{Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, SimulatedClock, SystemClock};
 use serde_json::json;
 use std::path::Path;
 use std::sync::{Arc, PoisonError};
@@ -19,32 +19,39 @@ use systems::parties::view::PartyView;
 pub(crate) const ROOT: &str = "root";
 /// The sample's folder inside the data folder.
 pub(crate) const SAMPLE: &str = "sample";
-/// Shortest passphrase we take, in characters. NIST SP 800-63B (2017), 5.1.1.2 asks for at least 8.
-const PASSPHRASE: usize = 8;
+/// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
+const MIN_PASSPHRASE_CHARS: usize = 8;
 
-/// Where the application stands when its folder has just been opened.
-pub(crate) fn first_stage(
+/// Determines the application's stage right after its data folder is opened.
+pub(crate) fn initial_stage(
     folder: &DataFolder,
-    desk: &Arc<Desk>,
+    local_store: &Arc<LocalStore>,
     listeners: &Listeners,
-    part: Part,
+    node_options: NodeOptions,
 ) -> Result<Stage, UserError> {
-    alliance::refound(folder, desk, None)?;
+    alliance::recreate_lost_ledger(folder, local_store, None)?;
     if folder.has_ledger() {
-        let to_read = || {
-            let firm = Firm::open_to_read(folder, Arc::clone(desk), listeners, ROOT, part)?;
-            Ok(Stage::Ready(firm))
+        let open_read_only = || {
+            let workspace = Workspace::open_read_only(folder, Arc::clone(local_store), listeners, ROOT, node_options)?;
+            Ok(Stage::Ready(workspace))
         };
         return match Keystore::state(folder) {
             KeyState::Keychain => {
-                let place = Place::Own(folder);
-                match Firm::open(place, Arc::clone(desk), listeners, KeyLock::Keychain, &[ROOT], part) {
-                    // The keychain was another machine's: the ledger is still ours to read, and the recovery kit opens it again.
-                    Err(error) if error.code == "node.no-keychain" => to_read(),
+                let place = LedgerFolder::Own(folder);
+                match Workspace::open(
+                    place,
+                    Arc::clone(local_store),
+                    listeners,
+                    KeyLock::Keychain,
+                    &[ROOT],
+                    node_options,
+                ) {
+                    // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
+                    Err(error) if error.code == "node.no-keychain" => open_read_only(),
                     opened => Ok(Stage::Ready(opened?)),
                 }
             }
-            KeyState::Locked | KeyState::None => to_read(),
+            KeyState::Locked | KeyState::None => open_read_only(),
         };
     }
     let path = folder.path().join(SAMPLE);
@@ -55,40 +62,54 @@ pub(crate) fn first_stage(
     if !folder.has_ledger() {
         return Ok(Stage::FirstRun);
     }
-    let desk = Arc::new(Desk::open(&folder)?);
+    let local_store = Arc::new(LocalStore::open(&folder)?);
     let lock = KeyLock::Passphrase(sample::PASSPHRASE.to_owned());
     let clock = Arc::new(SimulatedClock::new(SystemClock.now()));
-    Ok(Stage::Ready(Firm::open(
-        Place::Sample(folder, clock),
-        desk,
+    Ok(Stage::Ready(Workspace::open(
+        LedgerFolder::Sample(folder, clock),
+        local_store,
         listeners,
         lock,
-        &sample::roots(),
-        part,
+        &sample::root_key_names(),
+        node_options,
     )?))
 }
 
-/// What new keys are sealed with: the passphrase, if it is long enough, else the system's keychain.
+/// Chooses how new keys are sealed: with the passphrase, which must be long enough, or without one by the system
+/// keychain.
 pub(crate) fn key_lock(passphrase: Option<String>) -> Result<KeyLock, UserError> {
     match passphrase {
-        Some(text) if text.chars().count() < PASSPHRASE => Err(UserError::new("passphrase-short")
+        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(UserError::new("passphrase-short")
             .at("passphrase")
-            .with("expected", PASSPHRASE)),
+            .with("expected", MIN_PASSPHRASE_CHARS)),
         Some(text) => Ok(KeyLock::Passphrase(text)),
         None => Ok(KeyLock::Keychain),
     }
 }
 
 /// Joins the network of an invitation and opens its ledger.
-fn enter(app: &App, stage: &mut Stage, lock: KeyLock, invitation: &str, who: As<'_>) -> Result<(), UserError> {
-    let invitation = Invitation::parse(&settings::decode(invitation, "invitation")?)?;
-    founding::join(&app.folder, &app.desk, &lock, &invitation, who)?;
-    let (folder, desk) = (Place::Own(&app.folder), Arc::clone(&app.desk));
-    *stage = Stage::Ready(Firm::open(folder, desk, &app.listeners, lock, &[ROOT], app.part)?);
+fn join_by_invitation(
+    app: &App,
+    stage: &mut Stage,
+    lock: KeyLock,
+    invitation: &str,
+    join_as: JoinAs<'_>,
+) -> Result<(), UserError> {
+    let invitation = Invitation::parse(&settings::decode_base64(invitation, "invitation")?)?;
+    founding::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
+    let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
+    *stage = Stage::Ready(Workspace::open(
+        folder,
+        local_store,
+        &app.listeners,
+        lock,
+        &[ROOT],
+        app.node_options,
+    )?);
     Ok(())
 }
 
-/// Comes to a firm that is on a network already, with a key that has no mandate yet.
+/// Joins an existing firm on a network with a new key that has no mandate yet.
 pub(crate) fn join_firm(
     app: &App,
     invitation: &str,
@@ -103,12 +124,12 @@ pub(crate) fn join_firm(
         if !matches!(*stage, Stage::FirstRun) {
             return Err(UserError::new("already-founded"));
         }
-        enter(app, &mut stage, lock, invitation, As::Known(party))?;
+        join_by_invitation(app, &mut stage, lock, invitation, JoinAs::Existing(party))?;
     }
-    changed(app)
+    notify_session_changed(app)
 }
 
-/// Brings a backup back and opens its ledger, which is read until its keys are unlocked or made anew.
+/// Restores a backup and opens its ledger, read-only until its keys are unlocked or replaced.
 pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
     let backup = Path::new(folder.trim());
     if !backup.is_absolute() {
@@ -119,14 +140,14 @@ pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
         if !matches!(*stage, Stage::FirstRun) {
             return Err(UserError::new("already-founded"));
         }
-        node::restore(backup, app.folder.path(), Some(&app.desk))
+        node::restore(backup, app.folder.path(), Some(&app.local_store))
             .map_err(|error| UserError::from(error).at("folder"))?;
-        *stage = first_stage(&app.folder, &app.desk, &app.listeners, app.part)?;
+        *stage = initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options)?;
     }
-    changed(app)
+    notify_session_changed(app)
 }
 
-/// Founds our own ledger and registers the firm on it, or joins that of an invitation.
+/// Creates our own ledger and registers the firm on it, or joins the network of an invitation.
 pub(crate) fn set_up(
     app: &App,
     profile: Profile,
@@ -134,7 +155,7 @@ pub(crate) fn set_up(
     invitation: Option<&str>,
 ) -> Result<Session, UserError> {
     let lock = key_lock(passphrase)?;
-    let name = names::any(&profile.name).to_owned();
+    let name = names::any_language(&profile.name).to_owned();
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         if !matches!(*stage, Stage::FirstRun) {
@@ -142,79 +163,106 @@ pub(crate) fn set_up(
         }
         compose::check_profile(&profile)?;
         if let Some(invitation) = invitation {
-            enter(app, &mut stage, lock, invitation, As::New(&profile))?;
+            join_by_invitation(app, &mut stage, lock, invitation, JoinAs::New(&profile))?;
             drop(stage);
-            return changed(app);
+            return notify_session_changed(app);
         }
-        let founding = Founding {
+        let founding = NewLedger {
             name: &name,
             lock,
             roots: &[ROOT],
         };
-        let firm = Firm::found(Place::Own(&app.folder), Arc::clone(&app.desk), &app.listeners, founding)?;
-        sign::submit(&firm, vec![Payload::Registered(Registered { profile })])?;
-        *stage = Stage::Ready(firm);
+        let workspace = Workspace::create(
+            LedgerFolder::Own(&app.folder),
+            Arc::clone(&app.local_store),
+            &app.listeners,
+            founding,
+        )?;
+        sign::submit(&workspace, vec![Payload::Registered(Registered { profile })])?;
+        *stage = Stage::Ready(workspace);
     }
-    changed(app)
+    notify_session_changed(app)
 }
 
-/// Opens the key file, and our own ledger anew with the keys in it.
+/// Unlocks the keystore and reopens our ledger with its keys.
 pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError> {
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         let locked = match &*stage {
-            Stage::Ready(firm) if firm.is_locked() => Arc::clone(firm),
+            Stage::Ready(workspace) if workspace.is_locked() => Arc::clone(workspace),
             _ => return Err(UserError::new("not-locked")),
         };
         let lock = KeyLock::Passphrase(passphrase);
-        // With a wrong passphrase everything stays as it is.
+        // Verify the passphrase first, so that a wrong one changes nothing.
         Keystore::open(&app.folder, &lock)?;
         locked.close();
-        let (desk, listeners) = (|| Arc::clone(&app.desk), &app.listeners);
-        match Firm::open(Place::Own(&app.folder), desk(), listeners, lock, &[ROOT], app.part) {
-            Ok(firm) => *stage = Stage::Ready(firm),
+        let (local_store, listeners) = (|| Arc::clone(&app.local_store), &app.listeners);
+        match Workspace::open(
+            LedgerFolder::Own(&app.folder),
+            local_store(),
+            listeners,
+            lock,
+            &[ROOT],
+            app.node_options,
+        ) {
+            Ok(workspace) => *stage = Stage::Ready(workspace),
             Err(error) => {
-                *stage = Stage::Ready(Firm::open_to_read(&app.folder, desk(), listeners, ROOT, app.part)?);
+                *stage = Stage::Ready(Workspace::open_read_only(
+                    &app.folder,
+                    local_store(),
+                    listeners,
+                    ROOT,
+                    app.node_options,
+                )?);
                 return Err(error);
             }
         }
     }
-    changed(app)
+    notify_session_changed(app)
 }
 
-/// Closes the ledger, does `work`, and opens it again with the keys at hand, whatever became of the work: nobody is asked for a passphrase.
+/// Closes the ledger, runs `work`, and reopens it with the unlocked keys even if `work` failed, so no passphrase is
+/// needed.
 pub(crate) fn reopen(
     app: &App,
     stage: &mut Stage,
-    firm: Arc<Firm>,
-    work: impl FnOnce(&Firm) -> Result<(), UserError>,
+    workspace: Arc<Workspace>,
+    work: impl FnOnce(&Workspace) -> Result<(), UserError>,
 ) -> Result<(), UserError> {
-    crate::import::stop_all(&firm);
-    let keys = firm.keys().take().ok_or_else(|| UserError::new("locked"))?;
-    firm.close();
-    let done = work(&firm);
-    // Files that are still open could not be replaced on every system.
-    drop((std::mem::replace(stage, Stage::FirstRun), firm));
-    let (place, desk) = (Place::Own(&app.folder), Arc::clone(&app.desk));
-    match Firm::open_with(place, desk, &app.listeners, keys.whole(), &[ROOT], app.part) {
-        Ok(firm) => {
-            *stage = Stage::Ready(firm);
+    crate::import::stop_all(&workspace);
+    let keys = workspace.keys().take().ok_or_else(|| UserError::new("locked"))?;
+    workspace.close();
+    let done = work(&workspace);
+    // Some operating systems cannot replace open files.
+    drop((std::mem::replace(stage, Stage::FirstRun), workspace));
+    let (place, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
+    match Workspace::open_with(
+        place,
+        local_store,
+        &app.listeners,
+        keys.with_all_keys(),
+        &[ROOT],
+        app.node_options,
+    ) {
+        Ok(workspace) => {
+            *stage = Stage::Ready(workspace);
             done
         }
         Err(error) => {
-            *stage = first_stage(&app.folder, &app.desk, &app.listeners, app.part).unwrap_or_else(Stage::Damaged);
+            *stage = initial_stage(&app.folder, &app.local_store, &app.listeners, app.node_options)
+                .unwrap_or_else(Stage::Damaged);
             Err(error)
         }
     }
 }
 
-/// Takes the person's word that no later blocks exist, so that a restored ledger confirms again.
+/// Records the user's confirmation that no later blocks exist, so that a restored ledger produces blocks again.
 pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session, UserError> {
-    app.firm()?.node.confirm_votes_lost()?;
-    changed(app)
+    app.workspace()?.node.confirm_votes_lost()?;
+    notify_session_changed(app)
 }
 
-/// Founds the sample company's ledger and plays its story up to today.
+/// Creates the sample company's ledger and replays its story up to today.
 pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
@@ -222,43 +270,43 @@ pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
             return Err(UserError::new("already-founded"));
         }
         let path = app.folder.path().join(SAMPLE);
-        // Whatever lies there is a sample whose loading was broken off.
-        remove(&path)?;
+        // Anything already there is left from an interrupted load.
+        remove_folder(&path)?;
         match sample::load(DataFolder::open(&path)?, &app.listeners) {
-            Ok(firm) => *stage = Stage::Ready(firm),
+            Ok(workspace) => *stage = Stage::Ready(workspace),
             Err(error) => {
-                remove(&path)?;
+                remove_folder(&path)?;
                 return Err(error);
             }
         }
     }
-    changed(app)
+    notify_session_changed(app)
 }
 
 /// Deletes the sample's ledger and goes back to the first run.
 pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
-        let Stage::Ready(firm) = &*stage else {
+        let Stage::Ready(workspace) = &*stage else {
             return Err(UserError::new("not-the-sample"));
         };
-        let path = firm
+        let path = workspace
             .sample_path()
             .ok_or_else(|| UserError::new("not-the-sample"))?
             .to_path_buf();
-        crate::import::stop_all(firm);
-        let Stage::Ready(firm) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
+        crate::import::stop_all(workspace);
+        let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
             return Err(UserError::new("not-the-sample"));
         };
-        // Another call may still be reading; it sees the deleted files to its end.
-        firm.close();
-        drop(firm);
-        remove(&path)?;
+        // A concurrent call can finish reading the deleted files.
+        workspace.close();
+        drop(workspace);
+        remove_folder(&path)?;
     }
-    changed(app)
+    notify_session_changed(app)
 }
 
-fn remove(path: &Path) -> Result<(), UserError> {
+fn remove_folder(path: &Path) -> Result<(), UserError> {
     match std::fs::remove_dir_all(path) {
         Ok(()) => Ok(()),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
@@ -267,24 +315,24 @@ fn remove(path: &Path) -> Result<(), UserError> {
 }
 
 /// Acts as another party of the sample.
-pub(crate) fn step_into(app: &App, party: &str) -> Result<Session, UserError> {
-    let firm = app.firm()?;
-    if !firm.is_sample() {
+pub(crate) fn switch_sample_party(app: &App, party: &str) -> Result<Session, UserError> {
+    let workspace = app.workspace()?;
+    if !workspace.is_sample() {
         return Err(UserError::new("not-the-sample"));
     }
-    let found = shoes(&firm)
+    let found = sample_identities(&workspace)
         .into_iter()
-        .find(|acting| acting.party.to_string() == party);
-    firm.step_into(found.ok_or_else(|| UserError::new("no-such-party").at("party").with("value", party))?);
-    changed(app)
+        .find(|identity| identity.party.to_string() == party);
+    workspace.switch_identity(found.ok_or_else(|| UserError::new("no-such-party").at("party").with("value", party))?);
+    notify_session_changed(app)
 }
 
-/// The sample's parties whose keys we hold.
-fn shoes(firm: &Firm) -> Vec<Acting> {
-    sample::roots()
+/// The sample identities whose keys we hold.
+fn sample_identities(workspace: &Workspace) -> Vec<Identity> {
+    sample::root_key_names()
         .into_iter()
         .filter_map(|root| {
-            firm.public(root).map(|key| Acting {
+            workspace.public_key(root).map(|key| Identity {
                 party: Party::of(key),
                 key: root.to_owned(),
             })
@@ -292,14 +340,14 @@ fn shoes(firm: &Firm) -> Vec<Acting> {
         .collect()
 }
 
-fn changed(app: &App) -> Result<Session, UserError> {
-    app.listeners.tell(&json!({ "event": "session" }));
+fn notify_session_changed(app: &App) -> Result<Session, UserError> {
+    app.listeners.emit(&json!({ "event": "session" }));
     session(app)
 }
 
-/// The bottom line.
+/// The session state shown in the status bar.
 pub(crate) fn session(app: &App) -> Result<Session, UserError> {
-    let settings = settings::read(&app.desk)?;
+    let settings = settings::read(&app.local_store)?;
     let mut session = Session {
         stage: String::new(),
         locked: false,
@@ -322,60 +370,60 @@ pub(crate) fn session(app: &App) -> Result<Session, UserError> {
         language: settings.language,
         halted: None,
     };
-    let firm = match &*app.stage.read().unwrap_or_else(PoisonError::into_inner) {
+    let workspace = match &*app.stage.read().unwrap_or_else(PoisonError::into_inner) {
         Stage::FirstRun => {
             session.stage = "first-run".to_owned();
             return Ok(session);
         }
         Stage::Damaged(error) => return Err(error.clone()),
-        Stage::Ready(firm) => Arc::clone(firm),
+        Stage::Ready(workspace) => Arc::clone(workspace),
     };
-    session.locked = firm.is_locked();
+    session.locked = workspace.is_locked();
     session.stage = if session.locked { "locked" } else { "ready" }.to_owned();
-    fill(&firm, &mut session)?;
+    fill_from_workspace(&workspace, &mut session)?;
     Ok(session)
 }
 
-fn fill(firm: &Firm, session: &mut Session) -> Result<(), UserError> {
-    let acting = firm.acting();
-    let genesis = firm.node.genesis();
-    session.sample = firm.is_sample();
-    session.party = Some(acting.party.to_string());
-    session.party_view = party_view(firm, &acting.party)?;
-    if let Some(own) = keys::own(firm)? {
+fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(), UserError> {
+    let identity = workspace.identity();
+    let genesis = workspace.node.genesis();
+    session.sample = workspace.is_sample();
+    session.party = Some(identity.party.to_string());
+    session.party_view = party_view(workspace, &identity.party)?;
+    if let Some(own) = keys::own_key(workspace)? {
         let mut mandates = session.party_view.iter().flat_map(|view| view.mandates.iter().rev());
         let label = mandates.find(|mandate| mandate.key == own.key);
         session.key_label = label.map_or_else(String::new, |mandate| mandate.label.clone());
         session.key_standing = Some(own.standing);
         session.key = Some(own.key);
     }
-    if firm.is_sample() {
-        for shoe in shoes(firm) {
-            session.shoes.extend(party_view(firm, &shoe.party)?);
+    if workspace.is_sample() {
+        for sample_identity in sample_identities(workspace) {
+            session.shoes.extend(party_view(workspace, &sample_identity.party)?);
         }
     }
-    session.network = Some(Pinned {
+    session.network = Some(PinnedNetwork {
         name: genesis.name().to_owned(),
-        network: firm.node.network().to_string(),
+        network: workspace.node.network().to_string(),
         own: true,
     });
-    if let Some(head) = firm.node.head() {
-        session.height = small(head.height);
+    if let Some(head) = workspace.node.head() {
+        session.height = saturating_u32(head.height);
         session.time = Some(head.time.to_string());
     }
-    session.validators = alliance::agreeing(firm)?;
-    session.shared = firm.is_shared();
-    session.unsent = small(firm.node.outbox()?.len() as u64);
-    session.drafts = small(drafts::count(&firm.desk)? as u64);
+    session.validators = alliance::reachable_validators(workspace)?;
+    session.shared = workspace.is_alliance();
+    session.unsent = saturating_u32(workspace.node.outbox()?.len() as u64);
+    session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
-    // That there is no vote key is what `locked` says.
-    let halted = firm.node.halted().filter(|_| !session.locked);
+    // A missing vote key is already reported by `locked`.
+    let halted = workspace.node.halted().filter(|_| !session.locked);
     session.halted = halted.map(|halt| halt.code().to_owned());
     Ok(())
 }
 
-fn party_view(firm: &Firm, party: &Party) -> Result<Option<PartyView>, UserError> {
-    crate::detail::party_view(firm, &Subject::party(party))
+fn party_view(workspace: &Workspace, party: &Party) -> Result<Option<PartyView>, UserError> {
+    crate::detail::party_view(workspace, &Subject::party(party))
 }
 
 fn key_store(folder: &DataFolder) -> &'static str {
@@ -386,7 +434,7 @@ fn key_store(folder: &DataFolder) -> &'static str {
     }
 }
 
-/// For the JSON numbers of replies, which the UI reads as 32 bits; larger numbers stop there.
-pub(crate) fn small(number: u64) -> u32 {
+/// Saturating conversion for JSON numbers in replies, which the UI reads as 32 bits.
+pub(crate) fn saturating_u32(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }

@@ -1,11 +1,11 @@
-//! Check, review, sign: what is signed is what was shown, byte for byte.
+//! The check, review and sign flow. It signs exactly the bytes that the review showed.
 
 use crate::alliance::opening;
-use crate::call::{Checked, Consequence, Review, ReviewRecord, Signed};
-use crate::compose::{Composer, Private, Salted, Signer};
-use crate::documents::attach::{self, Enclosed};
+use crate::call::{CheckResult, Review, ReviewRecord, SignResult, SigningEffect};
+use crate::compose::{Composer, PrivateValues, SaltedFields, Signer};
+use crate::documents::attach::{self, ReviewAttachments};
 use crate::error::UserError;
-use crate::firm::{Acting, Firm};
+use crate::firm::{Identity, Workspace};
 use crate::keys::kit;
 use crate::rooms;
 use crate::{App, drafts, names, private};
@@ -15,32 +15,32 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::PoisonError;
 use std::time::Duration;
 use systems::Payload;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 
-/// Most records of one review.
-const MOST: usize = 1_000;
-/// Reviews that are kept; of older ones nobody looks at the screen any more.
-const KEPT: usize = 16;
+/// Maximum records in one review.
+const MAX_REVIEW_RECORDS: usize = 1_000;
+/// Maximum open reviews; older ones are no longer on screen and are evicted.
+const MAX_OPEN_REVIEWS: usize = 16;
 
-/// What was shown and may be signed, by review id, in the order of making.
-pub(crate) type Reviews = Vec<(String, Prepared)>;
+/// Open reviews by id, oldest first.
+pub(crate) type Reviews = Vec<(String, PreparedReview)>;
 
-/// Drafts that were shown, and for whom.
-pub(crate) struct Prepared {
+/// Reviewed drafts and the identity that will sign them.
+pub(crate) struct PreparedReview {
     drafts: Vec<RecordDraft>,
-    acting: Acting,
-    /// The key of a printed kit, typed in for this review alone; else a key of the key file signs.
+    identity: Identity,
+    /// A recovery kit key entered for this review only; if `None`, a keystore key signs.
     kit: Option<SecretKey>,
-    /// The documents that the one record names.
-    enclosed: Option<Enclosed>,
-    /// For each draft what opens its private fields.
-    salted: Vec<Salted>,
+    /// The attachments of the review's single record.
+    attachments: Option<ReviewAttachments>,
+    /// The salted private fields of each draft.
+    salted: Vec<SaltedFields>,
 }
 
-impl Prepared {
-    fn sign(&self, firm: &Firm) -> Result<Vec<Record>, UserError> {
+impl PreparedReview {
+    fn sign(&self, workspace: &Workspace) -> Result<Vec<Record>, UserError> {
         let Some(kit) = &self.kit else {
-            return sign_all(firm, &self.acting, &self.drafts);
+            return sign_all(workspace, &self.identity, &self.drafts);
         };
         let signed = self.drafts.iter().map(|draft| draft.clone().sign(kit));
         let bad = |error| UserError::new("bad-record").with("what", error);
@@ -48,44 +48,46 @@ impl Prepared {
     }
 }
 
-/// The drafts, and for each what opens its private fields.
+/// Builds the drafts, each with its salted private fields.
 fn compose_all(
-    firm: &Firm,
-    acting: &Acting,
+    workspace: &Workspace,
+    identity: &Identity,
     payloads: &[Payload],
-    private: &[Private],
-) -> Result<(Vec<RecordDraft>, Vec<Salted>), UserError> {
-    if payloads.is_empty() || payloads.len() > MOST {
+    private: &[PrivateValues],
+) -> Result<(Vec<RecordDraft>, Vec<SaltedFields>), UserError> {
+    if payloads.is_empty() || payloads.len() > MAX_REVIEW_RECORDS {
         return Err(UserError::new("review-size")
-            .with("expected", MOST)
+            .with("expected", MAX_REVIEW_RECORDS)
             .with("value", payloads.len()));
     }
     if private.len() > payloads.len() {
         return Err(UserError::new("bad-call").with("what", "private fields without a payload"));
     }
-    let (mut composer, none, now) = (Composer::new(firm), Private::new(), firm.clock.now());
+    let (mut composer, none, now) = (Composer::new(workspace), PrivateValues::new(), workspace.clock.now());
     let private = private.iter().chain(std::iter::repeat(&none));
     let composed = payloads.iter().zip(private).map(|(payload, private)| {
         let mut private = private.clone();
-        private.extend(rooms::made(firm, payload)?);
-        composer.confide(&acting.party, payload, &private, now)
+        private.extend(rooms::derived_private_fields(workspace, payload)?);
+        composer.draft_with_private(&identity.party, payload, &private, now)
     });
     Ok(composed.collect::<Result<Vec<_>, _>>()?.into_iter().unzip())
 }
 
-fn sign_all(firm: &Firm, acting: &Acting, drafts: &[RecordDraft]) -> Result<Vec<Record>, UserError> {
-    let signer = Signer::of(firm, acting);
+fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>, UserError> {
+    let signer = Signer::new(workspace, identity);
     drafts.iter().map(|draft| signer.sign(draft.clone())).collect()
 }
 
-/// The rules these records would break, each seen on the state the ones before it leave; and amounts that they agree to unread.
-pub(crate) fn problems(firm: &Firm, records: &[Record]) -> Result<Vec<UserError>, UserError> {
-    let checked = firm.node.check(records)?;
+/// Validates records in order, each against the state left by the earlier ones. Also reports private amounts they would
+/// accept unread.
+pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<UserError>, UserError> {
+    let checked = workspace.node.check(records)?;
     let many = checked.len() > 1;
     let mut problems = Vec::new();
     for (i, (record, outcome)) in records.iter().zip(checked).enumerate() {
         let problem = match outcome {
-            Ok(()) => crate::package_marks::repeated(firm, record, &records[..i])?.or(rooms::unread(firm, record)?),
+            Ok(()) => crate::package_marks::find_duplicate(workspace, record, &records[..i])?
+                .or(rooms::unread_amount_error(workspace, record)?),
             Err(violation) => Some(UserError::from(violation)),
         };
         problems.extend(problem.map(|error| if many { error.with("record", i + 1) } else { error }));
@@ -93,86 +95,89 @@ pub(crate) fn problems(firm: &Firm, records: &[Record]) -> Result<Vec<UserError>
     Ok(problems)
 }
 
-/// Would this be allowed?
-pub(crate) fn check(app: &App, payload: Payload, private: Private) -> Result<Checked, UserError> {
-    let firm = app.firm()?;
-    let acting = firm.acting();
-    // A form that is not filled in yet is a problem to show beside the field, not an error of the call.
-    let (drafts, salted) = match compose_all(&firm, &acting, &[payload], &[private]) {
+/// Validates a payload without submitting it.
+pub(crate) fn check(app: &App, payload: Payload, private: PrivateValues) -> Result<CheckResult, UserError> {
+    let workspace = app.workspace()?;
+    let identity = workspace.identity();
+    // An incomplete form is reported as a field problem, not as a failed call.
+    let (drafts, salted) = match compose_all(&workspace, &identity, &[payload], &[private]) {
         Ok(composed) => composed,
         Err(error) => {
-            return Ok(Checked {
+            return Ok(CheckResult {
                 problems: vec![error],
                 private: None,
             });
         }
     };
-    let records = sign_all(&firm, &acting, &drafts)?;
+    let records = sign_all(&workspace, &identity, &drafts)?;
     let private = match (records.first(), salted.first()) {
-        (Some(record), Some(salted)) => private::shown(&firm, record, salted)?,
+        (Some(record), Some(salted)) => private::review_fields(&workspace, record, salted)?,
         _ => None,
     };
-    Ok(Checked {
-        problems: problems(&firm, &records)?,
+    Ok(CheckResult {
+        problems: problems(&workspace, &records)?,
         private,
     })
 }
 
-/// Makes the bytes that will be signed and shows what they say.
+/// Builds the bytes to be signed and returns them for review.
 pub(crate) fn review(
     app: &App,
     payloads: &[Payload],
     attached: Vec<String>,
-    private: &[Private],
+    private: &[PrivateValues],
 ) -> Result<Review, UserError> {
-    let firm = app.firm()?;
+    let workspace = app.workspace()?;
     for payload in payloads {
         match payload {
-            Payload::RecoveryNamed(named) => kit::tried_first(&firm, &named.key)?,
-            // One firm alone decides it at once, and its ledger would wait for ever for votes that cannot reach it.
-            Payload::ValidatorsProposed(_) if !firm.is_shared() => return Err(UserError::new("not-in-an-alliance")),
+            Payload::RecoveryNamed(named) => kit::require_tested(&workspace, &named.key)?,
+            // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
+            // it.
+            Payload::ValidatorsProposed(_) if !workspace.is_alliance() => {
+                return Err(UserError::new("not-in-an-alliance"));
+            }
             _ => {}
         }
     }
-    prepare(&firm, None, payloads, attached, private)
+    prepare(&workspace, None, payloads, attached, private)
 }
 
-/// As [`review`], of a record that the key of a printed kit signs.
-pub(crate) fn review_by_kit(firm: &Firm, kit: SecretKey, payload: &Payload) -> Result<Review, UserError> {
-    prepare(firm, Some(kit), std::slice::from_ref(payload), Vec::new(), &[])
+/// Like [`review`], for a record signed with a recovery kit key.
+pub(crate) fn review_by_kit(workspace: &Workspace, kit: SecretKey, payload: &Payload) -> Result<Review, UserError> {
+    prepare(workspace, Some(kit), std::slice::from_ref(payload), Vec::new(), &[])
 }
 
 fn prepare(
-    firm: &Firm,
+    workspace: &Workspace,
     kit: Option<SecretKey>,
     payloads: &[Payload],
     attached: Vec<String>,
-    private: &[Private],
+    private: &[PrivateValues],
 ) -> Result<Review, UserError> {
-    let acting = firm.acting();
-    let (mut drafts, salted) = compose_all(firm, &acting, payloads, private)?;
-    let enclosed = attach::enclose(firm, payloads, &mut drafts, attached)?;
-    let prepared = Prepared {
+    let identity = workspace.identity();
+    let (mut drafts, salted) = compose_all(workspace, &identity, payloads, private)?;
+    let attachments = attach::prepare_for_review(workspace, payloads, &mut drafts, attached)?;
+    let prepared = PreparedReview {
         drafts,
-        acting,
+        identity,
         kit,
-        enclosed,
+        attachments,
         salted,
     };
-    // Ed25519 is deterministic: the signatures made here for the check are those that `sign` makes again, and are dropped.
-    let records = prepared.sign(firm)?;
-    let problems = problems(firm, &records)?;
+    // Ed25519 is deterministic, so these validation signatures are discarded and `sign` recreates the same ones.
+    let records = prepared.sign(workspace)?;
+    let problems = problems(workspace, &records)?;
     let ids: Vec<u8> = records
         .iter()
         .flat_map(|record| record.id().as_bytes().to_vec())
         .collect();
     let mut shown = Vec::with_capacity(records.len());
     for (record, salted) in records.iter().zip(&prepared.salted) {
-        shown.push(show(firm, record, prepared.enclosed.as_ref(), salted)?);
+        shown.push(review_record(workspace, record, prepared.attachments.as_ref(), salted)?);
     }
     let review = hex::encode(node::random::<8>()?);
-    let mut reviews = firm.reviews.lock().unwrap_or_else(PoisonError::into_inner);
-    if reviews.len() >= KEPT {
+    let mut reviews = workspace.reviews.lock().unwrap_or_else(PoisonError::into_inner);
+    if reviews.len() >= MAX_OPEN_REVIEWS {
         reviews.remove(0);
     }
     reviews.push((review.clone(), prepared));
@@ -192,11 +197,16 @@ pub(crate) fn fingerprint(ids: &[u8]) -> String {
 }
 
 /// A record as the review shows it, parsed back from its bytes.
-fn show(firm: &Firm, record: &Record, enclosed: Option<&Enclosed>, salted: &Salted) -> Result<ReviewRecord, UserError> {
+fn review_record(
+    workspace: &Workspace,
+    record: &Record,
+    attachments: Option<&ReviewAttachments>,
+    salted: &SaltedFields,
+) -> Result<ReviewRecord, UserError> {
     let payload = Payload::parse(record.kind(), record.body_json())?;
     let mut subjects = Vec::new();
     for subject in record.subjects() {
-        subjects.push(names::row(firm, subject)?);
+        subjects.push(names::row(workspace, subject)?);
     }
     let unsigned = serde_json::from_str::<serde_json::Value>(record.text())
         .ok()
@@ -206,23 +216,26 @@ fn show(firm: &Firm, record: &Record, enclosed: Option<&Enclosed>, salted: &Salt
         })
         .and_then(|bytes| String::from_utf8(bytes).ok())
         .ok_or_else(|| UserError::new("bad-record"))?;
-    let confided = private::shown(firm, record, salted)?;
-    let mut consequences = consequences(firm, record.party(), &payload)?;
-    let fields = confided.as_ref().map(|confided| &confided.fields);
-    consequences.extend(rooms::follows(firm, record.party(), &payload, fields)?);
+    let private_fields = private::review_fields(workspace, record, salted)?;
+    let mut consequences = general_effects(workspace, record.party(), &payload)?;
+    let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
+    consequences.extend(rooms::preview_effects(workspace, record.party(), &payload, fields)?);
     Ok(ReviewRecord {
         payload,
         text: unsigned,
         subjects,
         consequences,
-        documents: enclosed.map_or_else(|| Ok(Vec::new()), |enclosed| enclosed.shown(firm, record.party()))?,
-        private: confided,
+        documents: attachments.map_or_else(
+            || Ok(Vec::new()),
+            |attachments| attachments.summaries(workspace, record.party()),
+        )?,
+        private: private_fields,
     })
 }
 
-/// What can be done about a mistake once it is signed: only some kinds have a correction (the rules of the two `corrected`
-/// records, and a count that is said again), others are amended, replaced or ended.
-fn stays(payload: &Payload) -> &'static str {
+/// The message key that explains how a mistake can be fixed after signing. Only some kinds can be corrected (see the
+/// rules of the two `corrected` records; a receipt count can be resubmitted); others are amended, replaced or ended.
+fn correction_hint(payload: &Payload) -> &'static str {
     match payload {
         Payload::LotMade(_)
         | Payload::SerialMade(_)
@@ -253,9 +266,13 @@ fn stays(payload: &Payload) -> &'static str {
     }
 }
 
-/// What follows from signing, as codes with values.
-fn consequences(firm: &Firm, party: &ledger::Party, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
-    let one = |code: &str, values: &[(&str, String)]| Consequence {
+/// The general effects of signing, as message codes with arguments.
+fn general_effects(
+    workspace: &Workspace,
+    party: &ledger::Party,
+    payload: &Payload,
+) -> Result<Vec<SigningEffect>, UserError> {
+    let one = |code: &str, values: &[(&str, String)]| SigningEffect {
         code: code.to_owned(),
         values: values
             .iter()
@@ -263,12 +280,13 @@ fn consequences(firm: &Firm, party: &ledger::Party, payload: &Payload) -> Result
             .collect::<BTreeMap<_, _>>(),
         names: BTreeMap::new(),
     };
-    let about = |code: &str, who: &Who| -> Result<Consequence, UserError> {
+    let about = |code: &str, who: &PartyRef| -> Result<SigningEffect, UserError> {
         let mut line = one(code, &[]);
-        line.names.insert("party".to_owned(), names::who(firm, who)?);
+        line.names
+            .insert("party".to_owned(), names::display_name(workspace, who)?);
         Ok(line)
     };
-    let mut list = vec![one(stays(payload), &[])];
+    let mut list = vec![one(correction_hint(payload), &[])];
     for who in names::on_behalf(party, payload) {
         list.push(about("consequence.single-sourced", &who)?);
     }
@@ -286,7 +304,7 @@ fn consequences(firm: &Firm, party: &ledger::Party, payload: &Payload) -> Result
         Payload::MandateGranted(grant) => {
             list.push(one("consequence.may-speak", &[("label", grant.label.clone())]));
         }
-        Payload::PartnerLinked(linked) => list.push(about("consequence.may-confirm", &Who::Party(linked.party))?),
+        Payload::PartnerLinked(linked) => list.push(about("consequence.may-confirm", &PartyRef::Party(linked.party))?),
         Payload::CertificateRevoked(_) => list.push(one("consequence.backing-ends", &[])),
         Payload::ClaimDisputed(_) => list.push(one("consequence.claim-halted", &[])),
         Payload::MandateRevoked(_) => list.push(one("consequence.key-ends", &[])),
@@ -299,7 +317,9 @@ fn consequences(firm: &Firm, party: &ledger::Party, payload: &Payload) -> Result
             ));
         }
         Payload::Processed(_) => list.push(one("consequence.inputs-used", &[])),
-        Payload::ValidatorsProposed(proposed) if opening::rests_on_new(firm, &proposed.changes)? => {
+        Payload::ValidatorsProposed(proposed)
+            if opening::quorum_needs_new_validators(workspace, &proposed.changes)? =>
+        {
             list.push(one("consequence.new-needed", &[]));
         }
         _ => {}
@@ -308,74 +328,78 @@ fn consequences(firm: &Firm, party: &ledger::Party, payload: &Payload) -> Result
 }
 
 /// Signs what was reviewed and submits it as one ordered batch.
-pub(crate) fn sign(app: &App, review: &str, draft: Option<&str>) -> Result<Signed, UserError> {
-    let firm = app.firm()?;
+pub(crate) fn sign(app: &App, review: &str, draft: Option<&str>) -> Result<SignResult, UserError> {
+    let workspace = app.workspace()?;
     let prepared = {
-        let mut reviews = firm.reviews.lock().unwrap_or_else(PoisonError::into_inner);
-        let place = reviews.iter().position(|(id, _)| id == review);
-        reviews.remove(place.ok_or_else(|| UserError::new("review-gone"))?).1
+        let mut reviews = workspace.reviews.lock().unwrap_or_else(PoisonError::into_inner);
+        let index = reviews.iter().position(|(id, _)| id == review);
+        reviews.remove(index.ok_or_else(|| UserError::new("review-gone"))?).1
     };
-    let records = prepared.sign(&firm)?;
-    let problems = problems(&firm, &records)?;
+    let records = prepared.sign(&workspace)?;
+    let problems = problems(&workspace, &records)?;
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
     }
-    let enclosed = match (prepared.enclosed, records.first()) {
-        (Some(enclosed), Some(record)) => Some(enclosed.keep(&firm, record)?),
+    let attachments = match (prepared.attachments, records.first()) {
+        (Some(attachments), Some(record)) => Some(attachments.persist(&workspace, record)?),
         _ => None,
     };
-    private::keep(&firm, &records, prepared.salted)?;
-    // What failed otherwise than by a rule may still be on its way, and what opens it with it.
-    let submitted = submit_soon(&firm, records)?;
-    private::let_go(&firm, &submitted)?;
-    let signed = match (receipts(submitted), enclosed) {
+    private::store_openings(&workspace, &records, prepared.salted)?;
+    // After an error other than a rule violation the records may still be pending, so their private fields stay stored.
+    let submitted = submit_with_timeout(&workspace, records)?;
+    private::discard_refused(&workspace, &submitted)?;
+    let signed = match (signed_from_receipts(submitted), attachments) {
         (Ok(signed), None) => signed,
-        (Ok(signed), Some(enclosed)) => enclosed.taken(&firm).map(|()| signed)?,
+        (Ok(signed), Some(attachments)) => attachments.on_accepted(&workspace).map(|()| signed)?,
         (Err(error), None) => return Err(error),
-        (Err(error), Some(enclosed)) => return enclosed.refused(&firm).and(Err(error)),
+        (Err(error), Some(attachments)) => return attachments.on_refused(&workspace).and(Err(error)),
     };
-    // Whoever asks next sees what was signed, in tables too.
-    firm.node.views_ready();
+    // Wait for the views, so that the next query sees the signed records.
+    workspace.node.wait_for_views();
     if let Some(draft) = draft {
         drafts::discard(app, draft)?;
     }
     Ok(signed)
 }
 
-/// Signs what is said, to be submitted in this order.
-pub(crate) fn signed(firm: &Firm, payloads: &[Payload]) -> Result<Vec<Record>, UserError> {
-    let acting = firm.acting();
-    sign_all(firm, &acting, &compose_all(firm, &acting, payloads, &[])?.0)
+/// Signs payloads for submission in the given order.
+pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Result<Vec<Record>, UserError> {
+    let identity = workspace.identity();
+    sign_all(
+        workspace,
+        &identity,
+        &compose_all(workspace, &identity, payloads, &[])?.0,
+    )
 }
 
-/// How long a decision of several is waited for; later it shows on the record.
-const DECISION: Duration = Duration::from_millis(300);
-/// How often is looked whether the outbox has them.
-const LOOK: Duration = Duration::from_millis(20);
+/// How long to wait for a BFT decision; a later one shows in the record's status.
+const DECISION_TIMEOUT: Duration = Duration::from_millis(300);
+/// Interval for polling whether the outbox holds the records.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Submits records. In a ledger of our own the answer is final; where several decide it may be *Signed* after 300 ms: then the
-/// records are saved in the outbox, and on their way.
-pub(crate) fn submit_soon(firm: &Firm, records: Vec<Record>) -> Result<Vec<Receipt>, UserError> {
-    let Some(network) = firm.network() else {
-        return Ok(firm.node.submit(records)?);
+/// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
+/// records are then stored in the outbox and pending.
+pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>, UserError> {
+    let Some(network) = workspace.network() else {
+        return Ok(workspace.node.submit(records)?);
     };
     let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-    let batch = firm.node.submit_together(records)?;
+    let batch = workspace.node.submit_batch(records)?;
     let mut waited = Duration::ZERO;
     let mut saved = false;
     loop {
-        if let Some(receipts) = batch.wait_for(LOOK)? {
+        if let Some(receipts) = batch.wait_for(POLL_INTERVAL)? {
             return Ok(receipts);
         }
-        waited += LOOK;
+        waited += POLL_INTERVAL;
         if !saved {
-            let waiting: BTreeSet<Hash> = firm.node.outbox()?.iter().map(Record::id).collect();
+            let waiting: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
             saved = ids.iter().all(|id| waiting.contains(id));
             if saved {
-                network.nudge();
+                network.notify_outbox();
             }
         }
-        if saved && waited >= DECISION {
+        if saved && waited >= DECISION_TIMEOUT {
             let signed = |id| Receipt {
                 id,
                 outcome: Outcome::Signed,
@@ -385,14 +409,14 @@ pub(crate) fn submit_soon(firm: &Firm, records: Vec<Record>) -> Result<Vec<Recei
     }
 }
 
-/// Signs and submits without a review: founding, and stories that are played.
-pub(crate) fn submit(firm: &Firm, payloads: Vec<Payload>) -> Result<Signed, UserError> {
-    let signed = receipts(firm.node.submit(signed(firm, &payloads)?)?)?;
-    firm.node.views_ready();
+/// Signs and submits without a review, for ledger creation and scripted stories.
+pub(crate) fn submit(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult, UserError> {
+    let signed = signed_from_receipts(workspace.node.submit(sign_payloads(workspace, &payloads)?)?)?;
+    workspace.node.wait_for_views();
     Ok(signed)
 }
 
-fn receipts(receipts: Vec<Receipt>) -> Result<Signed, UserError> {
+fn signed_from_receipts(receipts: Vec<Receipt>) -> Result<SignResult, UserError> {
     let mut records = Vec::with_capacity(receipts.len());
     for receipt in receipts {
         let status = match receipt.outcome {
@@ -402,23 +426,23 @@ fn receipts(receipts: Vec<Receipt>) -> Result<Signed, UserError> {
         };
         records.push((receipt.id.to_string(), status.to_owned()));
     }
-    Ok(Signed { records })
+    Ok(SignResult { records })
 }
 
-/// The subjects that a payload founds when `party` says it.
-pub(crate) fn founded(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
-    let touches = payload.touches(party).unwrap_or_default();
-    let founds = touches
+/// The subjects that a payload creates when `party` submits it.
+pub(crate) fn created_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
+    let access_set = payload.access_set(party).unwrap_or_default();
+    let creates = access_set
         .writes
         .into_iter()
-        .filter(|write| write.access == systems::Access::Founds);
-    founds.map(|write| write.subject).collect()
+        .filter(|write| write.access == systems::Access::Create);
+    creates.map(|write| write.subject).collect()
 }
 
-/// The subjects that a payload writes when `party` says it.
-pub(crate) fn subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
+/// The subjects that a payload writes when `party` submits it.
+pub(crate) fn written_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
     payload
-        .touches(party)
-        .map(|touches| touches.subjects())
+        .access_set(party)
+        .map(|access_set| access_set.subjects())
         .unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! The form in which words are compared, whatever their case, accents and punctuation.
+//! Normalises text for comparison, ignoring case, accents and punctuation.
 
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -27,7 +27,7 @@ pub(crate) fn tokens(text: &str) -> Vec<String> {
     tokens
 }
 
-/// What all spellings of a word share: `HS-Code`, `HSCode` and `hs code` have one key.
+/// A key shared by all spellings of a term: `HS-Code`, `HSCode` and `hs code` have the same one.
 pub(crate) fn key(text: &str) -> String {
     tokens(text).concat()
 }

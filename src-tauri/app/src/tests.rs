@@ -1,4 +1,4 @@
-//! The calls, each against a folder of its own.
+//! Tests of the application's API calls, each in its own data folder.
 
 mod alliance;
 mod amendments;

@@ -1,34 +1,34 @@
-//! Records as people read them.
+//! Decodes stored records and turns them into timeline entries for display.
 
 use crate::call::TimelineEntry;
-use crate::compose::Private;
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::{keys, names, private, session};
 use ledger::{Hash, Record, Subject};
-use node::{PREFIX, Stored};
+use node::{ATTACHMENT_PREFIX, StoredRecord};
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
-use systems::view::Told;
-use systems::{Alliance, At, Payload, State};
+use systems::view::CommittedRecord;
+use systems::{Alliance, BlockContext, Payload, State};
 
-/// Records asked for at once.
-const PAGE: u32 = 500;
-/// Most records of one subject that are shown and folded into its view.
-const MOST: usize = 20_000;
+/// Records fetched per query.
+const PAGE_SIZE: u32 = 500;
+/// Maximum records of one subject that are shown and folded into its view.
+const MAX_RECORDS: usize = 20_000;
 
-/// A record with its body read.
-pub(crate) struct Heard {
-    /// The record where it stands.
-    pub(crate) stored: Stored,
-    /// Its body.
+/// A stored record with its parsed body.
+pub(crate) struct DecodedRecord {
+    /// The record with its position in the chain.
+    pub(crate) stored: StoredRecord,
+    /// The parsed body.
     pub(crate) payload: Payload,
 }
 
-impl Heard {
-    /// As the views of `systems` want it.
-    pub(crate) fn told(&self) -> Told<'_> {
-        Told {
+impl DecodedRecord {
+    /// Borrows it in the form that the views of `systems` take.
+    pub(crate) fn as_committed(&self) -> CommittedRecord<'_> {
+        CommittedRecord {
             record: &self.stored.record,
             payload: &self.payload,
             height: self.stored.height,
@@ -36,48 +36,53 @@ impl Heard {
         }
     }
 
-    /// What the record makes of a subject that stood so before it.
-    pub(crate) fn after(&self, firm: &Firm, subject: &Subject, before: Option<&State>) -> Result<State, UserError> {
-        let Stored {
+    /// Returns the subject's state after applying this record to `before`.
+    pub(crate) fn state_after(
+        &self,
+        workspace: &Workspace,
+        subject: &Subject,
+        before: Option<&State>,
+    ) -> Result<State, UserError> {
+        let StoredRecord {
             record, height, time, ..
         } = &self.stored;
         let alliance = Alliance {
-            profile: firm.node.genesis().profile(),
-            validators: firm.node.validators_of(*height)?,
-            rules: firm.node.rule_set_at(*height)?,
+            profile: workspace.node.genesis().profile(),
+            validators: workspace.node.validators_of(*height)?,
+            rules: workspace.node.rule_set_at(*height)?,
         };
-        let at = At {
+        let context = BlockContext {
             height: *height,
             time: *time,
             alliance: &alliance,
         };
-        Ok(systems::apply(before, subject, record, &self.payload, &at))
+        Ok(systems::apply(before, subject, record, &self.payload, &context))
     }
 }
 
-/// Reads the body of a record.
-pub(crate) fn hear(stored: Stored) -> Result<Heard, UserError> {
+/// Parses the body of a stored record.
+pub(crate) fn decode(stored: StoredRecord) -> Result<DecodedRecord, UserError> {
     let payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
-    Ok(Heard { stored, payload })
+    Ok(DecodedRecord { stored, payload })
 }
 
-/// All records of a subject, oldest first, at most 20,000.
-pub(crate) fn history(firm: &Firm, subject: &Subject) -> Result<Vec<Heard>, UserError> {
-    let mut heard: Vec<Heard> = Vec::new();
+/// Returns the records of a subject, oldest first, at most 20,000.
+pub(crate) fn history(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>, UserError> {
+    let mut records: Vec<DecodedRecord> = Vec::new();
     loop {
-        let page = firm.node.history(subject, heard.len() as u64, PAGE)?;
-        let last = page.len() < PAGE as usize || heard.len() >= MOST;
+        let page = workspace.node.history(subject, records.len() as u64, PAGE_SIZE)?;
+        let last = page.len() < PAGE_SIZE as usize || records.len() >= MAX_RECORDS;
         for stored in page {
-            heard.push(hear(stored)?);
+            records.push(decode(stored)?);
         }
         if last {
-            return Ok(heard);
+            return Ok(records);
         }
     }
 }
 
-/// The record that a record corrects.
-fn corrects(payload: &Payload) -> Option<Hash> {
+/// Returns the id of the record that this payload corrects.
+fn corrected_record(payload: &Payload) -> Option<Hash> {
     match payload {
         Payload::GoodsCorrected(corrected) => Some(corrected.record),
         Payload::ShipmentCorrected(corrected) => Some(corrected.record),
@@ -85,8 +90,8 @@ fn corrects(payload: &Payload) -> Option<Hash> {
     }
 }
 
-/// The record of another party that a record bears out.
-fn bears_out(payload: &Payload) -> Option<Hash> {
+/// Returns the id of another party's record that this payload confirms.
+fn confirmed_record(payload: &Payload) -> Option<Hash> {
     match payload {
         Payload::GoodsConfirmed(confirmed) => Some(confirmed.record),
         Payload::ShipmentConfirmed(confirmed) => Some(confirmed.record),
@@ -95,85 +100,92 @@ fn bears_out(payload: &Payload) -> Option<Hash> {
     }
 }
 
-/// What records say of earlier ones among them.
+/// Confirmations and corrections that later records make of earlier ones.
 #[derive(Default)]
-pub(crate) struct Echoes {
-    /// How many bear a record out.
-    borne_out: BTreeMap<Hash, u32>,
-    /// The newest that corrects a record.
-    corrected: BTreeMap<Hash, Hash>,
+pub(crate) struct Backlinks {
+    /// Number of confirmations per record.
+    confirmations: BTreeMap<Hash, u32>,
+    /// The newest correction of each record.
+    corrections: BTreeMap<Hash, Hash>,
 }
 
-impl Echoes {
-    /// Of records, oldest first.
-    pub(crate) fn of<'a>(told: impl Iterator<Item = (&'a Record, &'a Payload)>) -> Self {
-        let mut echoes = Self::default();
-        for (record, payload) in told {
-            if let Some(other) = bears_out(payload) {
-                *echoes.borne_out.entry(other).or_default() += 1;
+impl Backlinks {
+    /// Collects the backlinks of records given oldest first.
+    pub(crate) fn from_records<'a>(records: impl Iterator<Item = (&'a Record, &'a Payload)>) -> Self {
+        let mut backlinks = Self::default();
+        for (record, payload) in records {
+            if let Some(other) = confirmed_record(payload) {
+                *backlinks.confirmations.entry(other).or_default() += 1;
             }
-            if let Some(other) = corrects(payload) {
-                echoes.corrected.insert(other, record.id());
+            if let Some(other) = corrected_record(payload) {
+                backlinks.corrections.insert(other, record.id());
             }
         }
-        echoes
+        backlinks
     }
 
-    /// Fills in the line of a record.
-    pub(crate) fn tell(&self, id: &Hash, entry: &mut TimelineEntry) {
-        // Whoever accepts an offer bears it out, and is borne out by it.
+    /// Sets an entry's source count and correction.
+    pub(crate) fn annotate(&self, id: &Hash, entry: &mut TimelineEntry) {
+        // An acceptance and its offer confirm each other.
         let answers = u32::from(matches!(entry.payload, Payload::HandoverAccepted(_)));
-        entry.sources = 1 + answers + self.borne_out.get(id).copied().unwrap_or_default();
-        entry.corrected_by = self.corrected.get(id).map(Hash::to_string);
+        entry.sources = 1 + answers + self.confirmations.get(id).copied().unwrap_or_default();
+        entry.corrected_by = self.corrections.get(id).map(Hash::to_string);
     }
 }
 
-/// The lines of a subject's records.
-pub(crate) fn entries(firm: &Firm, heard: &[Heard]) -> Result<Vec<TimelineEntry>, UserError> {
-    let echoes = Echoes::of(heard.iter().map(|one| (&one.stored.record, &one.payload)));
-    let mut entries = Vec::with_capacity(heard.len());
-    for one in heard {
-        let mut entry = entry(firm, one)?;
-        echoes.tell(&one.stored.record.id(), &mut entry);
+/// Builds the timeline entries of a subject's records.
+pub(crate) fn entries(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Vec<TimelineEntry>, UserError> {
+    let backlinks = Backlinks::from_records(records.iter().map(|decoded| (&decoded.stored.record, &decoded.payload)));
+    let mut entries = Vec::with_capacity(records.len());
+    for decoded in records {
+        let mut entry = entry(workspace, decoded)?;
+        backlinks.annotate(&decoded.stored.record.id(), &mut entry);
         entries.push(entry);
     }
     Ok(entries)
 }
 
-/// The line of one confirmed record by itself.
-pub(crate) fn entry(firm: &Firm, heard: &Heard) -> Result<TimelineEntry, UserError> {
-    let mut entry = signed(firm, &heard.stored.record, heard.payload.clone())?;
-    entry.witnessed = Some(heard.stored.time.to_string());
-    entry.height = Some(session::small(heard.stored.height));
+/// Builds the entry of one confirmed record, without backlinks.
+pub(crate) fn entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry, UserError> {
+    let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
+    entry.witnessed = Some(decoded.stored.time.to_string());
+    entry.height = Some(session::saturating_u32(decoded.stored.height));
     entry.status = "confirmed".to_owned();
-    entry.suspected = suspected(firm, &heard.stored)?;
-    for who in names::on_behalf(heard.stored.record.party(), &heard.payload) {
+    entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
+    for who in names::on_behalf(decoded.stored.record.party(), &decoded.payload) {
         entry.on_behalf = Some(names::id_of(&who));
-        entry.on_behalf_name = Some(names::who(firm, &who)?);
+        entry.on_behalf_name = Some(names::display_name(workspace, &who)?);
     }
     Ok(entry)
 }
 
-/// The line of a record of our own ledger that is signed and in no block yet.
-pub(crate) fn signed(firm: &Firm, record: &Record, payload: Payload) -> Result<TimelineEntry, UserError> {
-    let mut entry = line(record, payload, names::party(firm, record.party())?);
+/// Builds the entry of a local record that is signed but not yet in a block.
+pub(crate) fn unconfirmed_entry(
+    workspace: &Workspace,
+    record: &Record,
+    payload: Payload,
+) -> Result<TimelineEntry, UserError> {
+    let mut entry = base_entry(record, payload, names::party_name(workspace, record.party())?);
     if !entry.committed.is_empty() {
-        open(&mut entry, private::of(firm, &record.id())?);
+        reveal_private_fields(&mut entry, private::readable_fields(workspace, &record.id())?);
     }
     Ok(entry)
 }
 
-/// Shows what private fields say.
-pub(crate) fn open(entry: &mut TimelineEntry, private: Private) {
+/// Adds the disclosed private fields to an entry.
+pub(crate) fn reveal_private_fields(entry: &mut TimelineEntry, private: PrivateValues) {
     entry.private_closed.retain(|name| !private.contains_key(name));
     entry.private = private;
 }
 
-/// The line of a record of which nothing else is known.
-pub(crate) fn line(record: &Record, payload: Payload, party_name: LocalText) -> TimelineEntry {
-    // Documents have lines of their own.
-    let committed = record.commits().iter().filter(|one| !one.name.starts_with(PREFIX));
-    let committed = committed.map(|one| (one.name.clone(), one.hash.to_string()));
+/// Builds an entry from the record alone, without ledger lookups.
+pub(crate) fn base_entry(record: &Record, payload: Payload, party_name: LocalText) -> TimelineEntry {
+    // Attached documents are listed separately.
+    let committed = record
+        .commits()
+        .iter()
+        .filter(|commit| !commit.name.starts_with(ATTACHMENT_PREFIX));
+    let committed = committed.map(|commit| (commit.name.clone(), commit.hash.to_string()));
     let committed: BTreeMap<String, String> = committed.collect();
     TimelineEntry {
         id: record.id().to_string(),
@@ -189,8 +201,8 @@ pub(crate) fn line(record: &Record, payload: Payload, party_name: LocalText) -> 
         sources: 1,
         corrected_by: None,
         suspected: false,
-        private: Private::new(),
-        // Another firm's internal note is not on its way to us.
+        private: PrivateValues::new(),
+        // Another company's internal note is never disclosed, so it is not listed as missing.
         private_closed: committed
             .keys()
             .filter(|name| *name != private::INTERNAL_NOTE)
@@ -200,32 +212,41 @@ pub(crate) fn line(record: &Record, payload: Payload, party_name: LocalText) -> 
     }
 }
 
-/// Whether somebody else may have had the key by then: what it signed stays valid and is marked, for people to look at.
-fn suspected(firm: &Firm, stored: &Stored) -> Result<bool, UserError> {
-    let state = keys::state(firm, stored.record.party())?;
-    Ok(state.is_some_and(|state| state.suspected(stored.record.key(), stored.height, stored.time)))
+/// Returns whether the signing key may have been compromised by then. Such records stay valid but are flagged for
+/// review.
+fn is_key_suspected(workspace: &Workspace, stored: &StoredRecord) -> Result<bool, UserError> {
+    let state = keys::party_state(workspace, stored.record.party())?;
+    Ok(state.is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)))
 }
 
-/// What stands in the outbox about a subject, as if it stood in the next block by its author's clock.
-pub(crate) fn ahead(firm: &Firm, outbox: &[Record], subject: &Subject) -> Result<Vec<Heard>, UserError> {
-    let height = firm.node.head().map_or(1, |head| head.height + 1);
+/// Returns a subject's outbox records as if they were in the next block, at their claimed time.
+pub(crate) fn pending_records(
+    workspace: &Workspace,
+    outbox: &[Record],
+    subject: &Subject,
+) -> Result<Vec<DecodedRecord>, UserError> {
+    let height = workspace.node.head().map_or(1, |head| head.height + 1);
     let waiting = outbox.iter().filter(|record| record.subjects().contains(subject));
-    let stored = (0..).zip(waiting).map(|(index, record)| Stored {
+    let stored = (0..).zip(waiting).map(|(index, record)| StoredRecord {
         height,
         index,
         time: record.claimed(),
         record: record.clone(),
     });
-    stored.map(hear).collect()
+    stored.map(decode).collect()
 }
 
-/// What stands in the outbox about a subject.
-pub(crate) fn waiting(firm: &Firm, outbox: &[Record], subject: &Subject) -> Result<Vec<TimelineEntry>, UserError> {
+/// Builds the timeline entries of a subject's outbox records.
+pub(crate) fn pending_entries(
+    workspace: &Workspace,
+    outbox: &[Record],
+    subject: &Subject,
+) -> Result<Vec<TimelineEntry>, UserError> {
     let mut entries = Vec::new();
     for record in outbox {
         if record.subjects().contains(subject) {
             let payload = Payload::parse(record.kind(), record.body_json())?;
-            entries.push(signed(firm, record, payload)?);
+            entries.push(unconfirmed_entry(workspace, record, payload)?);
         }
     }
     Ok(entries)

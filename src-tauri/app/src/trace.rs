@@ -1,27 +1,32 @@
-//! Where goods come from and where they went, as a graph over states and records.
+//! Builds the upstream and downstream trace graph of goods from states and records.
 
 use crate::App;
 use crate::call::{SharedInput, Trace, TraceEdge, TraceNode};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::names;
-use crate::session::small;
-use crate::timeline::{self, Heard};
+use crate::session::saturating_u32;
+use crate::timeline::{self, DecodedRecord};
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;
 use systems::shared::goods::{Quantity, Unit};
 
-/// Most nodes of a graph.
-const NODES: usize = 500;
+/// Maximum nodes in a graph.
+const MAX_NODES: usize = 500;
 
-/// Goods whose truth the subject rests on: its lot, product, input lots, all the way; without itself.
-pub(crate) fn origins(firm: &Firm, subject: &Subject) -> Result<Vec<Subject>, UserError> {
-    nearest_origins(firm, subject, NODES)
+/// Returns the goods that the subject derives from, transitively: its lot, product and input lots. Excludes the subject
+/// itself.
+pub(crate) fn origins(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>, UserError> {
+    nearest_origins(workspace, subject, MAX_NODES)
 }
 
-/// The nearest `most` of a subject's origins.
-pub(crate) fn nearest_origins(firm: &Firm, subject: &Subject, most: usize) -> Result<Vec<Subject>, UserError> {
+/// Returns at most `limit` origins of a subject, nearest first.
+pub(crate) fn nearest_origins(
+    workspace: &Workspace,
+    subject: &Subject,
+    limit: usize,
+) -> Result<Vec<Subject>, UserError> {
     let goods = |subject: &Subject| {
         ["lot:", "item:", "product:"]
             .iter()
@@ -31,9 +36,11 @@ pub(crate) fn nearest_origins(firm: &Firm, subject: &Subject, most: usize) -> Re
     let mut queue = VecDeque::from([subject.clone()]);
     let mut found = Vec::new();
     while let Some(next) = queue.pop_front() {
-        let Some(entry) = firm.node.entry(&next)? else { continue };
+        let Some(entry) = workspace.node.entry(&next)? else {
+            continue;
+        };
         for link in entry.state.links() {
-            if goods(&link) && found.len() < most && seen.insert(link.clone()) {
+            if goods(&link) && found.len() < limit && seen.insert(link.clone()) {
                 found.push(link.clone());
                 queue.push_back(link);
             }
@@ -58,9 +65,9 @@ const ONE_PIECE: Quantity = Quantity {
     unit: Unit::H87,
 };
 
-/// What a record moves.
-fn flows(heard: &Heard) -> Vec<Flow> {
-    let record = &heard.stored.record;
+/// Returns the flows that a record describes.
+fn flows(decoded: &DecodedRecord) -> Vec<Flow> {
+    let record = &decoded.stored.record;
     let flow = |from: &Subject, to: &Subject, quantity: &Quantity, lots| Flow {
         from: from.clone(),
         to: to.clone(),
@@ -68,7 +75,7 @@ fn flows(heard: &Heard) -> Vec<Flow> {
         lots,
         record: record.id(),
     };
-    match &heard.payload {
+    match &decoded.payload {
         Payload::Processed(step) => {
             let made = step.outputs.iter();
             let made = made.filter_map(|output| Subject::owned("lot", record.party(), &output.number).ok());
@@ -80,7 +87,7 @@ fn flows(heard: &Heard) -> Vec<Flow> {
             flows
         }
         Payload::SerialMade(made) => {
-            let pieces = record.subjects().iter().filter(|subject| is(subject, "item:"));
+            let pieces = record.subjects().iter().filter(|subject| has_prefix(subject, "item:"));
             pieces.map(|piece| flow(&made.lot, piece, &ONE_PIECE, 1)).collect()
         }
         Payload::Packed(packed) => {
@@ -93,43 +100,57 @@ fn flows(heard: &Heard) -> Vec<Flow> {
     }
 }
 
-fn is(subject: &Subject, prefix: &str) -> bool {
+fn has_prefix(subject: &Subject, prefix: &str) -> bool {
     subject.as_str().starts_with(prefix)
 }
 
-fn history_flows(firm: &Firm, subject: &Subject, keep: impl Fn(&Flow) -> bool) -> Result<Vec<Flow>, UserError> {
-    if !["lot:", "item:", "shipment:"].iter().any(|prefix| is(subject, prefix)) {
+fn history_flows(
+    workspace: &Workspace,
+    subject: &Subject,
+    predicate: impl Fn(&Flow) -> bool,
+) -> Result<Vec<Flow>, UserError> {
+    if !["lot:", "item:", "shipment:"]
+        .iter()
+        .any(|prefix| has_prefix(subject, prefix))
+    {
         return Ok(Vec::new());
     }
-    Ok(timeline::history(firm, subject)?
+    Ok(timeline::history(workspace, subject)?
         .iter()
         .flat_map(flows)
-        .filter(keep)
+        .filter(predicate)
         .collect())
 }
 
-/// Everything one step towards the raw material.
-fn incoming(firm: &Firm, subject: &Subject) -> Result<Vec<Flow>, UserError> {
-    history_flows(firm, subject, |flow| flow.to == *subject)
+/// Returns the flows one step upstream, towards the raw material.
+fn incoming(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserError> {
+    history_flows(workspace, subject, |flow| flow.to == *subject)
 }
 
-/// Everything one step towards the buyer. The pieces of a lot are too many to draw: they count towards the shipments they went into.
-fn outgoing(firm: &Firm, subject: &Subject) -> Result<Vec<Flow>, UserError> {
-    let all = history_flows(firm, subject, |flow| flow.from == *subject)?;
-    let (singled, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| is(&flow.to, "item:"));
-    let pieces: BTreeSet<Subject> = singled.into_iter().map(|flow| flow.to).collect();
+/// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
+/// counted towards their shipments.
+fn outgoing(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>, UserError> {
+    let all = history_flows(workspace, subject, |flow| flow.from == *subject)?;
+    let (to_items, mut flows): (Vec<Flow>, Vec<Flow>) = all.into_iter().partition(|flow| has_prefix(&flow.to, "item:"));
+    let pieces: BTreeSet<Subject> = to_items.into_iter().map(|flow| flow.to).collect();
     let mut shipments = BTreeSet::new();
     for piece in &pieces {
-        match firm.node.entry(piece)? {
-            // The state names only the latest shipment, which is the only one of a piece with two records.
+        match workspace.node.entry(piece)? {
+            // The state names only the latest shipment, which is the only one for an item with two records.
             Some(entry) if entry.count <= 2 => {
-                shipments.extend(entry.state.links().into_iter().filter(|link| is(link, "shipment:")));
+                shipments.extend(
+                    entry
+                        .state
+                        .links()
+                        .into_iter()
+                        .filter(|link| has_prefix(link, "shipment:")),
+                );
             }
-            _ => shipments.extend(outgoing(firm, piece)?.into_iter().map(|flow| flow.to)),
+            _ => shipments.extend(outgoing(workspace, piece)?.into_iter().map(|flow| flow.to)),
         }
     }
     for shipment in &shipments {
-        let packed = incoming(firm, shipment)?
+        let packed = incoming(workspace, shipment)?
             .into_iter()
             .filter(|flow| pieces.contains(&flow.from));
         flows.extend(packed.map(|flow| Flow {
@@ -140,18 +161,18 @@ fn outgoing(firm: &Firm, subject: &Subject) -> Result<Vec<Flow>, UserError> {
     Ok(flows)
 }
 
-/// The shipments that a lot or piece was packed into.
-pub(crate) fn shipments(firm: &Firm, goods: &Subject) -> Result<BTreeSet<Subject>, UserError> {
-    let targets = outgoing(firm, goods)?.into_iter().map(|flow| flow.to);
-    Ok(targets.filter(|target| is(target, "shipment:")).collect())
+/// Returns the shipments that a lot or item was packed into.
+pub(crate) fn shipments(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>, UserError> {
+    let targets = outgoing(workspace, goods)?.into_iter().map(|flow| flow.to);
+    Ok(targets.filter(|target| has_prefix(target, "shipment:")).collect())
 }
 
 struct Graph<'a> {
-    firm: &'a Firm,
+    workspace: &'a Workspace,
     steps: BTreeMap<Subject, i32>,
     /// The sum of all flows between two subjects.
     edges: BTreeMap<(Subject, Subject), Flow>,
-    cut: bool,
+    truncated: bool,
 }
 
 impl Graph<'_> {
@@ -163,26 +184,26 @@ impl Graph<'_> {
                 .quantity
                 .millionths_in(unit)
                 .saturating_add(flow.quantity.millionths_in(unit));
-            sum.quantity = Quantity::of_millionths(total, unit);
+            sum.quantity = Quantity::from_millionths(total, unit);
         } else {
             self.edges.insert(ends, flow);
         }
     }
 
-    /// Follows one direction to its end: -1 towards the raw material, 1 towards the buyer.
+    /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
     fn walk(&mut self, start: &Subject, direction: i32) -> Result<(), UserError> {
         let mut queue = VecDeque::from([(start.clone(), 0)]);
         let next = if direction < 0 { incoming } else { outgoing };
         while let Some((subject, step)) = queue.pop_front() {
-            for flow in next(self.firm, &subject)? {
-                let far = if direction < 0 { &flow.from } else { &flow.to };
-                if !self.steps.contains_key(far) {
-                    if self.steps.len() >= NODES {
-                        self.cut = true;
+            for flow in next(self.workspace, &subject)? {
+                let neighbour = if direction < 0 { &flow.from } else { &flow.to };
+                if !self.steps.contains_key(neighbour) {
+                    if self.steps.len() >= MAX_NODES {
+                        self.truncated = true;
                         continue;
                     }
-                    self.steps.insert(far.clone(), step + direction);
-                    queue.push_back((far.clone(), step + direction));
+                    self.steps.insert(neighbour.clone(), step + direction);
+                    queue.push_back((neighbour.clone(), step + direction));
                 }
                 self.add(flow);
             }
@@ -191,10 +212,10 @@ impl Graph<'_> {
     }
 }
 
-fn edge(flow: Flow) -> TraceEdge {
+fn trace_edge(flow: Flow) -> TraceEdge {
     let shared = (flow.lots > 1).then(|| SharedInput {
         quantity: flow.quantity.clone(),
-        lots: small(flow.lots as u64),
+        lots: saturating_u32(flow.lots as u64),
     });
     TraceEdge {
         from: flow.from.to_string(),
@@ -205,32 +226,32 @@ fn edge(flow: Flow) -> TraceEdge {
     }
 }
 
-/// The graph around a subject, both ways.
+/// Returns the graph around a subject in both directions.
 pub(crate) fn trace(app: &App, subject: &str) -> Result<Trace, UserError> {
-    let firm = app.firm()?;
-    let subject = names::subject(subject)?;
-    if firm.node.entry(&subject)?.is_none() {
+    let workspace = app.workspace()?;
+    let subject = names::parse_subject(subject)?;
+    if workspace.node.entry(&subject)?.is_none() {
         return Err(UserError::new("unknown-subject").at("subject").with("value", &subject));
     }
     let mut graph = Graph {
-        firm: &firm,
+        workspace: &workspace,
         steps: BTreeMap::from([(subject.clone(), 0)]),
         edges: BTreeMap::new(),
-        cut: false,
+        truncated: false,
     };
     graph.walk(&subject, -1)?;
     graph.walk(&subject, 1)?;
     let mut nodes = Vec::with_capacity(graph.steps.len());
     for (subject, step) in &graph.steps {
         nodes.push(TraceNode {
-            row: names::row(&firm, subject)?,
+            row: names::row(&workspace, subject)?,
             step: *step,
         });
     }
     nodes.sort_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
     Ok(Trace {
         nodes,
-        edges: graph.edges.into_values().map(edge).collect(),
-        cut: graph.cut,
+        edges: graph.edges.into_values().map(trace_edge).collect(),
+        cut: graph.truncated,
     })
 }

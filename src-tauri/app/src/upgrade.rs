@@ -1,56 +1,60 @@
-//! Moving a ledger to a later rule set: by itself for a firm alone, by each operator's approval in an alliance.
+//! Upgrades a ledger to a newer rule set: automatically when solo, by each operator's approval in an alliance.
 
 use crate::call::RuleSetStatus;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::session::small;
+use crate::firm::Workspace;
+use crate::session::saturating_u32;
 use crate::{alliance, storage};
 use systems::RuleSet;
 
-/// At the start of a firm's own ledger. If the backup fails the ledger works on under its set, and the network page offers the upgrade.
-pub(crate) fn on_start(firm: &Firm) {
-    if !firm.is_shared() {
-        let _tried_again_at_next_start = approve(firm);
+/// Upgrades a solo ledger at start-up. If the backup fails, the ledger keeps its rule set and the network page offers
+/// the upgrade.
+pub(crate) fn on_start(workspace: &Workspace) {
+    if !workspace.is_alliance() {
+        let _tried_again_at_next_start = approve(workspace);
     }
 }
 
-/// Approves the newest set, after a backup that the previous program can still restore.
-pub(crate) fn approve(firm: &Firm) -> Result<(), UserError> {
-    if firm.node.rule_status().approved == RuleSet::NEWEST {
+/// Approves the newest rule set, after writing a backup that the previous program version can restore.
+pub(crate) fn approve(workspace: &Workspace) -> Result<(), UserError> {
+    if workspace.node.rule_status().approved == RuleSet::NEWEST {
         return Ok(());
     }
-    if firm.is_locked() {
+    if workspace.is_locked() {
         return Err(UserError::new("locked"));
     }
-    if !runs_validator(firm)? {
+    if !runs_validator(workspace)? {
         return Err(UserError::new("upgrade.not-a-validator"));
     }
-    if !firm.is_sample() {
-        storage::write_backup(firm, &firm.path)?;
+    if !workspace.is_sample() {
+        storage::write_backup(workspace, &workspace.path)?;
     }
-    Ok(firm.node.approve_rules(RuleSet::NEWEST)?)
+    Ok(workspace.node.approve_rules(RuleSet::NEWEST)?)
 }
 
-fn runs_validator(firm: &Firm) -> Result<bool, UserError> {
-    if !firm.is_shared() {
+fn runs_validator(workspace: &Workspace) -> Result<bool, UserError> {
+    if !workspace.is_alliance() {
         return Ok(true);
     }
-    let validators = alliance::in_force(&firm.node)?;
-    let seat = alliance::seat_of(&firm.path)?;
-    Ok(seat.is_some_and(|seat| validators.get(&seat.vote).is_some()) && !firm.node.is_light()?)
+    let validators = alliance::current_validators(&workspace.node)?;
+    let descriptor = alliance::read_validator_file(&workspace.path)?;
+    Ok(
+        descriptor.is_some_and(|descriptor| validators.get(&descriptor.vote).is_some())
+            && !workspace.node.is_light()?,
+    )
 }
 
-/// For the network page.
-pub(crate) fn status(firm: &Firm) -> Result<RuleSetStatus, UserError> {
-    let status = firm.node.rule_status();
+/// Returns the rule set status for the network page.
+pub(crate) fn status(workspace: &Workspace) -> Result<RuleSetStatus, UserError> {
+    let status = workspace.node.rule_status();
     let approved = status.approved == RuleSet::NEWEST;
     let waiting = status.current < RuleSet::NEWEST;
-    let weight = firm.node.approving_weight(RuleSet::NEWEST)?;
+    let weight = workspace.node.approving_weight(RuleSet::NEWEST)?;
     Ok(RuleSetStatus {
         current: status.current.number(),
         newest: RuleSet::NEWEST.number(),
         approved,
-        can_approve: !approved && runs_validator(firm)?,
-        approving_weight: weight.filter(|_| waiting).map(small),
+        can_approve: !approved && runs_validator(workspace)?,
+        approving_weight: weight.filter(|_| waiting).map(saturating_u32),
     })
 }

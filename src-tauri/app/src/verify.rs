@@ -1,39 +1,39 @@
-//! Is this evidence true? And what can our own ledger prove about a code?
+//! Verifies evidence files, and scanned codes against the local ledger, and summarises what they prove.
 
 use crate::App;
 use crate::call::{Journey, TimelineEntry, Verdict};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::session::small;
-use crate::timeline::{self, Echoes};
+use crate::firm::Workspace;
+use crate::session::saturating_u32;
+use crate::timeline::{self, Backlinks};
 use crate::{names, private, scan, search, settings};
 use ledger::evidence::ShownRecord;
 use ledger::{Anchor, Evidence, Hash, Report, Subject, Time, Trust};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use systems::shared::goods::{LocalText, Who};
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::supply_chain::records::Hazard;
 use systems::supply_chain::view::RecallView;
 use systems::view::ContractView;
-use systems::{Entry, Payload, Told};
+use systems::{CommittedRecord, Entry, Payload};
 
-/// Checks a file against a demanded anchor, or against the networks trusted here.
+/// Verifies a file against the given anchor, or else against the locally trusted networks.
 pub(crate) fn verify(
     app: &App,
     file: &str,
     anchor: Option<&str>,
     not_before: Option<u32>,
 ) -> Result<Verdict, UserError> {
-    let bytes = settings::decode(file, "file")?;
+    let bytes = settings::decode_base64(file, "file")?;
     let trust = match anchor {
-        Some(anchor) => Trust::Expect(settings::parse_anchor(&settings::decode(anchor, "anchor")?)?),
-        None => pinned(app)?,
+        Some(anchor) => Trust::Expect(settings::parse_anchor(&settings::decode_base64(anchor, "anchor")?)?),
+        None => pinned_trust(app)?,
     };
     verdict(&bytes, &trust, not_before.map(u64::from))
 }
 
-fn pinned(app: &App) -> Result<Trust, UserError> {
+fn pinned_trust(app: &App) -> Result<Trust, UserError> {
     let anchors: Vec<Anchor> = settings::anchors(app)?.into_iter().map(|(anchor, _)| anchor).collect();
     Ok(if anchors.is_empty() {
         Trust::Nothing
@@ -42,16 +42,16 @@ fn pinned(app: &App) -> Result<Trust, UserError> {
     })
 }
 
-/// What our own ledger can prove about a code: evidence is made and checked as a stranger would.
+/// Verifies a code against the local ledger by exporting evidence and checking it as a third party would.
 pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
-    let firm = app.firm()?;
+    let workspace = app.workspace()?;
     let unknown = || UserError::new("unknown-code").at("code").with("value", code);
-    let mut resolved = search::resolve(&firm, code)?;
+    let mut resolved = search::resolve(&workspace, code)?;
     if resolved.known.is_empty() {
-        resolved.known.extend(by_number(&firm, code)?);
+        resolved.known.extend(find_by_number(&workspace, code)?);
     }
-    // The ledger itself knows the recalls of what the subject comes from, and their records where the file does not show them.
-    let mut recalls = scan::recalls(&firm, &resolved.known)?;
+    // The ledger also knows recalls of the subject's origins, and recall records that the file omits.
+    let mut recalls = scan::recalls(&workspace, &resolved.known)?;
     if let Some(goods) = &resolved.unknown {
         let code = if goods.r#type == "lot" {
             "unknown-lot"
@@ -61,8 +61,10 @@ pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
         let error = UserError::new(code).at("code").with("value", &goods.number);
         return Err(error.with("product", &goods.product).with("recalls", recalls.len()));
     }
-    let evidence = firm.node.evidence(resolved.exact().ok_or_else(unknown)?, Vec::new())?;
-    let mut verdict = verdict(&evidence, &Trust::Expect(firm.node.anchor()), None)?;
+    let evidence = workspace
+        .node
+        .evidence(resolved.exact().ok_or_else(unknown)?, Vec::new())?;
+    let mut verdict = verdict(&evidence, &Trust::Expect(workspace.node.anchor()), None)?;
     verdict
         .recalls
         .retain(|shown| recalls.iter().all(|known| known.record != shown.record));
@@ -71,10 +73,10 @@ pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
     Ok(verdict)
 }
 
-/// The one piece, lot or shipment that bears this number.
-fn by_number(firm: &Firm, code: &str) -> Result<Option<Subject>, UserError> {
+/// Returns the item, lot or shipment with this number, if there is exactly one.
+fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>, UserError> {
     let code = scan::without_symbology(code.trim());
-    let rows = firm.node.search(code, 20)?;
+    let rows = workspace.node.search(code, 20)?;
     let mut same = rows
         .iter()
         .filter(|row| row.r#type != "code" && (row.number == code || row.code.as_deref() == Some(code)));
@@ -82,7 +84,7 @@ fn by_number(firm: &Firm, code: &str) -> Result<Option<Subject>, UserError> {
     Ok(if same.next().is_none() { first } else { None })
 }
 
-/// The report, and what the file tells when it was not refused.
+/// Verifies the bytes and returns the report, with the file's contents unless it was refused.
 pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Result<Verdict, UserError> {
     let report = ledger::verify(bytes, trust, not_before);
     let mut verdict = Verdict {
@@ -91,18 +93,19 @@ pub(crate) fn verdict(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> R
         name: None,
         maker: None,
         journey: None,
-        named: named(&report, bytes),
+        named: refused_record(&report, bytes),
         timeline: Vec::new(),
         recalls: Vec::new(),
     };
-    if let Some(evidence) = held(&report, bytes) {
-        tell(&evidence, &mut verdict)?;
+    if let Some(evidence) = verified_evidence(&report, bytes) {
+        fill_verdict(&evidence, &mut verdict)?;
     }
     Ok(verdict)
 }
 
-/// The record that the reason of a refusal names: it is told which statement to ask about, not that anything in it is true.
-fn named(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
+/// Returns the kind and claimed time of the record named in a refusal reason. They identify the record to ask about and
+/// are not verified.
+fn refused_record(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
     let reason = report.checks().iter().find_map(|check| check.reason.as_deref())?;
     let evidence = Evidence::parse(bytes).ok()?;
     let shown = evidence
@@ -113,15 +116,15 @@ fn named(report: &Report, bytes: &[u8]) -> Option<(String, String)> {
     Some((kind, shown.record.claimed().to_string()))
 }
 
-/// What goes where, from whom to whom, if the file is about a shipment.
+/// Returns the goods, route, shipper and consignee, if the file is about a shipment.
 fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<Journey> {
     let shown = evidence.subjects.iter().find(|shown| shown.subject == evidence.about)?;
     let systems::State::Shipment(state) = systems::State::parse(shown.present.as_ref()?.1.bytes()).ok()? else {
         return None;
     };
-    let who = |who: &Who| match who {
-        Who::Party(party) => names.get(&party.to_string()).cloned(),
-        Who::Partner(partner) => name_of(evidence, partner),
+    let who = |who: &PartyRef| match who {
+        PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
+        PartyRef::Partner(partner) => name_of(evidence, partner),
     };
     let own = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(&evidence.about));
     let ends = own.filter_map(|(_, payload)| {
@@ -148,10 +151,10 @@ fn journey(evidence: &Evidence, names: &BTreeMap<String, LocalText>) -> Option<J
     })
 }
 
-/// What a file about a contract says of it, as of its newest block.
+/// Builds the view of the contract that a file is about, as of its newest block.
 pub(crate) fn contract(evidence: &Evidence) -> Option<ContractView> {
     let about = &evidence.about;
-    let lookup = |subject: &Subject| state(evidence, subject).map(Arc::new);
+    let lookup = |subject: &Subject| subject_state(evidence, subject).map(Arc::new);
     let shown = evidence.subjects.iter().find(|shown| shown.subject == *about)?;
     let (value, _) = shown.present.as_ref()?;
     let entry = Entry {
@@ -160,25 +163,25 @@ pub(crate) fn contract(evidence: &Evidence) -> Option<ContractView> {
         turn: value.turn,
         changed: value.changed,
     };
-    let heard = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(about));
-    let heard: Vec<(&ShownRecord, Payload)> = heard.collect();
-    let told = heard.iter().map(|(shown, payload)| {
-        Some(Told {
+    let decoded = payloads(evidence).filter(|(shown, _)| shown.record.subjects().contains(about));
+    let decoded: Vec<(&ShownRecord, Payload)> = decoded.collect();
+    let committed = decoded.iter().map(|(shown, payload)| {
+        Some(CommittedRecord {
             record: &shown.record,
             payload,
             height: shown.height,
-            time: witnessed(evidence, shown)?,
+            time: witnessed_time(evidence, shown)?,
         })
     });
-    let told: Vec<Told<'_>> = told.collect::<Option<_>>()?;
-    systems::view::contract(about, &entry, &told, evidence.head.time, &lookup)
+    let committed: Vec<CommittedRecord<'_>> = committed.collect::<Option<_>>()?;
+    systems::view::contract(about, &entry, &committed, evidence.head.time, &lookup)
 }
 
-/// What a file says, if it passed every check: whatever else it says is nobody's word.
-pub(crate) fn held(report: &Report, bytes: &[u8]) -> Option<Evidence> {
+/// Parses the evidence only if it passed every check; otherwise none of it can be trusted.
+pub(crate) fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidence> {
     let verdict = report.verdict();
-    let held = matches!(verdict, ledger::Verdict::Accepted | ledger::Verdict::Consistent);
-    held.then(|| Evidence::parse(bytes).ok()).flatten()
+    let passed = matches!(verdict, ledger::Verdict::Accepted | ledger::Verdict::Consistent);
+    passed.then(|| Evidence::parse(bytes).ok()).flatten()
 }
 
 /// The report as `sealroad verify --json` prints it.
@@ -186,8 +189,8 @@ pub(crate) fn report_json(report: &Report) -> Result<Value, UserError> {
     serde_json::to_value(report).map_err(|error| UserError::new("bad-reply").with("what", error))
 }
 
-/// Fills in what the file says; it has passed every check.
-fn tell(evidence: &Evidence, verdict: &mut Verdict) -> Result<(), UserError> {
+/// Fills the verdict with the contents of evidence that has passed every check.
+fn fill_verdict(evidence: &Evidence, verdict: &mut Verdict) -> Result<(), UserError> {
     let names = party_names(evidence);
     verdict.about = Some(evidence.about.to_string());
     verdict.name = name_of(evidence, &evidence.about);
@@ -196,28 +199,28 @@ fn tell(evidence: &Evidence, verdict: &mut Verdict) -> Result<(), UserError> {
         .owner()
         .and_then(|owner| names.get(&owner.to_string()).cloned());
     verdict.journey = journey(evidence, &names);
-    let heard: Vec<_> = payloads(evidence).collect();
-    let echoes = Echoes::of(heard.iter().map(|(shown, payload)| (&shown.record, payload)));
-    for (shown, payload) in heard {
-        if shown.record.subjects().contains(&evidence.about) || about_journey(evidence, shown) {
-            let mut line = line(evidence, (shown, payload), &names);
-            echoes.tell(&shown.record.id(), &mut line);
-            verdict.timeline.push(line);
+    let decoded: Vec<_> = payloads(evidence).collect();
+    let backlinks = Backlinks::from_records(decoded.iter().map(|(shown, payload)| (&shown.record, payload)));
+    for (shown, payload) in decoded {
+        if shown.record.subjects().contains(&evidence.about) || is_journey_record(evidence, shown) {
+            let mut entry = timeline_entry(evidence, (shown, payload), &names);
+            backlinks.annotate(&shown.record.id(), &mut entry);
+            verdict.timeline.push(entry);
         }
     }
     verdict.recalls = recalls(evidence).into_iter().map(|(recall, _)| recall).collect();
     Ok(())
 }
 
-/// The journey belongs to the story of a piece: records of the shipments the file shows.
-fn about_journey(evidence: &Evidence, shown: &ShownRecord) -> bool {
+/// Returns whether this is a logistics record in a file about a lot or item; such records belong in its timeline.
+fn is_journey_record(evidence: &Evidence, shown: &ShownRecord) -> bool {
     let goods = ["item:", "lot:"]
         .iter()
         .any(|kind| evidence.about.as_str().starts_with(kind));
     goods && shown.record.kind().system() == "logistics"
 }
 
-fn line(
+fn timeline_entry(
     evidence: &Evidence,
     (shown, payload): (&ShownRecord, Payload),
     names: &BTreeMap<String, LocalText>,
@@ -227,29 +230,29 @@ fn line(
         .cloned()
         .unwrap_or_default();
     let on_behalf = names::on_behalf(shown.record.party(), &payload);
-    let mut line = timeline::line(&shown.record, payload, name);
+    let mut entry = timeline::base_entry(&shown.record, payload, name);
     for who in on_behalf {
-        line.on_behalf = Some(names::id_of(&who));
-        line.on_behalf_name = match &who {
-            Who::Party(party) => names.get(&party.to_string()).cloned(),
-            Who::Partner(partner) => name_of(evidence, partner),
+        entry.on_behalf = Some(names::id_of(&who));
+        entry.on_behalf_name = match &who {
+            PartyRef::Party(party) => names.get(&party.to_string()).cloned(),
+            PartyRef::Partner(partner) => name_of(evidence, partner),
         };
     }
-    line.witnessed = witnessed(evidence, shown).map(|time| time.to_string());
-    line.height = Some(small(shown.height));
-    line.status = "confirmed".to_owned();
+    entry.witnessed = witnessed_time(evidence, shown).map(|time| time.to_string());
+    entry.height = Some(saturating_u32(shown.height));
+    entry.status = "confirmed".to_owned();
     let id = shown.record.id();
     let opened = evidence.openings.iter().filter(|opening| opening.record == id);
     let find = |id: &Hash| {
         let shown = evidence.records.iter().find(|shown| shown.record.id() == *id)?;
         Some(shown.record.clone())
     };
-    timeline::open(&mut line, private::said(opened, find));
-    line
+    timeline::reveal_private_fields(&mut entry, private::values_of(opened, find));
+    entry
 }
 
-/// The time of the block in which a record stands.
-fn witnessed(evidence: &Evidence, shown: &ShownRecord) -> Option<Time> {
+/// Returns the witnessed time of a record: the time of its block.
+fn witnessed_time(evidence: &Evidence, shown: &ShownRecord) -> Option<Time> {
     let blocks = evidence.blocks.iter().map(|block| &block.header);
     let mut headers = blocks.chain([&evidence.head]);
     let header = headers.find(|header| header.height == shown.height)?;
@@ -277,16 +280,16 @@ fn party_names(evidence: &Evidence) -> BTreeMap<String, LocalText> {
     names
 }
 
-/// A subject as the file shows it.
-fn state(evidence: &Evidence, subject: &Subject) -> Option<systems::State> {
+/// Returns a subject's state from the file.
+fn subject_state(evidence: &Evidence, subject: &Subject) -> Option<systems::State> {
     let shown = evidence.subjects.iter().find(|shown| shown.subject == *subject)?;
     let (_, state) = shown.present.as_ref()?;
     systems::State::parse(state.bytes()).ok()
 }
 
-/// The name of what the file is about: its own, or that of its product.
+/// Returns a subject's name, or that of its product.
 fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
-    let direct = state(evidence, subject)?;
+    let direct = subject_state(evidence, subject)?;
     let product = match &direct {
         systems::State::Product(product) => return Some(product.name.clone()),
         systems::State::Party(party) => return Some(party.name.clone()),
@@ -295,38 +298,38 @@ fn name_of(evidence: &Evidence, subject: &Subject) -> Option<LocalText> {
         systems::State::Serial(item) => item.links.iter().find(|link| link.as_str().starts_with("product:")),
         _ => None,
     }?;
-    match state(evidence, product)? {
+    match subject_state(evidence, product)? {
         systems::State::Product(product) => Some(product.name),
         _ => None,
     }
 }
 
-/// Recalls that stand on any goods of the file, which are those the subject rests on, each with these goods. States and bodies are read
-/// member by member: neither a form unknown here nor a record that is not shown hides a recall.
+/// Returns the open recalls on any goods in the file (the subject and its origins), each with the affected goods.
+/// States and bodies are read as untyped JSON, so that neither an unknown form nor an omitted record hides a recall.
 pub(crate) fn recalls(evidence: &Evidence) -> Vec<(RecallView, Vec<&str>)> {
     let mut found: BTreeMap<&str, (RecallView, Vec<&str>)> = BTreeMap::new();
     for shown in &evidence.subjects {
         let Some((_, state)) = &shown.present else { continue };
-        let standing = state.value().pointer("/standing/recalls").and_then(Value::as_array);
-        for open in standing.into_iter().flatten() {
+        let recalls = state.value().pointer("/standing/recalls").and_then(Value::as_array);
+        for open in recalls.into_iter().flatten() {
             let id = open.get("record").and_then(Value::as_str).unwrap_or_default();
             let (_, goods) = found
                 .entry(id)
-                .or_insert_with(|| (recall(evidence, id, open), Vec::new()));
+                .or_insert_with(|| (recall_view(evidence, id, open), Vec::new()));
             goods.push(shown.subject.as_str());
         }
     }
     found.into_values().collect()
 }
 
-/// A recall as the state of goods keeps it, with what its record says if the file shows that.
-fn recall(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
+/// Builds a recall from its entry in the goods' state, with the texts of its record if the file includes it.
+fn recall_view(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
     let record: Option<Hash> = id.parse().ok();
     let shown = evidence.records.iter().find(|shown| Some(shown.record.id()) == record);
     let body: Value = shown
         .and_then(|shown| serde_json::from_str(shown.record.body_json()).ok())
         .unwrap_or_default();
-    let said = |name: &str| {
+    let localised = |name: &str| {
         let text = |language: &str| Some(body.get(name)?.get(language)?.as_str()?.to_owned());
         LocalText {
             en: text("en"),
@@ -338,10 +341,10 @@ fn recall(evidence: &Evidence, id: &str, open: &Value) -> RecallView {
     RecallView {
         record: id.to_owned(),
         hazard: hazard.and_then(Result::ok).unwrap_or(Hazard::Other),
-        reason: said("reason"),
-        instruction: said("instruction"),
+        reason: localised("reason"),
+        instruction: localised("instruction"),
         since: shown
-            .and_then(|shown| witnessed(evidence, shown))
+            .and_then(|shown| witnessed_time(evidence, shown))
             .map(|time| time.to_string())
             .unwrap_or_default(),
     }

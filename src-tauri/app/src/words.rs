@@ -1,10 +1,10 @@
-//! Sentences by code in three languages, for the terminal and for reports that leave the app.
-//! The files are `assets/words/<theme>.<language>.json`: one object, code → sentence with `{name}` for values.
+//! Translates message codes into three languages, for the CLI and for exported reports. The catalogues are
+//! `assets/words/<theme>.<language>.json`: one object each, mapping a code to a message with `{name}` placeholders.
 
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
-/// A language we speak.
+/// A supported language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
 pub enum Language {
     /// English.
@@ -17,9 +17,9 @@ pub enum Language {
 }
 
 impl Language {
-    /// From a locale name such as `de_DE.UTF-8`, `zh_CN` or `zh-Hans`; English for every other.
+    /// Parses a locale name such as `de_DE.UTF-8`, `zh_CN` or `zh-Hans`; falls back to English.
     #[must_use]
-    pub fn of_locale(locale: &str) -> Self {
+    pub fn from_locale(locale: &str) -> Self {
         match locale.get(..2) {
             Some("zh") => Self::Zh,
             Some("de") => Self::De,
@@ -27,7 +27,7 @@ impl Language {
         }
     }
 
-    /// Its code in calls.
+    /// Returns the language tag used in calls.
     pub(crate) const fn tag(self) -> &'static str {
         match self {
             Self::En => "en",
@@ -36,30 +36,30 @@ impl Language {
         }
     }
 
-    /// From now on this is asked for in this process, whatever settings and environment say (`--lang`).
-    pub(crate) fn choose(self) {
-        // The first choice stays.
-        let _chosen = CHOSEN.set(self);
+    /// Overrides the settings and the environment for this process (`--lang`).
+    pub(crate) fn set_override(self) {
+        // The first override wins.
+        let _chosen = LANGUAGE_OVERRIDE.set(self);
     }
 
-    /// What [`choose`](Self::choose) was told.
-    pub(crate) fn chosen() -> Option<Self> {
-        CHOSEN.get().copied()
+    /// Returns the language passed to [`set_override`](Self::set_override).
+    pub(crate) fn current_override() -> Option<Self> {
+        LANGUAGE_OVERRIDE.get().copied()
     }
 
-    /// The language of the environment: the first of `LC_ALL`, `LC_MESSAGES`, `LANG` that is set.
+    /// Reads the language from the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set.
     #[must_use]
-    pub fn of_environment() -> Self {
+    pub fn from_environment() -> Self {
         let set = ["LC_ALL", "LC_MESSAGES", "LANG"]
             .into_iter()
             .find_map(|name| std::env::var(name).ok().filter(|value| !value.is_empty()));
-        set.map_or(Self::En, |locale| Self::of_locale(&locale))
+        set.map_or(Self::En, |locale| Self::from_locale(&locale))
     }
 }
 
-static CHOSEN: OnceLock<Language> = OnceLock::new();
+static LANGUAGE_OVERRIDE: OnceLock<Language> = OnceLock::new();
 
-type Book = BTreeMap<String, String>;
+type Catalog = BTreeMap<String, String>;
 
 macro_rules! theme {
     ($name:literal) => {
@@ -71,7 +71,7 @@ macro_rules! theme {
     };
 }
 
-/// The themes in the order en, zh, de.
+/// The catalogue files of each theme, in the order en, zh, de.
 const THEMES: [[&str; 3]; 7] = [
     theme!("rules"),
     theme!("errors"),
@@ -82,21 +82,21 @@ const THEMES: [[&str; 3]; 7] = [
     theme!("papers"),
 ];
 
-static BOOKS: LazyLock<[Book; 3]> = LazyLock::new(|| {
+static CATALOGS: LazyLock<[Catalog; 3]> = LazyLock::new(|| {
     [0, 1, 2].map(|language| {
-        let mut book = Book::new();
+        let mut messages = Catalog::new();
         for theme in THEMES {
-            // A file that is not an object of texts fails the test below; here it only leaves its sentences out.
-            book.extend(serde_json::from_str::<Book>(theme[language]).unwrap_or_default());
+            // A malformed file fails the test below; here its messages are only omitted.
+            messages.extend(serde_json::from_str::<Catalog>(theme[language]).unwrap_or_default());
         }
-        book
+        messages
     })
 });
 
-/// The words of one language: code → sentence.
+/// Returns a language's messages by code.
 #[must_use]
-pub fn book(language: Language) -> &'static BTreeMap<String, String> {
-    let [en, zh, de] = &*BOOKS;
+pub fn catalog(language: Language) -> &'static BTreeMap<String, String> {
+    let [en, zh, de] = &*CATALOGS;
     match language {
         Language::En => en,
         Language::Zh => zh,
@@ -104,10 +104,10 @@ pub fn book(language: Language) -> &'static BTreeMap<String, String> {
     }
 }
 
-/// The sentence for `code` with its values put in; a code without a sentence is shown as it is, with its values.
+/// Formats the message for `code` with its values. An unknown code is shown as it is, followed by its values.
 #[must_use]
-pub fn sentence(language: Language, code: &str, values: &BTreeMap<String, String>) -> String {
-    let Some(sentence) = book(language).get(code) else {
+pub fn format_message(language: Language, code: &str, values: &BTreeMap<String, String>) -> String {
+    let Some(template) = catalog(language).get(code) else {
         let values: Vec<String> = values.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         return if values.is_empty() {
             code.to_owned()
@@ -115,30 +115,33 @@ pub fn sentence(language: Language, code: &str, values: &BTreeMap<String, String
             format!("{code} ({})", values.join(", "))
         };
     };
-    values.iter().fold(sentence.clone(), |text, (name, value)| {
-        // Why the ledger stands still is a code with words of its own.
-        let words = value.starts_with("halt.").then(|| book(language).get(value)).flatten();
-        text.replace(&format!("{{{name}}}"), words.unwrap_or(value))
+    values.iter().fold(template.clone(), |text, (name, value)| {
+        // A halt reason is itself a message code.
+        let translated = value
+            .starts_with("halt.")
+            .then(|| catalog(language).get(value))
+            .flatten();
+        text.replace(&format!("{{{name}}}"), translated.unwrap_or(value))
     })
 }
 
-/// The sentence for `code` with a few values.
+/// Like [`format_message`], with the values given as pairs.
 #[must_use]
-pub fn say(language: Language, code: &str, values: &[(&str, &str)]) -> String {
+pub fn translate(language: Language, code: &str, values: &[(&str, &str)]) -> String {
     let values = values
         .iter()
         .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
         .collect();
-    sentence(language, code, &values)
+    format_message(language, code, &values)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Names in braces, sorted.
-    fn placeholders(sentence: &str) -> Vec<String> {
-        let mut names: Vec<String> = sentence
+    /// Returns the placeholder names, sorted.
+    fn placeholders(template: &str) -> Vec<String> {
+        let mut names: Vec<String> = template
             .split('{')
             .skip(1)
             .filter_map(|rest| rest.split_once('}').map(|(name, _)| name.to_owned()))
@@ -149,28 +152,28 @@ mod tests {
     }
 
     #[test]
-    fn every_file_is_an_object_of_texts() {
+    fn every_catalog_file_is_a_string_map() {
         for theme in THEMES {
             for text in theme {
-                serde_json::from_str::<Book>(text).unwrap();
+                serde_json::from_str::<Catalog>(text).unwrap();
             }
         }
     }
 
     #[test]
-    fn every_sentence_stands_in_every_language_with_the_same_values() {
-        let english = book(Language::En);
+    fn all_languages_have_same_codes_and_placeholders() {
+        let english = catalog(Language::En);
         for language in [Language::En, Language::Zh, Language::De] {
-            let other = book(language);
+            let other = catalog(language);
             let missing: Vec<_> = english.keys().filter(|code| !other.contains_key(*code)).collect();
-            let over: Vec<_> = other.keys().filter(|code| !english.contains_key(*code)).collect();
+            let extra: Vec<_> = other.keys().filter(|code| !english.contains_key(*code)).collect();
             assert!(
-                missing.is_empty() && over.is_empty(),
-                "{language:?}: missing {missing:?}, over {over:?}"
+                missing.is_empty() && extra.is_empty(),
+                "{language:?}: missing {missing:?}, over {extra:?}"
             );
-            for (code, sentence) in english {
+            for (code, template) in english {
                 assert_eq!(
-                    placeholders(sentence),
+                    placeholders(template),
                     placeholders(&other[code]),
                     "{language:?} {code}"
                 );
@@ -178,8 +181,8 @@ mod tests {
         }
     }
 
-    /// Every text that stands between quotation marks in our sources.
-    fn quoted() -> std::collections::BTreeSet<String> {
+    /// Collects the message codes that appear as string literals in this crate's sources.
+    fn codes_in_sources() -> std::collections::BTreeSet<String> {
         let mut folders = vec![std::path::PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("src")];
         let mut texts = std::collections::BTreeSet::new();
         while let Some(folder) = folders.pop() {
@@ -210,8 +213,8 @@ mod tests {
     }
 
     #[test]
-    fn every_code_has_words() {
-        let book = book(Language::En);
+    fn every_code_has_a_message() {
+        let messages = catalog(Language::En);
         let rules = systems::rules().map(|rule| rule.code.to_owned());
         let kinds = systems::KINDS.iter().map(|kind| {
             format!(
@@ -219,18 +222,18 @@ mod tests {
                 kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit())
             )
         });
-        let codes = rules.chain(kinds).chain(quoted());
+        let codes = rules.chain(kinds).chain(codes_in_sources());
         let missing: Vec<String> = codes
-            .filter(|code| !book.contains_key(code) && !code.ends_with('.'))
+            .filter(|code| !messages.contains_key(code) && !code.ends_with('.'))
             .collect();
         assert!(missing.is_empty(), "{missing:?}");
     }
 
     #[test]
-    fn a_locale_chooses_the_language() {
-        assert_eq!(Language::of_locale("zh_CN.UTF-8"), Language::Zh);
-        assert_eq!(Language::of_locale("de"), Language::De);
-        assert_eq!(Language::of_locale("C"), Language::En);
-        assert_eq!(Language::of_locale("日本"), Language::En);
+    fn locale_selects_language() {
+        assert_eq!(Language::from_locale("zh_CN.UTF-8"), Language::Zh);
+        assert_eq!(Language::from_locale("de"), Language::De);
+        assert_eq!(Language::from_locale("C"), Language::En);
+        assert_eq!(Language::from_locale("日本"), Language::En);
     }
 }

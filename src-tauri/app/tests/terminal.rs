@@ -1,4 +1,4 @@
-//! The terminal as scripts see it: forms, exit codes, the running instance.
+//! Tests the CLI as scripts use it: output formats, exit codes and the running instance.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests")]
 
@@ -27,7 +27,7 @@ impl Folder {
         Self(path)
     }
 
-    fn at(&self, name: &str) -> String {
+    fn path_of(&self, name: &str) -> String {
         self.0.join(name).display().to_string()
     }
 }
@@ -62,9 +62,9 @@ fn keys(value: &Value) -> Vec<&str> {
 }
 
 #[test]
-fn demo_makes_evidence_that_verify_judges_with_the_right_exit_codes() {
+fn verify_exits_with_right_codes_on_demo_evidence() {
     let folder = Folder::new();
-    let (out, data) = (folder.at("out"), folder.at("data"));
+    let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
     assert!(String::from_utf8_lossy(&demo.stdout).contains("Rheinbett Trading Ltd.: reports the delivery of JL-0117"));
@@ -99,7 +99,9 @@ fn demo_makes_evidence_that_verify_judges_with_the_right_exit_codes() {
         (Some(1), &Value::from("freshness"))
     );
     assert_eq!(
-        sealroad(&["verify", &folder.at("nothing"), "--json"]).status.code(),
+        sealroad(&["verify", &folder.path_of("nothing"), "--json"])
+            .status
+            .code(),
         Some(2)
     );
     let fsck = sealroad(&["fsck", "--data", &data, "--json"]);
@@ -110,10 +112,10 @@ fn demo_makes_evidence_that_verify_judges_with_the_right_exit_codes() {
 }
 
 #[test]
-fn who_checks_recalled_goods_reads_the_recall_first() {
+fn verify_prints_recall_first() {
     let folder = Folder::new();
-    let (data, file) = (folder.at("data"), folder.at("lot.json"));
-    let demo = sealroad(&["demo", "--out", &folder.at("out"), "--data", &data]);
+    let (data, file) = (folder.path_of("data"), folder.path_of("lot.json"));
+    let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
     let views = rusqlite::Connection::open(Path::new(&data).join("sample/views.db")).unwrap();
     let lot: String = views
@@ -123,33 +125,33 @@ fn who_checks_recalled_goods_reads_the_recall_first() {
         .unwrap();
     let export = sealroad(&["export", "--subject", &lot, "--data", &data, "--out", &file]);
     assert!(export.status.success(), "{export:?}");
-    for (language, words) in [
+    for (language, expected) in [
         ("en", ["RECALLED", "Serious risk", "Buttons come off", "Stop selling"]),
         ("zh", ["已召回", "严重风险", "纽扣易脱落", "立即停止销售"]),
     ] {
-        let told = sealroad(&["verify", &file, "--lang", language]);
-        let told = String::from_utf8(told.stdout).unwrap();
-        let mut lines = told.lines().map(str::trim_start);
-        for word in words {
+        let output = sealroad(&["verify", &file, "--lang", language]);
+        let output = String::from_utf8(output.stdout).unwrap();
+        let mut lines = output.lines().map(str::trim_start);
+        for word in expected {
             let line = lines.next().unwrap_or_default();
-            assert!(line.starts_with(word), "{word}: {told}");
+            assert!(line.starts_with(word), "{word}: {output}");
         }
     }
 }
 
 #[test]
-fn two_demos_are_two_networks() {
+fn each_demo_has_its_own_network() {
     let folder = Folder::new();
     for name in ["one", "two"] {
-        assert!(sealroad(&["demo", "--out", &folder.at(name)]).status.success());
+        assert!(sealroad(&["demo", "--out", &folder.path_of(name)]).status.success());
     }
-    let anchor = |name: &str| std::fs::read(Path::new(&folder.at(name)).join("anchor.json")).unwrap();
+    let anchor = |name: &str| std::fs::read(Path::new(&folder.path_of(name)).join("anchor.json")).unwrap();
     assert_ne!(anchor("one"), anchor("two"));
     let foreign = sealroad(&[
         "verify",
-        &folder.at("one/evidence.json"),
+        &folder.path_of("one/evidence.json"),
         "--anchor",
-        &folder.at("two/anchor.json"),
+        &folder.path_of("two/anchor.json"),
         "--json",
     ]);
     assert_eq!(
@@ -159,9 +161,9 @@ fn two_demos_are_two_networks() {
 }
 
 #[test]
-fn import_into_a_folder_that_does_not_exist_reports_in_its_fixed_form() {
+fn import_into_new_folder_prints_stable_report() {
     let folder = Folder::new();
-    let (data, file) = (folder.at("data"), folder.at("products.csv"));
+    let (data, file) = (folder.path_of("data"), folder.path_of("products.csv"));
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n002,Case,boxes\n").unwrap();
     let dry = sealroad(&[
         "import",
@@ -174,7 +176,7 @@ fn import_into_a_folder_that_does_not_exist_reports_in_its_fixed_form() {
         "--json",
     ]);
     assert_eq!(dry.status.code(), Some(1));
-    assert!(!Path::new(&data).exists(), "a rehearsal founds nothing");
+    assert!(!Path::new(&data).exists(), "a dry run creates no ledger");
     let done = sealroad(&["import", &file, "--as", "products", "--data", &data, "--json"]);
     let report = json(&done);
     assert_eq!(
@@ -207,10 +209,14 @@ fn import_into_a_folder_that_does_not_exist_reports_in_its_fixed_form() {
 }
 
 #[test]
-fn a_backup_is_restored_into_another_folder() {
+fn restores_backup_into_another_folder() {
     let folder = Folder::new();
-    let (data, out, other) = (folder.at("data"), folder.at("backup"), folder.at("other"));
-    let file = folder.at("products.csv");
+    let (data, out, other) = (
+        folder.path_of("data"),
+        folder.path_of("backup"),
+        folder.path_of("other"),
+    );
+    let file = folder.path_of("products.csv");
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n").unwrap();
     assert!(
         sealroad(&["import", &file, "--as", "products", "--data", &data])
@@ -233,14 +239,14 @@ fn a_backup_is_restored_into_another_folder() {
     assert_ne!(sealroad(&["restore", &out, "--data", &other]).status.code(), Some(0));
 }
 
-/// A served folder that is told to end at the end.
-struct Served {
+/// A `sealroad serve` process, killed on drop.
+struct Server {
     child: Child,
     address: String,
     token: String,
 }
 
-impl Served {
+impl Server {
     fn start(data: &str) -> Self {
         let mut child = command(&["serve", "--data", data])
             .stdout(Stdio::piped())
@@ -250,17 +256,17 @@ impl Served {
         BufReader::new(child.stdout.take().unwrap())
             .read_line(&mut line)
             .unwrap();
-        let said: Value = serde_json::from_str(&line).unwrap();
-        assert_eq!(keys(&said), ["token", "url"]);
-        let address = said["url"].as_str().unwrap().trim_start_matches("http://").to_owned();
+        let ready: Value = serde_json::from_str(&line).unwrap();
+        assert_eq!(keys(&ready), ["token", "url"]);
+        let address = ready["url"].as_str().unwrap().trim_start_matches("http://").to_owned();
         Self {
             child,
             address,
-            token: said["token"].as_str().unwrap().to_owned(),
+            token: ready["token"].as_str().unwrap().to_owned(),
         }
     }
 
-    /// A page, head and all; its body need not be text.
+    /// Returns the whole response, headers included; the body may be binary.
     fn get(&self, path: &str) -> String {
         let mut stream = TcpStream::connect(&self.address).unwrap();
         let head = format!(
@@ -268,9 +274,9 @@ impl Served {
             self.address
         );
         stream.write_all(head.as_bytes()).unwrap();
-        let mut answer = Vec::new();
-        stream.read_to_end(&mut answer).unwrap();
-        String::from_utf8_lossy(&answer).into_owned()
+        let mut response = Vec::new();
+        stream.read_to_end(&mut response).unwrap();
+        String::from_utf8_lossy(&response).into_owned()
     }
 
     fn post(&self, host: &str, token: &str, body: &str) -> String {
@@ -280,13 +286,13 @@ impl Served {
             body.len()
         );
         stream.write_all(head.as_bytes()).unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).unwrap();
-        answer
+        let mut response = String::new();
+        stream.read_to_string(&mut response).unwrap();
+        response
     }
 }
 
-impl Drop for Served {
+impl Drop for Server {
     fn drop(&mut self) {
         self.child.kill().unwrap_or_default();
         self.child.wait().unwrap();
@@ -294,89 +300,89 @@ impl Drop for Served {
 }
 
 #[test]
-fn serve_answers_only_with_its_token_and_under_its_own_name() {
+fn serve_requires_its_token_and_host() {
     let folder = Folder::new();
-    let data = folder.at("data");
-    let served = Served::start(&data);
+    let data = folder.path_of("data");
+    let server = Server::start(&data);
     let session = r#"{"call":"session"}"#;
     assert!(
-        served
-            .post(&served.address, &served.token, session)
+        server
+            .post(&server.address, &server.token, session)
             .contains("first-run")
     );
     assert!(
-        served
-            .post(&served.address, "0000", session)
+        server
+            .post(&server.address, "0000", session)
             .starts_with("HTTP/1.1 401")
     );
     assert!(
-        served
-            .post("evil.example", &served.token, session)
+        server
+            .post("evil.example", &server.token, session)
             .starts_with("HTTP/1.1 403")
     );
     assert!(
-        served
-            .post(&served.address, &served.token, r#"{"call":"x"}"#)
+        server
+            .post(&server.address, &server.token, r#"{"call":"x"}"#)
             .starts_with("HTTP/1.1 422")
     );
     assert!(
-        served
-            .post(&served.address, &served.token, r#"{"call":"load-sample"}"#)
+        server
+            .post(&server.address, &server.token, r#"{"call":"load-sample"}"#)
             .contains("\"ready\"")
     );
-    // The terminal finds the running instance and asks it.
+    // The CLI finds the running instance and calls it.
     let id = sealroad(&["network", "id", "--data", &data]);
     assert_eq!(String::from_utf8_lossy(&id.stdout).trim().len(), 64, "{id:?}");
-    // A second one cannot have the folder.
+    // A second server cannot open the same folder.
     let second = sealroad(&["serve", "--data", &data]);
     assert_eq!(second.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&second.stderr).contains("in use"));
 }
 
 #[test]
-fn serve_takes_nothing_from_strangers() {
+fn serve_rejects_bad_requests_before_reading_body() {
     let folder = Folder::new();
-    let served = Served::start(&folder.at("data"));
-    let own = format!("host: {}\r\n", served.address);
-    let asked = |lines: &str| {
-        let mut stream = TcpStream::connect(&served.address).unwrap();
+    let server = Server::start(&folder.path_of("data"));
+    let own = format!("host: {}\r\n", server.address);
+    let status_line = |lines: &str| {
+        let mut stream = TcpStream::connect(&server.address).unwrap();
         write!(stream, "POST /call HTTP/1.1\r\n{lines}\r\n").unwrap();
         let mut line = String::new();
         BufReader::new(stream).read_line(&mut line).unwrap();
         line
     };
-    // The answer comes though the body never does.
+    // The response arrives although the body is never sent.
     let large = "content-length: 90000000\r\n";
-    assert!(asked(&format!("{own}{large}")).contains(" 401 "));
-    let token = format!("x-sealroad-token: {}\r\n", served.token);
+    assert!(status_line(&format!("{own}{large}")).contains(" 401 "));
+    let token = format!("x-sealroad-token: {}\r\n", server.token);
     for lines in [
         format!("{own}{token}origin: http://evil.example\r\n{large}"),
         format!("{own}host: evil.example\r\n{token}{large}"),
         format!("{token}{large}"),
     ] {
-        assert!(asked(&lines).contains(" 403 "), "{lines}");
+        assert!(status_line(&lines).contains(" 403 "), "{lines}");
     }
     let too_large = format!(
         "{own}{token}origin: http://{}\r\ncontent-length: 900000000\r\n",
-        served.address
+        server.address
     );
-    assert!(asked(&too_large).contains(" 413 "));
+    assert!(status_line(&too_large).contains(" 413 "));
 }
 
 #[test]
-fn a_founding_that_was_interrupted_is_taken_up_again() {
-    for left in ["0123456789abcdef0123456789abcdef", ""] {
+fn interrupted_ledger_creation_resumes() {
+    for leftover in ["0123456789abcdef0123456789abcdef", ""] {
         let folder = Folder::new();
         std::fs::create_dir_all(folder.0.join("data")).unwrap();
-        std::fs::write(folder.0.join("data/terminal-passphrase"), left).unwrap();
+        std::fs::write(folder.0.join("data/terminal-passphrase"), leftover).unwrap();
         std::fs::write(folder.0.join("p.csv"), "number,name,unit\nP-1,Cup,pcs\n").unwrap();
         let done = sealroad(&[
             "import",
-            &folder.at("p.csv"),
+            &folder.path_of("p.csv"),
             "--as",
             "products",
             "--data",
-            &folder.at("data"),
+            &folder.path_of("data"),
             "--json",
         ]);
         assert_eq!(
@@ -384,15 +390,15 @@ fn a_founding_that_was_interrupted_is_taken_up_again() {
             (Some(0), &Value::from(1)),
             "{done:?}"
         );
-        let kept = std::fs::read_to_string(folder.0.join("data/terminal-passphrase")).unwrap();
-        assert!(kept == left || left.is_empty(), "{left} became {kept}");
+        let stored = std::fs::read_to_string(folder.0.join("data/terminal-passphrase")).unwrap();
+        assert!(stored == leftover || leftover.is_empty(), "{leftover} became {stored}");
     }
 }
 
 #[test]
-fn what_never_ends_is_no_evidence_and_a_write_that_fails_leaves_the_old_file() {
+fn rejects_endless_input_and_failed_write_keeps_old_file() {
     let folder = Folder::new();
-    let (out, data) = (folder.at("out"), folder.at("data"));
+    let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     assert!(sealroad(&["demo", "--out", &out, "--data", &data]).status.success());
     let endless = sealroad(&["verify", "/dev/zero", "--json"]);
     assert_eq!(
@@ -401,7 +407,7 @@ fn what_never_ends_is_no_evidence_and_a_write_that_fails_leaves_the_old_file() {
     );
     let anchor = format!("{out}/anchor.json");
     let old = std::fs::read(&anchor).unwrap();
-    // Where the new file would be made stands a folder.
+    // A folder occupies the path of the temporary file.
     std::fs::create_dir(format!("{anchor}.part")).unwrap();
     let failed = sealroad(&["export", "--anchor", "--out", &anchor, "--data", &data]);
     assert_eq!(failed.status.code(), Some(2), "{failed:?}");
@@ -409,13 +415,13 @@ fn what_never_ends_is_no_evidence_and_a_write_that_fails_leaves_the_old_file() {
 }
 
 #[test]
-fn every_answer_of_serve_says_what_a_browser_may_do_with_it() {
+fn serve_sends_security_headers_on_every_response() {
     let folder = Folder::new();
-    let served = Served::start(&folder.at("data"));
-    let session = served.post(&served.address, &served.token, r#"{"call":"session"}"#);
-    let stranger = served.get("/verify.html");
-    for answer in [&session, &served.get("/"), &served.get("/nothing.js"), &stranger] {
-        let head = answer.split("\r\n\r\n").next().unwrap();
+    let server = Server::start(&folder.path_of("data"));
+    let session = server.post(&server.address, &server.token, r#"{"call":"session"}"#);
+    let verify_page = server.get("/verify.html");
+    for response in [&session, &server.get("/"), &server.get("/nothing.js"), &verify_page] {
+        let head = response.split("\r\n\r\n").next().unwrap();
         for line in [
             "x-content-type-options: nosniff",
             "referrer-policy: no-referrer",
@@ -427,10 +433,10 @@ fn every_answer_of_serve_says_what_a_browser_may_do_with_it() {
             assert!(head.contains(line), "{line}: {head}");
         }
         assert!(head.contains("frame-ancestors 'none'"), "{head}");
-        // The stranger's page brings its own, which a second one would forbid to run.
-        assert_eq!(head.contains("default-src 'self'"), answer != &stranger, "{head}");
+        // The public verification page has its own content security policy; a second one would block its scripts.
+        assert_eq!(head.contains("default-src 'self'"), response != &verify_page, "{head}");
     }
-    let icon = served.get("/favicon.ico");
+    let icon = server.get("/favicon.ico");
     assert!(
         icon.starts_with("HTTP/1.1 200") && icon.contains("image/x-icon"),
         "{}",
@@ -440,22 +446,22 @@ fn every_answer_of_serve_says_what_a_browser_may_do_with_it() {
 
 #[cfg(unix)]
 #[test]
-fn serve_ends_cleanly_when_told_to() {
+fn serve_exits_cleanly_on_sigterm() {
     let folder = Folder::new();
-    let mut served = Served::start(&folder.at("data"));
-    let told = Command::new("kill")
-        .args(["-TERM", &served.child.id().to_string()])
+    let mut server = Server::start(&folder.path_of("data"));
+    let signalled = Command::new("kill")
+        .args(["-TERM", &server.child.id().to_string()])
         .status()
         .unwrap();
-    assert!(told.success());
-    assert_eq!(served.child.wait().unwrap().code(), Some(0));
+    assert!(signalled.success());
+    assert_eq!(server.child.wait().unwrap().code(), Some(0));
 }
 
 #[test]
 #[cfg(target_os = "linux")]
-fn a_reader_that_stops_is_no_error_and_an_answer_that_is_lost_is_one() {
+fn broken_pipe_succeeds_but_failed_output_is_an_error() {
     let folder = Folder::new();
-    let out = folder.at("out");
+    let out = folder.path_of("out");
     assert!(sealroad(&["demo", "--out", &out]).status.success());
     let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));
     let verify = || command(&["verify", &evidence, "--anchor", &anchor]);
@@ -470,10 +476,10 @@ fn a_reader_that_stops_is_no_error_and_an_answer_that_is_lost_is_one() {
     // A device that is always full.
     let full = std::fs::File::options().write(true).open("/dev/full").unwrap();
     let lost = verify().stdout(full).stderr(Stdio::piped()).output().unwrap();
-    let words = String::from_utf8_lossy(&lost.stderr).into_owned();
-    assert_eq!(lost.status.code(), Some(2), "{words}");
+    let stderr = String::from_utf8_lossy(&lost.stderr).into_owned();
+    assert_eq!(lost.status.code(), Some(2), "{stderr}");
     assert!(
-        words.contains("could not be written") && !words.contains("panicked"),
-        "{words}"
+        stderr.contains("could not be written") && !stderr.contains("panicked"),
+        "{stderr}"
     );
 }

@@ -1,8 +1,12 @@
-//! What the engine asks for while it thinks: signatures, verdicts, and what it wants done.
+//! Handles the effects of Malachite's core: signs and verifies in place, and collects the rest as [`Effect`]s for the
+//! caller.
 
-use crate::context::{Patience, Proposal, Tendermint, Vote};
+use crate::context::{Proposal, Tendermint, Timeouts, Vote};
 use crate::engine::{Effect, Headers, Timer};
-use crate::message::{Logged, Message, Step, block_out, kind_out, polka_out, proposal_out, round_out, vote_out};
+use crate::message::{
+    Message, Step, WalEntry, block_from_engine, kind_from_engine, polka_from_engine, proposal_from_engine,
+    round_from_engine, vote_from_engine,
+};
 use ledger::commit::CommitSignature;
 use ledger::vote::{DoubleVote, SignedProposal, SignedVote, VoteKind, proposal_bytes, vote_bytes};
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey, ValidatorSet, verify_zip215};
@@ -17,23 +21,23 @@ use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::sync::Arc;
 
-/// Knows the key, the network and the set; collects what is to be done.
-pub(crate) struct Answers {
+/// Holds the signing key, network id and validator set, and collects outgoing effects.
+pub(crate) struct EffectInterpreter {
     network: Hash,
     key: Arc<SecretKey>,
     validators: ValidatorSet,
     height: u64,
     headers: Headers,
     effects: Vec<Effect>,
-    /// A log is being replayed: nothing is built.
+    /// Set while the write-ahead log is replayed; no block is built then.
     pub(crate) replaying: bool,
-    /// The block that was asked for meanwhile: height and round.
-    pub(crate) wanted: Option<(u64, u32)>,
+    /// Height and round of a block requested during replay.
+    pub(crate) deferred_build: Option<(u64, u32)>,
     /// Rounds in which we have proposed at this height.
-    pub(crate) proposed: BTreeSet<u32>,
+    pub(crate) proposed_rounds: BTreeSet<u32>,
 }
 
-impl Answers {
+impl EffectInterpreter {
     pub(crate) fn new(network: Hash, key: Arc<SecretKey>, validators: ValidatorSet) -> Self {
         Self {
             network,
@@ -43,24 +47,24 @@ impl Answers {
             headers: Headers::new(),
             effects: Vec::new(),
             replaying: false,
-            wanted: None,
-            proposed: BTreeSet::new(),
+            deferred_build: None,
+            proposed_rounds: BTreeSet::new(),
         }
     }
 
-    pub(crate) fn begin(&mut self, validators: ValidatorSet) {
+    pub(crate) fn start_height(&mut self, validators: ValidatorSet) {
         self.validators = validators;
         self.headers.clear();
         self.effects.clear();
-        self.wanted = None;
-        self.proposed.clear();
+        self.deferred_build = None;
+        self.proposed_rounds.clear();
     }
 
     pub(crate) const fn validators(&self) -> &ValidatorSet {
         &self.validators
     }
 
-    pub(crate) fn remember(&mut self, header: &Header) {
+    pub(crate) fn store_header(&mut self, header: &Header) {
         self.headers.entry(header.id()).or_insert_with(|| header.clone());
     }
 
@@ -68,70 +72,79 @@ impl Answers {
         std::mem::take(&mut self.effects)
     }
 
-    pub(crate) fn is_signed(&self, proposal: &SignedProposal) -> bool {
+    pub(crate) fn verify_proposal(&self, proposal: &SignedProposal) -> bool {
         proposal.verify(&self.network)
     }
 
-    pub(crate) fn is_vote(&self, vote: &SignedVote) -> bool {
+    pub(crate) fn verify_vote(&self, vote: &SignedVote) -> bool {
         vote.verify(&self.network)
     }
 
-    /// Answers one question. What cannot be verified is `false`, never an error: an error would leave the engine between two
-    /// states.
-    pub(crate) fn answer(
+    /// Handles one effect. A failed verification yields `false`, never an error, which would leave the engine between
+    /// two states.
+    pub(crate) fn handle(
         &mut self,
-        asked: Asked<Tendermint>,
-        patience: &Patience,
+        effect: Asked<Tendermint>,
+        timeouts: &Timeouts,
     ) -> Result<Resume<Tendermint>, Infallible> {
-        Ok(match asked {
+        Ok(match effect {
             Asked::SignVote(vote, r) => r.resume_with(self.sign_vote(vote)),
             Asked::SignProposal(proposal, r) => r.resume_with(self.sign_proposal(proposal)),
             Asked::VerifySignature(signed, key, r) => r.resume_with(self.verify(&signed, &key)),
             Asked::VerifyCommitCertificate(certificate, _, _, r) => {
-                r.resume_with(verdict(self.verify_commit(&certificate)))
+                r.resume_with(certificate_result(self.verify_commit(&certificate)))
             }
-            // We never hand the engine what it did not decide itself: blocks of others are checked by `ledger`.
-            Asked::VerifyExtendedCommitCertificate(_, _, _, _, r) => r.resume_with(verdict(false)),
-            Asked::VerifyPolkaCertificate(polka, _, _, r) => r.resume_with(verdict(self.verify_polka(&polka))),
-            Asked::VerifyRoundCertificate(round, _, _, r) => r.resume_with(verdict(self.verify_round(&round))),
+            // The engine never receives blocks that it did not decide itself; `ledger` verifies synced blocks.
+            Asked::VerifyExtendedCommitCertificate(_, _, _, _, r) => r.resume_with(certificate_result(false)),
+            Asked::VerifyPolkaCertificate(polka, _, _, r) => {
+                r.resume_with(certificate_result(self.verify_polka(&polka)))
+            }
+            Asked::VerifyRoundCertificate(round, _, _, r) => {
+                r.resume_with(certificate_result(self.verify_round(&round)))
+            }
             Asked::ExtendVote(.., r) => r.resume_with(None),
             Asked::VerifyVoteExtension(.., r) => r.resume_with(Ok(())),
-            other => self.note(other, patience),
+            other => self.queue_effect(other, timeouts),
         })
     }
 
-    /// What changes the world outside, in its order.
-    fn note(&mut self, asked: Asked<Tendermint>, patience: &Patience) -> Resume<Tendermint> {
-        match asked {
+    /// Queues the effects that need I/O, in order.
+    fn queue_effect(&mut self, effect: Asked<Tendermint>, timeouts: &Timeouts) -> Resume<Tendermint> {
+        match effect {
             Asked::CancelAllTimeouts(_) => self.effects.push(Effect::CancelAll),
             Asked::CancelTimeout(timeout, _) => {
                 let timer = self.timer(timeout);
                 self.effects.extend(timer.map(Effect::Cancel));
             }
             Asked::ScheduleTimeout(timeout, _) => {
-                let rest = patience.of(timeout.kind, timeout.round.as_u32().unwrap_or(0));
+                let duration = timeouts.for_step(timeout.kind, timeout.round.as_u32().unwrap_or(0));
                 let timer = self.timer(timeout);
-                self.effects.extend(timer.map(|timer| Effect::Schedule(timer, rest)));
+                self.effects
+                    .extend(timer.map(|timer| Effect::Schedule(timer, duration)));
             }
             Asked::StartRound(height, ..) => self.height = height.0,
             Asked::PublishConsensusMsg(SignedConsensusMsg::Vote(vote), _)
             | Asked::PublishLivenessMsg(LivenessMsg::Vote(vote), _)
-            | Asked::RepublishVote(vote, _) => self.effects.push(Effect::Send(Message::Vote(vote_out(&vote)))),
+            | Asked::RepublishVote(vote, _) => self.effects.push(Effect::Send(Message::Vote(vote_from_engine(&vote)))),
             Asked::PublishConsensusMsg(SignedConsensusMsg::Proposal(proposal), _) => {
                 self.effects
-                    .push(Effect::Send(Message::Proposal(Box::new(proposal_out(&proposal)))));
+                    .push(Effect::Send(Message::Proposal(Box::new(proposal_from_engine(
+                        &proposal,
+                    )))));
             }
             Asked::PublishLivenessMsg(LivenessMsg::PolkaCertificate(polka), _) => {
-                self.effects.push(Effect::Send(Message::Polka(polka_out(&polka))));
+                self.effects
+                    .push(Effect::Send(Message::Polka(polka_from_engine(&polka))));
             }
             Asked::PublishLivenessMsg(LivenessMsg::SkipRoundCertificate(round), _)
             | Asked::RepublishRoundCertificate(round, _) => {
-                self.effects.push(Effect::Send(Message::Round(round_out(&round))));
+                self.effects
+                    .push(Effect::Send(Message::Round(round_from_engine(&round))));
             }
             Asked::GetValue(height, round, _, _) => {
                 let round = round.as_u32().unwrap_or(0);
                 if self.replaying {
-                    self.wanted = Some((height.0, round));
+                    self.deferred_build = Some((height.0, round));
                 } else {
                     self.effects.push(Effect::Build {
                         height: height.0,
@@ -139,18 +152,19 @@ impl Answers {
                     });
                 }
             }
-            Asked::RestreamProposal(_, _, _, _, block, _) => self.effects.push(Effect::Spread(block)),
-            Asked::Finalize(certificate, _, evidence, _) => self.decided(&certificate, evidence),
-            // What is replayed stands on disk already.
+            Asked::RestreamProposal(_, _, _, _, block, _) => self.effects.push(Effect::RestreamRecords(block)),
+            Asked::Finalize(certificate, _, evidence, _) => self.on_decided(&certificate, evidence),
+            // Replayed entries are already on disk.
             Asked::WalAppend(_, input, _) => {
-                if let Some(logged) = Logged::of(&input) {
-                    self.notice(&logged);
+                if let Some(entry) = WalEntry::from_input(&input) {
+                    self.track_log_entry(&entry);
                     if !self.replaying {
-                        self.effects.push(Effect::Save(logged));
+                        self.effects.push(Effect::Save(entry));
                     }
                 }
             }
-            // The commit follows with `Finalize`, which comes at once: no target time is set. Synced values are not used.
+            // The commit comes with `Finalize`, which follows at once because no target time is set. Synced values are
+            // not used.
             _ => {}
         }
         Resume::Continue
@@ -160,25 +174,25 @@ impl Answers {
         Some(Timer {
             height: self.height,
             round: timeout.round.as_u32()?,
-            step: Step::of(timeout.kind)?,
+            step: Step::from_timeout_kind(timeout.kind)?,
         })
     }
 
-    /// Headers and proposals that come back with a log, or are our own.
-    fn notice(&mut self, logged: &Logged) {
-        match logged {
-            Logged::Proposal(said) => {
-                self.remember(&said.header);
-                if said.proposal.key == self.key.public() {
-                    self.proposed.insert(said.proposal.round);
+    /// Tracks the headers and proposals of a log entry, whether replayed or our own.
+    fn track_log_entry(&mut self, entry: &WalEntry) {
+        match entry {
+            WalEntry::Proposal(proposed) => {
+                self.store_header(&proposed.header);
+                if proposed.proposal.key == self.key.public() {
+                    self.proposed_rounds.insert(proposed.proposal.round);
                 }
             }
-            Logged::Judged { header, .. } => self.remember(header),
+            WalEntry::Judged { header, .. } => self.store_header(header),
             _ => {}
         }
     }
 
-    fn decided(
+    fn on_decided(
         &mut self,
         certificate: &engine::CommitCertificate<Tendermint>,
         evidence: MisbehaviorEvidence<Tendermint>,
@@ -195,9 +209,9 @@ impl Answers {
             .collect();
         signatures.sort_by_key(|one| one.key);
         let Some(header) = self.headers.get(&certificate.value_id) else {
-            // A block is decided only after its proposal, and each proposal is remembered.
+            // A block is decided only after its proposal, and every proposal's header is stored.
             self.effects
-                .push(Effect::Broken("a block was decided that nobody proposed".to_owned()));
+                .push(Effect::Halted("a block was decided that nobody proposed".to_owned()));
             return;
         };
         self.effects.push(Effect::Commit {
@@ -214,11 +228,11 @@ impl Answers {
     fn sign_vote(&self, vote: Vote) -> engine::SignedVote<Tendermint> {
         let round = vote.round.as_u32().unwrap_or(0);
         let bytes = vote_bytes(
-            kind_out(vote.kind),
+            kind_from_engine(vote.kind),
             &self.network,
             vote.height.0,
             round,
-            block_out(&vote.block).as_ref(),
+            block_from_engine(&vote.block).as_ref(),
         );
         let signature = self.key.sign(&bytes);
         engine::SignedVote::new(vote, signature)
@@ -240,18 +254,19 @@ impl Answers {
         let signature = signed.signature;
         match &signed.message {
             ConsensusMsg::Vote(vote) => {
-                let vote = vote_out(&engine::SignedVote::new(vote.clone(), signature));
+                let vote = vote_from_engine(&engine::SignedVote::new(vote.clone(), signature));
                 vote.key == *key && vote.verify(&self.network)
             }
             ConsensusMsg::Proposal(proposal) => {
-                let said = proposal_out(&engine::SignedProposal::new(proposal.clone(), signature));
-                said.proposal.key == *key && said.proposal.verify(&self.network)
+                let proposed = proposal_from_engine(&engine::SignedProposal::new(proposal.clone(), signature));
+                proposed.proposal.key == *key && proposed.proposal.verify(&self.network)
             }
         }
     }
 
-    /// The weight of these votes: of each validator once, and only if every signature is good.
-    fn weigh<'a>(&self, votes: impl Iterator<Item = (&'a PublicKey, &'a [u8], &'a [u8; 64])>) -> Option<u64> {
+    /// Returns the total weight of the votes, or `None` if a validator is unknown or repeated or a signature is
+    /// invalid.
+    fn verified_weight<'a>(&self, votes: impl Iterator<Item = (&'a PublicKey, &'a [u8], &'a [u8; 64])>) -> Option<u64> {
         let (mut seen, mut weight) = (BTreeSet::new(), 0);
         for (key, bytes, signature) in votes {
             let validator = self.validators.get(key)?;
@@ -264,7 +279,7 @@ impl Answers {
     }
 
     fn is_quorum<'a>(&self, votes: impl Iterator<Item = (&'a PublicKey, &'a [u8], &'a [u8; 64])>) -> bool {
-        self.weigh(votes)
+        self.verified_weight(votes)
             .is_some_and(|weight| self.validators.is_quorum(weight))
     }
 
@@ -284,36 +299,40 @@ impl Answers {
         self.is_quorum(votes.map(|one| (&one.address.0, bytes.as_slice(), &one.signature)))
     }
 
-    /// To skip a round more than a third of the weight must be in a later one: at least one of them is honest.
+    /// Skipping to a round needs more than a third of the weight in it, so that at least one voter is honest.
     fn verify_round(&self, certificate: &RoundCertificate<Tendermint>) -> bool {
-        let votes: Vec<SignedVote> = round_out(certificate).votes;
+        let votes: Vec<SignedVote> = round_from_engine(certificate).votes;
         let signed: Vec<Vec<u8>> = votes.iter().map(|vote| vote.signed_bytes(&self.network)).collect();
         let votes_signed = votes.iter().zip(&signed);
         let weighed = votes_signed.map(|(vote, bytes)| (&vote.key, bytes.as_slice(), &vote.signature));
         if certificate.cert_type == RoundCertificateType::Precommit {
             return votes.iter().all(|vote| vote.kind == VoteKind::Precommit) && self.is_quorum(weighed);
         }
-        let weight = self.weigh(weighed);
+        let weight = self.verified_weight(weighed);
         weight.is_some_and(|weight| 3 * weight > self.validators.weight())
     }
 }
 
-/// The engine asks for a reason that nobody reads.
+/// Converts a boolean to the engine's result type; the error's reason is never read.
 #[expect(clippy::result_large_err, reason = "the error is the engine's own type")]
-fn verdict(good: bool) -> Result<(), CertificateError<Tendermint>> {
-    if good {
+fn certificate_result(valid: bool) -> Result<(), CertificateError<Tendermint>> {
+    if valid {
         Ok(())
     } else {
         Err(CertificateError::VerificationError(None))
     }
 }
 
-/// Votes and proposals that contradict each other, one pair for each offender and kind is enough.
+/// Converts conflicting votes and proposals to double-vote proofs. One pair per offender and kind is enough.
 fn double_votes(evidence: MisbehaviorEvidence<Tendermint>) -> Vec<DoubleVote> {
     let votes = evidence.votes.into_iter().flat_map(|(_, pairs)| pairs);
-    let votes = votes.map(|(one, other)| DoubleVote::of_votes(vote_out(&one), vote_out(&other)));
+    let votes = votes.map(|(one, other)| DoubleVote::of_votes(vote_from_engine(&one), vote_from_engine(&other)));
     let proposals = evidence.proposals.into_iter().flat_map(|(_, pairs)| pairs);
-    let proposals = proposals
-        .map(|(one, other)| DoubleVote::of_proposals(proposal_out(&one).proposal, proposal_out(&other).proposal));
+    let proposals = proposals.map(|(one, other)| {
+        DoubleVote::of_proposals(
+            proposal_from_engine(&one).proposal,
+            proposal_from_engine(&other).proposal,
+        )
+    });
     votes.chain(proposals).collect()
 }

@@ -1,53 +1,63 @@
-//! Which proposed blocks are judged, and when. To judge one costs as much as to build it, and a validator that breaks the rules can sign as
-//! many as it likes.
+//! Decides which proposed blocks are validated, and when. Validating a block costs as much as building it, and a
+//! Byzantine validator can sign any number of them.
 
-use crate::engine::Check;
+use crate::engine::ValidationRequest;
 use ledger::Hash;
 use std::collections::BTreeSet;
 
-/// So many blocks wait for prevotes at most; the engine remembers two of a round.
-const WAITING: usize = 64;
+/// Maximum blocks waiting for prevotes; the engine stores two per round.
+const MAX_WAITING: usize = 64;
 
 /// The proposals of the height being decided.
 #[derive(Default)]
-pub(crate) struct Checks {
-    /// What was asked for: round, block, and whether it was proven.
-    asked: BTreeSet<(u32, Hash, bool)>,
-    /// What is judged once more than two thirds have prevoted it.
-    waiting: Vec<Check>,
+pub(crate) struct ValidationQueue {
+    /// Validations already requested: round, block id, and whether it had a polka.
+    requested: BTreeSet<(u32, Hash, bool)>,
+    /// Blocks to validate once more than two thirds have prevoted them.
+    waiting: Vec<ValidationRequest>,
 }
 
-impl Checks {
-    /// Takes a proposal. The first block of a round is judged for its proposer's word alone, as one made now; any other, and any that is said
-    /// to rest on prevotes of an earlier round, when `proven` knows of those prevotes: honest validators have then judged it already.
-    pub(crate) fn add(&mut self, check: Check, proven: impl Fn(&Check) -> bool) -> Option<Check> {
-        let of_round = (check.round, Hash([0; 32]), false)..=(check.round, Hash([255; 32]), true);
-        let first = check.proof_round.is_none() && self.asked.range(of_round).next().is_none();
-        let proven = proven(&check);
-        if first || proven {
-            return self.ask(Check { proven, ..check });
+impl ValidationQueue {
+    /// Adds a proposal and returns it if it should be validated now. The first block of a round is validated at once,
+    /// as a fresh block. Any other, and any that claims prevotes of an earlier round, waits until `has_polka` finds
+    /// those prevotes: honest validators have then validated it already.
+    pub(crate) fn add(
+        &mut self,
+        request: ValidationRequest,
+        has_polka: impl Fn(&ValidationRequest) -> bool,
+    ) -> Option<ValidationRequest> {
+        let of_round = (request.round, Hash([0; 32]), false)..=(request.round, Hash([255; 32]), true);
+        let first = request.proof_round.is_none() && self.requested.range(of_round).next().is_none();
+        let has_polka = has_polka(&request);
+        if first || has_polka {
+            return self.request_once(ValidationRequest { has_polka, ..request });
         }
-        if !self.waiting.contains(&check) {
-            if self.waiting.len() >= WAITING {
+        if !self.waiting.contains(&request) {
+            if self.waiting.len() >= MAX_WAITING {
                 self.waiting.remove(0);
             }
-            self.waiting.push(check);
+            self.waiting.push(request);
         }
         None
     }
 
-    /// What waited for prevotes that are here now.
-    pub(crate) fn take_proven(&mut self, proven: impl Fn(&Check) -> bool) -> Vec<Check> {
-        let (ready, waiting) = std::mem::take(&mut self.waiting).into_iter().partition(proven);
+    /// Removes and returns the waiting blocks that now have a polka.
+    pub(crate) fn take_ready(&mut self, has_polka: impl Fn(&ValidationRequest) -> bool) -> Vec<ValidationRequest> {
+        let (ready, waiting) = std::mem::take(&mut self.waiting).into_iter().partition(has_polka);
         self.waiting = waiting;
-        let ready: Vec<Check> = ready;
-        let ready = ready.into_iter().map(|check| Check { proven: true, ..check });
-        ready.filter_map(|check| self.ask(check)).collect()
+        let ready: Vec<ValidationRequest> = ready;
+        let ready = ready.into_iter().map(|request| ValidationRequest {
+            has_polka: true,
+            ..request
+        });
+        ready.filter_map(|request| self.request_once(request)).collect()
     }
 
-    /// Nothing is asked for twice.
-    fn ask(&mut self, check: Check) -> Option<Check> {
-        let new = self.asked.insert((check.round, check.header.id(), check.proven));
-        new.then_some(check)
+    /// Returns the request unless it was issued before.
+    fn request_once(&mut self, request: ValidationRequest) -> Option<ValidationRequest> {
+        let new = self
+            .requested
+            .insert((request.round, request.header.id(), request.has_polka));
+        new.then_some(request)
     }
 }

@@ -1,4 +1,4 @@
-//! Our types as the engine wants to see them: a value is a header, an address is a vote key.
+//! Implements Malachite's `Context` for Sealroad's types: a value is a header and an address is a vote key.
 
 use ledger::{Hash, Header, PublicKey};
 use malachite_types::{
@@ -9,11 +9,11 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::time::Duration;
 
-/// Tendermint over Sealroad's headers.
+/// The Malachite context: Tendermint over Sealroad's headers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tendermint;
 
-/// A height.
+/// A block height.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Height(pub u64);
 
@@ -40,7 +40,7 @@ impl engine::Height for Height {
     }
 }
 
-/// A validator is known by its vote key.
+/// A validator's address: its vote key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Address(pub PublicKey);
@@ -107,7 +107,7 @@ impl engine::ValidatorSet<Tendermint> for Members {
     }
 }
 
-/// What is voted on: a header. Its records travel beside it.
+/// The value that is voted on: a header. Its records are sent separately.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
     id: Hash,
@@ -116,7 +116,7 @@ pub struct Block {
 }
 
 impl Block {
-    /// A header as a value.
+    /// Wraps a header as a consensus value.
     #[must_use]
     pub fn new(header: Header) -> Self {
         Self {
@@ -225,13 +225,13 @@ impl engine::Vote<Tendermint> for Vote {
         None
     }
 
-    // Extensions are switched off: the engine never asks.
+    // Vote extensions are disabled, so the engine never calls this.
     fn extend(self, _extension: SignedExtension<Tendermint>) -> Self {
         self
     }
 }
 
-/// Parts are not the engine's business here: the records of a block travel by their own path.
+/// A placeholder for proposal parts, which are unused: a block's records are sent outside the engine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoPart;
 
@@ -245,7 +245,7 @@ impl engine::ProposalPart<Tendermint> for NoPart {
     }
 }
 
-/// Ed25519; bytes to sign and verdicts are those of the ledger.
+/// The Ed25519 signing scheme; signed bytes and verification rules are those of `ledger`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ed25519;
 
@@ -279,52 +279,53 @@ impl engine::SigningScheme for Ed25519 {
     }
 }
 
-/// How long each step is waited for, growing with the round.
+/// The timeouts of each consensus step, growing with the round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Patience {
-    /// For the proposal and its records, round 0.
+pub struct Timeouts {
+    /// Wait for the proposal and its records in round 0.
     pub propose: Duration,
-    /// For the missing votes once two thirds of any kind are there, round 0.
+    /// Wait in round 0 for the missing votes, once two thirds have voted for anything.
     pub vote: Duration,
-    /// What each round adds to both.
-    pub more: Duration,
-    /// After so long without a decision in a round votes are said again.
-    pub again: Duration,
-    /// No step is waited for longer than this.
-    pub most: Duration,
+    /// Added to each timeout per round.
+    pub per_round: Duration,
+    /// Votes are rebroadcast after this long without a decision in a round.
+    pub rebroadcast: Duration,
+    /// Upper bound of every timeout.
+    pub max: Duration,
 }
 
-impl Default for Patience {
-    /// For validators some hundred milliseconds apart, on machines that also do other things: a dead proposer costs one `propose`.
+impl Default for Timeouts {
+    /// Suits validators a few hundred milliseconds apart, on shared machines. A failed proposer costs one `propose`
+    /// timeout.
     fn default() -> Self {
         Self {
             propose: Duration::from_millis(1_500),
             vote: Duration::from_millis(500),
-            more: Duration::from_millis(500),
-            again: Duration::from_millis(2_000),
-            most: Duration::from_secs(20),
+            per_round: Duration::from_millis(500),
+            rebroadcast: Duration::from_millis(2_000),
+            max: Duration::from_secs(20),
         }
     }
 }
 
-impl Patience {
-    /// How long a step of a round is waited for.
+impl Timeouts {
+    /// Returns the timeout of a step in a round.
     #[must_use]
-    pub fn of(&self, kind: TimeoutKind, round: u32) -> Duration {
-        let more = self.more.saturating_mul(round);
+    pub fn for_step(&self, kind: TimeoutKind, round: u32) -> Duration {
+        let increase = self.per_round.saturating_mul(round);
         let base = match kind {
             TimeoutKind::Propose => self.propose,
             TimeoutKind::Prevote | TimeoutKind::Precommit => self.vote,
-            TimeoutKind::Rebroadcast => self.again,
-            TimeoutKind::FinalizeHeight(rest) => return rest,
+            TimeoutKind::Rebroadcast => self.rebroadcast,
+            TimeoutKind::FinalizeHeight(duration) => return duration,
         };
-        base.saturating_add(more).min(self.most)
+        base.saturating_add(increase).min(self.max)
     }
 }
 
-impl engine::Timeouts<Tendermint> for Patience {
+impl engine::Timeouts<Tendermint> for Timeouts {
     fn duration_for(&self, timeout: Timeout) -> Duration {
-        self.of(timeout.kind, timeout.round.as_u32().unwrap_or(0))
+        self.for_step(timeout.kind, timeout.round.as_u32().unwrap_or(0))
     }
 }
 
@@ -335,19 +336,19 @@ impl engine::Context for Tendermint {
     type Proposal = Proposal;
     type Validator = Member;
     type ValidatorSet = Members;
-    type Timeouts = Patience;
+    type Timeouts = Timeouts;
     type Value = Block;
     type Vote = Vote;
     type Extension = ();
     type SigningScheme = Ed25519;
 
-    /// Everybody in turn, whatever the weight: weight decides what is agreed, not who may record (Meng, table 5: "all nodes are
-    /// ensured to have the recording right").
+    /// Round-robin, regardless of weight: weight decides what is agreed, not who may record (Meng, table 5: "all nodes
+    /// are ensured to have the recording right").
     fn select_proposer<'a>(&self, set: &'a Members, height: Height, round: Round) -> &'a Member {
         let turn = height.0.wrapping_add(u64::from(round.as_u32().unwrap_or(0)));
         let count = u64::try_from(set.0.len()).unwrap_or(1).max(1);
         let at = usize::try_from(turn % count).unwrap_or(0);
-        // A ledger's set is never empty: `ValidatorSet` cannot be made so.
+        // `ValidatorSet` guarantees that the set is not empty.
         &set.0[at]
     }
 

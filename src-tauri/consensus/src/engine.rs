@@ -1,12 +1,12 @@
-//! The engine behind one function: an input goes in, effects come out, in the order in which they must be carried out.
+//! The sans-I/O consensus engine: each input yields effects, in the order in which they must be executed.
 //!
-//! The algorithm is Tendermint as Malachite's core has it (Apache-2.0, pinned). What it asks for that needs no world outside
-//! (signing, verdicts on signatures) is answered here; the rest becomes an [`Effect`].
+//! The algorithm is Tendermint as implemented by Malachite's core (Apache-2.0, pinned). Its requests that need no I/O
+//! (signing, signature verification) are handled here; the rest become an [`Effect`].
 
-use crate::answers::Answers;
-use crate::checks::Checks;
-use crate::context::{Address, Height, Members, Patience, Tendermint};
-use crate::message::{Logged, Message, ProposedHeader, Step, judged};
+use crate::answers::EffectInterpreter;
+use crate::checks::ValidationQueue;
+use crate::context::{Address, Height, Members, Tendermint, Timeouts};
+use crate::message::{Message, ProposedHeader, Step, WalEntry, validated_value};
 use ledger::vote::DoubleVote;
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey, ValidatorSet};
 use malachite::{
@@ -18,144 +18,147 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// What happens to the engine.
+/// An event fed to the engine.
 #[derive(Clone, Debug)]
 pub enum Input {
-    /// The height before is settled: begin the next one. `log` is what was saved of this height before a stop.
+    /// Starts the next height after the previous one is settled. `log` is this height's write-ahead log from before a
+    /// restart.
     Start {
         /// Height to decide.
         height: u64,
-        /// Who decides it.
+        /// The validator set of that height.
         validators: ValidatorSet,
-        /// In the order of saving; empty unless the process was stopped at this height.
-        log: Vec<Logged>,
+        /// In the order saved; empty unless the process was stopped at this height.
+        log: Vec<WalEntry>,
     },
-    /// A validator said something.
-    Heard(Message),
+    /// A message arrived from a validator.
+    Received(Message),
     /// The answer to [`Effect::Build`].
     Built {
-        /// Of that effect.
+        /// The round of that effect.
         round: u32,
         /// The header of the block that was built.
         header: Header,
     },
-    /// The answer to [`Effect::Check`].
-    Checked {
-        /// The check.
-        check: Check,
-        /// Whether the block may stand.
-        good: bool,
+    /// The answer to [`Effect::Validate`].
+    Validated {
+        /// The request being answered.
+        check: ValidationRequest,
+        /// Whether the block is valid.
+        valid: bool,
     },
     /// The answer to [`Effect::Schedule`].
     Elapsed(Timer),
 }
 
-/// What is to be done, in this order.
+/// An action for the caller to execute, in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Must be on disk before any later [`Effect::Send`] or [`Effect::Commit`] is carried out.
-    Save(Logged),
-    /// To all other validators.
+    /// Append to the write-ahead log. Must be on disk before any later [`Effect::Send`] or [`Effect::Commit`] is
+    /// executed.
+    Save(WalEntry),
+    /// Broadcast to all other validators.
     Send(Message),
-    /// Call back after a while.
+    /// Start a timer.
     Schedule(Timer, Duration),
-    /// The step no longer waits.
+    /// Cancel a timer.
     Cancel(Timer),
-    /// No step waits any more.
+    /// Cancel all timers.
     CancelAll,
-    /// It is our turn: build a block for this round.
+    /// This validator is the proposer: build a block for this round.
     Build {
         /// Height.
         height: u64,
         /// Round.
         round: u32,
     },
-    /// Get the block's records and judge it.
-    Check(Check),
-    /// The records of this block, which is proposed again, must be with everybody.
-    Spread(Hash),
-    /// The block is decided; after it only [`Input::Start`] of the next height moves anything.
+    /// Fetch the block's records and validate it.
+    Validate(ValidationRequest),
+    /// Send the records of this re-proposed block to all validators.
+    RestreamRecords(Hash),
+    /// The block is decided; the engine is idle until [`Input::Start`] of the next height.
     Commit {
         /// Its header.
         header: Header,
-        /// Enough precommits.
+        /// A quorum of precommits.
         certificate: CommitCertificate,
     },
-    /// A validator voted twice; anybody can check it.
+    /// Publicly verifiable proof that a validator voted twice.
     Offence(DoubleVote),
-    /// A validator speaks of a height at or above ours that we have not begun.
-    Ahead(u64),
-    /// The engine contradicted itself and does nothing more: a person must look.
-    Broken(String),
+    /// A validator sent a message for a height, at or above ours, that we have not started.
+    PeerAhead(u64),
+    /// The engine violated an invariant and has halted; an operator must investigate.
+    Halted(String),
 }
 
-/// A block that is to be judged.
+/// A request to validate a proposed block.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Check {
+pub struct ValidationRequest {
     /// Its header.
     pub header: Header,
     /// Round of its proposal.
     pub round: u32,
-    /// Round of the prevotes it is said to rest on.
+    /// Round of the prevotes that the proposal claims.
     pub proof_round: Option<u32>,
-    /// Whether more than two thirds have prevoted it; if not, its time is to be compared with our clock.
-    pub proven: bool,
-    /// Who proposed it.
+    /// Whether more than two thirds have prevoted it; if not, its time must be compared with the local clock.
+    pub has_polka: bool,
+    /// The proposer's vote key.
     pub proposer: PublicKey,
 }
 
-/// A step that is waited for.
+/// Identifies the timeout of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Timer {
     /// Height.
     pub height: u64,
     /// Round.
     pub round: u32,
-    /// What is waited for.
+    /// The step that times out.
     pub step: Step,
 }
 
-/// Messages for heights not begun that are kept; each validator says about eight in a round.
-const LATER: usize = 1_024;
-/// Heights above ours of which messages are kept; whoever is further ahead has blocks for us.
-const LATER_HEIGHTS: u64 = 2;
+/// Maximum buffered messages for heights not yet started; each validator sends about eight per round.
+const MAX_FUTURE_MESSAGES: usize = 1_024;
+/// Messages are buffered for this many heights above ours; a validator further ahead can serve us blocks instead.
+const MAX_FUTURE_HEIGHTS: u64 = 2;
 
-/// One validator's part in deciding blocks.
+/// One validator's consensus state machine.
 pub struct Engine {
     state: State<Tendermint>,
-    answers: Answers,
-    checks: Checks,
-    patience: Patience,
-    begun: bool,
-    broken: bool,
-    later: Vec<Message>,
+    interpreter: EffectInterpreter,
+    validation_queue: ValidationQueue,
+    timeouts: Timeouts,
+    started: bool,
+    halted: bool,
+    future_messages: Vec<Message>,
 }
 
 impl Engine {
-    /// An engine that has not begun; [`Input::Start`] begins.
+    /// Creates an idle engine; [`Input::Start`] starts it.
     #[must_use]
-    pub fn new(network: Hash, key: Arc<SecretKey>, validators: ValidatorSet, patience: Patience) -> Self {
+    pub fn new(network: Hash, key: Arc<SecretKey>, validators: ValidatorSet, timeouts: Timeouts) -> Self {
         let params = Params {
             address: Address(key.public()),
             threshold_params: ThresholdParams::default(),
-            // With proposals alone the engine takes every value for good without asking us.
+            // In proposal-only mode the engine would treat every value as valid without asking.
             value_payload: ValuePayload::ProposalAndParts,
             enabled: true,
         };
-        // Messages for later heights wait here, not in the engine: of them we must know which proposals to judge.
+        // Messages for later heights are buffered here, not in Malachite, because we must see their proposals to
+        // validate them.
         let state = State::new(Tendermint, Height(0), Members::from(&validators), params, 1, 1);
         Self {
             state,
-            answers: Answers::new(network, key, validators),
-            checks: Checks::default(),
-            patience,
-            begun: false,
-            broken: false,
-            later: Vec::new(),
+            interpreter: EffectInterpreter::new(network, key, validators),
+            validation_queue: ValidationQueue::default(),
+            timeouts,
+            started: false,
+            halted: false,
+            future_messages: Vec::new(),
         }
     }
 
-    /// The height being decided; before the first [`Input::Start`] 0.
+    /// The height being decided; 0 before the first [`Input::Start`].
     #[must_use]
     pub fn height(&self) -> u64 {
         self.state.height().0
@@ -170,10 +173,10 @@ impl Engine {
     /// Whether a height is being decided.
     #[must_use]
     pub const fn is_deciding(&self) -> bool {
-        self.begun
+        self.started
     }
 
-    /// Whether it is this validator's turn to propose at a height and round.
+    /// Returns the vote key of the proposer at a height and round.
     #[must_use]
     pub fn proposer(set: &ValidatorSet, height: u64, round: u32) -> PublicKey {
         let members = Members::from(set);
@@ -182,154 +185,170 @@ impl Engine {
             .public_key()
     }
 
-    /// Takes an input and says what is to be done.
+    /// Processes an input and returns the effects to execute.
     pub fn step(&mut self, input: Input) -> Vec<Effect> {
-        if self.broken {
+        if self.halted {
             return Vec::new();
         }
-        // The engine asserts what must never happen; then it is halted, not the process.
-        match catch_unwind(AssertUnwindSafe(|| self.take(input))) {
+        // Malachite asserts its invariants; a panic halts the engine, not the process.
+        match catch_unwind(AssertUnwindSafe(|| self.process_input(input))) {
             Ok(Ok(effects)) => effects,
-            Ok(Err(what)) => self.stop(what),
-            Err(_) => self.stop("the engine contradicted itself".to_owned()),
+            Ok(Err(reason)) => self.halt(reason),
+            Err(_) => self.halt("the engine contradicted itself".to_owned()),
         }
     }
 
-    fn stop(&mut self, what: String) -> Vec<Effect> {
-        self.broken = true;
-        vec![Effect::Broken(what)]
+    fn halt(&mut self, reason: String) -> Vec<Effect> {
+        self.halted = true;
+        vec![Effect::Halted(reason)]
     }
 
-    fn take(&mut self, input: Input) -> Result<Vec<Effect>, String> {
-        let mut effects = self.carry(input)?;
-        if self.begun {
-            let proven = self.checks.take_proven(|check| is_proven(&self.state, check));
-            effects.extend(proven.into_iter().map(Effect::Check));
+    fn process_input(&mut self, input: Input) -> Result<Vec<Effect>, String> {
+        let mut effects = self.dispatch(input)?;
+        if self.started {
+            let ready = self.validation_queue.take_ready(|check| has_polka(&self.state, check));
+            effects.extend(ready.into_iter().map(Effect::Validate));
         }
         Ok(effects)
     }
 
-    fn carry(&mut self, input: Input) -> Result<Vec<Effect>, String> {
+    fn dispatch(&mut self, input: Input) -> Result<Vec<Effect>, String> {
         match input {
             Input::Start {
                 height,
                 validators,
                 log,
             } => self.start(height, validators, log),
-            Input::Heard(message) => self.heard(message),
-            Input::Built { round, header } => self.built(round, header),
-            Input::Checked { check, good } => self.checked(check, good),
-            Input::Elapsed(timer) if self.begun && timer.height == self.height() => {
+            Input::Received(message) => self.on_message(message),
+            Input::Built { round, header } => self.on_built(round, header),
+            Input::Validated { check, valid } => self.on_validated(check, valid),
+            Input::Elapsed(timer) if self.started && timer.height == self.height() => {
                 self.run(EngineInput::TimeoutElapsed(timer.step.timeout(timer.round)))
             }
             Input::Elapsed(_) => Ok(Vec::new()),
         }
     }
 
-    fn start(&mut self, height: u64, validators: ValidatorSet, log: Vec<Logged>) -> Result<Vec<Effect>, String> {
+    fn start(&mut self, height: u64, validators: ValidatorSet, log: Vec<WalEntry>) -> Result<Vec<Effect>, String> {
         let members = Members::from(&validators);
-        self.answers.begin(validators);
-        self.checks = Checks::default();
-        self.begun = true;
-        let entries: Vec<EngineInput<Tendermint>> = log.into_iter().map(Logged::into_input).collect();
-        let again = !entries.is_empty();
-        self.answers.replaying = again;
+        self.interpreter.start_height(validators);
+        self.validation_queue = ValidationQueue::default();
+        self.started = true;
+        let entries: Vec<EngineInput<Tendermint>> = log.into_iter().map(WalEntry::into_input).collect();
+        let replaying = !entries.is_empty();
+        self.interpreter.replaying = replaying;
         let policy = VoteExtensionPolicy::Disabled;
-        let mut effects = self.run(EngineInput::StartHeight(Height(height), members, again, None, policy))?;
-        if again {
+        let mut effects = self.run(EngineInput::StartHeight(
+            Height(height),
+            members,
+            replaying,
+            None,
+            policy,
+        ))?;
+        if replaying {
             self.state.index_wal_entries(entries.iter());
             for entry in entries {
                 effects.extend(self.run(entry)?);
             }
             self.state.reset_entries_index();
-            self.answers.replaying = false;
-            effects.extend(self.build_again());
+            self.interpreter.replaying = false;
+            effects.extend(self.deferred_build());
         }
-        for message in self.take_later(height) {
-            effects.extend(self.heard(message)?);
+        for message in self.take_future_messages(height) {
+            effects.extend(self.on_message(message)?);
         }
         Ok(effects)
     }
 
-    /// While a log is replayed nothing is built: our proposal may stand further down in it. If it does not, now is the time.
-    fn build_again(&mut self) -> Option<Effect> {
-        let (height, round) = self.answers.wanted.take()?;
-        let ours = |said: &u32| *said == round;
+    /// Requests the block that was deferred during log replay, unless the log turned out to contain our proposal.
+    fn deferred_build(&mut self) -> Option<Effect> {
+        let (height, round) = self.interpreter.deferred_build.take()?;
+        let is_this_round = |proposed_round: &u32| *proposed_round == round;
         let current = height == self.height() && round == self.round();
-        let proposed = self.answers.proposed.iter().any(ours);
+        let proposed = self.interpreter.proposed_rounds.iter().any(is_this_round);
         (current && !proposed).then_some(Effect::Build { height, round })
     }
 
-    fn take_later(&mut self, height: u64) -> Vec<Message> {
-        let (now, later) = std::mem::take(&mut self.later)
+    fn take_future_messages(&mut self, height: u64) -> Vec<Message> {
+        let (now, later) = std::mem::take(&mut self.future_messages)
             .into_iter()
             .filter(|message| message.height() >= height)
             .partition(|message| message.height() == height);
-        self.later = later;
+        self.future_messages = later;
         now
     }
 
-    fn heard(&mut self, message: Message) -> Result<Vec<Effect>, String> {
-        let (height, ours) = (message.height(), self.height());
-        // What was decided last is over; before the first start nothing was decided.
-        let over = height < ours || (!self.begun && height == ours);
+    fn on_message(&mut self, message: Message) -> Result<Vec<Effect>, String> {
+        let (height, own_height) = (message.height(), self.height());
+        // The last decided height is over; before the first start nothing was decided.
+        let over = height < own_height || (!self.started && height == own_height);
         if !message.is_well_formed() || over {
             return Ok(Vec::new());
         }
-        if height > ours || !self.begun {
-            // Anybody can speak of any height: only what a validator signed tells that the next one has begun.
-            let next = self.is_of_validator(&message);
-            if next && height <= ours.saturating_add(LATER_HEIGHTS) && self.later.len() < LATER {
-                self.later.push(message);
+        if height > own_height || !self.started {
+            // Any peer can claim any height; only a validator's signature shows that a later one has started.
+            let from_validator = self.is_from_validator(&message);
+            if from_validator
+                && height <= own_height.saturating_add(MAX_FUTURE_HEIGHTS)
+                && self.future_messages.len() < MAX_FUTURE_MESSAGES
+            {
+                self.future_messages.push(message);
             }
-            return Ok(if next { vec![Effect::Ahead(height)] } else { Vec::new() });
+            return Ok(if from_validator {
+                vec![Effect::PeerAhead(height)]
+            } else {
+                Vec::new()
+            });
         }
         let mut effects = Vec::new();
-        if let Message::Proposal(said) = &message {
-            if !self.is_admitted(said) {
+        if let Message::Proposal(proposed) = &message {
+            if !self.is_admissible(proposed) {
                 return Ok(effects);
             }
-            self.answers.remember(&said.header);
-            let check = Check {
-                header: said.header.clone(),
-                round: said.proposal.round,
-                proof_round: said.proposal.proof_round,
-                proven: false,
-                proposer: said.proposal.key,
+            self.interpreter.store_header(&proposed.header);
+            let check = ValidationRequest {
+                header: proposed.header.clone(),
+                round: proposed.proposal.round,
+                proof_round: proposed.proposal.proof_round,
+                has_polka: false,
+                proposer: proposed.proposal.key,
             };
-            let check = self.checks.add(check, |check| is_proven(&self.state, check));
-            effects.extend(check.map(Effect::Check));
+            let check = self.validation_queue.add(check, |check| has_polka(&self.state, check));
+            effects.extend(check.map(Effect::Validate));
         }
         effects.extend(self.run(message.into_input())?);
         Ok(effects)
     }
 
-    /// Whether the engine will remember a proposal: it is signed by whose turn it is, for a round that is not far, and not one of many.
-    fn is_admitted(&self, said: &ProposedHeader) -> bool {
-        let (proposal, round) = (&said.proposal, Round::new(said.proposal.round));
-        let height = said.header.height;
+    /// Returns whether the engine will store a proposal: it is signed by the round's proposer, for a round not too far
+    /// ahead, and within the per-round cap.
+    fn is_admissible(&self, proposed: &ProposedHeader) -> bool {
+        let (proposal, round) = (&proposed.proposal, Round::new(proposed.proposal.round));
+        let height = proposed.header.height;
         proposal.round <= self.round().saturating_add(MAX_FUTURE_ROUND_LOOKAHEAD)
-            && proposal.key == Self::proposer(self.answers.validators(), height, proposal.round)
-            && self.answers.is_signed(proposal)
+            && proposal.key == Self::proposer(self.interpreter.validators(), height, proposal.round)
+            && self.interpreter.verify_proposal(proposal)
             && !self.state.exceeds_per_round_cap(Height(height), round, &proposal.block)
     }
 
-    /// Whether a validator of the set we know has signed it. Of a later set we know nothing yet.
-    fn is_of_validator(&self, message: &Message) -> bool {
-        let known = |key: &PublicKey| self.answers.validators().get(key).is_some();
+    /// Returns whether a validator of the current set signed the message. Later sets are not known yet.
+    fn is_from_validator(&self, message: &Message) -> bool {
+        let known = |key: &PublicKey| self.interpreter.validators().get(key).is_some();
         match message {
-            Message::Proposal(said) => known(&said.proposal.key) && self.answers.is_signed(&said.proposal),
-            Message::Vote(vote) => known(&vote.key) && self.answers.is_vote(vote),
-            // Of these the votes within are what counts, and they are said singly too.
+            Message::Proposal(proposed) => {
+                known(&proposed.proposal.key) && self.interpreter.verify_proposal(&proposed.proposal)
+            }
+            Message::Vote(vote) => known(&vote.key) && self.interpreter.verify_vote(vote),
+            // Only the votes inside count, and those are also sent individually.
             Message::Polka(_) | Message::Round(_) => false,
         }
     }
 
-    fn built(&mut self, round: u32, header: Header) -> Result<Vec<Effect>, String> {
-        if !self.begun || header.height != self.height() {
+    fn on_built(&mut self, round: u32, header: Header) -> Result<Vec<Effect>, String> {
+        if !self.started || header.height != self.height() {
             return Ok(Vec::new());
         }
-        self.answers.remember(&header);
+        self.interpreter.store_header(&header);
         self.run(EngineInput::Propose(LocallyProposedValue::new(
             Height(header.height),
             Round::new(round),
@@ -337,36 +356,36 @@ impl Engine {
         )))
     }
 
-    fn checked(&mut self, check: Check, good: bool) -> Result<Vec<Effect>, String> {
-        if !self.begun || check.header.height != self.height() {
+    fn on_validated(&mut self, check: ValidationRequest, valid: bool) -> Result<Vec<Effect>, String> {
+        if !self.started || check.header.height != self.height() {
             return Ok(Vec::new());
         }
-        let value = judged(check.header, check.round, check.proof_round, check.proposer, good);
+        let value = validated_value(check.header, check.round, check.proof_round, check.proposer, valid);
         self.run(EngineInput::ProposedValue(value, ValueOrigin::Consensus))
     }
 
     fn run(&mut self, input: EngineInput<Tendermint>) -> Result<Vec<Effect>, String> {
-        let (answers, patience) = (&mut self.answers, &self.patience);
+        let (interpreter, timeouts) = (&mut self.interpreter, &self.timeouts);
         let outcome: Result<(), malachite::Error<Tendermint>> = process!(
             input: input,
             state: &mut self.state,
             metrics: &(),
-            with: effect => answers.answer(effect, patience)
+            with: effect => interpreter.handle(effect, timeouts)
         );
-        let effects = self.answers.take_effects();
+        let effects = self.interpreter.take_effects();
         if effects.iter().any(|effect| matches!(effect, Effect::Commit { .. })) {
-            self.begun = false;
+            self.started = false;
         }
         match outcome {
             Ok(()) => Ok(effects),
-            // What was asked for before the contradiction is not carried out either: it may be part of it.
+            // Effects queued before the error are dropped too: they may be part of it.
             Err(error) => Err(error.to_string()),
         }
     }
 }
 
-/// Whether more than two thirds have prevoted a block, in its round or in that on which it is said to rest.
-fn is_proven(state: &State<Tendermint>, check: &Check) -> bool {
+/// Returns whether more than two thirds have prevoted a block, in its round or in the round that it claims.
+fn has_polka(state: &State<Tendermint>, check: &ValidationRequest) -> bool {
     let block = check.header.id();
     let mut rounds = check.proof_round.into_iter().chain([check.round]);
     rounds.any(|round| state.polka_certificate(Round::new(round), &block).is_some())

@@ -1,9 +1,9 @@
-//! Networks of engines in one thread, driven by a seed: messages are delayed, lost, doubled and reordered, timers fire when nothing
-//! else moves, validators stop and come back with what they had saved.
+//! Simulates networks of engines in one thread from a seed: messages are delayed, lost, duplicated and reordered,
+//! timers fire when the network is idle, and validators restart from their logs.
 
-use crate::context::Patience;
-use crate::engine::{Check, Effect, Engine, Input, Timer};
-use crate::message::{Logged, Message};
+use crate::context::Timeouts;
+use crate::engine::{Effect, Engine, Input, Timer, ValidationRequest};
+use crate::message::{Message, WalEntry};
 use ledger::vote::{SignedVote, VoteKind, vote_bytes};
 use ledger::{CommitCertificate, Hash, Header, Party, SecretKey, Time, Validator, ValidatorSet};
 use std::collections::BTreeMap;
@@ -12,10 +12,10 @@ use std::sync::Arc;
 #[path = "checks_tests.rs"]
 mod checks;
 
-/// xorshift64*: enough for a schedule, and the same everywhere.
-struct Seed(u64);
+/// xorshift64*: good enough for scheduling, and identical on every platform.
+struct Xorshift(u64);
 
-impl Seed {
+impl Xorshift {
     fn next(&mut self) -> u64 {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
@@ -40,7 +40,7 @@ fn network() -> Hash {
     Hash::of(b"engines")
 }
 
-fn set(weights: &[u64]) -> ValidatorSet {
+fn validator_set(weights: &[u64]) -> ValidatorSet {
     let validators = weights.iter().enumerate().map(|(at, weight)| Validator {
         key: key(at).public(),
         party: Party::of(key(at).public()),
@@ -49,7 +49,7 @@ fn set(weights: &[u64]) -> ValidatorSet {
     ValidatorSet::new(validators.collect()).unwrap()
 }
 
-/// A header on top of the chain so far; `salt` tells two of one height apart.
+/// Builds a header on top of `chain`; `salt` distinguishes headers of the same height.
 fn header(set: &ValidatorSet, chain: &[Header], salt: u64) -> Header {
     let height = u64::try_from(chain.len()).unwrap() + 1;
     Header {
@@ -67,147 +67,147 @@ fn header(set: &ValidatorSet, chain: &[Header], salt: u64) -> Header {
     }
 }
 
-struct Machine {
+struct SimValidator {
     engine: Engine,
     chain: Vec<Header>,
-    /// Saved of the height being decided.
-    log: Vec<Logged>,
+    /// The write-ahead log of the height being decided.
+    log: Vec<WalEntry>,
     timers: Vec<Timer>,
     up: bool,
-    /// Signs a second prevote and precommit for whatever it votes.
-    liar: bool,
+    /// Signs a conflicting second vote for every prevote and precommit.
+    byzantine: bool,
 }
 
-struct World {
-    seed: Seed,
-    set: ValidatorSet,
-    machines: Vec<Machine>,
-    flying: Vec<(usize, Message)>,
+struct Simulation {
+    rng: Xorshift,
+    validator_set: ValidatorSet,
+    nodes: Vec<SimValidator>,
+    in_flight: Vec<(usize, Message)>,
     certificates: BTreeMap<u64, (Hash, CommitCertificate)>,
     offences: usize,
-    /// One message in so many is lost; 0: none.
+    /// One message in this many is lost; 0 means none.
     loss: usize,
-    /// Between these no message passes.
-    cut: Option<usize>,
+    /// A validator that receives no messages.
+    isolated: Option<usize>,
 }
 
-impl World {
+impl Simulation {
     fn new(seed: u64, weights: &[u64], loss: usize) -> Self {
-        let set = set(weights);
-        let machines = (0..weights.len()).map(|at| Machine {
-            engine: Engine::new(network(), Arc::new(key(at)), set.clone(), Patience::default()),
+        let set = validator_set(weights);
+        let nodes = (0..weights.len()).map(|at| SimValidator {
+            engine: Engine::new(network(), Arc::new(key(at)), set.clone(), Timeouts::default()),
             chain: Vec::new(),
             log: Vec::new(),
             timers: Vec::new(),
             up: true,
-            liar: false,
+            byzantine: false,
         });
-        let mut world = Self {
-            seed: Seed(seed | 1),
-            machines: machines.collect(),
-            set,
-            flying: Vec::new(),
+        let mut sim = Self {
+            rng: Xorshift(seed | 1),
+            nodes: nodes.collect(),
+            validator_set: set,
+            in_flight: Vec::new(),
             certificates: BTreeMap::new(),
             offences: 0,
             loss,
-            cut: None,
+            isolated: None,
         };
         for at in 0..weights.len() {
-            world.start(at);
+            sim.start(at);
         }
-        world
+        sim
     }
 
     fn start(&mut self, at: usize) {
-        let machine = &mut self.machines[at];
-        let height = u64::try_from(machine.chain.len()).unwrap() + 1;
+        let node = &mut self.nodes[at];
+        let height = u64::try_from(node.chain.len()).unwrap() + 1;
         let input = Input::Start {
             height,
-            validators: self.set.clone(),
-            log: machine.log.clone(),
+            validators: self.validator_set.clone(),
+            log: node.log.clone(),
         };
         self.step(at, input);
     }
 
     fn step(&mut self, at: usize, input: Input) {
-        let effects = self.machines[at].engine.step(input);
+        let effects = self.nodes[at].engine.step(input);
         for effect in effects {
-            self.carry_out(at, effect);
+            self.execute(at, effect);
         }
     }
 
-    fn carry_out(&mut self, at: usize, effect: Effect) {
+    fn execute(&mut self, at: usize, effect: Effect) {
         match effect {
-            Effect::Save(logged) => self.machines[at].log.push(logged),
+            Effect::Save(logged) => self.nodes[at].log.push(logged),
             Effect::Send(message) => self.send(at, message),
             Effect::Schedule(timer, _) => {
-                let timers = &mut self.machines[at].timers;
+                let timers = &mut self.nodes[at].timers;
                 timers.retain(|other| *other != timer);
                 timers.push(timer);
             }
-            Effect::Cancel(timer) => self.machines[at].timers.retain(|other| *other != timer),
-            Effect::CancelAll => self.machines[at].timers.clear(),
+            Effect::Cancel(timer) => self.nodes[at].timers.retain(|other| *other != timer),
+            Effect::CancelAll => self.nodes[at].timers.clear(),
             Effect::Build { round, .. } => {
-                let salt = self.seed.next();
-                let header = header(&self.set, &self.machines[at].chain, salt);
+                let salt = self.rng.next();
+                let header = header(&self.validator_set, &self.nodes[at].chain, salt);
                 self.step(at, Input::Built { round, header });
             }
-            Effect::Check(check) => {
-                let good = check.header.previous == self.machines[at].chain.last().map_or(network(), Header::id);
-                self.step(at, Input::Checked { check, good });
+            Effect::Validate(check) => {
+                let valid = check.header.previous == self.nodes[at].chain.last().map_or(network(), Header::id);
+                self.step(at, Input::Validated { check, valid });
             }
             Effect::Commit { header, certificate } => {
-                certificate.verify(&header, &self.set).unwrap();
+                certificate.verify(&header, &self.validator_set).unwrap();
                 let (id, _) = self
                     .certificates
                     .entry(header.height)
                     .or_insert_with(|| (header.id(), certificate.clone()));
                 assert_eq!(*id, header.id(), "two certificates at height {}", header.height);
-                let machine = &mut self.machines[at];
-                assert_eq!(u64::try_from(machine.chain.len()).unwrap() + 1, header.height);
-                machine.chain.push(header);
-                machine.log.clear();
+                let node = &mut self.nodes[at];
+                assert_eq!(u64::try_from(node.chain.len()).unwrap() + 1, header.height);
+                node.chain.push(header);
+                node.log.clear();
                 self.start(at);
             }
             Effect::Offence(proof) => {
                 proof.verify(&network()).unwrap();
                 assert!(
-                    self.machines
+                    self.nodes
                         .iter()
                         .enumerate()
-                        .any(|(i, m)| m.liar && *proof.key() == key(i).public())
+                        .any(|(i, m)| m.byzantine && *proof.key() == key(i).public())
                 );
                 self.offences += 1;
             }
-            // Somebody is further: take its blocks, which carry their certificates.
-            Effect::Ahead(height) => self.catch_up(at, height),
-            Effect::Spread(_) => {}
-            Effect::Broken(what) => panic!("{at}: {what}"),
+            // A peer is ahead: sync its certified blocks.
+            Effect::PeerAhead(height) => self.catch_up(at, height),
+            Effect::RestreamRecords(_) => {}
+            Effect::Halted(reason) => panic!("{at}: {reason}"),
         }
     }
 
     fn catch_up(&mut self, at: usize, height: u64) {
-        let mine = self.machines[at].chain.len();
-        let Some(from) = self.machines.iter().position(|other| {
+        let mine = self.nodes[at].chain.len();
+        let Some(from) = self.nodes.iter().position(|other| {
             other.up && u64::try_from(other.chain.len()).unwrap() + 1 >= height && other.chain.len() > mine
         }) else {
             return;
         };
-        let blocks = self.machines[from].chain[mine..].to_vec();
-        let machine = &mut self.machines[at];
-        machine.chain.extend(blocks);
-        machine.log.clear();
-        machine.timers.clear();
+        let blocks = self.nodes[from].chain[mine..].to_vec();
+        let node = &mut self.nodes[at];
+        node.chain.extend(blocks);
+        node.log.clear();
+        node.timers.clear();
         self.start(at);
     }
 
     fn send(&mut self, from: usize, message: Message) {
-        for to in 0..self.machines.len() {
+        for to in 0..self.nodes.len() {
             if to == from {
                 continue;
             }
-            self.fly(to, message.clone());
-            if self.machines[from].liar
+            self.enqueue(to, message.clone());
+            if self.nodes[from].byzantine
                 && let Message::Vote(vote) = &message
             {
                 let block = vote.block.is_none().then(|| Hash::of(b"another"));
@@ -217,139 +217,144 @@ impl World {
                     signature: key(from).sign(&bytes),
                     ..vote.clone()
                 };
-                self.fly(to, Message::Vote(second));
+                self.enqueue(to, Message::Vote(second));
             }
         }
     }
 
-    fn fly(&mut self, to: usize, message: Message) {
-        if self.loss > 0 && self.seed.one_in(self.loss) {
+    fn enqueue(&mut self, to: usize, message: Message) {
+        if self.loss > 0 && self.rng.one_in(self.loss) {
             return;
         }
-        if self.loss > 0 && self.seed.one_in(20) {
-            self.flying.push((to, message.clone()));
+        if self.loss > 0 && self.rng.one_in(20) {
+            self.in_flight.push((to, message.clone()));
         }
-        self.flying.push((to, message));
+        self.in_flight.push((to, message));
     }
 
-    /// One thing happens: a message arrives, or, when none flies or now and then, a timer fires.
-    fn happen(&mut self) {
+    /// Delivers one message or, occasionally and whenever none is in flight, fires a timer.
+    fn tick(&mut self) {
         let timers: Vec<(usize, Timer)> = self
-            .machines
+            .nodes
             .iter()
             .enumerate()
-            .filter(|(_, machine)| machine.up)
-            .flat_map(|(at, machine)| machine.timers.iter().map(move |timer| (at, *timer)))
+            .filter(|(_, node)| node.up)
+            .flat_map(|(at, node)| node.timers.iter().map(move |timer| (at, *timer)))
             .collect();
-        if !timers.is_empty() && (self.flying.is_empty() || self.seed.one_in(60)) {
-            let (at, timer) = timers[self.seed.below(timers.len())];
-            self.machines[at].timers.retain(|other| *other != timer);
+        if !timers.is_empty() && (self.in_flight.is_empty() || self.rng.one_in(60)) {
+            let (at, timer) = timers[self.rng.below(timers.len())];
+            self.nodes[at].timers.retain(|other| *other != timer);
             self.step(at, Input::Elapsed(timer));
-        } else if !self.flying.is_empty() {
-            let (to, message) = self.flying.swap_remove(self.seed.below(self.flying.len()));
-            let kept_out = self.cut.is_some_and(|at| at == to);
-            if self.machines[to].up && !kept_out {
-                self.step(to, Input::Heard(message));
+        } else if !self.in_flight.is_empty() {
+            let (to, message) = self.in_flight.swap_remove(self.rng.below(self.in_flight.len()));
+            let is_isolated = self.isolated.is_some_and(|at| at == to);
+            if self.nodes[to].up && !is_isolated {
+                self.step(to, Input::Received(message));
             }
         }
     }
 
-    fn run_to(&mut self, height: usize, most: usize) {
-        for _ in 0..most {
-            let up = self.machines.iter().enumerate();
-            let mut up = up.filter(|(at, machine)| machine.up && self.cut != Some(*at));
-            if up.all(|(_, machine)| machine.chain.len() >= height) {
+    fn run_to(&mut self, height: usize, max_steps: usize) {
+        for _ in 0..max_steps {
+            let up = self.nodes.iter().enumerate();
+            let mut up = up.filter(|(at, node)| node.up && self.isolated != Some(*at));
+            if up.all(|(_, node)| node.chain.len() >= height) {
                 return;
             }
-            self.happen();
+            self.tick();
         }
-        let heights: Vec<usize> = self.machines.iter().map(|machine| machine.chain.len()).collect();
-        panic!("no height {height} after {most} steps: {heights:?}");
+        let heights: Vec<usize> = self.nodes.iter().map(|node| node.chain.len()).collect();
+        panic!("no height {height} after {max_steps} steps: {heights:?}");
     }
 
     fn stop(&mut self, at: usize) {
-        self.machines[at].up = false;
-        self.machines[at].timers.clear();
+        self.nodes[at].up = false;
+        self.nodes[at].timers.clear();
     }
 
     fn restart(&mut self, at: usize) {
-        self.machines[at].up = true;
-        self.machines[at].engine = Engine::new(network(), Arc::new(key(at)), self.set.clone(), Patience::default());
+        self.nodes[at].up = true;
+        self.nodes[at].engine = Engine::new(
+            network(),
+            Arc::new(key(at)),
+            self.validator_set.clone(),
+            Timeouts::default(),
+        );
         self.start(at);
     }
 }
 
 #[test]
 fn four_validators_decide() {
-    let mut world = World::new(7, &[1, 1, 1, 1], 0);
-    world.run_to(30, 20_000);
+    let mut sim = Simulation::new(7, &[1, 1, 1, 1], 0);
+    sim.run_to(30, 20_000);
 }
 
 #[test]
-fn they_decide_whatever_is_lost_doubled_and_reordered() {
+fn decides_despite_loss_duplication_and_reordering() {
     for seed in 1..=40 {
-        let mut world = World::new(seed * 7919, &[1, 1, 1, 1], 12);
-        world.run_to(8, 60_000);
+        let mut sim = Simulation::new(seed * 7919, &[1, 1, 1, 1], 12);
+        sim.run_to(8, 60_000);
     }
 }
 
 #[test]
-fn weights_count() {
+fn decides_with_unequal_weights() {
     for seed in 1..=10 {
-        let mut world = World::new(seed * 104_729, &[5, 1, 1, 1, 3], 15);
-        world.run_to(6, 60_000);
+        let mut sim = Simulation::new(seed * 104_729, &[5, 1, 1, 1, 3], 15);
+        sim.run_to(6, 60_000);
     }
 }
 
 #[test]
-fn three_of_four_go_on_and_the_fourth_comes_back() {
+fn three_of_four_continue_and_fourth_rejoins() {
     for seed in 1..=20 {
-        let mut world = World::new(seed * 31, &[1, 1, 1, 1], 0);
-        world.run_to(3, 20_000);
-        world.stop(2);
-        world.run_to(8, 40_000);
-        world.restart(2);
-        world.run_to(14, 40_000);
+        let mut sim = Simulation::new(seed * 31, &[1, 1, 1, 1], 0);
+        sim.run_to(3, 20_000);
+        sim.stop(2);
+        sim.run_to(8, 40_000);
+        sim.restart(2);
+        sim.run_to(14, 40_000);
     }
 }
 
 #[test]
-fn two_of_four_decide_nothing_and_go_on_when_a_third_is_back() {
-    let mut world = World::new(11, &[1, 1, 1, 1], 0);
-    world.run_to(3, 20_000);
-    world.stop(0);
-    world.stop(1);
-    let before: Vec<usize> = world.machines.iter().map(|machine| machine.chain.len()).collect();
+fn two_of_four_stall_until_a_third_returns() {
+    let mut sim = Simulation::new(11, &[1, 1, 1, 1], 0);
+    sim.run_to(3, 20_000);
+    sim.stop(0);
+    sim.stop(1);
+    let before: Vec<usize> = sim.nodes.iter().map(|node| node.chain.len()).collect();
     for _ in 0..5_000 {
-        world.happen();
+        sim.tick();
     }
-    for (machine, before) in world.machines.iter().zip(before) {
-        // What was decided when they fell may still arrive.
-        assert!(machine.chain.len() <= before + 1);
+    for (node, before) in sim.nodes.iter().zip(before) {
+        // A decision made just before they stopped may still arrive.
+        assert!(node.chain.len() <= before + 1);
     }
-    let stuck = world.machines[2].chain.len();
-    world.restart(0);
-    world.run_to(stuck + 4, 60_000);
+    let stuck = sim.nodes[2].chain.len();
+    sim.restart(0);
+    sim.run_to(stuck + 4, 60_000);
 }
 
 #[test]
-fn who_stops_anywhere_says_nothing_else_afterwards() {
+fn restarted_validator_never_votes_twice() {
     for seed in 1..=12 {
-        let mut world = World::new(seed * 6151, &[1, 1, 1, 1], 25);
-        let mut said: BTreeMap<(usize, u64, u32, VoteKind), Option<Hash>> = BTreeMap::new();
+        let mut sim = Simulation::new(seed * 6151, &[1, 1, 1, 1], 25);
+        let mut votes: BTreeMap<(usize, u64, u32, VoteKind), Option<Hash>> = BTreeMap::new();
         for _ in 0..6_000 {
-            world.happen();
-            if world.seed.one_in(150) {
-                let at = world.seed.below(4);
-                world.stop(at);
-                world.restart(at);
+            sim.tick();
+            if sim.rng.one_in(150) {
+                let at = sim.rng.below(4);
+                sim.stop(at);
+                sim.restart(at);
             }
-            for (at, machine) in world.machines.iter().enumerate() {
-                for logged in &machine.log {
-                    if let Logged::Vote(vote) = logged
+            for (at, node) in sim.nodes.iter().enumerate() {
+                for logged in &node.log {
+                    if let WalEntry::Vote(vote) = logged
                         && vote.key == key(at).public()
                     {
-                        let block = said
+                        let block = votes
                             .entry((at, vote.height, vote.round, vote.kind))
                             .or_insert(vote.block);
                         assert_eq!(*block, vote.block, "validator {at} voted twice, seed {seed}");
@@ -357,57 +362,57 @@ fn who_stops_anywhere_says_nothing_else_afterwards() {
                 }
             }
         }
-        assert!(world.certificates.len() > 3, "seed {seed}");
+        assert!(sim.certificates.len() > 3, "seed {seed}");
     }
 }
 
 #[test]
-fn a_double_voter_is_named_and_changes_nothing() {
-    let mut named = 0;
+fn double_voter_is_reported_and_safety_holds() {
+    let mut reported = 0;
     for seed in 1..=10 {
-        let mut world = World::new(seed * 389, &[1, 1, 1, 1], 0);
-        world.machines[3].liar = true;
-        world.run_to(10, 80_000);
-        named += world.offences;
+        let mut sim = Simulation::new(seed * 389, &[1, 1, 1, 1], 0);
+        sim.nodes[3].byzantine = true;
+        sim.run_to(10, 80_000);
+        reported += sim.offences;
     }
-    assert!(named > 0);
+    assert!(reported > 0);
 }
 
 #[test]
-fn what_a_stranger_says_moves_nothing() {
-    let mut world = World::new(5, &[1, 1, 1, 1], 0);
+fn ignores_votes_and_proposals_of_non_validators() {
+    let mut sim = Simulation::new(5, &[1, 1, 1, 1], 0);
     let bytes = vote_bytes(VoteKind::Precommit, &network(), 1, 0, None);
-    let stranger = SecretKey::from_seed(&[99; 32]);
+    let outsider = SecretKey::from_seed(&[99; 32]);
     let forged = SignedVote {
         block: None,
         height: 1,
         key: key(1).public(),
         kind: VoteKind::Precommit,
         round: 0,
-        signature: stranger.sign(&bytes),
+        signature: outsider.sign(&bytes),
     };
     let unknown = SignedVote {
-        key: stranger.public(),
+        key: outsider.public(),
         ..forged.clone()
     };
     for vote in [forged, unknown] {
-        let effects = world.machines[0].engine.step(Input::Heard(Message::Vote(vote)));
+        let effects = sim.nodes[0].engine.step(Input::Received(Message::Vote(vote)));
         assert!(
             !effects
                 .iter()
                 .any(|effect| matches!(effect, Effect::Save(_) | Effect::Send(_)))
         );
     }
-    let out_of_turn = Check {
-        header: header(&world.set, &[], 1),
+    let out_of_turn = ValidationRequest {
+        header: header(&sim.validator_set, &[], 1),
         round: 0,
         proof_round: None,
-        proven: false,
-        proposer: stranger.public(),
+        has_polka: false,
+        proposer: outsider.public(),
     };
-    let effects = world.machines[0].engine.step(Input::Checked {
+    let effects = sim.nodes[0].engine.step(Input::Validated {
         check: out_of_turn,
-        good: true,
+        valid: true,
     });
     assert!(!effects.iter().any(|effect| matches!(effect, Effect::Send(_))));
 }

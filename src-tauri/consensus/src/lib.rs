@@ -1,10 +1,11 @@
-//! How do validators agree? Tendermint (Malachite's core) behind [`Engine::step`], and the pool of records that wait for a block.
+//! BFT consensus: Tendermint (Malachite's core) behind [`Engine::step`], and the mempool of records that wait for a
+//! block.
 //!
-//! Pure: no clock, no sockets, no files. What is to be saved, sent or waited for comes out as an [`Effect`]; `node` carries the
-//! effects out in their order, and saves before it sends. The same inputs give the same effects on every machine, so a whole
-//! network can be simulated from a seed.
+//! The crate is sans-I/O: no clock, sockets or files. Saving, sending and timers come out as an [`Effect`]; `node`
+//! executes the effects in order and saves before it sends. The same inputs give the same effects on every machine, so
+//! a whole network can be simulated from a seed.
 
-// Tests assume what they have just made.
+// Tests may unwrap their own fixtures.
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod answers;
@@ -14,7 +15,7 @@ mod engine;
 mod message;
 mod pool;
 
-pub use context::Patience;
-pub use engine::{Check, Effect, Engine, Input, Timer};
-pub use message::{Logged, Message, Polka, PolkaVote, ProposedHeader, RoundVotes, Step};
-pub use pool::{Pool, PoolLimits, Refusal};
+pub use context::Timeouts;
+pub use engine::{Effect, Engine, Input, Timer, ValidationRequest};
+pub use message::{Message, Polka, PolkaVote, ProposedHeader, RoundVotes, Step, WalEntry};
+pub use pool::{Mempool, MempoolError, MempoolLimits};

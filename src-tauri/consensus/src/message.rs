@@ -1,4 +1,5 @@
-//! What validators say to each other, and what of it a validator must remember.
+//! Defines the consensus messages between validators and the write-ahead log entries, with conversions to and from
+//! Malachite's types.
 
 use crate::context::{Address, Block, Height, Proposal, Tendermint, Vote};
 use ledger::limits::VALIDATORS;
@@ -11,8 +12,8 @@ use malachite_types::{
 };
 use serde::{Deserialize, Serialize};
 
-/// A message between validators. What is signed in it is signed by vote keys (section 6 of `docs/protocol.md`); certificates are
-/// collections of such votes.
+/// A message between validators. All signatures in it are by vote keys (section 6 of `docs/protocol.md`); certificates
+/// are collections of such votes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Message {
@@ -20,9 +21,9 @@ pub enum Message {
     Proposal(Box<ProposedHeader>),
     /// A vote.
     Vote(SignedVote),
-    /// Two thirds of the prevotes for a block: what a later proposal of it rests on.
+    /// Two thirds of the prevotes for a block, which justify proposing it again later.
     Polka(Polka),
-    /// Votes that move a validator which was left behind to a later round.
+    /// Votes that move a lagging validator to a later round.
     Round(RoundVotes),
 }
 
@@ -69,60 +70,60 @@ pub struct RoundVotes {
     pub height: u64,
     /// Round.
     pub round: u32,
-    /// More than a third of votes of any kind, else more than two thirds of precommits.
+    /// If set, more than a third of votes of any kind; otherwise more than two thirds of precommits.
     pub skip: bool,
     /// The votes.
     pub votes: Vec<SignedVote>,
 }
 
-/// What must be on disk before anything that rests on it leaves the process (`engine.md` 1.4).
+/// A write-ahead log entry. It must be on disk before anything that depends on it leaves the process.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
-pub enum Logged {
+pub enum WalEntry {
     /// A vote, ours or another's.
     Vote(SignedVote),
     /// A proposal, ours or another's.
     Proposal(Box<ProposedHeader>),
     /// A polka.
     Polka(Polka),
-    /// A block that was judged.
+    /// The result of validating a block.
     Judged {
         /// Its header.
         header: Box<Header>,
-        /// Round in which it came.
+        /// Round of its proposal.
         round: u32,
-        /// Round of the prevotes it rested on.
+        /// Round of the prevotes that the proposal claimed.
         proof_round: Option<u32>,
-        /// Who proposed it.
+        /// The proposer's vote key.
         proposer: PublicKey,
-        /// Whether it is a good block.
+        /// Whether the block is valid.
         good: bool,
     },
-    /// A step was waited for long enough.
+    /// A step timed out.
     Elapsed {
-        /// Which.
+        /// The step.
         step: Step,
-        /// In which round.
+        /// Its round.
         round: u32,
     },
 }
 
-/// What is waited for.
+/// The consensus step that a timer belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Step {
-    /// The proposal.
+    /// Waiting for the proposal.
     Propose,
-    /// Prevotes.
+    /// Waiting for prevotes.
     Prevote,
-    /// Precommits.
+    /// Waiting for precommits.
     Precommit,
-    /// To say our votes again.
+    /// Waiting to rebroadcast our votes.
     Again,
 }
 
 impl Step {
-    pub(crate) fn of(kind: TimeoutKind) -> Option<Self> {
+    pub(crate) fn from_timeout_kind(kind: TimeoutKind) -> Option<Self> {
         match kind {
             TimeoutKind::Propose => Some(Self::Propose),
             TimeoutKind::Prevote => Some(Self::Prevote),
@@ -145,23 +146,24 @@ impl Step {
 }
 
 impl Message {
-    /// The height it speaks of.
+    /// The height that the message belongs to.
     #[must_use]
     pub const fn height(&self) -> u64 {
         match self {
-            Self::Proposal(said) => said.proposal.height,
+            Self::Proposal(proposed) => proposed.proposal.height,
             Self::Vote(vote) => vote.height,
             Self::Polka(polka) => polka.height,
             Self::Round(votes) => votes.height,
         }
     }
 
-    /// Whether its parts fit together and it holds no more votes than there can be validators. Signatures are judged by the engine.
+    /// Returns whether its parts are consistent and it holds no more votes than there can be validators. The engine
+    /// verifies signatures.
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
         match self {
-            Self::Proposal(said) => {
-                said.proposal.block == said.header.id() && said.proposal.height == said.header.height
+            Self::Proposal(proposed) => {
+                proposed.proposal.block == proposed.header.id() && proposed.proposal.height == proposed.header.height
             }
             Self::Vote(_) => true,
             Self::Polka(polka) => polka.signatures.len() <= VALIDATORS,
@@ -178,21 +180,21 @@ impl Message {
 
     pub(crate) fn into_input(self) -> EngineInput<Tendermint> {
         match self {
-            Self::Proposal(said) => EngineInput::Proposal(proposal_in(*said)),
-            Self::Vote(vote) => EngineInput::Vote(vote_in(&vote)),
-            Self::Polka(polka) => EngineInput::PolkaCertificate(polka_in(polka)),
-            Self::Round(votes) => EngineInput::RoundCertificate(round_in(&votes)),
+            Self::Proposal(proposed) => EngineInput::Proposal(proposal_to_engine(*proposed)),
+            Self::Vote(vote) => EngineInput::Vote(vote_to_engine(&vote)),
+            Self::Polka(polka) => EngineInput::PolkaCertificate(polka_to_engine(polka)),
+            Self::Round(votes) => EngineInput::RoundCertificate(round_to_engine(&votes)),
         }
     }
 }
 
-impl Logged {
-    /// What the engine wants remembered; nothing for what it never asks to.
-    pub(crate) fn of(input: &EngineInput<Tendermint>) -> Option<Self> {
+impl WalEntry {
+    /// Converts an engine input to a log entry; `None` for inputs that the engine never logs.
+    pub(crate) fn from_input(input: &EngineInput<Tendermint>) -> Option<Self> {
         match input {
-            EngineInput::Vote(vote) => Some(Self::Vote(vote_out(vote))),
-            EngineInput::Proposal(proposal) => Some(Self::Proposal(Box::new(proposal_out(proposal)))),
-            EngineInput::PolkaCertificate(polka) => Some(Self::Polka(polka_out(polka))),
+            EngineInput::Vote(vote) => Some(Self::Vote(vote_from_engine(vote))),
+            EngineInput::Proposal(proposal) => Some(Self::Proposal(Box::new(proposal_from_engine(proposal)))),
+            EngineInput::PolkaCertificate(polka) => Some(Self::Polka(polka_from_engine(polka))),
             EngineInput::ProposedValue(value, _) => Some(Self::Judged {
                 header: Box::new(value.value.header.clone()),
                 round: value.round.as_u32().unwrap_or(0),
@@ -201,7 +203,7 @@ impl Logged {
                 good: value.validity.is_valid(),
             }),
             EngineInput::TimeoutElapsed(timeout) => Some(Self::Elapsed {
-                step: Step::of(timeout.kind)?,
+                step: Step::from_timeout_kind(timeout.kind)?,
                 round: timeout.round.as_u32().unwrap_or(0),
             }),
             _ => None,
@@ -210,9 +212,9 @@ impl Logged {
 
     pub(crate) fn into_input(self) -> EngineInput<Tendermint> {
         match self {
-            Self::Vote(vote) => EngineInput::Vote(vote_in(&vote)),
-            Self::Proposal(said) => EngineInput::Proposal(proposal_in(*said)),
-            Self::Polka(polka) => EngineInput::PolkaCertificate(polka_in(polka)),
+            Self::Vote(vote) => EngineInput::Vote(vote_to_engine(&vote)),
+            Self::Proposal(proposed) => EngineInput::Proposal(proposal_to_engine(*proposed)),
+            Self::Polka(polka) => EngineInput::PolkaCertificate(polka_to_engine(polka)),
             Self::Judged {
                 header,
                 round,
@@ -220,7 +222,7 @@ impl Logged {
                 proposer,
                 good,
             } => EngineInput::ProposedValue(
-                judged(*header, round, proof_round, proposer, good),
+                validated_value(*header, round, proof_round, proposer, good),
                 ValueOrigin::Consensus,
             ),
             Self::Elapsed { step, round } => EngineInput::TimeoutElapsed(step.timeout(round)),
@@ -228,7 +230,7 @@ impl Logged {
     }
 }
 
-/// A signature as 128 hex digits.
+/// Serialises a signature as 128 hex digits.
 mod signature {
     use serde::de::Error as _;
     use serde::{Deserialize, Deserializer, Serializer};
@@ -244,7 +246,7 @@ mod signature {
     }
 }
 
-pub(crate) fn judged(
+pub(crate) fn validated_value(
     header: Header,
     round: u32,
     proof_round: Option<u32>,
@@ -261,82 +263,82 @@ pub(crate) fn judged(
     }
 }
 
-pub(crate) const fn kind_in(kind: VoteKind) -> VoteType {
+pub(crate) const fn kind_to_engine(kind: VoteKind) -> VoteType {
     match kind {
         VoteKind::Prevote => VoteType::Prevote,
         VoteKind::Precommit => VoteType::Precommit,
     }
 }
 
-pub(crate) const fn kind_out(kind: VoteType) -> VoteKind {
+pub(crate) const fn kind_from_engine(kind: VoteType) -> VoteKind {
     match kind {
         VoteType::Prevote => VoteKind::Prevote,
         VoteType::Precommit => VoteKind::Precommit,
     }
 }
 
-pub(crate) const fn block_out(block: &NilOrVal<Hash>) -> Option<Hash> {
+pub(crate) const fn block_from_engine(block: &NilOrVal<Hash>) -> Option<Hash> {
     match block {
         NilOrVal::Nil => None,
         NilOrVal::Val(id) => Some(*id),
     }
 }
 
-pub(crate) fn block_in(block: Option<Hash>) -> NilOrVal<Hash> {
+pub(crate) fn block_to_engine(block: Option<Hash>) -> NilOrVal<Hash> {
     block.map_or(NilOrVal::Nil, NilOrVal::Val)
 }
 
-fn vote_in(vote: &SignedVote) -> engine::SignedVote<Tendermint> {
-    let said = Vote {
-        kind: kind_in(vote.kind),
+fn vote_to_engine(vote: &SignedVote) -> engine::SignedVote<Tendermint> {
+    let unsigned = Vote {
+        kind: kind_to_engine(vote.kind),
         height: Height(vote.height),
         round: Round::new(vote.round),
-        block: block_in(vote.block),
+        block: block_to_engine(vote.block),
         address: Address(vote.key),
     };
-    engine::SignedVote::new(said, vote.signature)
+    engine::SignedVote::new(unsigned, vote.signature)
 }
 
-pub(crate) fn vote_out(vote: &engine::SignedVote<Tendermint>) -> SignedVote {
-    let said = &vote.message;
+pub(crate) fn vote_from_engine(vote: &engine::SignedVote<Tendermint>) -> SignedVote {
+    let unsigned = &vote.message;
     SignedVote {
-        kind: kind_out(said.kind),
-        height: said.height.0,
-        round: said.round.as_u32().unwrap_or(0),
-        block: block_out(&said.block),
-        key: said.address.0,
+        kind: kind_from_engine(unsigned.kind),
+        height: unsigned.height.0,
+        round: unsigned.round.as_u32().unwrap_or(0),
+        block: block_from_engine(&unsigned.block),
+        key: unsigned.address.0,
         signature: vote.signature,
     }
 }
 
-fn proposal_in(said: ProposedHeader) -> engine::SignedProposal<Tendermint> {
-    let signed = said.proposal;
+fn proposal_to_engine(proposed: ProposedHeader) -> engine::SignedProposal<Tendermint> {
+    let signed = proposed.proposal;
     let proposal = Proposal {
         height: Height(signed.height),
         round: Round::new(signed.round),
-        block: Block::new(said.header),
+        block: Block::new(proposed.header),
         proof_round: Round::from(signed.proof_round),
         address: Address(signed.key),
     };
     engine::SignedProposal::new(proposal, signed.signature)
 }
 
-pub(crate) fn proposal_out(proposal: &engine::SignedProposal<Tendermint>) -> ProposedHeader {
-    let said = &proposal.message;
+pub(crate) fn proposal_from_engine(proposal: &engine::SignedProposal<Tendermint>) -> ProposedHeader {
+    let unsigned = &proposal.message;
     ProposedHeader {
-        header: said.block.header.clone(),
+        header: unsigned.block.header.clone(),
         proposal: SignedProposal {
-            block: engine::Value::id(&said.block),
-            height: said.height.0,
-            key: said.address.0,
-            proof_round: said.proof_round.as_u32(),
-            round: said.round.as_u32().unwrap_or(0),
+            block: engine::Value::id(&unsigned.block),
+            height: unsigned.height.0,
+            key: unsigned.address.0,
+            proof_round: unsigned.proof_round.as_u32(),
+            round: unsigned.round.as_u32().unwrap_or(0),
             signature: proposal.signature,
         },
     }
 }
 
-fn polka_in(polka: Polka) -> PolkaCertificate<Tendermint> {
+fn polka_to_engine(polka: Polka) -> PolkaCertificate<Tendermint> {
     let signatures = polka.signatures.into_iter();
     PolkaCertificate {
         height: Height(polka.height),
@@ -348,7 +350,7 @@ fn polka_in(polka: Polka) -> PolkaCertificate<Tendermint> {
     }
 }
 
-pub(crate) fn polka_out(polka: &PolkaCertificate<Tendermint>) -> Polka {
+pub(crate) fn polka_from_engine(polka: &PolkaCertificate<Tendermint>) -> Polka {
     let signatures = polka.polka_signatures.iter().map(|one| PolkaVote {
         key: one.address.0,
         signature: one.signature,
@@ -361,11 +363,11 @@ pub(crate) fn polka_out(polka: &PolkaCertificate<Tendermint>) -> Polka {
     }
 }
 
-fn round_in(round: &RoundVotes) -> RoundCertificate<Tendermint> {
+fn round_to_engine(round: &RoundVotes) -> RoundCertificate<Tendermint> {
     let signatures = round.votes.iter().map(|vote| {
         RoundSignature::new(
-            kind_in(vote.kind),
-            block_in(vote.block),
+            kind_to_engine(vote.kind),
+            block_to_engine(vote.block),
             Address(vote.key),
             vote.signature,
         )
@@ -382,13 +384,13 @@ fn round_in(round: &RoundVotes) -> RoundCertificate<Tendermint> {
     }
 }
 
-pub(crate) fn round_out(certificate: &RoundCertificate<Tendermint>) -> RoundVotes {
+pub(crate) fn round_from_engine(certificate: &RoundCertificate<Tendermint>) -> RoundVotes {
     let (height, round) = (certificate.height.0, certificate.round.as_u32().unwrap_or(0));
     let votes = certificate.round_signatures.iter().map(|one| SignedVote {
-        kind: kind_out(one.vote_type),
+        kind: kind_from_engine(one.vote_type),
         height,
         round,
-        block: block_out(&one.value_id),
+        block: block_from_engine(&one.value_id),
         key: one.address.0,
         signature: one.signature,
     });

@@ -1,18 +1,19 @@
-//! Records that wait for a block: bounded in all and for each party, so that nobody can fill it alone, and given out fairly.
+//! The mempool: records that wait for a block. It is bounded in total and per party, so that no party can fill it
+//! alone, and selects records fairly.
 
 use ledger::{Hash, Party};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How much may wait.
+/// Size limits of the mempool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PoolLimits {
-    /// Bytes of records in all.
+pub struct MempoolLimits {
+    /// Maximum bytes of all records.
     pub bytes: usize,
-    /// Bytes of records of one party.
+    /// Maximum bytes of one party's records.
     pub party_bytes: usize,
 }
 
-impl Default for PoolLimits {
+impl Default for MempoolLimits {
     /// 64 MiB hold six seconds of ten thousand records of 1 KB; one party has a quarter of it at most.
     fn default() -> Self {
         Self {
@@ -22,165 +23,168 @@ impl Default for PoolLimits {
     }
 }
 
-/// Why a record cannot wait here now. It says nothing about the record: it may be submitted again, or elsewhere.
+/// Why the mempool cannot accept a record now. The record itself may be valid and can be resubmitted, here or
+/// elsewhere.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Refusal {
-    /// Too much waits in all.
+pub enum MempoolError {
+    /// The total limit is reached.
     #[error("too many records wait for a block")]
     Full,
-    /// Too much of this party waits.
+    /// This party's limit is reached.
     #[error("too many records of this party wait for a block")]
     PartyFull,
 }
 
 #[derive(Debug)]
-struct Waiting<T> {
+struct PendingEntry<T> {
     party: Party,
     bytes: usize,
     item: T,
 }
 
 #[derive(Debug, Default)]
-struct Share {
+struct PartyUsage {
     bytes: usize,
-    /// Places in the order of arrival.
-    places: BTreeSet<u64>,
+    /// Sequence numbers of the party's records, in order of arrival.
+    sequences: BTreeSet<u64>,
 }
 
-/// The pool, in the order of arrival.
+/// Pending records in order of arrival.
 #[derive(Debug)]
-pub struct Pool<T> {
-    limits: PoolLimits,
-    waiting: BTreeMap<u64, Waiting<T>>,
-    places: BTreeMap<Hash, u64>,
-    parties: BTreeMap<Party, Share>,
+pub struct Mempool<T> {
+    limits: MempoolLimits,
+    entries: BTreeMap<u64, PendingEntry<T>>,
+    sequence_by_id: BTreeMap<Hash, u64>,
+    parties: BTreeMap<Party, PartyUsage>,
     bytes: usize,
-    next: u64,
+    next_sequence: u64,
 }
 
-impl<T> Pool<T> {
-    /// An empty pool.
+impl<T> Mempool<T> {
+    /// Creates an empty mempool.
     #[must_use]
-    pub const fn new(limits: PoolLimits) -> Self {
+    pub const fn new(limits: MempoolLimits) -> Self {
         Self {
             limits,
-            waiting: BTreeMap::new(),
-            places: BTreeMap::new(),
+            entries: BTreeMap::new(),
+            sequence_by_id: BTreeMap::new(),
             parties: BTreeMap::new(),
             bytes: 0,
-            next: 0,
+            next_sequence: 0,
         }
     }
 
-    /// Lets a record of so many bytes wait. Gives false when it waits already: to submit twice is no mistake.
+    /// Adds a record of `bytes` bytes. Returns false if it is already present: resubmitting is not an error.
     ///
     /// # Errors
-    /// See [`Refusal`].
-    pub fn add(&mut self, id: Hash, party: Party, bytes: usize, item: T) -> Result<bool, Refusal> {
-        if self.places.contains_key(&id) {
+    /// See [`MempoolError`].
+    pub fn add(&mut self, id: Hash, party: Party, bytes: usize, item: T) -> Result<bool, MempoolError> {
+        if self.sequence_by_id.contains_key(&id) {
             return Ok(false);
         }
         if self.bytes + bytes > self.limits.bytes {
-            return Err(Refusal::Full);
+            return Err(MempoolError::Full);
         }
-        let share = self.parties.entry(party).or_default();
-        if share.bytes + bytes > self.limits.party_bytes {
-            if share.places.is_empty() {
+        let usage = self.parties.entry(party).or_default();
+        if usage.bytes + bytes > self.limits.party_bytes {
+            if usage.sequences.is_empty() {
                 self.parties.remove(&party);
             }
-            return Err(Refusal::PartyFull);
+            return Err(MempoolError::PartyFull);
         }
-        let place = self.next;
-        self.next += 1;
-        share.bytes += bytes;
-        share.places.insert(place);
+        let sequence = self.next_sequence;
+        self.next_sequence += 1;
+        usage.bytes += bytes;
+        usage.sequences.insert(sequence);
         self.bytes += bytes;
-        self.places.insert(id, place);
-        self.waiting.insert(place, Waiting { party, bytes, item });
+        self.sequence_by_id.insert(id, sequence);
+        self.entries.insert(sequence, PendingEntry { party, bytes, item });
         Ok(true)
     }
 
-    /// What goes into the next block, in the order of arrival: at most so many records and bytes. Every party that has something
-    /// waiting gets an equal share of both first, and one record in any case; what is left over goes to whoever came first.
+    /// Selects the next block's records in order of arrival, up to `records` and `bytes`, without removing them. Every
+    /// party first gets an equal share of both limits, and at least one record; the rest goes to the earliest arrivals.
     #[must_use]
-    pub fn take(&self, records: usize, bytes: usize) -> Vec<&T> {
+    pub fn select(&self, records: usize, bytes: usize) -> Vec<&T> {
         let parties = self.parties.len().max(1);
-        let (most, room) = ((records / parties).max(1), bytes / parties);
+        let (record_share, byte_share) = ((records / parties).max(1), bytes / parties);
         let fair = self.parties.values().flat_map(|party| {
             let (mut count, mut size) = (0, 0);
-            party.places.iter().take_while(move |place| {
+            party.sequences.iter().take_while(move |sequence| {
                 count += 1;
-                size += self.waiting.get(place).map_or(0, |one| one.bytes);
-                count == 1 || count <= most && size <= room
+                size += self.entries.get(sequence).map_or(0, |entry| entry.bytes);
+                count == 1 || count <= record_share && size <= byte_share
             })
         });
         let mut chosen = BTreeSet::new();
         let mut size = 0;
-        for place in fair.chain(self.waiting.keys()) {
+        for sequence in fair.chain(self.entries.keys()) {
             if chosen.len() >= records {
                 break;
             }
-            let Some(one) = self.waiting.get(place) else { continue };
-            if size + one.bytes > bytes || !chosen.insert(*place) {
+            let Some(entry) = self.entries.get(sequence) else {
+                continue;
+            };
+            if size + entry.bytes > bytes || !chosen.insert(*sequence) {
                 continue;
             }
-            size += one.bytes;
+            size += entry.bytes;
         }
-        let waiting = chosen.iter().filter_map(|place| self.waiting.get(place));
-        waiting.map(|one| &one.item).collect()
+        let waiting = chosen.iter().filter_map(|sequence| self.entries.get(sequence));
+        waiting.map(|entry| &entry.item).collect()
     }
 
-    /// A record that waits.
+    /// Returns a pending record.
     #[must_use]
     pub fn get(&self, id: &Hash) -> Option<&T> {
-        self.places
+        self.sequence_by_id
             .get(id)
-            .and_then(|place| self.waiting.get(place))
-            .map(|one| &one.item)
+            .and_then(|sequence| self.entries.get(sequence))
+            .map(|entry| &entry.item)
     }
 
-    /// As [`Pool::get`], to be changed.
+    /// Like [`Mempool::get`], but mutable.
     pub fn get_mut(&mut self, id: &Hash) -> Option<&mut T> {
-        let waiting = self.waiting.get_mut(self.places.get(id)?)?;
+        let waiting = self.entries.get_mut(self.sequence_by_id.get(id)?)?;
         Some(&mut waiting.item)
     }
 
-    /// A record no longer waits: it stands in a block, or never will.
+    /// Removes a record that is in a block or never will be.
     pub fn remove(&mut self, id: &Hash) -> Option<T> {
-        let place = self.places.remove(id)?;
-        let one = self.waiting.remove(&place)?;
-        self.bytes -= one.bytes;
-        if let Some(share) = self.parties.get_mut(&one.party) {
-            share.bytes -= one.bytes;
-            share.places.remove(&place);
-            if share.places.is_empty() {
-                self.parties.remove(&one.party);
+        let sequence = self.sequence_by_id.remove(id)?;
+        let entry = self.entries.remove(&sequence)?;
+        self.bytes -= entry.bytes;
+        if let Some(usage) = self.parties.get_mut(&entry.party) {
+            usage.bytes -= entry.bytes;
+            usage.sequences.remove(&sequence);
+            if usage.sequences.is_empty() {
+                self.parties.remove(&entry.party);
             }
         }
-        Some(one.item)
+        Some(entry.item)
     }
 
-    /// How many wait.
+    /// The number of pending records.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.waiting.len()
+        self.entries.len()
     }
 
-    /// Whether nothing waits.
+    /// Whether the mempool is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.waiting.is_empty()
+        self.entries.is_empty()
     }
 
-    /// Bytes of what waits.
+    /// The total bytes of pending records.
     #[must_use]
     pub const fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// All that waits, in the order of arrival.
+    /// Iterates over the pending records in order of arrival.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.waiting.values().map(|one| &one.item)
+        self.entries.values().map(|entry| &entry.item)
     }
 }
 

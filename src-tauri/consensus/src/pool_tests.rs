@@ -1,14 +1,14 @@
-//! One member that brings more than all others together.
+//! Tests that one party flooding the mempool cannot crowd out the others.
 
-use super::{Pool, PoolLimits, Refusal};
+use super::{Mempool, MempoolError, MempoolLimits};
 use ledger::{Hash, Party, SecretKey};
 
-/// As large as records of usual kinds are, and as large as one may be.
-const SMALL: usize = 4_000;
-const LARGE: usize = ledger::limits::RECORD_BYTES;
-/// Of a block.
-const RECORDS: usize = ledger::limits::BLOCK_RECORDS;
-const BYTES: usize = ledger::limits::BLOCK_BYTES;
+/// The size of a typical record, and the maximum record size.
+const TYPICAL_RECORD_BYTES: usize = 4_000;
+const MAX_RECORD_BYTES: usize = ledger::limits::RECORD_BYTES;
+/// Block limits.
+const MAX_BLOCK_RECORDS: usize = ledger::limits::BLOCK_RECORDS;
+const MAX_BLOCK_BYTES: usize = ledger::limits::BLOCK_BYTES;
 
 fn party(at: u8) -> Party {
     Party::of(SecretKey::from_seed(&[at; 32]).public())
@@ -18,45 +18,57 @@ fn id(party: u8, number: usize) -> Hash {
     Hash::of(format!("{party} {number}").as_bytes())
 }
 
-/// One floods until it is refused, then each of the others brings ten records; gives the pool.
-fn flooded(flooder: u8, bytes: usize) -> Pool<u8> {
-    let mut pool = Pool::new(PoolLimits::default());
+/// Returns a mempool that one party has flooded up to its limit, and to which each other party has added ten records.
+fn flooded_mempool(flooder: u8, bytes: usize) -> Mempool<u8> {
+    let mut mempool = Mempool::new(MempoolLimits::default());
     let mut number = 0;
     let refused = loop {
         number += 1;
-        if let Err(refused) = pool.add(id(flooder, number), party(flooder), bytes, flooder) {
+        if let Err(refused) = mempool.add(id(flooder, number), party(flooder), bytes, flooder) {
             break refused;
         }
     };
-    assert_eq!(refused, Refusal::PartyFull);
-    assert!(pool.bytes() <= PoolLimits::default().party_bytes);
+    assert_eq!(refused, MempoolError::PartyFull);
+    assert!(mempool.bytes() <= MempoolLimits::default().party_bytes);
     for other in (1..=4).filter(|other| *other != flooder) {
         for number in 0..10 {
-            assert_eq!(pool.add(id(other, number), party(other), SMALL, other), Ok(true));
+            assert_eq!(
+                mempool.add(id(other, number), party(other), TYPICAL_RECORD_BYTES, other),
+                Ok(true)
+            );
         }
     }
-    pool
+    mempool
 }
 
-/// How many records of the others go into the next block.
-fn of_others(flooder: u8, bytes: usize) -> usize {
-    let pool = flooded(flooder, bytes);
-    pool.take(RECORDS, BYTES)
+/// Counts the other parties' records selected for the next block.
+fn selected_from_others(flooder: u8, bytes: usize) -> usize {
+    let mempool = flooded_mempool(flooder, bytes);
+    mempool
+        .select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES)
         .into_iter()
         .filter(|one| **one != flooder)
         .count()
 }
 
 #[test]
-fn whoever_floods_fills_its_own_share_and_keeps_nobody_out() {
+fn flooding_party_fills_only_its_own_share() {
     for flooder in 1..=4 {
-        assert_eq!(of_others(flooder, SMALL), 30, "member {flooder} floods");
+        assert_eq!(
+            selected_from_others(flooder, TYPICAL_RECORD_BYTES),
+            30,
+            "member {flooder} floods"
+        );
     }
 }
 
 #[test]
-fn whoever_floods_with_the_largest_records_keeps_nobody_out() {
+fn flooding_with_largest_records_excludes_no_other_party() {
     for flooder in 1..=4 {
-        assert_eq!(of_others(flooder, LARGE), 30, "member {flooder} floods");
+        assert_eq!(
+            selected_from_others(flooder, MAX_RECORD_BYTES),
+            30,
+            "member {flooder} floods"
+        );
     }
 }

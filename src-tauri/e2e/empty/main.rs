@@ -1,4 +1,4 @@
-//! A Tauri window with nothing in it: what the idle desktop is measured against.
+//! An empty Tauri window, the baseline for measuring the idle desktop.
 
 fn main() -> tauri::Result<()> {
     tauri::Builder::default().run(tauri::generate_context!("src-tauri/e2e/empty/tauri.conf.json"))

@@ -1,5 +1,5 @@
-//! Writes `docs/vectors/` anew: `cargo run -p ledger --example vectors --features testing`. Changing a vector is a change of
-//! the protocol.
+//! Regenerates the test vectors in `docs/vectors/`: `cargo run -p ledger --example vectors --features testing`.
+//! Changing a vector changes the protocol.
 
 #![allow(clippy::disallowed_methods)]
 

@@ -1,8 +1,8 @@
-//! The network a verifier already trusts (section 9 of `docs/protocol.md`).
+//! The trust anchor, which identifies a network that a verifier already trusts (section 9 of `docs/protocol.md`).
 
 use serde::{Deserialize, Serialize};
 
-use crate::block::{DocumentError, read};
+use crate::block::{DocumentError, parse_document};
 use crate::hash::Hash;
 use crate::limits::ANCHOR_BYTES;
 use crate::validators::Genesis;
@@ -13,7 +13,7 @@ enum Form {
     One,
 }
 
-/// Pins a network by its genesis document. A verifier has it from elsewhere, never from the evidence.
+/// Pins a network by its genesis document. A verifier obtains it out of band, never from the evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Anchor {
@@ -31,7 +31,7 @@ impl Anchor {
         }
     }
 
-    /// Reads an anchor.
+    /// Parses an anchor.
     ///
     /// # Errors
     /// If the bytes are above 64 KiB, not canonical or not of the form of section 9.
@@ -39,7 +39,7 @@ impl Anchor {
         if bytes.len() > ANCHOR_BYTES {
             return Err(DocumentError::TooLong(bytes.len()));
         }
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes.
@@ -57,7 +57,7 @@ impl Anchor {
         &self.genesis
     }
 
-    /// The network.
+    /// The network id.
     #[must_use]
     pub fn network(&self) -> Hash {
         self.genesis.network()

@@ -1,16 +1,16 @@
-//! Base58 with the Bitcoin alphabet (IETF draft-msporny-base58, 2021) for the two fixed lengths of the protocol: keys (34 bytes)
-//! and signatures (64 bytes). Ten digits at a time, since 58^10 fits 64 bits: every record is read with several of them, and
-//! digit by digit they took a quarter of the time of reading it.
+//! Base58 with the Bitcoin alphabet (IETF draft-msporny-base58, 2021) for the protocol's two fixed lengths: keys (34
+//! bytes) and signatures (64 bytes). It decodes ten digits at a time, since 58^10 fits in 64 bits; every record holds
+//! several values, and decoding digit by digit costs a quarter of its parse time.
 
 const ALPHABET: &[u8; 58] = b"123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-/// Value of each digit by its byte; 255 for bytes that are none.
-const VALUES: [u8; 256] = values();
-/// Digits taken in one step.
-const STEP: usize = 10;
-/// Words of 64 bits that hold the longest number, 64 bytes, and the overflow that shows a longer one.
+/// The value of each digit by its byte; 255 for invalid bytes.
+const DIGIT_VALUES: [u8; 256] = digit_values();
+/// Digits decoded per step.
+const DIGITS_PER_STEP: usize = 10;
+/// 64-bit words for the longest number, 64 bytes, plus one to detect overflow.
 const WORDS: usize = 9;
 
-const fn values() -> [u8; 256] {
+const fn digit_values() -> [u8; 256] {
     let mut table = [u8::MAX; 256];
     let (mut digit, mut value) = (0, 0_u8);
     while digit < ALPHABET.len() {
@@ -21,8 +21,8 @@ const fn values() -> [u8; 256] {
     table
 }
 
-/// The `N` bytes (at most 64) that `text` stands for; nothing if it has a byte that is no digit or stands for another number
-/// of bytes. Each leading `1` stands for one zero byte.
+/// Decodes `text` to exactly `N` bytes (at most 64); `None` for an invalid digit or another length. Each leading `1` is
+/// one zero byte.
 pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
     // 64 bytes take at most 88 digits.
     if text.len() > 88 {
@@ -30,10 +30,10 @@ pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
     }
     let zeros = text.bytes().take_while(|byte| *byte == b'1').count();
     let mut number = [0_u64; WORDS];
-    for digits in text.as_bytes()[zeros..].chunks(STEP) {
+    for digits in text.as_bytes()[zeros..].chunks(DIGITS_PER_STEP) {
         let (mut value, mut factor) = (0_u64, 1_u64);
         for byte in digits {
-            let digit = VALUES[usize::from(*byte)];
+            let digit = DIGIT_VALUES[usize::from(*byte)];
             if digit == u8::MAX {
                 return None;
             }
@@ -58,7 +58,7 @@ pub(crate) fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
     Some(bytes)
 }
 
-/// The low and the high half.
+/// Splits into the low and the high half.
 const fn halves(wide: u128) -> (u64, u64) {
     (wide as u64, (wide >> 64) as u64)
 }
@@ -74,7 +74,7 @@ pub(crate) fn encode(bytes: &[u8], out: &mut String) {
     let mut digits = [0_u8; WORDS * 12];
     let mut end = 0;
     while used > 0 {
-        // Two divisions of 32 bits a word: those of 128 bits are calls into a library.
+        // Divide each word in two 32-bit halves: 128-bit division is a library call.
         const PART: u64 = 58_u64.pow(5);
         let mut rest = 0_u64;
         for word in number[..used].iter_mut().rev() {
@@ -107,46 +107,46 @@ mod tests {
     use super::{decode, encode};
     use proptest::prelude::*;
 
-    fn written(bytes: &[u8]) -> String {
+    fn encoded(bytes: &[u8]) -> String {
         let mut out = String::new();
         encode(bytes, &mut out);
         out
     }
 
-    /// What another implementation says, cut to one length.
-    fn other<const N: usize>(text: &str) -> Option<[u8; N]> {
+    /// Decodes with the `bs58` crate, requiring length `N`.
+    fn reference_decode<const N: usize>(text: &str) -> Option<[u8; N]> {
         bs58::decode(text).into_vec().ok()?.try_into().ok()
     }
 
     proptest! {
         #[test]
-        fn writes_what_bs58_writes(zeros in 0_usize..6, bytes in prop::collection::vec(any::<u8>(), 0..58)) {
+        fn encodes_like_bs58(zeros in 0_usize..6, bytes in prop::collection::vec(any::<u8>(), 0..58)) {
             let bytes = [vec![0; zeros], bytes].concat();
-            prop_assert_eq!(written(&bytes), bs58::encode(&bytes).into_string());
+            prop_assert_eq!(encoded(&bytes), bs58::encode(&bytes).into_string());
         }
 
         #[test]
-        fn reads_what_bs58_reads(key in any::<[u8; 34]>(), signature in any::<[u8; 64]>(), zeros in 0_usize..4) {
+        fn decodes_like_bs58(key in any::<[u8; 34]>(), signature in any::<[u8; 64]>(), zeros in 0_usize..4) {
             let (mut key, mut signature) = (key, signature);
             key[..zeros].fill(0);
             signature[..zeros].fill(0);
-            for text in [written(&key), written(&signature), format!("1{}", written(&key)), format!("1{}", written(&signature))] {
-                prop_assert_eq!(decode::<34>(&text), other::<34>(&text));
-                prop_assert_eq!(decode::<64>(&text), other::<64>(&text));
+            for text in [encoded(&key), encoded(&signature), format!("1{}", encoded(&key)), format!("1{}", encoded(&signature))] {
+                prop_assert_eq!(decode::<34>(&text), reference_decode::<34>(&text));
+                prop_assert_eq!(decode::<64>(&text), reference_decode::<64>(&text));
             }
-            prop_assert_eq!(decode(&written(&signature)), Some(signature));
+            prop_assert_eq!(decode(&encoded(&signature)), Some(signature));
         }
 
         #[test]
-        fn refuses_what_bs58_refuses(text in "[1-9A-Za-z0OIl+é]{0,90}") {
-            prop_assert_eq!(decode::<34>(&text), other::<34>(&text));
-            prop_assert_eq!(decode::<64>(&text), other::<64>(&text));
+        fn rejects_like_bs58(text in "[1-9A-Za-z0OIl+é]{0,90}") {
+            prop_assert_eq!(decode::<34>(&text), reference_decode::<34>(&text));
+            prop_assert_eq!(decode::<64>(&text), reference_decode::<64>(&text));
         }
     }
 
     #[test]
-    fn the_greatest_numbers() {
-        let (all, text) = ([0xFF; 64], written(&[0xFF; 64]));
+    fn handles_extreme_values() {
+        let (all, text) = ([0xFF; 64], encoded(&[0xFF; 64]));
         assert_eq!(decode(&text), Some(all));
         assert_eq!(decode::<64>(&"z".repeat(88)), None);
         assert_eq!(decode::<64>(&"1".repeat(64)), Some([0; 64]));

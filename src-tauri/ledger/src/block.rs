@@ -1,4 +1,4 @@
-//! Block header (section 5 of `docs/protocol.md`).
+//! The block header, its canonical encoding and its id (section 5 of `docs/protocol.md`).
 
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,7 @@ use crate::text::{integer, positive};
 /// Why bytes are not the canonical form of a small document (header, genesis, certificate, anchor).
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DocumentError {
-    /// More bytes than the document may have.
+    /// The document exceeds its size limit.
     #[error("document has {0} bytes, too many")]
     TooLong(usize),
     /// Not canonical JSON.
@@ -22,33 +22,33 @@ pub enum DocumentError {
     Structure(String),
 }
 
-/// Reads canonical bytes into `T`, whose own `Deserialize` checks every member.
-pub(crate) fn read<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, DocumentError> {
+/// Checks that the bytes are canonical and parses them into `T`, whose `Deserialize` validates every member.
+pub(crate) fn parse_document<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, DocumentError> {
     canonical::check(bytes, DEPTH)?;
     serde_json::from_slice(bytes).map_err(|error| DocumentError::Structure(error.to_string()))
 }
 
-/// What a block commits to.
+/// A block header: the commitments of one block.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Header {
-    /// From 1.
+    /// The block height, from 1.
     #[serde(deserialize_with = "positive")]
     pub height: u64,
-    /// Section 8, over the BlockIds of 1 … height−1.
+    /// Root of the history tree over the BlockIds of 1 … height−1 (section 8).
     pub history_root: Hash,
-    /// Section 7, the index after this block.
+    /// Root of the subject index after this block (section 7).
     pub index_root: Hash,
-    /// The network.
+    /// The network id.
     pub network: Hash,
     /// Hash of the validator set of height+1.
     pub next_validators: Hash,
     /// BlockId of height−1; for height 1 the network.
     pub previous: Hash,
-    /// How many records.
+    /// The number of records in the block.
     #[serde(deserialize_with = "integer")]
     pub records_count: u64,
-    /// Section 4.
+    /// Merkle root of the block's records (section 4).
     pub records_root: Hash,
     /// Hash of the list of kinds, code lists and rule packs in force.
     pub rules: Hash,
@@ -59,12 +59,12 @@ pub struct Header {
 }
 
 impl Header {
-    /// Reads a header.
+    /// Parses a header.
     ///
     /// # Errors
     /// If the bytes are not canonical or not of the form of section 5.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes. Written directly: the members are fixed, ASCII and already in order.
@@ -90,7 +90,7 @@ impl Header {
         .into_bytes()
     }
 
-    /// BlockId.
+    /// The BlockId: SHA-256 of the canonical bytes.
     #[must_use]
     pub fn id(&self) -> Hash {
         Hash::of(&self.to_bytes())

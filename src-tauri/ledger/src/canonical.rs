@@ -1,7 +1,8 @@
-//! Canonical bytes: RFC 8785 (JSON Canonicalization Scheme, June 2020), narrowed by section 1 of `docs/protocol.md`.
+//! Validates and writes canonical JSON: RFC 8785 (JSON Canonicalization Scheme, June 2020), narrowed by section 1 of
+//! `docs/protocol.md`.
 //!
-//! [`check`] reads bytes once and says whether they already *are* the canonical form. Nothing is parsed and written again to
-//! compare: a second writer would be a second place to be wrong.
+//! [`check`] scans the bytes once to decide whether they are already canonical. It does not parse and re-serialise to
+//! compare, which would add a second source of errors.
 
 use std::cmp::Ordering;
 use std::ops::Range;
@@ -21,7 +22,7 @@ pub enum Reason {
     /// The text ends inside a value, or is empty.
     #[error("ends too early")]
     EndsEarly,
-    /// A byte that no canonical text has at this place; white space outside strings is the usual one.
+    /// A byte that canonical text cannot have here, usually white space outside strings.
     #[error("unexpected byte")]
     Unexpected,
     /// Bytes after the value.
@@ -54,7 +55,7 @@ pub enum Reason {
     /// Members are not sorted by the UTF-16 code units of their keys.
     #[error("members not sorted")]
     KeyOrder,
-    /// The same key twice.
+    /// A duplicate key.
     #[error("key twice")]
     DuplicateKey,
     /// The value cannot be written as JSON at all (a map with keys that are not text, a number that is not finite).
@@ -62,13 +63,13 @@ pub enum Reason {
     NotJson,
 }
 
-/// Bytes that are not canonical: where and why.
+/// The position and reason of a canonical-form violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{reason} at byte {at}")]
 pub struct CanonicalError {
     /// Offset of the offending byte (for text rules: of the string or character).
     pub at: usize,
-    /// What is wrong there.
+    /// The rule that is violated.
     pub reason: Reason,
 }
 
@@ -76,25 +77,25 @@ pub struct CanonicalError {
 /// object or array at the top is level 1).
 ///
 /// # Errors
-/// The first place that breaks a rule.
+/// The first violation.
 pub fn check(bytes: &[u8], max_depth: usize) -> Result<(), CanonicalError> {
-    read(bytes, max_depth).map(|_| ())
+    check_to_str(bytes, max_depth).map(|_| ())
 }
 
-/// As [`check`]; gives the bytes as text.
-pub(crate) fn read(bytes: &[u8], max_depth: usize) -> Result<&str, CanonicalError> {
+/// Like [`check`], but returns the bytes as text.
+pub(crate) fn check_to_str(bytes: &[u8], max_depth: usize) -> Result<&str, CanonicalError> {
     let text = std::str::from_utf8(bytes).map_err(|e| CanonicalError {
         at: e.valid_up_to(),
         reason: Reason::NotUtf8,
     })?;
-    let mut scan = Scan {
+    let mut scan = Scanner {
         text,
         bytes,
-        at: 0,
+        position: 0,
         max_depth,
     };
     scan.value(0)?;
-    if scan.at < bytes.len() {
+    if scan.position < bytes.len() {
         scan.fail(Reason::Trailing)
     } else {
         Ok(text)
@@ -104,25 +105,25 @@ pub(crate) fn read(bytes: &[u8], max_depth: usize) -> Result<&str, CanonicalErro
 /// Writes `value` in canonical form, nested at most [`DEPTH`] levels.
 ///
 /// # Errors
-/// If the value holds what canonical text may not: fractions, great numbers, forbidden characters, text not in NFC.
+/// If the value contains fractions, out-of-range numbers, forbidden characters or text not in NFC.
 pub fn to_bytes<T: Serialize>(value: &T) -> Result<Vec<u8>, CanonicalError> {
     to_bytes_within(value, DEPTH)
 }
 
-/// As [`to_bytes`], with another bound on the depth.
+/// Like [`to_bytes`], with a custom depth limit.
 ///
 /// # Errors
 /// As [`to_bytes`].
 pub fn to_bytes_within<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, CanonicalError> {
     let Some(text) = direct::write(value, max_depth) else {
-        return general(value, max_depth);
+        return to_bytes_slow(value, max_depth);
     };
     debug_assert_eq!(check(text.as_bytes(), max_depth), Ok(()));
     Ok(text.into_bytes())
 }
 
-/// Writes any value, or gives the reason why it has no canonical form.
-fn general<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, CanonicalError> {
+/// The slow path: writes any value, or returns why it has no canonical form.
+fn to_bytes_slow<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, CanonicalError> {
     let bytes = serde_json_canonicalizer::to_vec(value).map_err(|_| CanonicalError {
         at: 0,
         reason: Reason::NotJson,
@@ -136,7 +137,7 @@ mod direct;
 /// One member of a canonical object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member<'a> {
-    /// The key as written between its quotes (escapes not undone).
+    /// The key as written between its quotes, still escaped.
     pub key: &'a str,
     /// From the key's opening quote to the end of the value.
     pub span: Range<usize>,
@@ -144,8 +145,8 @@ pub struct Member<'a> {
     pub value: Range<usize>,
 }
 
-/// The members of a canonical object, in order, with their byte spans. The bytes MUST have passed [`check`]; of other bytes
-/// the answer means nothing (it is still safe to ask).
+/// Returns the members of a canonical object, in order, with their byte spans. The bytes MUST have passed [`check`];
+/// for other input the result is meaningless, though the call is safe.
 ///
 /// # Errors
 /// If the text is not an object or ends early.
@@ -174,8 +175,8 @@ pub fn members(text: &str) -> Result<Vec<Member<'_>>, CanonicalError> {
     Ok(found)
 }
 
-/// `text` without one member, as two slices around it; the comma that goes with the member is left out too.
-pub(crate) fn without<'a>(text: &'a str, span: &Range<usize>) -> (&'a str, &'a str) {
+/// Returns the two slices of `text` around one member, dropping its comma too.
+pub(crate) fn split_around_member<'a>(text: &'a str, span: &Range<usize>) -> (&'a str, &'a str) {
     let last = text.as_bytes().get(span.end) != Some(&b',');
     let (end, next) = match (last, span.start) {
         (true, start) if start > 1 => (start - 1, span.end),
@@ -188,11 +189,12 @@ pub(crate) fn without<'a>(text: &'a str, span: &Range<usize>) -> (&'a str, &'a s
     )
 }
 
-/// How many of the first bytes are printable ASCII without `"` and `\\`, found eight at a time: the last seven may not be counted.
-fn plain(bytes: &[u8]) -> usize {
+/// Counts the leading bytes that are printable ASCII other than `"` and `\\`. Scans eight at a time, so up to seven
+/// trailing bytes may go uncounted.
+fn plain_prefix_len(bytes: &[u8]) -> usize {
     const ONES: u64 = u64::MAX / 255;
     const HIGHS: u64 = ONES << 7;
-    // The high bit of the lowest byte that is zero; above it anything.
+    // Sets the high bit of the lowest zero byte; higher bytes are arbitrary.
     let zeros = |word: u64| word.wrapping_sub(ONES) & !word;
     let (words, _) = bytes.as_chunks::<8>();
     let special = |word: &[u8; 8]| {
@@ -207,17 +209,17 @@ fn plain(bytes: &[u8]) -> usize {
         0 => None,
         bits => Some((bits.trailing_zeros() / 8, place)),
     });
-    // The place in the word is at most 7.
+    // The offset within the word is at most 7.
     ends.map_or(words.len() * 8, |(within, place): (u32, usize)| {
         place * 8 + within as usize
     })
 }
 
-/// The end of the string that opens at `at`.
+/// Returns the end of the string that opens at `at`.
 fn skip_string(bytes: &[u8], at: usize) -> Option<usize> {
     let mut i = at + 1;
     loop {
-        i += plain(bytes.get(i..)?);
+        i += plain_prefix_len(bytes.get(i..)?);
         match bytes.get(i)? {
             b'"' => return Some(i + 1),
             b'\\' => i += 2,
@@ -226,7 +228,8 @@ fn skip_string(bytes: &[u8], at: usize) -> Option<usize> {
     }
 }
 
-/// The end of the value that begins at `at`: where, outside strings and brackets, a comma or closing bracket follows.
+/// Returns the end of the value that begins at `at`: the next comma or closing bracket outside strings and nested
+/// brackets.
 pub(crate) fn skip_value(bytes: &[u8], at: usize) -> Option<usize> {
     let mut depth = 0_usize;
     let mut i = at;
@@ -246,36 +249,39 @@ pub(crate) fn skip_value(bytes: &[u8], at: usize) -> Option<usize> {
     }
 }
 
-struct Scan<'a> {
+struct Scanner<'a> {
     text: &'a str,
     bytes: &'a [u8],
-    at: usize,
+    position: usize,
     max_depth: usize,
 }
 
-type Step<T = ()> = Result<T, CanonicalError>;
+type ScanResult<T = ()> = Result<T, CanonicalError>;
 
-impl<'a> Scan<'a> {
-    fn fail<T>(&self, reason: Reason) -> Step<T> {
-        Err(CanonicalError { at: self.at, reason })
+impl<'a> Scanner<'a> {
+    fn fail<T>(&self, reason: Reason) -> ScanResult<T> {
+        Err(CanonicalError {
+            at: self.position,
+            reason,
+        })
     }
 
-    fn peek(&self) -> Step<u8> {
-        match self.bytes.get(self.at) {
+    fn peek(&self) -> ScanResult<u8> {
+        match self.bytes.get(self.position) {
             Some(byte) => Ok(*byte),
             None => self.fail(Reason::EndsEarly),
         }
     }
 
-    fn take(&mut self, wanted: u8) -> Step {
+    fn expect_byte(&mut self, wanted: u8) -> ScanResult {
         if self.peek()? != wanted {
             return self.fail(Reason::Unexpected);
         }
-        self.at += 1;
+        self.position += 1;
         Ok(())
     }
 
-    fn value(&mut self, depth: usize) -> Step {
+    fn value(&mut self, depth: usize) -> ScanResult {
         match self.peek()? {
             b'{' => self.object(depth + 1),
             b'[' => self.array(depth + 1),
@@ -289,47 +295,47 @@ impl<'a> Scan<'a> {
         }
     }
 
-    fn literal(&mut self, word: &[u8]) -> Step {
-        if !self.bytes[self.at..].starts_with(word) {
+    fn literal(&mut self, word: &[u8]) -> ScanResult {
+        if !self.bytes[self.position..].starts_with(word) {
             return self.fail(Reason::Unexpected);
         }
-        self.at += word.len();
+        self.position += word.len();
         Ok(())
     }
 
-    fn open(&mut self, depth: usize) -> Step {
+    fn open(&mut self, depth: usize) -> ScanResult {
         if depth > self.max_depth {
             return self.fail(Reason::TooDeep);
         }
-        self.at += 1;
+        self.position += 1;
         Ok(())
     }
 
-    fn array(&mut self, depth: usize) -> Step {
+    fn array(&mut self, depth: usize) -> ScanResult {
         self.open(depth)?;
         if self.peek()? == b']' {
-            self.at += 1;
+            self.position += 1;
             return Ok(());
         }
         loop {
             self.value(depth)?;
             if self.peek()? == b']' {
-                self.at += 1;
+                self.position += 1;
                 return Ok(());
             }
-            self.take(b',')?;
+            self.expect_byte(b',')?;
         }
     }
 
-    fn object(&mut self, depth: usize) -> Step {
+    fn object(&mut self, depth: usize) -> ScanResult {
         self.open(depth)?;
         if self.peek()? == b'}' {
-            self.at += 1;
+            self.position += 1;
             return Ok(());
         }
         let mut previous: Option<&'a str> = None;
         loop {
-            let key_at = self.at;
+            let key_at = self.position;
             let key = self.string()?;
             if let Some(before) = previous {
                 let reason = match compare_keys(before, key) {
@@ -342,19 +348,19 @@ impl<'a> Scan<'a> {
                 }
             }
             previous = Some(key);
-            self.take(b':')?;
+            self.expect_byte(b':')?;
             self.value(depth)?;
             if self.peek()? == b'}' {
-                self.at += 1;
+                self.position += 1;
                 return Ok(());
             }
-            self.take(b',')?;
+            self.expect_byte(b',')?;
         }
     }
 
-    fn number(&mut self) -> Step {
-        let negative = self.bytes[self.at] == b'-';
-        let start = self.at + usize::from(negative);
+    fn number(&mut self) -> ScanResult {
+        let negative = self.bytes[self.position] == b'-';
+        let start = self.position + usize::from(negative);
         let mut magnitude = 0_u64;
         let mut i = start;
         while let Some(digit @ b'0'..=b'9') = self.bytes.get(i) {
@@ -370,38 +376,38 @@ impl<'a> Scan<'a> {
         if magnitude > MAX_INTEGER {
             return self.fail(Reason::NumberRange);
         }
-        self.at = i;
+        self.position = i;
         Ok(())
     }
 
-    /// Reads a string and returns what stands between its quotes.
-    fn string(&mut self) -> Step<&'a str> {
-        self.take(b'"')?;
-        let start = self.at;
+    /// Scans a string and returns the text between its quotes.
+    fn string(&mut self) -> ScanResult<&'a str> {
+        self.expect_byte(b'"')?;
+        let start = self.position;
         let mut ascii = true;
         loop {
-            self.at += plain(self.bytes.get(self.at..).unwrap_or_default());
+            self.position += plain_prefix_len(self.bytes.get(self.position..).unwrap_or_default());
             match self.peek()? {
                 b'"' => break,
                 b'\\' => {
-                    self.at += 1;
+                    self.position += 1;
                     if !matches!(self.peek()?, b'"' | b'\\') {
-                        self.at -= 1;
+                        self.position -= 1;
                         return self.fail(Reason::Escape);
                     }
-                    self.at += 1;
+                    self.position += 1;
                 }
                 0x00..=0x1F | 0x7F => return self.fail(Reason::Forbidden),
                 0x80.. => {
                     ascii = false;
-                    self.at += 1;
+                    self.position += 1;
                 }
-                _ => self.at += 1,
+                _ => self.position += 1,
             }
         }
         // The quotes are ASCII, so the span between them begins and ends at character boundaries.
-        let inside = self.text.get(start..self.at).unwrap_or_default();
-        self.at += 1;
+        let inside = self.text.get(start..self.position).unwrap_or_default();
+        self.position += 1;
         if !ascii {
             check_characters(inside, start)?;
         }
@@ -409,9 +415,9 @@ impl<'a> Scan<'a> {
     }
 }
 
-/// Rules 4 and 5 for a string that is not all ASCII. Most characters of European and Chinese text are of ranges that are
-/// wholly assigned, allowed and never change in normalization; only a string with others is examined closely.
-fn check_characters(text: &str, start: usize) -> Step {
+/// Checks rules 4 and 5 for a non-ASCII string. Most European and Chinese characters are in ranges that are fully
+/// assigned, allowed and stable under normalization; only strings with other characters get the full check.
+fn check_characters(text: &str, start: usize) -> ScanResult {
     let mut plain = true;
     for (offset, c) in text.char_indices() {
         if matches!(c, ' '..='~' | '\u{A0}'..='\u{2FF}' | '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}') {
@@ -446,7 +452,7 @@ fn check_characters(text: &str, start: usize) -> Step {
     }
 }
 
-/// Rule 5: controls, private use, and the characters that change how other text looks without being seen. (Surrogates cannot
+/// Rule 5: controls, private use, and invisible characters that change how other text is displayed. (Surrogates cannot
 /// occur in UTF-8.)
 fn is_forbidden(c: char) -> bool {
     matches!(c,
@@ -456,7 +462,7 @@ fn is_forbidden(c: char) -> bool {
         | '\u{2060}' | '\u{2066}'..='\u{2069}' | '\u{FEFF}')
 }
 
-/// Order of two keys as written, by the UTF-16 code units of what they mean (RFC 8785, 3.2.3).
+/// Compares two escaped keys by the UTF-16 code units of their unescaped text (RFC 8785, 3.2.3).
 fn compare_keys(a: &str, b: &str) -> Ordering {
     let simple = |byte: u8| byte.is_ascii() && byte != b'\\';
     match a.bytes().zip(b.bytes()).find(|(a, b)| a != b || !simple(*a)) {
@@ -466,14 +472,14 @@ fn compare_keys(a: &str, b: &str) -> Ordering {
     }
 }
 
-/// The UTF-16 code units of a string, its two escapes undone.
+/// Returns the UTF-16 code units of a string after undoing its two escapes.
 fn code_units(written: &str) -> impl Iterator<Item = u16> + '_ {
     let mut escaped = false;
-    let meant = written.chars().filter(move |c| {
+    let unescaped = written.chars().filter(move |c| {
         escaped = *c == '\\' && !escaped;
         !escaped
     });
-    meant.flat_map(|c| {
+    unescaped.flat_map(|c| {
         let mut units = [0_u16; 2];
         let length = c.encode_utf16(&mut units).len();
         units.into_iter().take(length)

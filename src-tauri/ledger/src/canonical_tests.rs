@@ -1,3 +1,5 @@
+//! Tests the canonical JSON checker and writer against the protocol rules and the RFC 8785 vectors.
+
 use super::*;
 use crate::testing::vectors::{CANONICAL, not_canonical};
 use proptest::prelude::*;
@@ -8,7 +10,7 @@ fn reason(text: &str) -> Reason {
 }
 
 #[test]
-fn plain_text_ends_where_a_byte_by_byte_look_ends_it() {
+fn plain_prefix_len_matches_bytewise_scan() {
     for special in 0..=255_u8 {
         let plain = matches!(special, 0x20..=0x7E) && special != b'"' && special != b'\\';
         for place in 0..16 {
@@ -17,19 +19,19 @@ fn plain_text_ends_where_a_byte_by_byte_look_ends_it() {
                 bytes[place] = special;
                 bytes[place + 1..17].fill(behind);
                 assert_eq!(
-                    super::plain(&bytes),
+                    super::plain_prefix_len(&bytes),
                     if plain { place + 1 } else { place },
                     "{special} at {place}"
                 );
             }
         }
     }
-    assert_eq!(super::plain(b"1234567\""), 7);
-    assert_eq!(super::plain(b"12345678901\""), 8);
+    assert_eq!(super::plain_prefix_len(b"1234567\""), 7);
+    assert_eq!(super::plain_prefix_len(b"12345678901\""), 8);
 }
 
 #[test]
-fn accepts_canonical_and_refuses_the_rest() {
+fn accepts_canonical_and_rejects_the_rest() {
     for text in CANONICAL {
         assert_eq!(check(text.as_bytes(), DEPTH), Ok(()), "{text}");
     }
@@ -39,7 +41,7 @@ fn accepts_canonical_and_refuses_the_rest() {
 }
 
 #[test]
-fn says_why_and_where() {
+fn reports_reason_and_offset() {
     assert_eq!(reason("{\"b\":1,\"a\":2}"), Reason::KeyOrder);
     assert_eq!(reason("{\"a\":1,\"a\":2}"), Reason::DuplicateKey);
     assert_eq!(reason("[1.0]"), Reason::NotInteger);
@@ -67,7 +69,7 @@ fn says_why_and_where() {
 }
 
 #[test]
-fn the_table_of_characters_is_the_published_one() {
+fn unicode_table_matches_published_vector() {
     let text = include_str!("../../../docs/vectors/unicode-15.1-assigned.json");
     let ranges: Vec<[u32; 2]> = serde_json::from_str(text).unwrap();
     let flat: Vec<u32> = ranges.iter().flat_map(|[first, last]| [*first, last + 1]).collect();
@@ -80,7 +82,7 @@ fn the_table_of_characters_is_the_published_one() {
 }
 
 #[test]
-fn the_quick_ranges_are_assigned_and_never_normalized() {
+fn fast_path_ranges_are_assigned_and_nfc_stable() {
     for c in ('\u{A0}'..='\u{2FF}')
         .chain('\u{3400}'..='\u{4DBF}')
         .chain('\u{4E00}'..='\u{9FFF}')
@@ -91,9 +93,9 @@ fn the_quick_ranges_are_assigned_and_never_normalized() {
     }
 }
 
-/// RFC 8785, appendix B. Our form takes no fractions; this is for the library that writes.
+/// RFC 8785, appendix B. The protocol allows no fractions; this tests the serialisation library.
 #[test]
-fn the_writer_formats_the_numbers_of_the_rfc() {
+fn writer_formats_rfc_number_samples() {
     let samples = [
         (0x0000_0000_0000_0000, "0"),
         (0x8000_0000_0000_0000, "0"),
@@ -121,11 +123,11 @@ fn the_writer_formats_the_numbers_of_the_rfc() {
     }
 }
 
-/// The published SHA-256 of the first lines of the number stream (cyberphone/json-canonicalization, `testdata/README.md`).
-/// The stream begins with a table of numbers that is theirs; it lies in the sources of the crate that we write with.
+/// Compares with the published SHA-256 of the first lines of the number stream (cyberphone/json-canonicalization,
+/// `testdata/README.md`). The stream begins with a fixed table, read from the sources of the serialisation crate.
 #[test]
-fn the_writer_formats_the_published_numbers() {
-    let table = their_table();
+fn writer_matches_published_number_stream() {
+    let table = published_table();
     assert!(table.len() > 100, "{} numbers in their table", table.len());
     let published = [
         (
@@ -156,9 +158,9 @@ fn the_writer_formats_the_published_numbers() {
     println!("{lines} numbers agree");
 }
 
-fn cargo(words: &[&str]) -> String {
+fn cargo(args: &[&str]) -> String {
     let output = std::process::Command::new(env!("CARGO"))
-        .args(words)
+        .args(args)
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .unwrap();
@@ -166,18 +168,18 @@ fn cargo(words: &[&str]) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-fn their_table() -> Vec<u64> {
+fn published_table() -> Vec<u64> {
     let version = cargo(&["--version", "--verbose"]);
     let host = version.lines().find_map(|line| line.strip_prefix("host: ")).unwrap();
-    // Only what this machine builds with was fetched: without its platform cargo asks for the crates of all.
+    // Only this platform's crates are fetched; without the filter, cargo needs those of all platforms.
     let metadata = cargo(&["metadata", "--format-version=1", "--offline", "--filter-platform", host]);
     let metadata: serde_json::Value = serde_json::from_str(&metadata).unwrap();
     let packages = metadata["packages"].as_array().unwrap();
-    let theirs = packages
+    let canonicalizer = packages
         .iter()
         .find(|package| package["name"] == "serde_json_canonicalizer")
         .unwrap();
-    let manifest = std::path::Path::new(theirs["manifest_path"].as_str().unwrap());
+    let manifest = std::path::Path::new(canonicalizer["manifest_path"].as_str().unwrap());
     let file = manifest
         .with_file_name("tests")
         .join("resources/generated-numbers/numgen.js");
@@ -195,7 +197,7 @@ fn their_table() -> Vec<u64> {
     digits.map(|word| u64::from_str_radix(word, 16).unwrap()).collect()
 }
 
-/// The table, the 2,000 smallest normal numbers, then the 8-byte pieces of SHA-256 applied to its own result.
+/// Yields the table, the 2,000 smallest normal numbers, then the 8-byte chunks of iterated SHA-256.
 fn published_numbers(table: Vec<u64>) -> impl Iterator<Item = u64> {
     let serial = (0..2000_u64).map(|at| 0x0010_0000_0000_0000 + at);
     let digests = std::iter::successors(Some([0_u8; 32]), |digest| Some(Sha256::digest(digest).into())).skip(1);
@@ -207,7 +209,7 @@ fn published_numbers(table: Vec<u64>) -> impl Iterator<Item = u64> {
 }
 
 #[test]
-fn the_writer_gives_the_published_pairs() {
+fn writer_matches_published_input_output_pairs() {
     let Ok(corpus) = std::env::var("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: the RFC 8785 pairs were not read");
         return;
@@ -240,7 +242,7 @@ fn json() -> impl Strategy<Value = serde_json::Value> {
     })
 }
 
-/// The same value, members in the opposite order.
+/// Serialises a value with its members in reverse order.
 struct Reversed<'a>(&'a serde_json::Value);
 
 impl serde::Serialize for Reversed<'_> {
@@ -256,7 +258,7 @@ impl serde::Serialize for Reversed<'_> {
 }
 
 #[test]
-fn what_serde_writes_otherwise_than_the_canonical_form_is_still_written_in_it() {
+fn values_outside_fast_path_are_canonicalised_or_rejected() {
     let mut deep = serde_json::json!({"b": 1, "a": []});
     for _ in 0..70 {
         deep = serde_json::json!([deep]);
@@ -277,7 +279,7 @@ fn what_serde_writes_otherwise_than_the_canonical_form_is_still_written_in_it() 
 
 proptest! {
     #[test]
-    fn the_order_in_which_members_are_given_does_not_matter(value in json()) {
+    fn member_order_does_not_affect_output(value in json()) {
         let written = serde_json_canonicalizer::to_vec(&value).unwrap();
         let expected = check(&written, DEPTH).map(|()| written).map_err(|error| error.reason);
         prop_assert_eq!(to_bytes(&Reversed(&value)).map_err(|error| error.reason), expected.clone());
@@ -285,7 +287,7 @@ proptest! {
     }
 
     #[test]
-    fn what_the_writer_writes_the_check_takes_or_says_not_nfc(value in json()) {
+    fn writer_output_passes_check_unless_not_nfc(value in json()) {
         let written = serde_json_canonicalizer::to_vec(&value).unwrap();
         match check(&written, DEPTH) {
             Ok(()) => prop_assert_eq!(&serde_json::from_slice::<serde_json::Value>(&written).unwrap(), &value),
@@ -295,7 +297,7 @@ proptest! {
     }
 
     #[test]
-    fn what_the_check_takes_the_writer_writes_again(bytes in "[\\[\\]{}:,\"\\\\a1-]{0,8}") {
+    fn accepted_text_round_trips_through_writer(bytes in "[\\[\\]{}:,\"\\\\a1-]{0,8}") {
         if check(bytes.as_bytes(), DEPTH).is_ok() {
             let value: serde_json::Value = serde_json::from_str(&bytes).unwrap();
             prop_assert_eq!(serde_json_canonicalizer::to_string(&value).unwrap(), bytes);
@@ -303,7 +305,7 @@ proptest! {
     }
 
     #[test]
-    fn members_are_where_the_parser_finds_them(value in json()) {
+    fn member_spans_match_parsed_values(value in json()) {
         if let serde_json::Value::Object(map) = &value
             && let Ok(bytes) = to_bytes(&value)
         {
@@ -314,7 +316,7 @@ proptest! {
                 let key: String = serde_json::from_str(&format!("\"{}\"", member.key)).unwrap();
                 let held: serde_json::Value = serde_json::from_str(&text[member.value.clone()]).unwrap();
                 prop_assert_eq!(&held, &map[&key]);
-                let (before, after) = without(&text, &member.span);
+                let (before, after) = split_around_member(&text, &member.span);
                 let mut rest = map.clone();
                 rest.remove(&key);
                 prop_assert_eq!(format!("{before}{after}").into_bytes(), to_bytes(&rest).unwrap());
@@ -323,7 +325,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_it_stumble(bytes in proptest::collection::vec(any::<u8>(), 0..64)) {
+    fn arbitrary_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..64)) {
         let _ = check(&bytes, DEPTH);
         let _ = members(&String::from_utf8_lossy(&bytes));
     }

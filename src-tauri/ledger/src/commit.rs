@@ -1,12 +1,12 @@
-//! The commit certificate: enough validators signed one block (section 6 of `docs/protocol.md`).
+//! The commit certificate, which proves that a quorum of validators signed one block (section 6 of `docs/protocol.md`).
 
 use serde::{Deserialize, Serialize};
 
-use crate::block::{DocumentError, Header, read};
+use crate::block::{DocumentError, Header, parse_document};
 use crate::hash::Hash;
 use crate::keys::{PublicKey, verify_zip215};
 use crate::limits::ROUND;
-use crate::text::{ascends, positive};
+use crate::text::{is_strictly_ascending, positive};
 use crate::validators::ValidatorSet;
 
 /// One validator's signature of a block.
@@ -20,7 +20,7 @@ pub struct CommitSignature {
     pub signature: [u8; 64],
 }
 
-/// That validators committed a block. Its signatures are sorted by key, no key twice.
+/// Proof that validators committed a block. Signatures are sorted by key, without duplicates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CommitCertificate {
@@ -29,7 +29,7 @@ pub struct CommitCertificate {
     /// Height of the block, from 1.
     #[serde(deserialize_with = "positive")]
     pub height: u64,
-    /// Round of voting that decided, 0–1,000,000.
+    /// The deciding round, 0–1,000,000.
     #[serde(deserialize_with = "round")]
     pub round: u32,
     /// At least one, sorted by key.
@@ -48,7 +48,7 @@ pub(crate) fn round<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result
 
 fn signatures<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Vec<CommitSignature>, D::Error> {
     let list = Vec::<CommitSignature>::deserialize(deserializer)?;
-    let good = !list.is_empty() && ascends(list.iter().map(|one| one.key));
+    let good = !list.is_empty() && is_strictly_ascending(list.iter().map(|one| one.key));
     if good {
         Ok(list)
     } else {
@@ -79,12 +79,12 @@ pub enum CommitError {
     /// A signature does not verify.
     #[error("a signature does not verify")]
     BadSignature,
-    /// The signers have not more than two thirds of the weight.
+    /// The signers hold at most two thirds of the weight.
     #[error("signers have not more than two thirds of the weight")]
     TooLittleWeight,
 }
 
-/// What a validator signs to commit a block.
+/// The bytes that a validator signs to commit a block.
 #[must_use]
 pub fn precommit_bytes(network: &Hash, height: u64, round: u32, block: &Hash) -> Vec<u8> {
     format!(
@@ -94,12 +94,12 @@ pub fn precommit_bytes(network: &Hash, height: u64, round: u32, block: &Hash) ->
 }
 
 impl CommitCertificate {
-    /// Reads a certificate.
+    /// Parses a certificate.
     ///
     /// # Errors
     /// If the bytes are not canonical or not of the form of section 6.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes: members fixed, ASCII and in order, so written directly.
@@ -114,17 +114,17 @@ impl CommitCertificate {
         .into_bytes()
     }
 
-    /// Whether this commits `header` under `set`.
+    /// Verifies that this certificate commits `header` under `set`.
     ///
     /// # Errors
-    /// The first reason it does not.
+    /// The first failed check.
     pub fn verify(&self, header: &Header, set: &ValidatorSet) -> Result<(), CommitError> {
         let ensure = |good: bool, error| if good { Ok(()) } else { Err(error) };
         ensure(self.block == header.id(), CommitError::WrongBlock)?;
         ensure(self.height == header.height, CommitError::WrongHeight)?;
         ensure(set.hash() == header.validators, CommitError::WrongSet)?;
         ensure(
-            ascends(self.signatures.iter().map(|one| one.key)),
+            is_strictly_ascending(self.signatures.iter().map(|one| one.key)),
             CommitError::SignerTwice,
         )?;
         let message = precommit_bytes(&header.network, self.height, self.round, &self.block);

@@ -1,8 +1,10 @@
+//! Tests commit certificate verification and the hand-written canonical encodings.
+
 use super::*;
 use crate::testing::{alliance, key};
 
 #[test]
-fn a_certificate_is_good_or_says_why_not() {
+fn verify_accepts_quorum_and_names_each_failure() {
     let ledger = alliance().ledger;
     let (head, set) = (ledger.head().clone(), ledger.genesis.validators().clone());
     let good = ledger.certificate(&head, 4);
@@ -42,7 +44,7 @@ fn a_certificate_is_good_or_says_why_not() {
 }
 
 #[test]
-fn what_is_written_directly_is_what_the_writer_writes() {
+fn hand_written_encodings_match_canonical_writer() {
     let ledger = alliance().ledger;
     let certificate = ledger.certificate(ledger.head(), 4);
     let canonical = |value: &serde_json::Value| crate::canonical::to_bytes(value).unwrap();

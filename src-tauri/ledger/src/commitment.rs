@@ -8,7 +8,7 @@ use crate::canonical::{self, CanonicalError};
 use crate::hash::Hash;
 use crate::limits::{COMMITMENT_NAME, OPENING_DEPTH};
 
-/// What the commitment of a record says: the field of this name hashes to this.
+/// A record's commitment to one private field: its name and salted hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "BTreeMap<String, String>")]
 pub struct Commitment {
@@ -18,7 +18,7 @@ pub struct Commitment {
     pub name: String,
 }
 
-/// Left to itself serde reads a structure also from an array of its values, which no other reader takes for a commitment.
+/// By default serde also reads a struct from an array of its values, which other implementations reject.
 impl TryFrom<BTreeMap<String, String>> for Commitment {
     type Error = String;
 
@@ -58,7 +58,7 @@ impl Commitment {
     }
 }
 
-/// A field shown to one verifier: name, value and salt, and the record that committed to it.
+/// A private field revealed to one verifier: name, value and salt, and the record that committed to it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Opening {

@@ -1,4 +1,5 @@
-//! Evidence: the file a stranger checks (section 10 of `docs/protocol.md`).
+//! The evidence file, which a third party verifies offline: its types, parser and writer (section 10 of
+//! `docs/protocol.md`).
 
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -16,14 +17,14 @@ use crate::merkle::InclusionProof;
 use crate::record::Record;
 use crate::set_change::SetChange;
 use crate::state::State;
-use crate::text::{ascends, integer, positive};
+use crate::text::{integer, is_strictly_ascending, positive};
 use crate::validators::{Genesis, ValidatorSet};
 
 mod checks;
 mod report;
 pub use report::{AsOf, Check, NotProved, Report, Trust, Verdict, verify};
 
-/// A block, other than the head, that holds a record shown.
+/// A block, other than the head, that holds an included record.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ShownBlock {
@@ -33,12 +34,12 @@ pub struct ShownBlock {
     pub path: Vec<Hash>,
 }
 
-/// A record and where it stands.
+/// A record with its position and inclusion path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShownRecord {
     /// Height of its block.
     pub height: u64,
-    /// Place in its block, from 0.
+    /// Index in its block, from 0.
     pub index: u64,
     /// Path of its [`InclusionProof`].
     pub path: Vec<Hash>,
@@ -61,16 +62,16 @@ impl ShownRecord {
 pub struct ShownSubject {
     /// The subject.
     pub subject: Subject,
-    /// What the index says of it and its state; none if it is absent.
+    /// Its index value and state; `None` if it is absent.
     pub present: Option<(IndexValue, State)>,
     /// Proof of presence or absence.
     pub proof: IndexProof,
 }
 
-/// The contents of an evidence file. The form is good; whether it is *true* only [`verify`] says.
+/// The contents of a well-formed evidence file. Only [`verify`] establishes that it is valid.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evidence {
-    /// The subject asked about.
+    /// The subject that the evidence is about.
     pub about: Subject,
     /// Sorted by height.
     pub blocks: Vec<ShownBlock>,
@@ -78,9 +79,9 @@ pub struct Evidence {
     pub commit: CommitCertificate,
     /// The genesis document.
     pub genesis: Genesis,
-    /// The header everything hangs from.
+    /// The header against which all proofs are checked.
     pub head: Header,
-    /// Private fields shown, sorted by record and name.
+    /// Revealed private fields, sorted by record and name.
     pub openings: Vec<Opening>,
     /// Sorted by height and index.
     pub records: Vec<ShownRecord>,
@@ -139,31 +140,31 @@ struct WireSubject<'a> {
     value: Option<IndexValue>,
 }
 
-/// A member that may be missing; `null` is not missing.
+/// Deserialises an optional member that must not be `null`.
 fn not_null<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Option<Vec<SetChange>>, D::Error> {
     Vec::deserialize(deserializer).map(Some)
 }
 
-fn structure(reason: impl ToString) -> DocumentError {
+fn structure_error(reason: impl ToString) -> DocumentError {
     DocumentError::Structure(reason.to_string())
 }
 
 impl Evidence {
-    /// Reads an evidence file: the whole of check 1, *canonical bytes*, and nothing more.
+    /// Parses an evidence file. This is exactly check 1, *canonical bytes*.
     ///
     /// # Errors
-    /// The first thing found that is not as section 10 demands.
+    /// The first violation of section 10.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
         if bytes.len() > EVIDENCE_BYTES {
             return Err(DocumentError::TooLong(bytes.len()));
         }
         canonical::check(bytes, EVIDENCE_DEPTH)?;
-        let wire: Wire<'_> = serde_json::from_slice(bytes).map_err(structure)?;
+        let wire: Wire<'_> = serde_json::from_slice(bytes).map_err(structure_error)?;
         let sets = match (wire.form, wire.sets) {
             (Form::One, None) => Vec::new(),
             (Form::Two, Some(sets)) if !sets.is_empty() => sets,
-            (Form::One, _) => return Err(structure("form 1 has no `sets`")),
-            (Form::Two, _) => return Err(structure("form 2 has at least one of `sets`")),
+            (Form::One, _) => return Err(structure_error("form 1 has no `sets`")),
+            (Form::Two, _) => return Err(structure_error("form 2 has at least one of `sets`")),
         };
         let file = Self {
             about: wire.about,
@@ -177,9 +178,9 @@ impl Evidence {
             subjects: wire.subjects.into_iter().map(shown_subject).collect::<Result<_, _>>()?,
         };
         file.check_form()?;
-        // Serde reads some things in other forms too, which no other reader takes.
+        // Serde accepts some alternative encodings that other implementations reject.
         if file.to_bytes()? != bytes {
-            return Err(structure("a member is not in its one form"));
+            return Err(structure_error("a member is not in its one form"));
         }
         Ok(file)
     }
@@ -187,20 +188,29 @@ impl Evidence {
     fn check_form(&self) -> Result<(), DocumentError> {
         let sorted = |good: bool, name: &str| match good {
             true => Ok(()),
-            false => Err(structure(format!("`{name}` not sorted or with repeats"))),
+            false => Err(structure_error(format!("`{name}` not sorted or with repeats"))),
         };
-        sorted(ascends(self.blocks.iter().map(|block| block.header.height)), "blocks")?;
         sorted(
-            ascends(self.records.iter().map(|shown| (shown.height, shown.index))),
+            is_strictly_ascending(self.blocks.iter().map(|block| block.header.height)),
+            "blocks",
+        )?;
+        sorted(
+            is_strictly_ascending(self.records.iter().map(|shown| (shown.height, shown.index))),
             "records",
         )?;
-        sorted(ascends(self.sets.iter().map(|change| change.header.height)), "sets")?;
-        if self.sets.iter().any(|change| !change.changes()) {
-            return Err(structure("one of `sets` changes nothing"));
-        }
-        sorted(ascends(self.subjects.iter().map(|shown| &shown.subject)), "subjects")?;
         sorted(
-            ascends(self.openings.iter().map(|opening| (opening.record, &opening.name))),
+            is_strictly_ascending(self.sets.iter().map(|change| change.header.height)),
+            "sets",
+        )?;
+        if self.sets.iter().any(|change| !change.changes()) {
+            return Err(structure_error("one of `sets` changes nothing"));
+        }
+        sorted(
+            is_strictly_ascending(self.subjects.iter().map(|shown| &shown.subject)),
+            "subjects",
+        )?;
+        sorted(
+            is_strictly_ascending(self.openings.iter().map(|opening| (opening.record, &opening.name))),
             "openings",
         )?;
         for opening in &self.openings {
@@ -210,22 +220,22 @@ impl Evidence {
             };
             canonical::to_bytes_within(&opening.value, OPENING_DEPTH)?;
             if !commitment.name_is_good() {
-                return Err(structure("an opening's name is not 1 to 60 of [a-z0-9_.-]"));
+                return Err(structure_error("an opening's name is not 1 to 60 of [a-z0-9_.-]"));
             }
         }
         Ok(())
     }
 
-    /// The canonical bytes of the file. Whether a verifier takes it is for [`verify`] to say.
+    /// The canonical bytes of the file. This does not imply that [`verify`] accepts them.
     ///
     /// # Errors
     /// If the value of an opening has no canonical form.
     pub fn to_bytes(&self) -> Result<Vec<u8>, DocumentError> {
         let mut file = format!(r#"{{"about":"{}","blocks":["#, self.about).into_bytes();
-        list(&mut file, &self.blocks, |out, block| {
+        write_list(&mut file, &self.blocks, |out, block| {
             out.extend_from_slice(br#"{"header":"#);
             out.extend_from_slice(&block.header.to_bytes());
-            out.extend_from_slice(format!(r#","path":{}}}"#, hashes(&block.path)).as_bytes());
+            out.extend_from_slice(format!(r#","path":{}}}"#, hashes_json(&block.path)).as_bytes());
         });
         file.extend_from_slice(br#"],"commit":"#);
         file.extend_from_slice(&self.commit.to_bytes());
@@ -237,8 +247,8 @@ impl Evidence {
         file.extend_from_slice(br#","openings":"#);
         file.extend_from_slice(&canonical::to_bytes(&self.openings)?);
         file.extend_from_slice(br#","records":["#);
-        list(&mut file, &self.records, |out, shown| {
-            let place = (shown.height, shown.index, hashes(&shown.path));
+        write_list(&mut file, &self.records, |out, shown| {
+            let place = (shown.height, shown.index, hashes_json(&shown.path));
             let head = format!(
                 r#"{{"height":{},"index":{},"path":{},"record":"#,
                 place.0, place.1, place.2
@@ -249,21 +259,22 @@ impl Evidence {
         });
         if !self.sets.is_empty() {
             file.extend_from_slice(br#"],"sets":["#);
-            list(&mut file, &self.sets, |out, change| {
+            write_list(&mut file, &self.sets, |out, change| {
                 out.extend_from_slice(&change.to_bytes())
             });
         }
         file.extend_from_slice(br#"],"subjects":["#);
-        list(&mut file, &self.subjects, write_subject);
+        write_list(&mut file, &self.subjects, write_subject);
         file.extend_from_slice(b"]}");
         Ok(file)
     }
 
-    /// Whether a file that shows no records says truly where its subjects stand, in the network of this anchor. Whoever is to judge what is
-    /// said next needs no more. A stranger does, who must see that nothing is withheld: [`verify`] refuses such a file.
+    /// Returns whether a file without records proves its subjects' current states in the anchor's network. That is
+    /// enough to validate new records against them. A third party also needs proof that no record is withheld, so
+    /// [`verify`] refuses such a file.
     #[must_use]
     pub fn stands(&self, anchor: &Anchor) -> bool {
-        checks::stands(self, anchor)
+        checks::proves_states(self, anchor)
     }
 
     /// The header of a height, if the file has it.
@@ -301,7 +312,7 @@ impl Evidence {
 }
 
 fn shown_record(wire: WireRecord<'_>) -> Result<ShownRecord, DocumentError> {
-    let record = Record::parse(wire.record.get().as_bytes()).map_err(structure)?;
+    let record = Record::parse(wire.record.get().as_bytes()).map_err(structure_error)?;
     Ok(ShownRecord {
         height: wire.height,
         index: wire.index,
@@ -312,12 +323,12 @@ fn shown_record(wire: WireRecord<'_>) -> Result<ShownRecord, DocumentError> {
 
 fn shown_subject(wire: WireSubject<'_>) -> Result<ShownSubject, DocumentError> {
     if wire.proof.siblings.len() > SIBLINGS {
-        return Err(structure("more than 256 siblings"));
+        return Err(structure_error("more than 256 siblings"));
     }
     let present = match (wire.value, wire.state) {
         (None, None) => None,
         (Some(value), Some(state)) if wire.proof.leaf.is_none() => Some((value, State::parse(state.get().as_bytes())?)),
-        _ => return Err(structure("a subject is half present")),
+        _ => return Err(structure_error("a subject is half present")),
     };
     Ok(ShownSubject {
         subject: wire.subject,
@@ -326,7 +337,7 @@ fn shown_subject(wire: WireSubject<'_>) -> Result<ShownSubject, DocumentError> {
     })
 }
 
-fn list<T>(file: &mut Vec<u8>, items: &[T], write: impl Fn(&mut Vec<u8>, &T)) {
+fn write_list<T>(file: &mut Vec<u8>, items: &[T], write: impl Fn(&mut Vec<u8>, &T)) {
     for (at, item) in items.iter().enumerate() {
         if at > 0 {
             file.push(b',');
@@ -335,7 +346,7 @@ fn list<T>(file: &mut Vec<u8>, items: &[T], write: impl Fn(&mut Vec<u8>, &T)) {
     }
 }
 
-fn hashes(list: &[Hash]) -> String {
+fn hashes_json(list: &[Hash]) -> String {
     let quoted: Vec<String> = list.iter().map(|hash| format!("\"{hash}\"")).collect();
     format!("[{}]", quoted.join(","))
 }
@@ -345,7 +356,7 @@ fn write_subject(out: &mut Vec<u8>, shown: &ShownSubject) {
         None => "null".to_owned(),
         Some(other) => format!(r#"{{"key":"{}","value":"{}"}}"#, other.key, other.value),
     };
-    let siblings = hashes(&shown.proof.siblings);
+    let siblings = hashes_json(&shown.proof.siblings);
     out.extend_from_slice(format!(r#"{{"proof":{{"leaf":{leaf},"siblings":{siblings}}},"state":"#).as_bytes());
     out.extend_from_slice(shown.present.as_ref().map_or(b"null", |(_, state)| state.bytes()));
     out.extend_from_slice(format!(r#","subject":"{}","value":"#, shown.subject).as_bytes());

@@ -1,3 +1,5 @@
+//! Tests that evidence verification accepts valid files and refuses each kind of forgery at the expected check.
+
 use serde_json::json;
 
 use super::*;
@@ -6,15 +8,15 @@ use crate::testing::lies::{self, Lie, sets};
 use crate::testing::{MemoryLedger, Sample, alliance, changed_alliance, sample};
 use crate::validators::Clock;
 
-fn anchor_of(ledger: &MemoryLedger) -> Trust {
+fn expect_anchor(ledger: &MemoryLedger) -> Trust {
     Trust::Expect(Anchor::of(ledger.genesis.clone()))
 }
 
 #[test]
-fn good_evidence_is_accepted_with_its_anchor_and_consistent_without() {
+fn valid_evidence_is_accepted_with_anchor_consistent_without() {
     let sample = alliance();
     let bytes = lies::good(&sample).to_bytes().unwrap();
-    let report = verify(&bytes, &anchor_of(&sample.ledger), Some(5));
+    let report = verify(&bytes, &expect_anchor(&sample.ledger), Some(5));
     assert_eq!(report.verdict(), Verdict::Accepted, "{report:?}");
     assert_eq!(report.checks().len(), 12);
     assert_eq!(report.network(), Some("样本 Sample"));
@@ -35,15 +37,15 @@ fn good_evidence_is_accepted_with_its_anchor_and_consistent_without() {
 }
 
 #[test]
-fn evidence_reads_back_as_it_was_written() {
+fn evidence_round_trips() {
     let evidence = lies::good(&alliance());
     let bytes = evidence.to_bytes().unwrap();
     assert_eq!(Evidence::parse(&bytes).unwrap(), evidence);
 }
 
-/// What is enough to judge by is no evidence for a stranger, and what is not true is enough for nobody.
+/// A file without records proves states but is not evidence for a third party; a forged one proves nothing.
 #[test]
-fn where_subjects_stand_is_proved_without_their_records() {
+fn states_are_provable_without_records() {
     for sample in [alliance(), changed_alliance()] {
         let anchor = Anchor::of(sample.ledger.genesis.clone());
         let whole = lies::good(&sample);
@@ -54,7 +56,7 @@ fn where_subjects_stand_is_proved_without_their_records() {
             ..whole.clone()
         };
         assert!(bare.stands(&anchor) && !whole.stands(&anchor));
-        let report = verify(&bare.to_bytes().unwrap(), &anchor_of(&sample.ledger), None);
+        let report = verify(&bare.to_bytes().unwrap(), &expect_anchor(&sample.ledger), None);
         assert_eq!(report.first_failed(), Some("completeness"));
         assert!(!bare.stands(&lies::other_anchor()));
         let mut unsigned = bare.clone();
@@ -64,18 +66,18 @@ fn where_subjects_stand_is_proved_without_their_records() {
         let mut state = bare.clone();
         let other = bare.subjects[1].present.as_ref().unwrap().1.clone();
         state.subjects[0].present.as_mut().unwrap().1 = other;
-        for lie in [unsigned, swapped, state] {
-            assert!(!lie.stands(&anchor));
+        for forgery in [unsigned, swapped, state] {
+            assert!(!forgery.stands(&anchor));
         }
     }
 }
 
 #[test]
-fn absence_is_accepted_and_said() {
+fn absence_is_accepted_and_reported() {
     let sample = alliance();
     let absent = Subject::code("tracking", "RB123456785CN").unwrap();
     let bytes = sample.ledger.evidence(&absent).to_bytes().unwrap();
-    let report = verify(&bytes, &anchor_of(&sample.ledger), None);
+    let report = verify(&bytes, &expect_anchor(&sample.ledger), None);
     assert_eq!(report.verdict(), Verdict::Accepted, "{report:?}");
     assert_eq!(
         report.not_proved(),
@@ -88,7 +90,7 @@ fn absence_is_accepted_and_said() {
 }
 
 #[test]
-fn a_solo_ledger_says_that_order_and_time_are_its_own_word() {
+fn solo_ledger_reports_self_certified_order_and_time() {
     let sample = sample(&["exporter"], Clock::Simulated, [10, 20, 30, 40, 50]);
     let bytes = sample.ledger.evidence(&sample.lot).to_bytes().unwrap();
     let report = verify(&bytes, &Trust::Nothing, None);
@@ -104,72 +106,66 @@ fn a_solo_ledger_says_that_order_and_time_are_its_own_word() {
     assert_eq!(codes, json!(all));
 }
 
-fn refuses_all(sample: &Sample, all: Vec<Lie>) {
+fn assert_all_refused(sample: &Sample, all: Vec<Lie>) {
     let good = lies::good(sample).to_bytes().unwrap();
-    for lie in all {
-        let bytes = sets::told(&good, &lie.change);
-        let trust = if lie.other_network {
+    for forgery in all {
+        let bytes = sets::told(&good, &forgery.change);
+        let trust = if forgery.other_network {
             Trust::Expect(lies::other_anchor())
         } else {
-            anchor_of(&sample.ledger)
+            expect_anchor(&sample.ledger)
         };
-        let report = verify(&bytes, &trust, lie.not_before);
-        assert_eq!(report.verdict(), Verdict::Refused, "{}", lie.name);
+        let report = verify(&bytes, &trust, forgery.not_before);
+        assert_eq!(report.verdict(), Verdict::Refused, "{}", forgery.name);
         assert_eq!(
             report.first_failed(),
-            Some(lie.first_failed),
+            Some(forgery.first_failed),
             "{}: {:?}",
-            lie.name,
+            forgery.name,
             report.checks().last()
         );
         assert_eq!(report.not_proved(), []);
-        let vouched = report
+        let head_certified = report
             .checks()
             .iter()
             .any(|check| check.name == "quorum" && check.passed);
-        assert_eq!(report.as_of().is_some(), vouched, "{}", lie.name);
+        assert_eq!(report.as_of().is_some(), head_certified, "{}", forgery.name);
     }
 }
 
 #[test]
-fn every_lie_is_refused_by_the_check_that_is_for_it() {
+fn each_forgery_fails_its_expected_check() {
     let all = lies::all();
     assert!(all.len() >= 40, "{}", all.len());
-    refuses_all(&alliance(), all);
+    assert_all_refused(&alliance(), all);
 }
 
 #[test]
-fn every_lie_about_changes_of_the_set_is_refused_by_the_check_that_is_for_it() {
+fn each_set_change_forgery_fails_its_expected_check() {
     let all = sets::all();
     assert!(all.len() >= 40, "{}", all.len());
-    refuses_all(&changed_alliance(), all);
+    assert_all_refused(&changed_alliance(), all);
 }
 
 #[test]
-fn what_is_true_across_changes_of_the_set_is_believed() {
+fn valid_evidence_across_set_changes_passes() {
     let sample = changed_alliance();
     let good = lies::good(&sample).to_bytes().unwrap();
-    for truth in sets::truths() {
-        let (trust, verdict) = if truth.anchor {
-            (anchor_of(&sample.ledger), Verdict::Accepted)
+    for case in sets::truths() {
+        let (trust, verdict) = if case.anchor {
+            (expect_anchor(&sample.ledger), Verdict::Accepted)
         } else {
             (Trust::Nothing, Verdict::Consistent)
         };
-        let report = verify(&sets::told(&good, &truth.change), &trust, None);
-        assert_eq!(
-            report.verdict(),
-            verdict,
-            "{}: {:?}",
-            truth.name,
-            report.checks().last()
-        );
+        let report = verify(&sets::told(&good, &case.change), &trust, None);
+        assert_eq!(report.verdict(), verdict, "{}: {:?}", case.name, report.checks().last());
         let codes = serde_json::to_value(report.not_proved()).unwrap();
-        assert_eq!(codes, json!(truth.not_proved), "{}", truth.name);
+        assert_eq!(codes, json!(case.not_proved), "{}", case.name);
     }
 }
 
 #[test]
-fn evidence_across_changes_reads_back_as_it_was_written() {
+fn evidence_with_set_changes_round_trips() {
     let evidence = lies::good(&changed_alliance());
     assert_eq!(evidence.sets.len(), 2);
     let bytes = evidence.to_bytes().unwrap();
@@ -182,10 +178,10 @@ fn evidence_across_changes_reads_back_as_it_was_written() {
 }
 
 #[test]
-fn a_flipped_bit_anywhere_is_never_believed() {
+fn any_flipped_bit_is_refused() {
     let sample = alliance();
     let good = sample.ledger.evidence(&sample.lot).to_bytes().unwrap();
-    let trust = anchor_of(&sample.ledger);
+    let trust = expect_anchor(&sample.ledger);
     assert_eq!(verify(&good, &trust, None).verdict(), Verdict::Accepted);
     for at in 0..good.len() {
         let mut bytes = good.clone();
@@ -205,7 +201,7 @@ fn a_flipped_bit_anywhere_is_never_believed() {
 }
 
 #[test]
-fn what_is_no_file_is_unreadable() {
+fn empty_oversized_or_non_json_input_is_unreadable() {
     for bytes in [&b""[..], b"hello", &vec![b' '; EVIDENCE_BYTES + 1]] {
         let report = verify(bytes, &Trust::Nothing, None);
         assert_eq!((report.verdict(), report.checks().len()), (Verdict::Unreadable, 0));
@@ -217,12 +213,12 @@ fn what_is_no_file_is_unreadable() {
 }
 
 #[test]
-fn the_vectors_are_what_this_crate_makes() {
+fn committed_vectors_match_generated_ones() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/vectors");
-    for (name, made) in crate::testing::vectors::files() {
-        let held = std::fs::read(folder.join(name)).unwrap_or_default();
+    for (name, generated) in crate::testing::vectors::files() {
+        let committed = std::fs::read(folder.join(name)).unwrap_or_default();
         assert!(
-            held == made,
+            committed == generated,
             "docs/vectors/{name} differs: cargo run -p ledger --example vectors --features testing"
         );
     }

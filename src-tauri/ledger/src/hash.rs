@@ -1,4 +1,4 @@
-//! SHA-256 (FIPS 180-4) and its text form.
+//! The SHA-256 hash type (FIPS 180-4) and its hexadecimal text form.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Hash(pub [u8; 32]);
 
-/// The order of the bytes. Two hashes nearly always differ in the first eight, which are compared at once.
+/// Orders by bytes. Two hashes nearly always differ in the first eight, which are compared as one integer.
 impl Ord for Hash {
     fn cmp(&self, other: &Self) -> Ordering {
         let first = |hash: &Self| hash.0.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
@@ -36,7 +36,7 @@ impl Hash {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// SHA-256 of the parts joined.
+    /// SHA-256 of the concatenated parts.
     #[must_use]
     pub fn of_parts(parts: &[&[u8]]) -> Self {
         let mut hasher = Sha256::new();
@@ -81,9 +81,9 @@ impl FromStr for Hash {
 
 crate::text::serde_as_text!(Hash, "64 lower-case hexadecimal digits");
 
-/// `N` bytes from exactly `2N` lower-case hexadecimal digits.
+/// Decodes `N` bytes from exactly `2N` lower-case hexadecimal digits.
 pub(crate) fn lower_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
-    // Without a branch for each digit, which no processor can foresee.
+    // Branch-free, because a branch per digit would be unpredictable.
     let is_digit = |byte: u8| (byte.wrapping_sub(b'0') < 10) | (byte.wrapping_sub(b'a') < 6);
     let good = text.len() == 2 * N && text.bytes().fold(true, |good, byte| good & is_digit(byte));
     let value = |digit: u8| (digit & 15) + 9 * (digit >> 6);

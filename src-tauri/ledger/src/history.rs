@@ -1,10 +1,10 @@
-//! Append-only trees (section 8 of `docs/protocol.md`): RFC 6962, section 2.1, with SHA-256. One holds the BlockIds of a
-//! network, one for each subject holds the RecordIds that wrote it.
+//! Append-only Merkle trees (section 8 of `docs/protocol.md`): RFC 6962, section 2.1, with SHA-256. One tree holds a
+//! network's BlockIds; one per subject holds the RecordIds that wrote it.
 
 use crate::hash::Hash;
 
-/// What a node needs to keep the hashes of a tree and to prove from them: the scheme of the Go checksum database, in which
-/// every finished subtree is stored once, at [`stored_hash_index`](tlog_tiles::stored_hash_index).
+/// Types for storing a tree's hashes and proving from them. The layout is that of the Go checksum database: every
+/// complete subtree is stored once, at [`stored_hash_index`](tlog_tiles::stored_hash_index).
 pub use tlog_tiles::{Error as StoreError, Hash as StoredHash, HashReader, stored_hash_count, stored_hash_index};
 
 fn leaf(data: &Hash) -> Hash {
@@ -15,7 +15,7 @@ fn node(left: &Hash, right: &Hash) -> Hash {
     Hash::of_parts(&[&[1], left.as_bytes(), right.as_bytes()])
 }
 
-/// The root over a list of ids; of none, SHA-256 of nothing.
+/// The root over a list of ids; for an empty list, SHA-256 of the empty string.
 #[must_use]
 pub fn root<'a>(ids: impl IntoIterator<Item = &'a Hash>) -> Hash {
     let mut frontier = Frontier::default();
@@ -25,7 +25,8 @@ pub fn root<'a>(ids: impl IntoIterator<Item = &'a Hash>) -> Hash {
     frontier.root()
 }
 
-/// As much of a tree as is needed to append to it and to know its root: the roots of its complete subtrees, greatest first.
+/// The right edge of a tree, enough to append and to compute the root: the roots of its complete subtrees, largest
+/// first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Frontier {
     count: u64,
@@ -42,7 +43,7 @@ impl Frontier {
     /// Appends an id.
     pub fn push(&mut self, id: &Hash) {
         let mut hash = leaf(id);
-        // A complete subtree of each size that is a one bit at the end of the count joins with the new one.
+        // Merge with one complete subtree for each trailing one bit of the count.
         for _ in 0..self.count.trailing_ones() {
             if let Some(left) = self.peaks.pop() {
                 hash = node(&left, &hash);
@@ -64,7 +65,7 @@ impl Frontier {
         joined.unwrap_or_else(|| Hash::of(b""))
     }
 
-    /// The count, 8 bytes with the greatest first, and the hashes, greatest subtree first: at most 8 + 64·32 bytes.
+    /// Encodes the count (8 bytes, big-endian) and the hashes, largest subtree first: at most 8 + 64·32 bytes.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = self.count.to_be_bytes().to_vec();
@@ -72,13 +73,13 @@ impl Frontier {
         bytes
     }
 
-    /// Reads what [`Frontier::to_bytes`] wrote; nothing if the length does not fit the count.
+    /// Decodes the output of [`Frontier::to_bytes`]; `None` if the length does not match the count.
     #[must_use]
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (count, rest) = bytes.split_first_chunk::<8>()?;
         let count = u64::from_be_bytes(*count);
-        let (peaks, over) = rest.as_chunks::<32>();
-        let fits = over.is_empty() && u32::try_from(peaks.len()) == Ok(count.count_ones());
+        let (peaks, remainder) = rest.as_chunks::<32>();
+        let fits = remainder.is_empty() && u32::try_from(peaks.len()) == Ok(count.count_ones());
         fits.then(|| Self {
             count,
             peaks: peaks.iter().map(|peak| Hash(*peak)).collect(),
@@ -89,7 +90,7 @@ impl Frontier {
 /// The hashes to store when the id at `index` is appended, to be written from [`stored_hash_index`]`(0, index)` on.
 ///
 /// # Errors
-/// If the store cannot give the hashes written before.
+/// If earlier hashes cannot be read from the store.
 pub fn stored_hashes<R: HashReader>(index: u64, id: &Hash, store: &R) -> Result<Vec<Hash>, StoreError> {
     let hashes = tlog_tiles::stored_hashes(index, id.as_bytes(), store)?;
     Ok(hashes.into_iter().map(|hash| Hash(hash.0)).collect())
@@ -98,7 +99,7 @@ pub fn stored_hashes<R: HashReader>(index: u64, id: &Hash, store: &R) -> Result<
 /// The root of the first `count` ids, from stored hashes.
 ///
 /// # Errors
-/// If the store cannot give them.
+/// If the hashes cannot be read from the store.
 pub fn stored_root<R: HashReader>(count: u64, store: &R) -> Result<Hash, StoreError> {
     tlog_tiles::tree_hash(count, store).map(|hash| Hash(hash.0))
 }
@@ -106,31 +107,32 @@ pub fn stored_root<R: HashReader>(count: u64, store: &R) -> Result<Hash, StoreEr
 /// The inclusion path of the id at `index` in the tree of the first `count`, from the leaf up (RFC 6962, 2.1.1).
 ///
 /// # Errors
-/// If `index` is not below `count` or the store cannot give the hashes.
+/// If `index` is not below `count` or the hashes cannot be read from the store.
 pub fn prove<R: HashReader>(count: u64, index: u64, store: &R) -> Result<Vec<Hash>, StoreError> {
     let path = tlog_tiles::prove_record(count, index, store)?;
     Ok(path.into_iter().map(|hash| Hash(hash.0)).collect())
 }
 
-/// Whether `id` stands at `index` among `count` under `root` (RFC 9162, 2.1.3.2, the algorithm for RFC 6962 paths).
+/// Verifies that `id` is at `index` among `count` leaves under `root` (RFC 9162, 2.1.3.2, the algorithm for RFC 6962
+/// paths).
 #[must_use]
 pub fn verify(id: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> bool {
     if index >= count {
         return false;
     }
     let (mut at, mut last, mut hash) = (index, count - 1, leaf(id));
-    for beside in path {
+    for sibling in path {
         if last == 0 {
             return false;
         }
         if at % 2 == 1 || at == last {
-            hash = node(beside, &hash);
+            hash = node(sibling, &hash);
             while at % 2 == 0 && at != 0 {
                 at >>= 1;
                 last >>= 1;
             }
         } else {
-            hash = node(&hash, beside);
+            hash = node(&hash, sibling);
         }
         at >>= 1;
         last >>= 1;

@@ -1,4 +1,4 @@
-//! Names of things: parties, subjects, kinds and times (section 2 and 3 of `docs/protocol.md`).
+//! Identifier types: parties, subjects, record kinds and times (sections 2 and 3 of `docs/protocol.md`).
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -12,19 +12,19 @@ use crate::limits::{SUBJECT_MAX, SUBJECT_MIN};
 
 pub use crate::time::{Time, TimeError};
 
-/// Why a name is refused.
+/// Why an identifier is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IdError {
-    /// Fewer or more characters than allowed.
+    /// Too short or too long.
     #[error("wrong length")]
     Length,
-    /// Neither `type:party:local` nor `scheme:code` with a scheme we know.
+    /// Neither `type:party:local` nor `scheme:code` with a known scheme.
     #[error("not a subject")]
     Subject,
     /// The party inside a subject is not a did:key.
     #[error("no did:key where the party stands")]
     Party,
-    /// A character that does not belong.
+    /// An invalid character.
     #[error("character out of place")]
     Character,
     /// Not `system.kind.form`.
@@ -72,23 +72,23 @@ impl FromStr for Party {
 
 crate::text::serde_as_text!(Party, "a did:key of a party");
 
-/// What records are about: `type:party:local` or `scheme:code`. Ordered as byte strings.
+/// The id of the thing that records are about: `type:party:local` or `scheme:code`. Ordered as byte strings.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Subject(Arc<str>);
 
 /// The parts of a [`Subject`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SubjectParts<'a> {
-    /// Owned by a party: only its records may found it.
+    /// Owned by a party: only its records may create it.
     Owned {
         /// `lot`, `shipment`, `party` …
         type_name: &'a str,
-        /// Whose it is.
+        /// The owner.
         party: Party,
         /// The party's own number for it, percent-encoded.
         local: &'a str,
     },
-    /// A public code, owned by nobody.
+    /// A public code without an owner.
     Code {
         /// `gs1`, `container`, `tracking` or `alliance`.
         scheme: &'a str,
@@ -97,29 +97,29 @@ pub enum SubjectParts<'a> {
     },
 }
 
-/// The schemes of public codes, `alliance` (what the validators govern together, section 13) among them.
+/// The schemes of public codes, including `alliance` for subjects that the validators govern together (section 13).
 pub const SCHEMES: [&str; 4] = ["gs1", "container", "tracking", "alliance"];
 
-/// The subjects that say who a party is. Every record of the party asks for them.
-struct OfParty {
+/// A party's identity subjects, cached because each of its records needs them.
+struct PartySubjects {
     keys: Subject,
     member: Subject,
 }
 
-/// Parties whose subjects a thread remembers before it forgets them all: about 2 MiB.
-const REMEMBERED: usize = 8192;
+/// Parties cached per thread before the cache is cleared: about 2 MiB.
+const MAX_CACHED_PARTIES: usize = 8192;
 
 thread_local! {
-    static OF_PARTIES: RefCell<BTreeMap<Party, OfParty>> = const { RefCell::new(BTreeMap::new()) };
+    static OF_PARTIES: RefCell<BTreeMap<Party, PartySubjects>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-impl OfParty {
+impl PartySubjects {
     fn with(party: &Party, take: impl Fn(&Self) -> Subject) -> Subject {
-        OF_PARTIES.with_borrow_mut(|known| {
-            if known.len() >= REMEMBERED && !known.contains_key(party) {
-                known.clear();
+        OF_PARTIES.with_borrow_mut(|cached| {
+            if cached.len() >= MAX_CACHED_PARTIES && !cached.contains_key(party) {
+                cached.clear();
             }
-            take(known.entry(*party).or_insert_with(|| {
+            take(cached.entry(*party).or_insert_with(|| {
                 let name = party.root_key().multibase();
                 Self {
                     keys: Subject(["party:did:key:", &name, ":self"].concat().into()),
@@ -131,40 +131,40 @@ impl OfParty {
 }
 
 impl Subject {
-    /// `type:party:local`, `local` percent-encoded as far as it must be.
+    /// Builds `type:party:local`, percent-encoding `local` where needed.
     ///
     /// # Errors
     /// If `type_name` is not `[a-z][a-z-]{1,19}`, `local` is empty or the whole is longer than 200 characters.
     pub fn owned(type_name: &str, party: &Party, local: &str) -> Result<Self, IdError> {
-        format!("{type_name}:{party}:{}", encode(local)).parse()
+        format!("{type_name}:{party}:{}", percent_encode(local)).parse()
     }
 
-    /// `scheme:code`, `code` percent-encoded as far as it must be.
+    /// Builds `scheme:code`, percent-encoding `code` where needed.
     ///
     /// # Errors
     /// If the scheme is not one of [`SCHEMES`], `code` is empty or the whole is longer than 200 characters.
     pub fn code(scheme: &str, code: &str) -> Result<Self, IdError> {
-        format!("{scheme}:{}", encode(code)).parse()
+        format!("{scheme}:{}", percent_encode(code)).parse()
     }
 
     /// `party:PARTY:self`, the subject that holds a party's keys.
     #[must_use]
     pub fn party(party: &Party) -> Self {
-        OfParty::with(party, |of| of.keys.clone())
+        PartySubjects::with(party, |of| of.keys.clone())
     }
 
     /// `alliance:validators`, whose state's `set` is the validator set decided on (section 13).
     #[must_use]
     pub fn validators() -> Self {
-        // Every record asks for it.
+        // Cached, because every record needs it.
         static VALIDATORS: LazyLock<Subject> = LazyLock::new(|| Subject("alliance:validators".into()));
         VALIDATORS.clone()
     }
 
-    /// `alliance:member/Z`, the standing of a party in the alliance; Z is the party's did:key after `did:key:` (section 13).
+    /// `alliance:member/Z`, a party's membership status; Z is the party's did:key after `did:key:` (section 13).
     #[must_use]
     pub fn member(party: &Party) -> Self {
-        OfParty::with(party, |of| of.member.clone())
+        PartySubjects::with(party, |of| of.member.clone())
     }
 
     /// `alliance:validator/Z`, the offences of a vote key; Z is the key's did:key after `did:key:` (section 13).
@@ -185,10 +185,10 @@ impl Subject {
         Hash::of(self.0.as_bytes())
     }
 
-    /// What it is made of.
+    /// Splits it into its parts.
     #[must_use]
     pub fn parts(&self) -> SubjectParts<'_> {
-        // Every constructor has been through `split`, so the second arm is not reached.
+        // Every constructor yields text that `split` accepts, so the fallback is unreachable.
         split(&self.0).unwrap_or(SubjectParts::Code {
             scheme: "",
             code: &self.0,
@@ -222,9 +222,9 @@ impl FromStr for Subject {
 
     fn from_str(text: &str) -> Result<Self, IdError> {
         READ.with_borrow_mut(|read| {
-            read.resize(SLOTS, None);
-            match &mut read[slot(text)] {
-                Some(known) if known.as_str() == text => Ok(known.clone()),
+            read.resize(CACHE_SLOTS, None);
+            match &mut read[cache_slot(text)] {
+                Some(cached) if cached.as_str() == text => Ok(cached.clone()),
                 other => {
                     split(text)?;
                     Ok(other.insert(Self(text.into())).clone())
@@ -234,23 +234,24 @@ impl FromStr for Subject {
     }
 }
 
-/// Subjects that a thread remembers having read, each in place of another: about 110 KiB.
-const SLOTS: usize = 1024;
+/// Slots in the per-thread, direct-mapped cache of parsed subjects: about 110 KiB.
+const CACHE_SLOTS: usize = 1024;
 
 thread_local! {
-    /// The records of a trade name the same few subjects again and again. Read once they are checked once and lie in memory once, for all
-    /// records and states that name them. This changes only how long the answer takes.
+    /// Interns parsed subjects. The records of a trade repeat the same few, so each is validated and allocated once for
+    /// all records and states. The cache affects only speed.
     static READ: RefCell<Vec<Option<Subject>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Where a text would be remembered (multiplicative hashing; Knuth, TAOCP 3, 6.4). Who makes texts collide only has them read anew.
-fn slot(text: &str) -> usize {
+/// Returns a text's cache slot (multiplicative hashing; Knuth, TAOCP 3, 6.4). A collision only causes the text to be
+/// parsed again.
+fn cache_slot(text: &str) -> usize {
     let bytes = text.as_bytes();
     let words = bytes.as_chunks::<8>().0.iter().chain(bytes.last_chunk());
     let mixed = words.fold(0_u64, |mixed, word| {
         (mixed.rotate_left(26) ^ u64::from_le_bytes(*word)).wrapping_mul(0x9E37_79B9_7F4A_7C15)
     });
-    usize::try_from(mixed >> (u64::BITS - SLOTS.ilog2())).unwrap_or_default()
+    usize::try_from(mixed >> (u64::BITS - CACHE_SLOTS.ilog2())).unwrap_or_default()
 }
 
 crate::text::serde_as_text!(Subject, "a subject");
@@ -262,7 +263,7 @@ fn split(text: &str) -> Result<SubjectParts<'_>, IdError> {
     let (first, rest) = text.split_once(':').ok_or(IdError::Subject)?;
     if !rest.contains(':') {
         return match SCHEMES.contains(&first) {
-            true => plain(rest).map(|code| SubjectParts::Code { scheme: first, code }),
+            true => check_encoded(rest).map(|code| SubjectParts::Code { scheme: first, code }),
             false => Err(IdError::Subject),
         };
     }
@@ -282,24 +283,24 @@ fn split(text: &str) -> Result<SubjectParts<'_>, IdError> {
     Ok(SubjectParts::Owned {
         type_name: first,
         party,
-        local: plain(local)?,
+        local: check_encoded(local)?,
     })
 }
 
-fn unreserved(byte: u8) -> bool {
+fn is_unreserved(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"._~/-".contains(&byte)
 }
 
-fn plain(text: &str) -> Result<&str, IdError> {
-    let good = !text.is_empty() && text.bytes().all(|byte| unreserved(byte) || byte == b'%');
+fn check_encoded(text: &str) -> Result<&str, IdError> {
+    let good = !text.is_empty() && text.bytes().all(|byte| is_unreserved(byte) || byte == b'%');
     if good { Ok(text) } else { Err(IdError::Character) }
 }
 
-/// Percent-encoding (RFC 3986, 2.1) of everything a subject cannot hold, `%` itself among it.
-fn encode(text: &str) -> String {
+/// Percent-encodes (RFC 3986, 2.1) every byte that a subject cannot hold, including `%`.
+fn percent_encode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for byte in text.bytes() {
-        if unreserved(byte) {
+        if is_unreserved(byte) {
             out.push(char::from(byte));
         } else {
             out.push_str(&format!("%{byte:02X}"));
@@ -308,7 +309,7 @@ fn encode(text: &str) -> String {
     out
 }
 
-/// Undoes the percent-encoding of a subject's `local` or `code`; where it is not well formed, the text stays as it is.
+/// Percent-decodes a subject's `local` or `code`; malformed input is left as it is.
 #[must_use]
 pub fn decode(text: &str) -> String {
     let bytes = text.as_bytes();
@@ -403,7 +404,7 @@ impl FromStr for Kind {
             return Err(IdError::Kind);
         };
         let form = form_number(form).ok_or(IdError::Kind)?;
-        if !word(system, 24) || !word(name, 40) {
+        if !is_lowercase_name(system, 24) || !is_lowercase_name(name, 40) {
             return Err(IdError::Kind);
         }
         let ends = (u8::try_from(system.len()), u8::try_from(system.len() + 1 + name.len()));
@@ -421,12 +422,12 @@ impl FromStr for Kind {
 
 crate::text::serde_as_text!(Kind, "system.kind.form");
 
-/// `[a-z-]{2,most}`.
-pub(crate) fn word(text: &str, most: usize) -> bool {
-    (2..=most).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+/// Returns whether `text` matches `[a-z-]{2,max_len}`.
+pub(crate) fn is_lowercase_name(text: &str, max_len: usize) -> bool {
+    (2..=max_len).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
 }
 
-/// `[1-9][0-9]{0,2}`.
+/// Parses a form number: `[1-9][0-9]{0,2}`.
 pub(crate) fn form_number(text: &str) -> Option<u16> {
     let digits =
         (1..=3).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0');
@@ -435,12 +436,15 @@ pub(crate) fn form_number(text: &str) -> Option<u16> {
 
 #[cfg(test)]
 mod tests {
-    use super::{IdError, SLOTS, Subject};
+    use super::{CACHE_SLOTS, IdError, Subject};
 
     #[test]
-    fn what_was_read_before_changes_no_answer() {
-        // More than are remembered, so that good and bad ones meet in every slot.
-        for number in (0..4 * SLOTS).chain(0..4 * SLOTS).flat_map(|number| [number; 2]) {
+    fn subject_cache_does_not_change_results() {
+        // More subjects than cache slots, so that valid and invalid ones collide in every slot.
+        for number in (0..4 * CACHE_SLOTS)
+            .chain(0..4 * CACHE_SLOTS)
+            .flat_map(|number| [number; 2])
+        {
             let good = format!("container:{number}");
             assert_eq!(good.parse::<Subject>().unwrap().as_str(), good);
             assert_eq!(

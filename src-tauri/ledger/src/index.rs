@@ -1,5 +1,5 @@
-//! The subject index (section 7 of `docs/protocol.md`): a sparse Merkle tree over all subjects, hashed as the Jellyfish Merkle
-//! tree hashes (jmt 0.12, SHA-256), so that nothing of a subject can be withheld.
+//! The subject index (section 7 of `docs/protocol.md`): a sparse Merkle tree over all subjects, hashed like the
+//! Jellyfish Merkle tree (jmt 0.12, SHA-256), so that no record of a subject can be withheld.
 
 use std::fmt::Write;
 
@@ -15,7 +15,7 @@ pub use tree::{IndexStore, Lookup, NibblePath, Node, NodeError, UpdateBatch, pro
 /// Root of a subtree without leaves.
 pub const EMPTY: Hash = Hash(*b"SPARSE_MERKLE_PLACEHOLDER_HASH__");
 
-/// What the index says about a subject.
+/// A subject's entry in the index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct IndexValue {
@@ -29,7 +29,7 @@ pub struct IndexValue {
     pub records: Hash,
     /// SHA-256 of the canonical bytes of its state.
     pub state: Hash,
-    /// How often an exclusive kind has moved it.
+    /// The version counter that records of exclusive kinds increment.
     #[serde(deserialize_with = "integer")]
     pub turn: u64,
 }
@@ -48,14 +48,14 @@ impl IndexValue {
         text.into_bytes()
     }
 
-    /// What the leaf holds.
+    /// The value hash stored in the leaf.
     #[must_use]
     pub fn hash(&self) -> Hash {
         Hash::of(&self.to_bytes())
     }
 }
 
-/// Another subject's leaf, which proves that ours is not there.
+/// Another subject's leaf on a key's path, which proves that the key is absent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OtherLeaf {
@@ -65,14 +65,14 @@ pub struct OtherLeaf {
     pub value: Hash,
 }
 
-/// That the index holds a value for a key, or that it holds none.
+/// Proof that the index holds a value for a key, or that it holds none.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct IndexProof {
-    /// Only for absence: the leaf that stands where ours would be; none if nothing does.
+    /// Only for absence: the leaf at the key's position, or `None` if that position is empty.
     #[serde(deserialize_with = "Option::deserialize")]
     pub leaf: Option<OtherLeaf>,
-    /// The hashes beside the way, from the bottom up: 0–256.
+    /// The sibling hashes, from the bottom up: 0–256.
     pub siblings: Vec<Hash>,
 }
 

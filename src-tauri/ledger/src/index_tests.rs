@@ -1,3 +1,5 @@
+//! Tests the subject index's roots and proofs against the `jmt` crate.
+
 use std::collections::BTreeMap;
 
 use super::*;
@@ -5,7 +7,7 @@ use jmt::mock::MockTreeStore;
 use jmt::{KeyHash, Sha256Jmt};
 use proptest::prelude::*;
 
-/// Keys that meet deep in the tree: few different leading bits, then a tail.
+/// Generates keys with long common prefixes, so that they diverge deep in the tree.
 fn key(seed: u16) -> Hash {
     let mut key = Hash::of(&seed.to_be_bytes());
     let shared = usize::from(seed % 7) * 2;
@@ -21,33 +23,33 @@ fn batches() -> impl Strategy<Value = Vec<Vec<(u16, Vec<u8>)>>> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn roots_and_proofs_are_those_of_jmt(batches in batches(), asked in proptest::collection::vec(0_u16..800, 20)) {
-        let theirs_store = MockTreeStore::default();
-        let theirs = Sha256Jmt::new(&theirs_store);
-        let mut ours: BTreeMap<NibblePath, Node> = BTreeMap::new();
-        let mut held: BTreeMap<Hash, Vec<u8>> = BTreeMap::new();
+    fn roots_and_proofs_match_jmt(batches in batches(), queries in proptest::collection::vec(0_u16..800, 20)) {
+        let reference_store = MockTreeStore::default();
+        let reference = Sha256Jmt::new(&reference_store);
+        let mut store: BTreeMap<NibblePath, Node> = BTreeMap::new();
+        let mut expected: BTreeMap<Hash, Vec<u8>> = BTreeMap::new();
         for (version, batch) in (0..).zip(&batches) {
             let changes: BTreeMap<Hash, Vec<u8>> = batch.iter().map(|(seed, value)| (key(*seed), value.clone())).collect();
             let values = changes.iter().map(|(key, value)| (KeyHash(key.0), Some(value.clone())));
-            let (their_root, update_batch) = theirs.put_value_set(values, version).unwrap();
-            theirs_store.write_tree_update_batch(update_batch).unwrap();
+            let (their_root, update_batch) = reference.put_value_set(values, version).unwrap();
+            reference_store.write_tree_update_batch(update_batch).unwrap();
             let list: Vec<_> = changes.iter().map(|(key, value)| (*key, Hash::of(value))).collect();
-            let update = update(&ours, &list).unwrap();
+            let update = update(&store, &list).unwrap();
             prop_assert_eq!(update.root.0, their_root.0);
             for (path, node) in update.nodes {
                 prop_assert_eq!(&Node::from_bytes(&node.to_bytes()).unwrap(), &node);
-                ours.insert(path, node);
+                store.insert(path, node);
             }
-            held.extend(changes);
-            prop_assert_eq!(root(&ours).unwrap().0, their_root.0);
+            expected.extend(changes);
+            prop_assert_eq!(root(&store).unwrap().0, their_root.0);
         }
         let version = batches.len() as u64 - 1;
-        let root = root(&ours).unwrap();
-        for key in asked.into_iter().map(key) {
-            let found = prove(&ours, &key).unwrap();
-            let (their_value, their_proof) = theirs.get_with_proof(KeyHash(key.0), version).unwrap();
-            prop_assert_eq!(found.value, held.get(&key).map(|value| Hash::of(value)));
-            prop_assert_eq!(&their_value, &held.get(&key).cloned());
+        let root = root(&store).unwrap();
+        for key in queries.into_iter().map(key) {
+            let found = prove(&store, &key).unwrap();
+            let (their_value, their_proof) = reference.get_with_proof(KeyHash(key.0), version).unwrap();
+            prop_assert_eq!(found.value, expected.get(&key).map(|value| Hash::of(value)));
+            prop_assert_eq!(&their_value, &expected.get(&key).cloned());
             let count = serde_json::to_value(&their_proof).unwrap()["siblings"].as_array().unwrap().len();
             prop_assert_eq!(found.proof.siblings.len(), count);
             prop_assert_eq!(found.value.is_some_and(|value| found.proof.verify_presence(&root, &key, &value)), found.value.is_some());
@@ -57,7 +59,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_a_node_stumble(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+    fn node_decoding_never_panics_and_round_trips(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
         if let Ok(node) = Node::from_bytes(&bytes) {
             prop_assert_eq!(node.to_bytes(), bytes);
         }
@@ -65,7 +67,7 @@ proptest! {
 }
 
 #[test]
-fn an_empty_index_proves_absence() {
+fn empty_index_proves_absence() {
     let store: BTreeMap<NibblePath, Node> = BTreeMap::new();
     let found = prove(&store, &key(1)).unwrap();
     assert_eq!((found.value, root(&store).unwrap()), (None, EMPTY));
@@ -73,13 +75,13 @@ fn an_empty_index_proves_absence() {
 }
 
 #[test]
-fn another_leaf_must_stand_in_our_way() {
+fn absence_proof_needs_leaf_on_the_key_path() {
     let mut store: BTreeMap<NibblePath, Node> = BTreeMap::new();
     let entries: Vec<_> = (0..50).map(|seed| (Hash::of(&[seed]), Hash::of(b"value"))).collect();
     store.extend(update(&store, &entries).unwrap().nodes);
     let root = root(&store).unwrap();
     let absent = Hash::of(b"absent");
-    // The proof of a present key, told as an absence proof of ours with that key as the other leaf.
+    // Reuse a present key's proof as an absence proof, with that key as the other leaf.
     for (key, value) in &entries {
         let mut proof = prove(&store, key).unwrap().proof;
         proof.leaf = Some(OtherLeaf {

@@ -1,4 +1,5 @@
-//! Ed25519 keys as `did:key`, signing, and the one verdict on signatures (section 2 and 3 of `docs/protocol.md`).
+//! Ed25519 keys as `did:key`, signing, and deterministic signature verification (sections 2 and 3 of
+//! `docs/protocol.md`).
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,16 +12,16 @@ use ed25519_dalek::Signer;
 
 use crate::base58;
 
-/// What every did:key of an Ed25519 key begins with.
+/// The prefix of every did:key.
 const PREFIX: &str = "did:key:";
 /// Characters of the part after `did:key:` (`z` and 47 of base58).
-const MULTIBASE: usize = 48;
+const MULTIBASE_LENGTH: usize = 48;
 /// Multicodec code of an Ed25519 public key, as a variable-length integer (multiformats table, `ed25519-pub`).
 const MULTICODEC: [u8; 2] = [0xed, 0x01];
 /// Characters of a did:key of an Ed25519 key.
 pub const DID_LENGTH: usize = 56;
 
-/// Why a key is refused.
+/// Why a key is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum KeyError {
     /// Not `did:key:z6Mk…` with 56 characters that decode.
@@ -29,35 +30,35 @@ pub enum KeyError {
     /// Not the canonical encoding of a point of the curve.
     #[error("not the canonical encoding of a curve point")]
     NotAPoint,
-    /// A point of small order, the identity among them.
+    /// A point of small order, including the identity.
     #[error("a point of small order")]
     SmallOrder,
-    /// A point with a part outside the prime-order subgroup.
+    /// A point with a component outside the prime-order subgroup.
     #[error("a point outside the prime-order subgroup")]
     Torsion,
 }
 
-/// An Ed25519 public key on which every library gives the same verdict: canonical, of prime order.
+/// An Ed25519 public key that every library treats alike: canonical and of prime order.
 ///
-/// The order of the bytes is the order of the texts (one length, base58 digits ascend in ASCII), so a list sorted by key is
-/// sorted as its JSON demands.
+/// Byte order equals text order (fixed length, and base58 digits ascend in ASCII), so a list sorted by key is sorted as
+/// its JSON requires.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PublicKey([u8; 32]);
 
 thread_local! {
-    /// Keys found good before. Whether a key is good depends on nothing but its bytes, so this changes only how long the
-    /// answer takes: the subgroup test costs as much as verifying a signature, and a ledger meets the same keys all day.
+    /// Cache of validated keys. Validity depends only on the bytes, so it affects only speed: the subgroup test costs
+    /// as much as verifying a signature, and the same keys recur constantly.
     static GOOD: RefCell<BTreeSet<[u8; 32]>> = const { RefCell::new(BTreeSet::new()) };
 }
-/// Keys remembered by a thread before it forgets them all: 32 KiB each thousand.
-const REMEMBERED: usize = 8192;
+/// Keys cached per thread before the cache is cleared: 32 KiB per thousand.
+const MAX_CACHED_KEYS: usize = 8192;
 
 thread_local! {
-    /// Texts that were found to be keys before: every record names the same few parties many times.
-    static READ: RefCell<BTreeMap<[u8; MULTIBASE - 1], PublicKey>> = const { RefCell::new(BTreeMap::new()) };
+    /// Cache of parsed keys: every record names the same few parties many times.
+    static READ: RefCell<BTreeMap<[u8; MULTIBASE_LENGTH - 1], PublicKey>> = const { RefCell::new(BTreeMap::new()) };
 
-    /// Keys as they were written before: every subject, state and link names its party.
-    static WRITTEN: RefCell<BTreeMap<[u8; 32], [u8; MULTIBASE]>> = const { RefCell::new(BTreeMap::new()) };
+    /// Cache of encoded keys: every subject, state and link names its party.
+    static WRITTEN: RefCell<BTreeMap<[u8; 32], [u8; MULTIBASE_LENGTH]>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 impl PublicKey {
@@ -66,7 +67,7 @@ impl PublicKey {
     /// # Errors
     /// Unless they are the canonical encoding of a point of the prime-order subgroup other than the identity.
     pub fn from_bytes(bytes: [u8; 32]) -> Result<Self, KeyError> {
-        if GOOD.with_borrow(|good| good.contains(&bytes)) {
+        if GOOD.with_borrow(|validated| validated.contains(&bytes)) {
             return Ok(Self(bytes));
         }
         let point = CompressedEdwardsY(bytes).decompress().ok_or(KeyError::NotAPoint)?;
@@ -79,11 +80,11 @@ impl PublicKey {
         if !point.is_torsion_free() {
             return Err(KeyError::Torsion);
         }
-        GOOD.with_borrow_mut(|good| {
-            if good.len() >= REMEMBERED {
-                good.clear();
+        GOOD.with_borrow_mut(|validated| {
+            if validated.len() >= MAX_CACHED_KEYS {
+                validated.clear();
             }
-            good.insert(bytes);
+            validated.insert(bytes);
         });
         Ok(Self(bytes))
     }
@@ -97,33 +98,33 @@ impl PublicKey {
     /// The part after `did:key:` (`z6Mk…`, 48 characters).
     #[must_use]
     pub fn multibase(&self) -> String {
-        ascii(&self.written()).to_owned()
+        ascii(&self.multibase_bytes()).to_owned()
     }
 
-    fn written(&self) -> [u8; MULTIBASE] {
-        if let Some(written) = WRITTEN.with_borrow(|texts| texts.get(&self.0).copied()) {
-            return written;
+    fn multibase_bytes(&self) -> [u8; MULTIBASE_LENGTH] {
+        if let Some(encoded) = WRITTEN.with_borrow(|texts| texts.get(&self.0).copied()) {
+            return encoded;
         }
         let mut bytes = [0; 34];
         bytes[..2].copy_from_slice(&MULTICODEC);
         bytes[2..].copy_from_slice(&self.0);
-        let mut text = String::with_capacity(MULTIBASE);
+        let mut text = String::with_capacity(MULTIBASE_LENGTH);
         text.push('z');
         base58::encode(&bytes, &mut text);
-        let mut written = [0; MULTIBASE];
-        // With these two bytes in front every key takes 47 digits.
-        written.copy_from_slice(text.as_bytes());
+        let mut encoded = [0; MULTIBASE_LENGTH];
+        // With this two-byte prefix every key takes 47 digits.
+        encoded.copy_from_slice(text.as_bytes());
         WRITTEN.with_borrow_mut(|texts| {
-            if texts.len() >= REMEMBERED {
+            if texts.len() >= MAX_CACHED_KEYS {
                 texts.clear();
             }
-            texts.insert(self.0, written);
+            texts.insert(self.0, encoded);
         });
-        written
+        encoded
     }
 }
 
-/// Base58 and `did:key:` are ASCII.
+/// Converts bytes to text; base58 and `did:key:` are ASCII.
 fn ascii(text: &[u8]) -> &str {
     std::str::from_utf8(text).unwrap_or_default()
 }
@@ -132,7 +133,7 @@ impl fmt::Display for PublicKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = [0; DID_LENGTH];
         text[..PREFIX.len()].copy_from_slice(PREFIX.as_bytes());
-        text[PREFIX.len()..].copy_from_slice(&self.written());
+        text[PREFIX.len()..].copy_from_slice(&self.multibase_bytes());
         f.write_str(ascii(&text))
     }
 }
@@ -151,7 +152,7 @@ impl FromStr for PublicKey {
             .strip_prefix(PREFIX)
             .and_then(|rest| rest.strip_prefix('z'))
             .ok_or(KeyError::Text)?;
-        let digits: [u8; MULTIBASE - 1] = coded.as_bytes().try_into().map_err(|_| KeyError::Text)?;
+        let digits: [u8; MULTIBASE_LENGTH - 1] = coded.as_bytes().try_into().map_err(|_| KeyError::Text)?;
         if let Some(key) = READ.with_borrow(|keys| keys.get(&digits).copied()) {
             return Ok(key);
         }
@@ -163,7 +164,7 @@ impl FromStr for PublicKey {
         key.copy_from_slice(&bytes[2..]);
         let key = Self::from_bytes(key)?;
         READ.with_borrow_mut(|keys| {
-            if keys.len() >= REMEMBERED {
+            if keys.len() >= MAX_CACHED_KEYS {
                 keys.clear();
             }
             keys.insert(digits, key);
@@ -174,11 +175,11 @@ impl FromStr for PublicKey {
 
 crate::text::serde_as_text!(PublicKey, "a did:key of an Ed25519 key");
 
-/// An Ed25519 secret key. Wiped from memory when dropped; never shown.
+/// An Ed25519 secret key. Zeroised on drop and never printed.
 pub struct SecretKey(ed25519_dalek::SigningKey);
 
 impl SecretKey {
-    /// The key of a 32-byte seed (RFC 8032, 5.1.5). Where the seed comes from is the caller's matter.
+    /// Derives the key from a 32-byte seed (RFC 8032, 5.1.5) that the caller supplies.
     #[must_use]
     pub fn from_seed(seed: &[u8; 32]) -> Self {
         Self(ed25519_dalek::SigningKey::from_bytes(seed))
@@ -204,8 +205,8 @@ impl fmt::Debug for SecretKey {
     }
 }
 
-/// Whether `signature` is good, by the rules of ZIP-215 (Zcash, 2020): cofactored equation, `s` below the group order, any
-/// encoding of R that decodes. One and many signatures at once get the same verdict under these rules.
+/// Verifies `signature` by the rules of ZIP-215 (Zcash, 2020): cofactored equation, `s` below the group order, any
+/// encoding of R that decodes. Single and batch verification agree under these rules.
 #[must_use]
 pub fn verify_zip215(key: &PublicKey, message: &[u8], signature: &[u8; 64]) -> bool {
     ed25519_zebra::VerificationKey::try_from(key.0).is_ok_and(|key| {

@@ -1,15 +1,17 @@
+//! Tests key validation, `did:key` encoding and Ed25519 signatures.
+
 use super::*;
 use crate::testing::{key, vectors::weak_keys};
 
 #[test]
-fn weak_keys_are_refused() {
+fn rejects_weak_keys() {
     for (why, bytes) in weak_keys() {
         assert!(PublicKey::from_bytes(bytes).is_err(), "{why}");
     }
 }
 
 #[test]
-fn a_key_is_one_text() {
+fn key_has_one_text_form() {
     let public = key("carrier").public();
     let text = public.to_string();
     assert_eq!(text.len(), DID_LENGTH);
@@ -19,7 +21,7 @@ fn a_key_is_one_text() {
 }
 
 #[test]
-fn order_of_keys_is_order_of_texts() {
+fn key_order_matches_text_order() {
     let mut keys: Vec<PublicKey> = (0..50).map(|at| key(&format!("{at}")).public()).collect();
     keys.sort();
     let texts: Vec<String> = keys.iter().map(ToString::to_string).collect();
@@ -28,7 +30,7 @@ fn order_of_keys_is_order_of_texts() {
 
 /// RFC 8032, 7.1, test 3.
 #[test]
-fn signs_as_the_rfc_does() {
+fn signature_matches_rfc_8032_vector() {
     let seed = crate::hash::lower_hex("c5aa8df43f9f837bedb7442f31dcb7b166d38535076f094b85ce3a2e0b4458f7").unwrap();
     let secret = SecretKey::from_seed(&seed);
     assert_eq!(
@@ -44,7 +46,7 @@ fn signs_as_the_rfc_does() {
 }
 
 #[test]
-fn a_changed_message_key_or_signature_does_not_verify() {
+fn rejects_changed_message_key_or_signature() {
     let (secret, message) = (key("a"), b"message");
     let signature = secret.sign(message);
     assert!(!verify_zip215(&secret.public(), b"messagf", &signature));
@@ -54,7 +56,7 @@ fn a_changed_message_key_or_signature_does_not_verify() {
         other[at] ^= 1;
         assert!(!verify_zip215(&secret.public(), message, &other), "byte {at}");
     }
-    // s + group order: the same equation, refused since s must be below the order.
+    // s + group order satisfies the same equation, but s must be below the order.
     let mut order =
         crate::hash::lower_hex::<32>("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010").unwrap();
     let mut carry = 0;

@@ -1,7 +1,8 @@
-//! What is a record, and is this proof true?
+//! Defines the ledger's records, blocks and proofs, and verifies them.
 //!
-//! The whole of `docs/protocol.md` as pure code: no clock, no randomness, no files, no sockets. Time and random bytes come in
-//! as arguments. Whoever writes a second verifier reads the protocol, not this; whoever changes this changes the protocol.
+//! This crate implements all of `docs/protocol.md` as pure code: no clock, randomness, files or sockets. Time and
+//! random bytes are arguments. Independent verifiers are written from the protocol document, and changing this crate
+//! changes the protocol.
 
 // Tests read the corpus and the committed vectors; the crate itself touches no file.
 #![cfg_attr(

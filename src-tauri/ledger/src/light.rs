@@ -1,12 +1,13 @@
-//! What a light node takes for true (section 14 of `docs/protocol.md`): from an anchor or a checkpoint on, by certified headers.
+//! Light-client verification (section 14 of `docs/protocol.md`): extends trust from an anchor or a checkpoint through
+//! certified headers.
 //!
-//! After the light client of Tendermint (Braithwaite et al., "A Tendermint Light Client", 2020), without its skipping: every
-//! change of the set is shown.
+//! It follows the Tendermint light client (Braithwaite et al., "A Tendermint Light Client", 2020) without skipping:
+//! every validator set change is verified.
 
 use serde::{Deserialize, Serialize};
 
 use crate::anchor::Anchor;
-use crate::block::{DocumentError, Header, read};
+use crate::block::{DocumentError, Header, parse_document};
 use crate::commit::{CommitCertificate, CommitError};
 use crate::hash::Hash;
 use crate::ids::Time;
@@ -20,13 +21,13 @@ pub mod page;
 pub use checkpoint::Checkpoint;
 pub use fork::{Certified, Fork, ForkError};
 
-/// Why a light node does not go on.
+/// Why a light node rejects a header.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LightError {
-    /// The header is of another network.
+    /// The header belongs to another network.
     #[error("the header is of another network")]
     WrongNetwork,
-    /// The header is not above the one trusted, and is no fork either.
+    /// The header is not above the trusted one, and is not a fork.
     #[error("the header has height {offered}, {trusted} is trusted")]
     NotAbove {
         /// Height trusted; 0 is the genesis.
@@ -34,32 +35,32 @@ pub enum LightError {
         /// Height of the header offered.
         offered: u64,
     },
-    /// The validators certified another block of the trusted height. The node keeps the proof and stops.
+    /// The validators certified another block at the trusted height. The node stores the proof and halts.
     #[error("two blocks of height {} are certified", .0.height())]
     Fork(Box<Fork>),
-    /// The header's time is not later than that of the one trusted.
+    /// The header's time is not later than the trusted header's.
     #[error("the header is not later than the one trusted")]
     TimeNotLater,
     /// The header's time is more than 10 s ahead of the node's clock.
     #[error("the header is from the future")]
     FromFuture,
-    /// What is trusted is older than the trusting period; a person has to give a new checkpoint.
+    /// The trusted header is older than the trusting period; the user must supply a new checkpoint.
     #[error("what is trusted is older than 30 days")]
     TrustExpired,
-    /// The header names another set than the one trusted.
+    /// The header names a validator set other than the trusted one.
     #[error("the header names another validator set")]
     WrongSet,
-    /// The certificate is not good.
+    /// The certificate is invalid.
     #[error("{0}")]
     Commit(CommitError),
     /// The validators given are not those the header names as next.
     #[error("the header names another next set")]
     WrongNextSet,
-    /// It was said to change the set and does not.
+    /// The header was offered as a set change but changes nothing.
     #[error("the header changes nothing")]
     NoChange,
-    /// The header changes the set, and the set was not given: from here the node could not go on. It takes the same header as a
-    /// change.
+    /// The header changes the set, but the next set is missing, so the node could not continue. It accepts the same
+    /// header as a set change.
     #[error("the header changes the set, which is not given")]
     NextSetMissing,
 }
@@ -88,7 +89,7 @@ enum Form {
     One,
 }
 
-/// The trusted header, with what shows a rival of it to be a fork.
+/// The trusted header, with the data needed to prove a conflicting one a fork.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Head {
@@ -98,8 +99,8 @@ struct Head {
     signers: ValidatorSet,
 }
 
-/// What a light node trusts: a network, its newest header known, and the set that certifies the next. Nothing but an anchor, a
-/// checkpoint, and the two steps of section 14 makes one; a node keeps it as its canonical bytes.
+/// A light node's trusted state: a network, its newest known header, and the set that certifies the next. Only an
+/// anchor, a checkpoint and the two steps of section 14 produce one; a node persists its canonical bytes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trusted {
@@ -111,7 +112,7 @@ pub struct Trusted {
 }
 
 impl Trusted {
-    /// Trust in an anchor alone: height 0, the genesis's validators, and the time it was created.
+    /// Starts from an anchor alone: height 0, the genesis validators and the genesis time.
     #[must_use]
     pub fn from_anchor(anchor: &Anchor) -> Self {
         let genesis = anchor.genesis().clone();
@@ -123,13 +124,13 @@ impl Trusted {
         }
     }
 
-    /// Trust in a checkpoint.
+    /// Starts from a checkpoint.
     ///
     /// # Errors
-    /// If it is not good, or its header changes the set: the next set is not in it.
+    /// If it is invalid, or its header changes the set, which the checkpoint does not include.
     pub fn from_checkpoint(checkpoint: &Checkpoint) -> Result<Self, LightError> {
         checkpoint.verify()?;
-        names_no_other_set(checkpoint.header())?;
+        check_set_unchanged(checkpoint.header())?;
         Ok(Self {
             form: Form::One,
             genesis: checkpoint.genesis().clone(),
@@ -142,12 +143,12 @@ impl Trusted {
         })
     }
 
-    /// Reads what a node kept. What can be checked of it is checked: the certificate and both sets.
+    /// Parses a persisted state and checks its certificate and both validator sets.
     ///
     /// # Errors
-    /// If the bytes are not canonical, not of their form, or what they say does not hold together.
+    /// If the bytes are not canonical, malformed or inconsistent.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        let trusted: Self = read(bytes)?;
+        let trusted: Self = parse_document(bytes)?;
         let good = match &trusted.head {
             None => trusted.validators == *trusted.genesis.validators(),
             Some(head) => {
@@ -195,7 +196,7 @@ impl Trusted {
         &self.genesis
     }
 
-    /// The network.
+    /// The network id.
     #[must_use]
     pub fn network(&self) -> Hash {
         self.genesis.network()
@@ -233,57 +234,59 @@ impl Trusted {
         &self.validators
     }
 
-    /// Until when the node may go on from here: the end of the trusting period.
+    /// The end of the trusting period.
     #[must_use]
     pub fn good_until(&self) -> Time {
         self.time().plus_millis(TRUSTING_MILLIS)
     }
 
-    /// Step 1: goes on to a header that changes the set, and to the set it names. `now` is the node's clock.
+    /// Step 1: advances to a header that changes the set, and to the set it names. `now` is the node's clock.
     ///
     /// # Errors
-    /// The first check it fails.
+    /// The first failed check.
     pub fn change(&self, change: &SetChange, now: Time) -> Result<Self, LightError> {
-        self.before_certificate(&change.header, &change.commit, now)?;
+        self.check_header(&change.header, &change.commit, now)?;
         change.verify(&self.validators)?;
         if !change.changes() {
             return Err(LightError::NoChange);
         }
-        Ok(self.moved(&change.header, &change.commit, change.validators.clone()))
+        Ok(self.with_head(&change.header, &change.commit, change.validators.clone()))
     }
 
-    /// Step 2: goes on to a newer header under the same set. `now` is the node's clock.
+    /// Step 2: advances to a newer header under the same set. `now` is the node's clock.
     ///
     /// # Errors
-    /// The first check it fails.
+    /// The first failed check.
     pub fn advance(&self, header: &Header, commit: &CommitCertificate, now: Time) -> Result<Self, LightError> {
-        self.before_certificate(header, commit, now)?;
+        self.check_header(header, commit, now)?;
         commit.verify(header, &self.validators)?;
-        names_no_other_set(header)?;
-        Ok(self.moved(header, commit, self.validators.clone()))
+        check_set_unchanged(header)?;
+        Ok(self.with_head(header, commit, self.validators.clone()))
     }
 
-    /// What another block that is offered at the trusted height is: never the way on. A fork if the validators did certify it.
+    /// Classifies a conflicting block offered at the trusted height. It is never adopted; it is a fork if the
+    /// validators certified it.
     ///
     /// # Errors
-    /// Always: the fork, or why it is none.
-    pub fn refuse(&self, rival: &Certified) -> Result<(), LightError> {
-        let (trusted, offered) = (self.height(), rival.header.height);
+    /// Always: the fork, or the reason why it is not one.
+    pub fn refuse(&self, conflicting: &Certified) -> Result<(), LightError> {
+        let (trusted, offered) = (self.height(), conflicting.header.height);
         let not_above = LightError::NotAbove { trusted, offered };
         let Some(head) = self.head.as_ref().filter(|_| trusted == offered) else {
             return Err(not_above);
         };
-        self.same_network(&rival.header)?;
-        self.above(&rival.header, &rival.commit).map_err(|error| match error {
-            LightError::NotAbove { .. } => match rival.commit.verify(&rival.header, &head.signers) {
-                Err(error) => error.into(),
-                Ok(()) => not_above,
-            },
-            other => other,
-        })
+        self.check_network(&conflicting.header)?;
+        self.check_height(&conflicting.header, &conflicting.commit)
+            .map_err(|error| match error {
+                LightError::NotAbove { .. } => match conflicting.commit.verify(&conflicting.header, &head.signers) {
+                    Err(error) => error.into(),
+                    Ok(()) => not_above,
+                },
+                other => other,
+            })
     }
 
-    fn moved(&self, header: &Header, commit: &CommitCertificate, validators: ValidatorSet) -> Self {
+    fn with_head(&self, header: &Header, commit: &CommitCertificate, validators: ValidatorSet) -> Self {
         Self {
             form: Form::One,
             genesis: self.genesis.clone(),
@@ -296,23 +299,23 @@ impl Trusted {
         }
     }
 
-    /// The checks of both steps before the certificate, in the order of section 14.
-    fn before_certificate(&self, header: &Header, commit: &CommitCertificate, now: Time) -> Result<(), LightError> {
-        self.same_network(header)?;
-        self.above(header, commit)?;
-        self.later(header)?;
-        not_from_future(header, now)?;
-        self.not_expired(now)?;
-        self.same_set(header)
+    /// The checks that both steps run before the certificate, in the order of section 14.
+    fn check_header(&self, header: &Header, commit: &CommitCertificate, now: Time) -> Result<(), LightError> {
+        self.check_network(header)?;
+        self.check_height(header, commit)?;
+        self.check_time_increases(header)?;
+        check_clock_drift(header, now)?;
+        self.check_not_expired(now)?;
+        self.check_validator_set(header)
     }
 
-    fn same_network(&self, header: &Header) -> Result<(), LightError> {
+    fn check_network(&self, header: &Header) -> Result<(), LightError> {
         ensure(header.network == self.network(), LightError::WrongNetwork)
     }
 
-    /// Never backwards. At the trusted height only a rival that the validators did certify is a fork: anybody can make up one
-    /// that they did not, and must not stop a node with it.
-    fn above(&self, header: &Header, commit: &CommitCertificate) -> Result<(), LightError> {
+    /// Requires a greater height. A conflicting header at the trusted height is a fork only if it is certified: an
+    /// uncertified one is trivial to forge and must not halt a node.
+    fn check_height(&self, header: &Header, commit: &CommitCertificate) -> Result<(), LightError> {
         if let Some(head) = &self.head
             && head.header.height == header.height
             && head.header.id() != header.id()
@@ -322,23 +325,27 @@ impl Trusted {
                 commit: commit.clone(),
                 header: header.clone(),
             };
-            let (ours, rival) = (certified(&head.header, &head.commit), certified(header, commit));
-            return Err(LightError::Fork(Box::new(Fork::of(ours, rival, head.signers.clone()))));
+            let (trusted_block, conflicting) = (certified(&head.header, &head.commit), certified(header, commit));
+            return Err(LightError::Fork(Box::new(Fork::of(
+                trusted_block,
+                conflicting,
+                head.signers.clone(),
+            ))));
         }
         let (trusted, offered) = (self.height(), header.height);
         ensure(offered > trusted, LightError::NotAbove { trusted, offered })
     }
 
-    fn later(&self, header: &Header) -> Result<(), LightError> {
+    fn check_time_increases(&self, header: &Header) -> Result<(), LightError> {
         ensure(header.time > self.time(), LightError::TimeNotLater)
     }
 
-    fn not_expired(&self, now: Time) -> Result<(), LightError> {
+    fn check_not_expired(&self, now: Time) -> Result<(), LightError> {
         let age = now.millis() - self.time().millis();
         ensure(age <= TRUSTING_MILLIS, LightError::TrustExpired)
     }
 
-    fn same_set(&self, header: &Header) -> Result<(), LightError> {
+    fn check_validator_set(&self, header: &Header) -> Result<(), LightError> {
         ensure(header.validators == self.validators.hash(), LightError::WrongSet)
     }
 }
@@ -347,12 +354,12 @@ fn ensure(good: bool, error: LightError) -> Result<(), LightError> {
     if good { Ok(()) } else { Err(error) }
 }
 
-fn not_from_future(header: &Header, now: Time) -> Result<(), LightError> {
+fn check_clock_drift(header: &Header, now: Time) -> Result<(), LightError> {
     let ahead = header.time.millis() - now.millis();
     ensure(ahead <= DRIFT_MILLIS, LightError::FromFuture)
 }
 
-fn names_no_other_set(header: &Header) -> Result<(), LightError> {
+fn check_set_unchanged(header: &Header) -> Result<(), LightError> {
     ensure(header.next_validators == header.validators, LightError::NextSetMissing)
 }
 

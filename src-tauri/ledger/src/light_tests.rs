@@ -1,3 +1,5 @@
+//! Tests light-client verification of headers, validator set changes, checkpoints and forks.
+
 use proptest::prelude::*;
 
 use super::*;
@@ -7,7 +9,7 @@ use crate::testing::vectors::alliance::{TOO_LONG, light_error};
 use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, time, validator_set};
 use crate::validators::Clock;
 
-fn anchor(ledger: &MemoryLedger) -> Trusted {
+fn trusted_genesis(ledger: &MemoryLedger) -> Trusted {
     Trusted::from_anchor(&Anchor::of(ledger.genesis.clone()))
 }
 
@@ -23,9 +25,9 @@ fn advance(trusted: &Trusted, ledger: &MemoryLedger, height: u64) -> Result<Trus
 }
 
 #[test]
-fn a_light_node_goes_on_by_changes_and_newest_headers() {
+fn advances_through_set_changes_and_newest_headers() {
     let ledger = changed_alliance().ledger;
-    let start = anchor(&ledger);
+    let start = trusted_genesis(&ledger);
     assert_eq!((start.height(), start.time(), start.header()), (0, time(0), None));
     let first = advance(&start, &ledger, 1).unwrap();
     assert_eq!((first.height(), first.time()), (1, time(10)));
@@ -47,7 +49,7 @@ fn a_light_node_goes_on_by_changes_and_newest_headers() {
 }
 
 #[test]
-fn a_checkpoint_is_as_good_as_the_way_to_it() {
+fn checkpoint_is_equivalent_to_following_the_chain() {
     let ledger = changed_alliance().ledger;
     let of = |height, set: usize| {
         let (header, commit) = certified(&ledger, height);
@@ -82,7 +84,7 @@ fn a_checkpoint_is_as_good_as_the_way_to_it() {
 }
 
 #[test]
-fn a_checkpoint_has_at_most_65_536_bytes() {
+fn checkpoint_is_limited_to_65_536_bytes() {
     let ledger = changed_alliance().ledger;
     let (header, commit) = certified(&ledger, 5);
     let genesis = ledger.genesis.clone();
@@ -105,9 +107,9 @@ fn a_checkpoint_has_at_most_65_536_bytes() {
 }
 
 #[test]
-fn the_first_header_from_an_anchor_is_later_than_the_network() {
+fn first_header_must_be_later_than_genesis() {
     let ledger = changed_alliance().ledger;
-    let start = anchor(&ledger);
+    let start = trusted_genesis(&ledger);
     let offer = |millis| {
         let mut header = ledger.header(1).clone();
         header.time = ledger.genesis.created().plus_millis(millis);
@@ -122,13 +124,13 @@ fn the_first_header_from_an_anchor_is_later_than_the_network() {
 }
 
 #[test]
-fn every_lie_is_refused_by_its_own_name() {
+fn each_invalid_header_fails_with_its_own_error() {
     let ledger = changed_alliance().ledger;
     let trusted = followed(&ledger);
     for offer in offers(&ledger) {
         let got = trusted.advance(&offer.header, &offer.commit, offer.now);
         assert_eq!(got, Err(offer.error.clone()), "{}", offer.name);
-        // The same header told as a change of the set fails the same check.
+        // The same header offered as a set change fails the same check.
         let validators = validator_set(SETS[1]);
         let change = SetChange {
             commit: offer.commit,
@@ -145,7 +147,7 @@ fn every_lie_is_refused_by_its_own_name() {
 }
 
 #[test]
-fn of_several_reasons_the_first_in_the_order_of_the_protocol_is_named() {
+fn reports_first_error_in_protocol_order() {
     let ledger = changed_alliance().ledger;
     let trusted = followed(&ledger);
     let mut header = ledger.head().clone();
@@ -154,9 +156,9 @@ fn of_several_reasons_the_first_in_the_order_of_the_protocol_is_named() {
     header.time = time(40);
     header.validators = Hash::of(b"");
     header.next_validators = Hash::of(b"another");
-    let nobody = certificate_of(&header, 0, &["stranger"]);
+    let outsider_commit = certificate_of(&header, 0, &["stranger"]);
     let late = time(40 + 31 * 86_400);
-    let offer = |header: &Header, now| trusted.advance(header, &nobody, now).err();
+    let offer = |header: &Header, now| trusted.advance(header, &outsider_commit, now).err();
     assert_eq!(offer(&header, late), Some(LightError::WrongNetwork));
     header.network = trusted.network();
     let below = LightError::NotAbove { trusted: 4, offered: 3 };
@@ -205,7 +207,7 @@ enum Step {
     Newest(Certified),
 }
 
-/// Where a case stands before its step.
+/// Returns a case's trusted state before its step.
 fn before_step(vectors: &Vectors, case: &Case) -> Result<Trusted, &'static str> {
     let start = match &case.checkpoint {
         None => Trusted::from_anchor(&vectors.anchor),
@@ -223,7 +225,7 @@ fn before_step(vectors: &Vectors, case: &Case) -> Result<Trusted, &'static str> 
 }
 
 #[test]
-fn the_vectors_hold() {
+fn matches_light_client_vectors() {
     let files = crate::testing::vectors::files();
     let bytes = &files.iter().find(|(file, _)| *file == "light.json").unwrap().1;
     let vectors: Vectors = serde_json::from_slice(bytes).unwrap();
@@ -247,7 +249,7 @@ fn the_vectors_hold() {
 }
 
 #[test]
-fn the_last_moments_are_still_good() {
+fn drift_and_trusting_period_bounds_are_inclusive() {
     let ledger = changed_alliance().ledger;
     let trusted = followed(&ledger);
     let (header, commit) = certified(&ledger, 7);
@@ -260,12 +262,12 @@ fn the_last_moments_are_still_good() {
 }
 
 #[test]
-fn a_change_has_to_be_one() {
+fn rejects_invalid_or_empty_set_change() {
     let ledger = changed_alliance().ledger;
     let trusted = followed(&ledger);
     let same = ledger.set_change(6);
     assert_eq!(trusted.change(&same, time(NOW)), Err(LightError::NoChange));
-    let start = anchor(&ledger);
+    let start = trusted_genesis(&ledger);
     let mut other = ledger.set_change(2);
     other.validators = validator_set(SETS[2]);
     assert_eq!(start.change(&other, time(NOW)), Err(LightError::WrongNextSet));
@@ -273,25 +275,25 @@ fn a_change_has_to_be_one() {
         start.change(&ledger.set_change(4), time(NOW)),
         Err(LightError::WrongSet)
     );
-    // The change at the trusted height is what is trusted already.
+    // The change at the trusted height is already trusted.
     let error = LightError::NotAbove { trusted: 4, offered: 4 };
     assert_eq!(trusted.change(&ledger.set_change(4), time(NOW)), Err(error));
 }
 
 #[test]
-fn a_fork_is_kept_as_proof() {
+fn fork_yields_verifiable_proof() {
     let ledger = changed_alliance().ledger;
     let trusted = followed(&ledger);
-    let mut rival = ledger.header(4).clone();
-    rival.records_root = Hash::of(b"another story");
-    let commit = certificate_of(&rival, 2, &["carrier", "exporter", "insurer"]);
-    let Err(LightError::Fork(fork)) = trusted.advance(&rival, &commit, time(NOW)) else {
+    let mut conflicting = ledger.header(4).clone();
+    conflicting.records_root = Hash::of(b"another story");
+    let commit = certificate_of(&conflicting, 2, &["carrier", "exporter", "insurer"]);
+    let Err(LightError::Fork(fork)) = trusted.advance(&conflicting, &commit, time(NOW)) else {
         panic!("no fork");
     };
     assert_eq!(fork.verify(), Ok(()));
     assert_eq!((fork.height(), fork.network()), (4, trusted.network()));
     let blocks = [fork.first().header.id(), fork.second().header.id()];
-    assert!(blocks.contains(&rival.id()) && blocks.contains(&ledger.header(4).id()));
+    assert!(blocks.contains(&conflicting.id()) && blocks.contains(&ledger.header(4).id()));
     assert_eq!(fork.signed_both().len(), 3);
     let bytes = fork.to_bytes();
     assert_eq!(Fork::parse(&bytes).as_ref(), Ok(&*fork));
@@ -334,7 +336,7 @@ fn a_fork_is_kept_as_proof() {
 }
 
 #[test]
-fn what_was_kept_and_altered_is_not_read() {
+fn rejects_tampered_persisted_state() {
     let ledger = changed_alliance().ledger;
     let good = String::from_utf8(followed(&ledger).to_bytes()).unwrap();
     for (from, to) in [
@@ -347,30 +349,30 @@ fn what_was_kept_and_altered_is_not_read() {
         assert!(good.contains(from), "{from}");
         assert!(Trusted::parse(good.replacen(from, to, 1).as_bytes()).is_err(), "{from}");
     }
-    let start = String::from_utf8(anchor(&ledger).to_bytes()).unwrap();
+    let start = String::from_utf8(trusted_genesis(&ledger).to_bytes()).unwrap();
     let at = start.rfind("\"weight\":1").unwrap();
     let heavier = format!("{}\"weight\":2{}", &start[..at], &start[at + 10..]);
     assert!(Trusted::parse(heavier.as_bytes()).is_err());
 }
 
-/// The vote keys of the property below, by name.
-const CROWD: [&str; 9] = ["a", "b", "c", "d", "e", "f", "g", "h", "i"];
+/// Names of the vote keys in the property test below.
+const VOTERS: [&str; 9] = ["a", "b", "c", "d", "e", "f", "g", "h", "i"];
 
-/// 1 to 7 of [`CROWD`] with weights.
-fn some_set() -> impl Strategy<Value = Vec<(&'static str, u64)>> {
+/// A weighted set of 1 to 7 keys from [`VOTERS`].
+fn arbitrary_set() -> impl Strategy<Value = Vec<(&'static str, u64)>> {
     let weighted = proptest::collection::vec(1_u64..=5, 7);
-    (proptest::sample::subsequence(CROWD.to_vec(), 1..=7), weighted)
+    (proptest::sample::subsequence(VOTERS.to_vec(), 1..=7), weighted)
         .prop_map(|(names, weights)| names.into_iter().zip(weights).collect())
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
-    /// Whatever the sets and whoever signs: a node follows exactly when enough of the right set signed, and arrives at the set
-    /// the ledger has.
+    /// For any sets and signers, a node advances exactly when a quorum of the right set signed, and ends with the
+    /// ledger's set.
     #[test]
-    fn a_node_follows_whatever_set_is_decided_on(
-        sets in proptest::collection::vec(some_set(), 2..6),
-        signs in proptest::collection::vec(proptest::sample::subsequence(CROWD.to_vec(), 1..=9), 6),
+    fn follows_any_sequence_of_validator_sets(
+        sets in proptest::collection::vec(arbitrary_set(), 2..6),
+        signs in proptest::collection::vec(proptest::sample::subsequence(VOTERS.to_vec(), 1..=9), 6),
     ) {
         let mut ledger = MemoryLedger::weighted("Crowd", &sets[0], Clock::System);
         for (height, set) in (1..).zip(&sets[1..]) {
@@ -380,7 +382,7 @@ proptest! {
         for at in (1..).take(last) {
             ledger.commit(time(at), Vec::new(), &[]);
         }
-        let mut trusted = anchor(&ledger);
+        let mut trusted = trusted_genesis(&ledger);
         for (height, signers) in (1..).zip(&signs).take(last) {
             let mut change = ledger.set_change(height);
             change.commit = certificate_of(&change.header, 0, signers);

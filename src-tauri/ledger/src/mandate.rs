@@ -1,4 +1,4 @@
-//! Whether a key may speak for a party (section 3 of `docs/protocol.md`).
+//! Checks whether a key has a mandate to sign for a party (section 3 of `docs/protocol.md`).
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -6,19 +6,19 @@ use serde_json::Value;
 use crate::ids::{Kind, Party, Time};
 use crate::keys::PublicKey;
 
-/// One entry of `keys` in a party's state, as far as a mandate is read from it; other members may follow.
+/// The mandate members of one entry of `keys` in a party's state; other members are ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Entry {
     /// The key that may sign.
     pub key: PublicKey,
     /// `*`, `logistics.*` or `logistics.departed`.
     pub kinds: Vec<String>,
-    /// Height of the block that gave the mandate; it counts from the next.
+    /// Height of the block that granted the mandate; it is valid from the next.
     pub from: u64,
-    /// Last header time at which it counts; none is for ever.
+    /// Last header time at which it is valid; `None` means no expiry.
     #[serde(deserialize_with = "Option::deserialize")]
     pub until: Option<Time>,
-    /// Height of the block that revoked it, the last in which it counts.
+    /// Height of the block that revoked it, the last in which it is valid.
     #[serde(deserialize_with = "Option::deserialize")]
     pub revoked: Option<u64>,
 }
@@ -35,8 +35,8 @@ impl Entry {
     }
 }
 
-/// Whether `keys` of the party's state `party_state` lets `key` sign a record of `kind` in the block of `height` and `time`.
-/// An entry that has not the five members with their types gives nothing; it does not spoil the others.
+/// Whether `keys` in `party_state` lets `key` sign a record of `kind` in the block of `height` and `time`. An entry
+/// without the five well-typed members grants nothing and does not affect the others.
 #[must_use]
 pub fn holds(party_state: &Value, key: &PublicKey, party: &Party, kind: &Kind, height: u64, time: Time) -> bool {
     let entries = party_state.get("keys").and_then(Value::as_array);

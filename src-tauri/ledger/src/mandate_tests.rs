@@ -1,9 +1,11 @@
+//! Tests that a mandate is limited by key, record kind, height and time.
+
 use serde_json::{Value, json};
 
 use super::holds;
 use crate::testing::{key, party, time};
 
-fn asked(entry: &Value, signer: &str, kind: &str, height: u64, at: i64) -> bool {
+fn may_sign(entry: &Value, signer: &str, kind: &str, height: u64, at: i64) -> bool {
     let state = json!({ "keys": [{ "key": "nonsense" }, entry] });
     holds(
         &state,
@@ -16,7 +18,7 @@ fn asked(entry: &Value, signer: &str, kind: &str, height: u64, at: i64) -> bool 
 }
 
 #[test]
-fn a_mandate_holds_in_its_time_for_its_kinds() {
+fn mandate_holds_only_for_its_period_and_kinds() {
     let with = |name: &str, value: Value| {
         let mut entry = json!({
             "key": key("clerk").public(), "kinds": ["logistics.*", "customs.declared"], "from": 5,
@@ -62,7 +64,7 @@ fn a_mandate_holds_in_its_time_for_its_kinds() {
         (with("key", json!(key("root").public())), "root", departed, 4, 50, false),
     ];
     for (at, (entry, signer, kind, height, when, expected)) in cases.into_iter().enumerate() {
-        assert_eq!(asked(&entry, signer, kind, height, when), expected, "case {at}");
+        assert_eq!(may_sign(&entry, signer, kind, height, when), expected, "case {at}");
     }
     assert!(!holds(
         &json!({}),

@@ -1,12 +1,13 @@
-//! The tree of a block's records (section 4 of `docs/protocol.md`): pairs are concatenated and hashed bottom-up, and where a
-//! level's count is odd its last hash is copied (Meng, 2.2). That rule alone gives two lists one root (CVE-2012-2459); the
-//! count in the header, the two prefixes and the refusal of a copied path element close it.
+//! The Merkle tree of a block's records (section 4 of `docs/protocol.md`): pairs are concatenated and hashed bottom-up,
+//! and the last hash of an odd level is duplicated (Meng, 2.2). That rule alone lets two lists share a root
+//! (CVE-2012-2459); the count in the header, the two prefixes and the rejection of duplicated path elements prevent
+//! this.
 
 use serde::{Deserialize, Serialize};
 
 use crate::hash::Hash;
 
-/// The leaf of a record's bytes.
+/// The leaf hash of a record's bytes.
 #[must_use]
 pub fn leaf(bytes: &[u8]) -> Hash {
     Hash::of_parts(&[&[0], bytes])
@@ -23,7 +24,7 @@ fn level_above(level: &[Hash]) -> Vec<Hash> {
         .collect()
 }
 
-/// The root over `leaves`; of none, SHA-256 of nothing; of one, the leaf itself.
+/// The root over `leaves`: SHA-256 of the empty string for none, the leaf itself for one.
 #[must_use]
 pub fn root(leaves: &[Hash]) -> Hash {
     let mut level = leaves.to_vec();
@@ -33,19 +34,19 @@ pub fn root(leaves: &[Hash]) -> Hash {
     level.first().copied().unwrap_or_else(|| Hash::of(b""))
 }
 
-/// That a leaf stands at `index` among `count` leaves.
+/// Proof that a leaf is at `index` among `count` leaves.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InclusionProof {
-    /// Place of the leaf, from 0.
+    /// Index of the leaf, from 0.
     pub index: u64,
-    /// How many leaves there are.
+    /// The number of leaves.
     pub count: u64,
-    /// The hashes beside the way up, where they are not copies.
+    /// The sibling hashes from the leaf up, omitting duplicated ones.
     pub path: Vec<Hash>,
 }
 
-/// Proves the leaf at `index`; nothing if there is none.
+/// Proves the leaf at `index`; `None` if it is out of range.
 #[must_use]
 pub fn prove(leaves: &[Hash], index: usize) -> Option<InclusionProof> {
     if index >= leaves.len() {
@@ -65,7 +66,7 @@ pub fn prove(leaves: &[Hash], index: usize) -> Option<InclusionProof> {
 }
 
 impl InclusionProof {
-    /// Whether `leaf` stands where the proof says, under `root`.
+    /// Verifies that `leaf` is at the proof's position under `root`.
     #[must_use]
     pub fn verify(&self, leaf: &Hash, root: &Hash) -> bool {
         if self.index >= self.count {
@@ -77,13 +78,13 @@ impl InclusionProof {
             if i % 2 == 0 && i == n - 1 {
                 value = node(&value, &value);
             } else {
-                let Some(beside) = path.next().filter(|beside| **beside != value) else {
+                let Some(sibling) = path.next().filter(|sibling| **sibling != value) else {
                     return false;
                 };
                 value = if i % 2 == 0 {
-                    node(&value, beside)
+                    node(&value, sibling)
                 } else {
-                    node(beside, &value)
+                    node(sibling, &value)
                 };
             }
             i /= 2;

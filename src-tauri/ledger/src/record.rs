@@ -1,5 +1,5 @@
-//! One signed statement (section 3 of `docs/protocol.md`): a JSON object secured by a W3C Data Integrity proof, cryptosuite
-//! `eddsa-jcs-2022` (W3C Recommendation of 15 May 2025).
+//! Parses and verifies records (section 3 of `docs/protocol.md`). A record is one signed statement: a JSON object
+//! secured by a W3C Data Integrity proof, cryptosuite `eddsa-jcs-2022` (W3C Recommendation of 15 May 2025).
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -17,13 +17,13 @@ use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
 use crate::keys::{PublicKey, verify_zip215};
 use crate::limits;
-use crate::text::ascends;
+use crate::text::is_strictly_ascending;
 
 mod draft;
 mod plain;
 pub use draft::RecordDraft;
 
-/// Why bytes are not a record, or not a well-signed one.
+/// Why bytes are not a well-formed, validly signed record.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
     /// More than 65,536 bytes.
@@ -35,7 +35,7 @@ pub enum RecordError {
     /// A member is missing, unknown, or not of its type.
     #[error("record has not the form of section 3: {0}")]
     Structure(String),
-    /// A list is too short, too long, not sorted or has repeats; the member's name.
+    /// The named list is too short, too long, not sorted or has duplicates.
     #[error("`{0}` is too short, too long, not sorted or has repeats")]
     List(&'static str),
     /// A subject is both written and read.
@@ -47,15 +47,15 @@ pub enum RecordError {
     /// `until` is not after `claimed`, or more than 30 days after it.
     #[error("`until` is not within 30 days after `claimed`")]
     Until,
-    /// The proof has not the fixed members, or `verificationMethod` is not `KEY#KEY`.
+    /// The proof lacks the fixed members, or `verificationMethod` is not `KEY#KEY`.
     #[error("proof has not the form of section 3")]
     Proof,
-    /// The signature is not that of the key.
+    /// The signature does not verify under the key.
     #[error("signature does not verify")]
     Signature,
 }
 
-/// One signed statement, parsed and of good form. Cheap to clone; cannot be changed.
+/// A parsed, well-formed record. Immutable and cheap to clone.
 #[derive(Clone)]
 pub struct Record(Arc<Inner>);
 
@@ -113,42 +113,42 @@ struct Proof<'a> {
     verification_method: &'a str,
 }
 
-/// An optional member may be left out, but not be `null`.
+/// Deserialises an optional member that must not be `null`.
 fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
     T::deserialize(deserializer).map(Some)
 }
 
-/// A value as it is written.
+/// Borrows a value's raw JSON text.
 fn raw<'de: 'a, 'a, D: Deserializer<'de>>(deserializer: D) -> Result<&'a str, D::Error> {
     <&'de RawValue>::deserialize(deserializer).map(RawValue::get)
 }
 
-fn structure(error: serde_json::Error) -> RecordError {
+fn structure_error(error: serde_json::Error) -> RecordError {
     RecordError::Structure(error.to_string())
 }
 
 impl Record {
-    /// Reads a record: canonical bytes and the whole structure of section 3. The signature is not checked, see
+    /// Parses a record, checking canonical form and the structure of section 3. The signature is not checked; see
     /// [`Record::verify_signature`].
     ///
     /// # Errors
-    /// Every way in which the bytes are not a record.
+    /// If the bytes are not a well-formed record.
     pub fn parse(bytes: &[u8]) -> Result<Self, RecordError> {
         if bytes.len() > limits::RECORD_BYTES {
             return Err(RecordError::TooLong(bytes.len()));
         }
-        let text = canonical::read(bytes, limits::DEPTH)?;
+        let text = canonical::check_to_str(bytes, limits::DEPTH)?;
         let wire = match plain::wire(text) {
             Some(wire) => wire,
-            None => serde_json::from_str(text).map_err(structure)?,
+            None => serde_json::from_str(text).map_err(structure_error)?,
         };
         check_lists(&wire)?;
         if wire.until <= wire.claimed || wire.until.millis() - wire.claimed.millis() > limits::UNTIL_MILLIS {
             return Err(RecordError::Until);
         }
-        let body = place(text, wire.body).ok_or(RecordError::Proof)?;
-        let proof = place(text, wire.proof).ok_or(RecordError::Proof)?;
-        let (before, after) = without(text, PROOF_KEY, &proof).ok_or(RecordError::Proof)?;
+        let body = subslice_range(text, wire.body).ok_or(RecordError::Proof)?;
+        let proof = subslice_range(text, wire.proof).ok_or(RecordError::Proof)?;
+        let (before, after) = split_around_key(text, PROOF_KEY, &proof).ok_or(RecordError::Proof)?;
         let id = Hash::of_parts(&[before.as_bytes(), after.as_bytes()]);
         let (key, signature, options) = parse_proof(wire.proof)?;
         let mut signed = [0; 64];
@@ -176,7 +176,7 @@ impl Record {
         })))
     }
 
-    /// Whether the signature is that of the key in the proof (ZIP-215).
+    /// Verifies the signature under the key in the proof (ZIP-215).
     ///
     /// # Errors
     /// [`RecordError::Signature`].
@@ -223,25 +223,25 @@ impl Record {
         &self.0.kind
     }
 
-    /// Who speaks.
+    /// The author.
     #[must_use]
     pub fn party(&self) -> &Party {
         &self.0.party
     }
 
-    /// The key that signed; whether it may speak for the party is the mandate's question.
+    /// The signing key; whether it may sign for the party depends on its mandate.
     #[must_use]
     pub fn key(&self) -> &PublicKey {
         &self.0.key
     }
 
-    /// What it writes, sorted.
+    /// The subjects that it writes, sorted.
     #[must_use]
     pub fn subjects(&self) -> &[Subject] {
         &self.0.subjects
     }
 
-    /// What it relies on without changing it, sorted.
+    /// The subjects that it reads without changing them, sorted.
     #[must_use]
     pub fn reads(&self) -> &[Subject] {
         &self.0.reads
@@ -265,7 +265,7 @@ impl Record {
         &self.0.commits
     }
 
-    /// The author's clock.
+    /// The claimed time, from the author's clock.
     #[must_use]
     pub fn claimed(&self) -> Time {
         self.0.claimed
@@ -320,13 +320,20 @@ impl fmt::Debug for Record {
 fn check_lists(wire: &Wire<'_>) -> Result<(), RecordError> {
     let list = |good: bool, name| if good { Ok(()) } else { Err(RecordError::List(name)) };
     list(
-        (1..=limits::SUBJECTS).contains(&wire.subjects.len()) && ascends(&wire.subjects),
+        (1..=limits::SUBJECTS).contains(&wire.subjects.len()) && is_strictly_ascending(&wire.subjects),
         "subjects",
     )?;
-    list(wire.reads.len() <= limits::READS && ascends(&wire.reads), "reads")?;
-    list(wire.refers.len() <= limits::REFERS && ascends(&wire.refers), "refers")?;
+    list(
+        wire.reads.len() <= limits::READS && is_strictly_ascending(&wire.reads),
+        "reads",
+    )?;
+    list(
+        wire.refers.len() <= limits::REFERS && is_strictly_ascending(&wire.refers),
+        "refers",
+    )?;
     if let Some(commits) = &wire.commits {
-        let named = commits.iter().all(Commitment::name_is_good) && ascends(commits.iter().map(|c| &c.name));
+        let named =
+            commits.iter().all(Commitment::name_is_good) && is_strictly_ascending(commits.iter().map(|c| &c.name));
         list((1..=limits::COMMITS).contains(&commits.len()) && named, "commits")?;
     }
     let written = |subject: &Subject| wire.subjects.binary_search(subject).is_ok();
@@ -342,29 +349,29 @@ fn check_lists(wire: &Wire<'_>) -> Result<(), RecordError> {
     Ok(())
 }
 
-/// Keys as canonical text writes them; no escape is allowed in them, so they are nowhere written otherwise.
+/// Member keys as canonical text writes them; escapes are not allowed in them, so there is no other spelling.
 const PROOF_KEY: &str = r#""proof":"#;
 const PROOF_VALUE_KEY: &str = r#""proofValue":"#;
 
-/// Where `part`, read from `text` without copying, lies in it.
-fn place(text: &str, part: &str) -> Option<Range<usize>> {
+/// Returns the range in `text` of `part`, a slice borrowed from it.
+fn subslice_range(text: &str, part: &str) -> Option<Range<usize>> {
     let start = part.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
-    let place = start..start + part.len();
-    (text.get(place.clone()) == Some(part)).then_some(place)
+    let range = start..start + part.len();
+    (text.get(range.clone()) == Some(part)).then_some(range)
 }
 
-/// `text` without the member that has `key` and its value at `value`, as two slices around it.
-fn without<'a>(text: &'a str, key: &str, value: &Range<usize>) -> Option<(&'a str, &'a str)> {
+/// Returns the two slices of `text` around the member with this `key` and `value` range.
+fn split_around_key<'a>(text: &'a str, key: &str, value: &Range<usize>) -> Option<(&'a str, &'a str)> {
     let start = value.start.checked_sub(key.len())?;
     let good = text.get(start..value.start) == Some(key);
-    good.then(|| canonical::without(text, &(start..value.end)))
+    good.then(|| canonical::split_around_member(text, &(start..value.end)))
 }
 
-/// The key, the signature and `H(P)` of a proof.
+/// Returns the key, the signature and `H(P)` of a proof.
 fn parse_proof(text: &str) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
     let proof = match plain::proof(text) {
         Some(proof) => proof,
-        None => serde_json::from_str(text).map_err(structure)?,
+        None => serde_json::from_str(text).map_err(structure_error)?,
     };
     let fixed = proof.kind == "DataIntegrityProof"
         && proof.cryptosuite == "eddsa-jcs-2022"
@@ -376,19 +383,19 @@ fn parse_proof(text: &str) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
     let key = did.parse().map_err(|_| RecordError::Proof)?;
     let coded = proof.proof_value.strip_prefix('z').ok_or(RecordError::Proof)?;
     let signature = base58::decode(coded).ok_or(RecordError::Proof)?;
-    let value = place(text, proof.proof_value).ok_or(RecordError::Proof)?;
-    // The text was read from between its quotes.
+    let value = subslice_range(text, proof.proof_value).ok_or(RecordError::Proof)?;
+    // Widen the range to include the quotes.
     let value = value.start - 1..value.end + 1;
-    let (before, after) = without(text, PROOF_VALUE_KEY, &value).ok_or(RecordError::Proof)?;
+    let (before, after) = split_around_key(text, PROOF_VALUE_KEY, &value).ok_or(RecordError::Proof)?;
     Ok((key, signature, Hash::of_parts(&[before.as_bytes(), after.as_bytes()])))
 }
 
-/// A batch that fails is halved until it has so few.
-const SINGLY: usize = 64;
+/// A failed batch is bisected down to this size, then verified one by one.
+const MIN_BATCH_SIZE: usize = 64;
 
-/// The verdict on every record's signature, the same as [`Record::verify_signature`] gives one by one: ZIP-215 makes one
-/// equation over many agree with many equations; when the one fails its halves are asked, and few one by one. `rng` MUST be unpredictable to the
-/// authors, or they could make two bad signatures cancel out.
+/// Verifies all signatures, with the same result per record as [`Record::verify_signature`]: under ZIP-215 batch and
+/// single verification agree. A failed batch is bisected. `rng` MUST be unpredictable to the authors, or they could
+/// make two bad signatures cancel out.
 #[must_use]
 pub fn verify_batch(records: &[Record], rng: &mut impl CryptoRng) -> Vec<bool> {
     let mut batch = ed25519_zebra::batch::Verifier::new();
@@ -399,7 +406,7 @@ pub fn verify_batch(records: &[Record], rng: &mut impl CryptoRng) -> Vec<bool> {
     }
     match batch.verify(&mut *rng) {
         Ok(()) => vec![true; records.len()],
-        Err(_) if records.len() <= SINGLY => {
+        Err(_) if records.len() <= MIN_BATCH_SIZE => {
             let verdicts = records.iter().map(|record| record.verify_signature().is_ok());
             verdicts.collect()
         }

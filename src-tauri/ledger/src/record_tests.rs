@@ -1,10 +1,12 @@
+//! Tests record parsing and signature verification, and the text forms of subjects and times.
+
 use serde_json::{Value, json};
 
 use super::*;
 use crate::testing::vectors::CountingRng;
 use crate::testing::{alliance, key, lies, time, vectors};
 
-fn origin() -> Record {
+fn origin_record() -> Record {
     let sample = alliance();
     let records = sample.ledger.evidence(&sample.lot).records;
     records
@@ -14,16 +16,16 @@ fn origin() -> Record {
         .unwrap()
 }
 
-/// The origin record with one member changed; the signature stays.
-fn changed(name: &str, value: Value) -> Result<Record, RecordError> {
-    let mut record: Value = serde_json::from_str(origin().text()).unwrap();
+/// Parses the origin record with one member changed and the signature left as it is.
+fn parse_with_member(name: &str, value: Value) -> Result<Record, RecordError> {
+    let mut record: Value = serde_json::from_str(origin_record().text()).unwrap();
     record[name] = value;
     Record::parse(&canonical::to_bytes(&record).unwrap())
 }
 
 #[test]
-fn a_record_reads_back_and_verifies() {
-    let record = origin();
+fn record_round_trips_and_verifies() {
+    let record = origin_record();
     let again = Record::parse(record.bytes()).unwrap();
     assert_eq!(again, record);
     assert_eq!(again.id(), record.id());
@@ -42,7 +44,7 @@ fn a_record_reads_back_and_verifies() {
 }
 
 #[test]
-fn structure_is_checked_before_any_signature() {
+fn structure_is_checked_before_signature() {
     let subject = |name: &str| Subject::party(&crate::testing::party(name));
     let mut two = [subject("carrier"), subject("exporter")];
     two.sort();
@@ -61,11 +63,11 @@ fn structure_is_checked_before_any_signature() {
         ("nonce", json!("AA".repeat(16))),
         ("party", json!(vectors::small_order())),
         ("reads", json!(reversed)),
-        ("reads", json!(origin().subjects())),
+        ("reads", json!(origin_record().subjects())),
         ("refers", json!([Hash::of(b""), Hash::of(b"")])),
         ("seen", json!({ two[0].as_str(): 1 })),
         ("seen", json!([])),
-        ("seen", json!({ origin().subjects()[0].as_str(): -1 })),
+        ("seen", json!({ origin_record().subjects()[0].as_str(): -1 })),
         ("subjects", json!([])),
         ("subjects", json!([two[0], two[0]])),
         ("subjects", json!(["lot:nobody:1"])),
@@ -75,20 +77,20 @@ fn structure_is_checked_before_any_signature() {
         ("note", json!("unknown member")),
     ];
     for (name, value) in refused {
-        assert!(changed(name, value.clone()).is_err(), "{name} {value}");
+        assert!(parse_with_member(name, value.clone()).is_err(), "{name} {value}");
     }
-    assert!(changed("until", json!(time(30 * 86_400))).is_ok());
+    assert!(parse_with_member("until", json!(time(30 * 86_400))).is_ok());
     assert!(matches!(
-        changed("body", json!({ "long": "x".repeat(65_536) })),
+        parse_with_member("body", json!({ "long": "x".repeat(65_536) })),
         Err(RecordError::TooLong(_))
     ));
-    let unsigned = changed("body", json!({})).unwrap();
+    let unsigned = parse_with_member("body", json!({})).unwrap();
     assert_eq!(unsigned.verify_signature(), Err(RecordError::Signature));
 }
 
 #[test]
-fn the_proof_names_one_suite_and_one_key() {
-    let proof: Value = serde_json::from_str::<Value>(origin().text()).unwrap()["proof"].clone();
+fn proof_requires_one_suite_and_one_key() {
+    let proof: Value = serde_json::from_str::<Value>(origin_record().text()).unwrap()["proof"].clone();
     let other = key("carrier").public();
     let refused = [
         ("cryptosuite", json!("eddsa-rdfc-2022")),
@@ -97,7 +99,7 @@ fn the_proof_names_one_suite_and_one_key() {
         ("verificationMethod", json!(other)),
         (
             "verificationMethod",
-            json!(format!("{other}#{}", origin().key().multibase())),
+            json!(format!("{other}#{}", origin_record().key().multibase())),
         ),
         ("proofValue", json!("z1")),
         ("proofValue", json!("u1111")),
@@ -106,12 +108,12 @@ fn the_proof_names_one_suite_and_one_key() {
     for (name, value) in refused {
         let mut proof = proof.clone();
         proof[name] = value.clone();
-        assert!(changed("proof", proof).is_err(), "{name} {value}");
+        assert!(parse_with_member("proof", proof).is_err(), "{name} {value}");
     }
 }
 
 #[test]
-fn many_at_once_get_the_verdict_of_each() {
+fn batch_verification_matches_single_verification() {
     let good: Vec<Record> = lies::good(&alliance())
         .records
         .into_iter()
@@ -119,16 +121,16 @@ fn many_at_once_get_the_verdict_of_each() {
         .collect();
     assert_eq!(verify_batch(&good, &mut CountingRng(0)), vec![true; good.len()]);
     let mut mixed = good.clone();
-    mixed.insert(1, changed("body", json!({})).unwrap());
+    mixed.insert(1, parse_with_member("body", json!({})).unwrap());
     let single: Vec<bool> = mixed.iter().map(|record| record.verify_signature().is_ok()).collect();
     assert_eq!(verify_batch(&mixed, &mut CountingRng(0)), single);
     assert_eq!(single.iter().filter(|good| !**good).count(), 1);
     assert!(verify_batch(&[], &mut CountingRng(0)).is_empty());
 }
 
-/// The W3C vector of `eddsa-jcs-2022`: the same two hashes, joined and signed as we do it.
+/// The W3C vector of `eddsa-jcs-2022`: the same two hashes, concatenated and signed as in this crate.
 #[test]
-fn signs_as_the_w3c_vector_does() {
+fn signature_matches_w3c_vector() {
     let Ok(corpus) = std::env::var("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: the W3C vector was not read");
         return;
@@ -155,7 +157,7 @@ fn signs_as_the_w3c_vector_does() {
 }
 
 #[test]
-fn subjects_of_the_alliance_are_public_codes() {
+fn alliance_subjects_are_public_codes() {
     let (party, vote) = (
         crate::testing::party("exporter"),
         crate::testing::vote_key("exporter").public(),
@@ -183,7 +185,7 @@ fn subjects_of_the_alliance_are_public_codes() {
 }
 
 #[test]
-fn subjects_are_of_two_forms() {
+fn subjects_are_owned_or_public_codes() {
     let party = crate::testing::party("exporter");
     let lot = Subject::owned("lot", &party, "L 1/茶%").unwrap();
     assert!(lot.as_str().ends_with(":L%201/%E8%8C%B6%25"));
@@ -223,7 +225,7 @@ fn subjects_are_of_two_forms() {
 }
 
 #[test]
-fn times_are_of_one_form() {
+fn times_have_one_text_form() {
     for text in [
         "2000-01-01T00:00:00.000Z",
         "2024-02-29T23:59:59.999Z",
@@ -248,8 +250,8 @@ fn times_are_of_one_form() {
     assert_eq!(time(0).plus_millis(1).to_string(), "2026-01-01T00:00:00.001Z");
 }
 
-/// Canonical texts: every record of the sample, and some that are nearly records.
-fn texts() -> Vec<String> {
+/// Returns canonical texts: the sample's records and slightly malformed variants.
+fn record_texts() -> Vec<String> {
     let sample = alliance();
     let shown = sample.ledger.evidence(&sample.lot).records;
     let whole: Vec<String> = shown.iter().map(|one| one.record.text().to_owned()).collect();
@@ -269,9 +271,9 @@ fn texts() -> Vec<String> {
 }
 
 #[test]
-fn what_is_plainly_written_is_read_as_serde_reads_it() {
+fn fast_parser_agrees_with_serde() {
     let (mut plain, mut other) = (0, 0);
-    for text in texts() {
+    for text in record_texts() {
         let Some(wire) = plain::wire(&text) else {
             other += 1;
             continue;
@@ -286,9 +288,9 @@ fn what_is_plainly_written_is_read_as_serde_reads_it() {
 }
 
 #[test]
-fn hashes_are_ordered_as_their_bytes() {
+fn hashes_order_like_their_bytes() {
     let mut hashes: Vec<Hash> = (0..200_u8).map(|at| Hash::of(&[at])).collect();
-    // Some that begin alike.
+    // Add hashes with a common prefix.
     let alike = hashes.iter().take(50).map(|hash| {
         let mut next = *hash;
         next.0[20] ^= 0x80;

@@ -1,5 +1,6 @@
-//! Sealed documents (section 11 of `docs/protocol.md`): content encrypted once with ChaCha20-Poly1305 (RFC 8439), its key sealed
-//! to each recipient with HPKE (RFC 9180, mode base, X25519, HKDF-SHA256, ChaCha20Poly1305).
+//! Encrypts documents to a list of recipients (section 11 of `docs/protocol.md`): the content is encrypted once with
+//! ChaCha20-Poly1305 (RFC 8439), and its key is sealed to each recipient with HPKE (RFC 9180, mode base, X25519,
+//! HKDF-SHA256, ChaCha20Poly1305).
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -10,8 +11,8 @@ use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, Zeroizing};
 
-use crate::block::{DocumentError, read};
-use crate::text::ascends;
+use crate::block::{DocumentError, parse_document};
+use crate::text::is_strictly_ascending;
 
 const FORM: &str = "sealroad-sealed.1";
 
@@ -23,7 +24,7 @@ pub enum SealError {
     /// Not a sealed document.
     #[error("not a sealed document: {0}")]
     Document(#[from] DocumentError),
-    /// No recipients, or one twice.
+    /// No recipients, or a duplicate.
     #[error("no recipient, or one twice")]
     Recipients,
     /// A recipient's key is not usable.
@@ -32,19 +33,19 @@ pub enum SealError {
     /// The reader's key is not among the recipients.
     #[error("not sealed to this key")]
     NotForThisKey,
-    /// Somebody changed it, or the key is wrong.
+    /// The document was modified, or the key is wrong.
     #[error("does not open: changed, or sealed otherwise")]
     Opening,
 }
 
-/// A recipient's X25519 secret key. Wiped from memory when dropped; never shown.
+/// A recipient's X25519 secret key. Zeroised on drop and never printed.
 pub struct RecipientSecret(<Suite as Kem>::PrivateKey);
 
 impl RecipientSecret {
-    /// From its 32 bytes, drawn by the caller.
+    /// Creates the key from 32 random bytes supplied by the caller.
     ///
     /// # Errors
-    /// If they are no X25519 key.
+    /// If they are not an X25519 key.
     pub fn from_bytes(bytes: &[u8; 32]) -> Result<Self, SealError> {
         <Suite as Kem>::PrivateKey::from_bytes(bytes)
             .map(Self)
@@ -77,7 +78,7 @@ struct Recipient {
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Sealed {
+struct SealedDocument {
     cipher: String,
     form: Form,
     recipients: Vec<Recipient>,
@@ -87,7 +88,7 @@ struct Sealed {
 /// for this content only; `rng` MUST be unpredictable.
 ///
 /// # Errors
-/// If there is no recipient, one twice, or one whose key cannot be used.
+/// If there is no recipient, a duplicate, or an unusable key.
 pub fn seal(
     content: &[u8],
     content_key: &[u8; 32],
@@ -96,7 +97,7 @@ pub fn seal(
 ) -> Result<Vec<u8>, SealError> {
     let mut keys = recipients.to_vec();
     keys.sort_unstable();
-    if keys.is_empty() || !ascends(&keys) {
+    if keys.is_empty() || !is_strictly_ascending(&keys) {
         return Err(SealError::Recipients);
     }
     let payload = Payload {
@@ -122,7 +123,7 @@ pub fn seal(
         })
     };
     let recipients = keys.into_iter().map(wrap).collect::<Result<_, _>>()?;
-    let sealed = Sealed {
+    let sealed = SealedDocument {
         cipher: STANDARD.encode(cipher),
         form: Form::One,
         recipients,
@@ -135,15 +136,15 @@ pub fn seal(
 /// # Errors
 /// If the bytes are not a sealed document, not for this key, or were changed.
 pub fn open(document: &[u8], secret: &RecipientSecret) -> Result<Zeroizing<Vec<u8>>, SealError> {
-    let sealed: Sealed = read(document)?;
-    if sealed.recipients.is_empty() || !ascends(sealed.recipients.iter().map(|one| one.key)) {
+    let sealed: SealedDocument = parse_document(document)?;
+    if sealed.recipients.is_empty() || !is_strictly_ascending(sealed.recipients.iter().map(|one| one.key)) {
         return Err(SealError::Recipients);
     }
-    let ours = secret.public();
+    let own_key = secret.public();
     let recipient = sealed
         .recipients
         .iter()
-        .find(|one| one.key == ours)
+        .find(|one| one.key == own_key)
         .ok_or(SealError::NotForThisKey)?;
     let enc = <Suite as Kem>::EncappedKey::from_bytes(&recipient.enc).map_err(|_| SealError::Opening)?;
     let mut unwrapped = hpke::single_shot_open::<hpke::aead::ChaCha20Poly1305, hpke::kdf::HkdfSha256, Suite>(

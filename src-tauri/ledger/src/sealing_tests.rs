@@ -1,8 +1,10 @@
+//! Tests that a sealed document opens only for its recipients and that tampering is detected.
+
 use super::*;
 use crate::testing::vectors::CountingRng;
 
 #[test]
-fn opens_for_each_recipient_and_nobody_else() {
+fn opens_only_for_its_recipients() {
     let secret = |at: u8| RecipientSecret::from_bytes(&[at; 32]).unwrap();
     let readers = [secret(1).public(), secret(2).public()];
     let document = seal(b"contract", &[9; 32], &readers, &mut CountingRng(0)).unwrap();
@@ -20,7 +22,7 @@ fn opens_for_each_recipient_and_nobody_else() {
     for at in 0..document.len() {
         let mut changed = document.clone();
         changed[at] ^= 1;
-        // What is wrapped for the second reader does not concern the first, and the other way round.
+        // Corrupting one recipient's wrapped key does not affect the other.
         let opened = [open(&changed, &secret(1)), open(&changed, &secret(2))];
         assert!(opened.iter().any(Result::is_err), "byte {at}");
         assert!(

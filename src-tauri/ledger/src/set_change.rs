@@ -1,8 +1,9 @@
-//! A change of the validator set (section 6 of `docs/protocol.md`): proves the next set to whoever trusts the set before.
+//! A validator set change (section 6 of `docs/protocol.md`), which proves the next set to a verifier that trusts the
+//! previous one.
 
 use serde::{Deserialize, Serialize};
 
-use crate::block::{DocumentError, Header, read};
+use crate::block::{DocumentError, Header, parse_document};
 use crate::commit::{CommitCertificate, CommitError};
 use crate::validators::ValidatorSet;
 
@@ -10,7 +11,7 @@ use crate::validators::ValidatorSet;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SetChange {
-    /// The commit certificate of `header`, by the set before.
+    /// The commit certificate of `header`, by the previous set.
     pub commit: CommitCertificate,
     /// The header whose `next_validators` is not its `validators`.
     pub header: Header,
@@ -18,10 +19,10 @@ pub struct SetChange {
     pub validators: ValidatorSet,
 }
 
-/// Why a change of the set does not follow from the set before.
+/// Why a set change does not follow from the previous set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SetChangeError {
-    /// The certificate is not good for the header under the set before.
+    /// The certificate is invalid for the header under the previous set.
     #[error("{0}")]
     Commit(#[from] CommitError),
     /// The validators given are not those the header names as next.
@@ -30,12 +31,12 @@ pub enum SetChangeError {
 }
 
 impl SetChange {
-    /// Reads a change of the set.
+    /// Parses a set change.
     ///
     /// # Errors
     /// If the bytes are not canonical or a member is not of its form.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes.
@@ -54,16 +55,16 @@ impl SetChange {
         parts.concat()
     }
 
-    /// Whether `validators` is another set than the one the header itself was certified by.
+    /// Whether `validators` differs from the set that certified the header.
     #[must_use]
     pub fn changes(&self) -> bool {
         self.validators.hash() != self.header.validators
     }
 
-    /// Whether it proves `validators` to whoever trusts the set `before` for the header's height.
+    /// Verifies that it proves `validators`, given the trusted set `before` of the header's height.
     ///
     /// # Errors
-    /// The first reason it does not.
+    /// The first failed check.
     pub fn verify(&self, before: &ValidatorSet) -> Result<(), SetChangeError> {
         self.commit.verify(&self.header, before)?;
         if self.validators.hash() == self.header.next_validators {

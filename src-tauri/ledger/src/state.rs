@@ -1,4 +1,4 @@
-//! The state of a subject, as far as a verifier reads it (section 7 of `docs/protocol.md`).
+//! A subject's state, parsed only as far as a verifier needs (section 7 of `docs/protocol.md`).
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -6,12 +6,12 @@ use serde_json::Value;
 use crate::block::DocumentError;
 use crate::canonical;
 use crate::hash::Hash;
-use crate::ids::{Subject, form_number, word};
+use crate::ids::{Subject, form_number, is_lowercase_name};
 use crate::limits::{DEPTH, LINKS, STATE_BYTES};
-use crate::text::ascends;
+use crate::text::is_strictly_ascending;
 
-/// What rules read about a subject: an object with `form` and `links` and whatever its system adds. Kept as its canonical
-/// bytes, since its hash is what the index commits.
+/// A subject's state: an object with `form`, `links` and the members of its system. Stored as canonical bytes, since
+/// the index commits to their hash.
 #[derive(Clone, Debug, PartialEq)]
 pub struct State {
     text: Box<str>,
@@ -20,13 +20,13 @@ pub struct State {
 }
 
 #[derive(Deserialize)]
-struct Common<'a> {
+struct CommonMembers<'a> {
     form: &'a str,
     links: Vec<Subject>,
 }
 
 impl State {
-    /// Reads a state.
+    /// Parses a state.
     ///
     /// # Errors
     /// If the bytes are not canonical, above 16 KiB, or `form` or `links` are missing or not of their form.
@@ -36,12 +36,12 @@ impl State {
         }
         canonical::check(bytes, DEPTH)?;
         let structure = |error: serde_json::Error| DocumentError::Structure(error.to_string());
-        let common: Common<'_> = serde_json::from_slice(bytes).map_err(structure)?;
+        let common: CommonMembers<'_> = serde_json::from_slice(bytes).map_err(structure)?;
         let (name, number) = common.form.split_once('.').unwrap_or_default();
-        if !word(name, 20) || form_number(number).is_none() {
+        if !is_lowercase_name(name, 20) || form_number(number).is_none() {
             return Err(DocumentError::Structure("`form` is not a form".into()));
         }
-        if common.links.len() > LINKS || !ascends(&common.links) {
+        if common.links.len() > LINKS || !is_strictly_ascending(&common.links) {
             return Err(DocumentError::Structure(
                 "`links` too long, not sorted or with repeats".into(),
             ));
@@ -54,7 +54,7 @@ impl State {
         })
     }
 
-    /// A state from what its system wrote.
+    /// Builds a state from a system's serialisable value.
     ///
     /// # Errors
     /// As [`State::parse`], and if the value has no canonical form.
@@ -68,13 +68,13 @@ impl State {
         self.text.as_bytes()
     }
 
-    /// What the index commits: SHA-256 of the canonical bytes.
+    /// The SHA-256 of the canonical bytes, to which the index commits.
     #[must_use]
     pub fn hash(&self) -> Hash {
         Hash::of(self.bytes())
     }
 
-    /// The subjects its truth depends on, sorted.
+    /// The subjects that it depends on, sorted.
     #[must_use]
     pub fn links(&self) -> &[Subject] {
         &self.links

@@ -1,5 +1,5 @@
-//! A small ledger in memory, the same at every run: for tests, for the vectors and for tampering with evidence.
-//! Compiled only for tests; it takes no care of speed and stops at the first thing that is not as it expects.
+//! A deterministic in-memory ledger for tests, test vectors and forged evidence. It is compiled only for tests, is not
+//! optimised and panics on anything unexpected.
 #![allow(clippy::unwrap_used, clippy::missing_panics_doc)]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +29,7 @@ mod voters;
 use voters::Voters;
 pub use voters::{certificate_of, validator_set, vote_key};
 
-/// A key that depends on its name only.
+/// A key derived from its name.
 #[must_use]
 pub fn key(name: &str) -> SecretKey {
     SecretKey::from_seed(&seed(name))
@@ -118,8 +118,8 @@ impl MemoryLedger {
         }
     }
 
-    /// The header of `height` will name these as the next validators: they certify from `height` + 1 on. Not for a height that
-    /// has been committed.
+    /// Makes the header of `height` name these as the next validators, so that they certify from `height` + 1 on. The
+    /// height must not be committed yet.
     pub fn change_set(&mut self, height: u64, validators: &[(&str, u64)]) {
         assert!(height > u64::try_from(self.headers.len()).unwrap());
         self.voters.change(height + 1, validators);
@@ -156,8 +156,8 @@ impl MemoryLedger {
         }
     }
 
-    /// The header that commits `records` and the new `states` of the subjects they write, witnessed at `time`; the ledger then
-    /// ends with it. A subject written and not in `states` keeps its state.
+    /// Appends a block with `records` and the new `states` of the subjects that they write, witnessed at `time`, and
+    /// returns its header. A written subject that is not in `states` keeps its state.
     pub fn commit(&mut self, time: Time, records: Vec<Record>, states: &[(&Subject, Value)]) -> &Header {
         let height = u64::try_from(self.headers.len()).unwrap() + 1;
         let history_root = history::stored_root(height - 1, &self.history).unwrap();
@@ -213,7 +213,7 @@ impl MemoryLedger {
         certificate_of(header, 0, &names)
     }
 
-    /// The change of the set at a height, certified by all its validators; nothing is demanded of the header.
+    /// The set change at a height, certified by all its validators, even if the header changes nothing.
     #[must_use]
     pub fn set_change(&self, height: u64) -> SetChange {
         let header = self.header(height).clone();
@@ -260,7 +260,7 @@ impl MemoryLedger {
         }
     }
 
-    /// The records that write one of `subjects`, with their places.
+    /// The records that write one of `subjects`, with their positions.
     #[must_use]
     pub fn shown_records(&self, subjects: &BTreeSet<Subject>) -> Vec<ShownRecord> {
         let mut shown = Vec::new();
@@ -281,7 +281,7 @@ impl MemoryLedger {
         shown
     }
 
-    /// The subjects evidence about `about` must list: what it and its authors depend on, all the way.
+    /// The subjects that evidence about `about` must list: the transitive closure over links and authors.
     #[must_use]
     pub fn closure(&self, about: &Subject) -> BTreeSet<Subject> {
         let (mut all, mut waiting) = (BTreeSet::from([about.clone()]), vec![about.clone()]);
@@ -335,7 +335,7 @@ pub struct Sample {
     pub ledger: MemoryLedger,
     /// A lot of the exporter, on which the shipment depends.
     pub lot: Subject,
-    /// A lot nothing depends on.
+    /// A lot that nothing depends on.
     pub other: Subject,
     /// The shipment: written by the exporter and the carrier.
     pub shipment: Subject,
@@ -351,7 +351,7 @@ pub fn private_price() -> Value {
     json!({ "amount": 125_000, "currency": "EUR" })
 }
 
-fn founded(ledger: &mut MemoryLedger, name: &str, kinds: &[&str]) -> (Record, Subject, Value) {
+fn founding_record(ledger: &mut MemoryLedger, name: &str, kinds: &[&str]) -> (Record, Subject, Value) {
     let subject = Subject::party(&party(name));
     let draft = ledger.draft(
         name,
@@ -368,25 +368,26 @@ fn founded(ledger: &mut MemoryLedger, name: &str, kinds: &[&str]) -> (Record, Su
 }
 
 fn found_parties(ledger: &mut MemoryLedger, at: i64) {
-    let (exporter, exporter_self, exporter_state) = founded(ledger, "exporter", &["*"]);
-    let (carrier, carrier_self, carrier_state) = founded(ledger, "carrier", &["parties.*", "logistics.departed"]);
-    let (stranger, stranger_self, stranger_state) = founded(ledger, "stranger", &["*"]);
+    let (exporter, exporter_self, exporter_state) = founding_record(ledger, "exporter", &["*"]);
+    let (carrier, carrier_self, carrier_state) =
+        founding_record(ledger, "carrier", &["parties.*", "logistics.departed"]);
+    let (outsider, outsider_self, outsider_state) = founding_record(ledger, "stranger", &["*"]);
     let states = [
         (&exporter_self, exporter_state),
         (&carrier_self, carrier_state),
-        (&stranger_self, stranger_state),
+        (&outsider_self, outsider_state),
     ];
-    ledger.commit(time(at), vec![exporter, carrier, stranger], &states);
+    ledger.commit(time(at), vec![exporter, carrier, outsider], &states);
 }
 
-/// Five blocks: an exporter, a carrier and a stranger are founded; a lot; a shipment of it; its departure; something else.
-/// `times` are the witnessed times of the blocks in seconds.
+/// Builds five blocks: the founding of an exporter, a carrier and a third party; a lot; its shipment; the departure; an
+/// unrelated record. `times` are the witnessed times of the blocks in seconds.
 #[must_use]
 pub fn sample(validators: &[&str], clock: Clock, times: [i64; 5]) -> Sample {
     sample_on(MemoryLedger::new("样本 Sample", validators, clock), times)
 }
 
-/// The blocks of [`sample`] on a ledger that has none.
+/// Appends the blocks of [`sample`] to an empty ledger.
 #[must_use]
 pub fn sample_on(mut ledger: MemoryLedger, times: [i64; 5]) -> Sample {
     found_parties(&mut ledger, times[0]);
@@ -470,7 +471,7 @@ pub const SETS: [&[(&str, u64)]; 3] = [
     &[("chamber", 3), ("insurer", 2), ("bank", 2), ("port", 1)],
 ];
 
-/// A sample of seven blocks, the headers of heights 2 and 4 of which change the set: `sets[0]` is the genesis set.
+/// A sample of seven blocks whose headers at heights 2 and 4 change the set; `sets[0]` is the genesis set.
 #[must_use]
 pub fn changed(sets: [&[(&str, u64)]; 3]) -> Sample {
     changed_at(sets[0], &[(2, sets[1]), (4, sets[2])])

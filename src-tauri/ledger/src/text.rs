@@ -1,6 +1,6 @@
-//! How the types that are written as one text are read and written by serde, and serde's forms for fixed bytes.
+//! Serde helpers for types encoded as strings, for fixed-size hex bytes and for bounded integers.
 
-/// Serde for a type whose whole form is `Display` and `FromStr`: read without copying, checked while reading.
+/// Implements serde through `Display` and `FromStr`; deserialisation validates without copying.
 macro_rules! serde_as_text {
     ($type:ty, $expecting:literal) => {
         impl serde::Serialize for $type {
@@ -75,8 +75,8 @@ pub(crate) fn positive<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Res
     Ok(value)
 }
 
-/// Whether `list` ascends strictly: sorted, and nothing twice.
-pub(crate) fn ascends<T: Ord>(list: impl IntoIterator<Item = T>) -> bool {
+/// Whether `list` is strictly ascending: sorted, with no duplicates.
+pub(crate) fn is_strictly_ascending<T: Ord>(list: impl IntoIterator<Item = T>) -> bool {
     let mut previous = None;
     for item in list {
         if previous.as_ref().is_some_and(|before| *before >= item) {

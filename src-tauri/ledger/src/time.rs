@@ -1,36 +1,36 @@
-//! Time as the protocol writes it (section 2): UTC with three decimals, years 2000–9999.
+//! The protocol's timestamp format (section 2): UTC with three decimals, years 2000–9999.
 
 use std::fmt;
 use std::str::FromStr;
 
 use chrono::{DateTime, Datelike, NaiveDate, Timelike};
 
-/// An instant in UTC to the millisecond, written `YYYY-MM-DDThh:mm:ss.mmmZ`. Order of instants is order of texts.
+/// A UTC instant with millisecond precision, written `YYYY-MM-DDThh:mm:ss.mmmZ`. The strings sort chronologically.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(i64);
 
-/// Not a time of the protocol.
+/// The value is not a valid protocol time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a time of the form YYYY-MM-DDThh:mm:ss.mmmZ in the years 2000 to 9999")]
 pub struct TimeError;
 
 /// 2000-01-01T00:00:00.000Z in milliseconds since 1970.
-const FIRST: i64 = 946_684_800_000;
+const MIN_MILLIS: i64 = 946_684_800_000;
 /// 9999-12-31T23:59:59.999Z in milliseconds since 1970.
-const LAST: i64 = 253_402_300_799_999;
-/// Where the digits stand.
-const SHAPE: &[u8; 24] = b"0000-00-00T00:00:00.000Z";
+const MAX_MILLIS: i64 = 253_402_300_799_999;
+/// The format template; `0` marks a digit.
+const TEMPLATE: &[u8; 24] = b"0000-00-00T00:00:00.000Z";
 
 impl Time {
-    /// The earliest time there is: the year 2000 begins.
-    pub const MIN: Self = Self(FIRST);
+    /// The earliest valid time: the start of the year 2000.
+    pub const MIN: Self = Self(MIN_MILLIS);
 
     /// From milliseconds since 1970-01-01T00:00:00Z, leap seconds not counted.
     ///
     /// # Errors
     /// Outside the years 2000–9999.
     pub const fn from_millis(millis: i64) -> Result<Self, TimeError> {
-        if millis < FIRST || millis > LAST {
+        if millis < MIN_MILLIS || millis > MAX_MILLIS {
             Err(TimeError)
         } else {
             Ok(Self(millis))
@@ -43,14 +43,14 @@ impl Time {
         self.0
     }
 
-    /// This time moved by `millis`; at the ends of the range it stops there.
+    /// Adds `millis`, saturating at the ends of the range.
     #[must_use]
     pub const fn plus_millis(self, millis: i64) -> Self {
         let moved = self.0.saturating_add(millis);
-        if moved < FIRST {
-            Self(FIRST)
-        } else if moved > LAST {
-            Self(LAST)
+        if moved < MIN_MILLIS {
+            Self(MIN_MILLIS)
+        } else if moved > MAX_MILLIS {
+            Self(MAX_MILLIS)
         } else {
             Self(moved)
         }
@@ -61,7 +61,7 @@ impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // In range by construction, so the conversion always gives a value.
         let t = DateTime::from_timestamp_millis(self.0).unwrap_or_default();
-        let (t, millis, mut text) = (t.naive_utc(), t.timestamp_subsec_millis(), *SHAPE);
+        let (t, millis, mut text) = (t.naive_utc(), t.timestamp_subsec_millis(), *TEMPLATE);
         let numbers = [
             t.year().unsigned_abs(),
             t.month(),
@@ -92,8 +92,8 @@ impl FromStr for Time {
 
     fn from_str(text: &str) -> Result<Self, TimeError> {
         let bytes = text.as_bytes();
-        let fits = bytes.len() == SHAPE.len()
-            && bytes.iter().zip(SHAPE).all(|(byte, shape)| match shape {
+        let fits = bytes.len() == TEMPLATE.len()
+            && bytes.iter().zip(TEMPLATE).all(|(byte, shape)| match shape {
                 b'0' => byte.is_ascii_digit(),
                 _ => byte == shape,
             });

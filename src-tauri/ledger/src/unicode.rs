@@ -1,11 +1,10 @@
-//! Which code points are assigned in Unicode 15.1.
+//! Table of the code points assigned in Unicode 15.1.
 //!
 //! Source: the npm package `@unicode/unicode-15.1.0`, `General_Category/Unassigned` (the complement of category Cn, made
 //! from the Unicode Character Database 15.1.0 of September 2023). The same ranges are in
 //! `docs/vectors/unicode-15.1-assigned.json`; a test compares the two.
 
-/// Where assignment changes, ascending: even positions begin an assigned range, odd positions are the first code point
-/// after it.
+/// Range boundaries, ascending: even indices start an assigned range, odd indices are the first code point after it.
 pub(crate) const BOUNDARIES: [u32; 1414] = [
     0x0, 0x378, 0x37A, 0x380, 0x384, 0x38B, 0x38C, 0x38D, 0x38E, 0x3A2, 0x3A3, 0x530, 0x531, 0x557, 0x559, 0x58B,
     0x58D, 0x590, 0x591, 0x5C8, 0x5D0, 0x5EB, 0x5EF, 0x5F5, 0x600, 0x70E, 0x70F, 0x74B, 0x74D, 0x7B2, 0x7C0, 0x7FB,

@@ -2,15 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::block::{DocumentError, read};
+use crate::block::{DocumentError, parse_document};
 use crate::canonical;
 use crate::hash::Hash;
 use crate::ids::{Party, Time};
 use crate::keys::PublicKey;
 use crate::limits::{NAME, VALIDATORS, WEIGHT};
-use crate::text::ascends;
+use crate::text::is_strictly_ascending;
 
-/// One vote in the set.
+/// One member of a validator set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Validator {
@@ -18,34 +18,34 @@ pub struct Validator {
     pub key: PublicKey,
     /// The party that runs it.
     pub party: Party,
-    /// 1–1,000,000.
+    /// Voting weight, 1–1,000,000.
     pub weight: u64,
 }
 
-/// Who certifies blocks: 1–100 validators, sorted by key, no key twice.
+/// The validators that certify blocks: 1–100, sorted by key, without duplicate keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Vec<Validator>", into = "Vec<Validator>")]
 pub struct ValidatorSet(Vec<Validator>);
 
-/// Why a set or genesis cannot be.
+/// Why a validator set or genesis document is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum GenesisError {
-    /// None, or more than 100.
+    /// The set is empty or has more than 100 validators.
     #[error("a validator set has 1 to 100 validators")]
     Size,
-    /// Not sorted by key, or a key twice.
+    /// Not sorted by key, or a duplicate key.
     #[error("validators not sorted by key, or a key twice")]
     Order,
     /// A weight of 0 or above 1,000,000.
     #[error("a weight outside 1 to 1,000,000")]
     Weight,
-    /// The name has no code point, more than 100, or one that canonical text may not hold.
+    /// The name is empty, exceeds 100 code points, or contains one that canonical text forbids.
     #[error("the name has not 1 to 100 allowed code points")]
     Name,
 }
 
 impl ValidatorSet {
-    /// A set, sorted here.
+    /// Sorts `validators` and builds a set.
     ///
     /// # Errors
     /// See [`GenesisError`].
@@ -75,21 +75,21 @@ impl ValidatorSet {
         self.0.iter().map(|validator| validator.weight).sum()
     }
 
-    /// Whether signers of this weight decide for the set: three times it is more than twice the weight of the set (section 6).
-    /// Below a third of faulty weight no two such groups of signers can decide otherwise (Castro and Liskov, 1999).
+    /// Whether `weight` is more than two thirds of the set's weight (section 6). With less than a third of the weight
+    /// faulty, two quorums cannot decide differently (Castro and Liskov, 1999).
     #[must_use]
     pub fn is_quorum(&self, weight: u64) -> bool {
         3 * u128::from(weight) > 2 * u128::from(self.weight())
     }
 
-    /// The canonical bytes: members fixed, ASCII and in order, so written directly.
+    /// The canonical bytes, written directly because the members are fixed, ASCII and ordered.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let one = |v: &Validator| format!(r#"{{"key":"{}","party":"{}","weight":{}}}"#, v.key, v.party, v.weight);
         format!("[{}]", self.0.iter().map(one).collect::<Vec<_>>().join(",")).into_bytes()
     }
 
-    /// What headers name it by.
+    /// The hash by which headers refer to the set.
     #[must_use]
     pub fn hash(&self) -> Hash {
         Hash::of(&self.to_bytes())
@@ -109,7 +109,7 @@ impl TryFrom<Vec<Validator>> for ValidatorSet {
         {
             return Err(GenesisError::Weight);
         }
-        if !ascends(validators.iter().map(|validator| validator.key)) {
+        if !is_strictly_ascending(validators.iter().map(|validator| validator.key)) {
             return Err(GenesisError::Order);
         }
         Ok(Self(validators))
@@ -122,23 +122,23 @@ impl From<ValidatorSet> for Vec<Validator> {
     }
 }
 
-/// Where witnessed time comes from.
+/// The source of witnessed time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Clock {
     /// The validators' clocks.
     System,
-    /// A clock that is set, as in a demonstration.
+    /// A manually set clock, as in a demonstration.
     Simulated,
 }
 
-/// Who runs the network.
+/// The kind of network, by its operators.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Profile {
-    /// One firm for itself.
+    /// Run by a single firm.
     Solo,
-    /// Several parties.
+    /// Run by several parties.
     Alliance,
 }
 
@@ -148,7 +148,7 @@ enum Form {
     One,
 }
 
-/// The document a network begins with; its hash is the network.
+/// The document that starts a network; its hash is the network id.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Genesis {
@@ -162,7 +162,7 @@ pub struct Genesis {
     validators: ValidatorSet,
 }
 
-/// A network's name: 1–100 code points that canonical text may hold.
+/// A network's name: 1–100 code points allowed in canonical text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String")]
 struct Name(String);
@@ -180,7 +180,7 @@ impl Genesis {
     /// A genesis document. `nonce` is 16 random bytes, drawn by the caller.
     ///
     /// # Errors
-    /// If the name is empty, too long or holds characters canonical text may not.
+    /// If the name is empty, too long or contains characters that canonical text forbids.
     pub fn new(
         name: &str,
         profile: Profile,
@@ -201,12 +201,12 @@ impl Genesis {
         })
     }
 
-    /// Reads a genesis document.
+    /// Parses a genesis document.
     ///
     /// # Errors
     /// If the bytes are not canonical or not of the form of section 6.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes.
@@ -222,7 +222,7 @@ impl Genesis {
         } else {
             "alliance"
         };
-        // The name holds no control characters, so quotation mark and backslash are all there is to escape (section 1).
+        // The name has no control characters, so only quotation marks and backslashes need escaping (section 1).
         let name = self.name.0.replace('\\', r"\\").replace('"', r#"\""#);
         let mut bytes = format!(
             r#"{{"clock":"{clock}","created":"{}","form":"sealroad-genesis.1","name":"{name}","nonce":"{}","#,
@@ -236,25 +236,25 @@ impl Genesis {
         bytes
     }
 
-    /// The network: SHA-256 of the canonical bytes.
+    /// The network id: SHA-256 of the canonical bytes.
     #[must_use]
     pub fn network(&self) -> Hash {
         Hash::of(&self.to_bytes())
     }
 
-    /// What its founder called it: anyone may take any name.
+    /// The name chosen by the founder; neither unique nor authenticated.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name.0
     }
 
-    /// Where witnessed time comes from.
+    /// The source of witnessed time.
     #[must_use]
     pub const fn clock(&self) -> Clock {
         self.clock
     }
 
-    /// Who runs it.
+    /// Whether the network is solo or an alliance.
     #[must_use]
     pub const fn profile(&self) -> Profile {
         self.profile

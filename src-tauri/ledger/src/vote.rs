@@ -1,8 +1,8 @@
-//! What vote keys sign, and the proof that one signed twice (section 6 of `docs/protocol.md`).
+//! Signed votes and proposals, and proofs of double voting (section 6 of `docs/protocol.md`).
 
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::block::{DocumentError, read};
+use crate::block::{DocumentError, parse_document};
 use crate::commit::{precommit_bytes, round};
 use crate::hash::Hash;
 use crate::keys::{PublicKey, verify_zip215};
@@ -12,13 +12,13 @@ use crate::text::positive;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum VoteKind {
-    /// The block is good; or, for nothing, no good block was seen in time.
+    /// The block is valid; a nil prevote means that no valid block arrived in time.
     Prevote,
-    /// Enough prevotes were seen.
+    /// A quorum of prevotes was seen.
     Precommit,
 }
 
-/// What a validator signs to vote for a block, or for nothing.
+/// The bytes a validator signs to vote for a block, or for nil.
 #[must_use]
 pub fn vote_bytes(kind: VoteKind, network: &Hash, height: u64, round: u32, block: Option<&Hash>) -> Vec<u8> {
     if let (VoteKind::Precommit, Some(block)) = (kind, block) {
@@ -33,7 +33,7 @@ pub fn vote_bytes(kind: VoteKind, network: &Hash, height: u64, round: u32, block
         .into_bytes()
 }
 
-/// What a validator signs to propose a block. `proof_round` is the round of the prevotes it rests on, if it does.
+/// The bytes a validator signs to propose a block. `proof_round` is the round of the prevotes that justify it, if any.
 #[must_use]
 pub fn proposal_bytes(network: &Hash, height: u64, round: u32, block: &Hash, proof_round: Option<u32>) -> Vec<u8> {
     let proof_round = proof_round.map_or_else(|| "null".to_owned(), |round| round.to_string());
@@ -51,17 +51,17 @@ pub fn proposal_bytes(network: &Hash, height: u64, round: u32, block: &Hash, pro
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SignedVote {
-    /// BlockId, or nothing.
+    /// BlockId, or `None` for a nil vote.
     #[serde(deserialize_with = "Option::deserialize")]
     pub block: Option<Hash>,
-    /// From 1.
+    /// Block height, from 1.
     #[serde(deserialize_with = "positive")]
     pub height: u64,
     /// Vote key.
     pub key: PublicKey,
     /// Prevote or precommit.
     pub kind: VoteKind,
-    /// 0–1,000,000.
+    /// Consensus round, 0–1,000,000.
     #[serde(deserialize_with = "round")]
     pub round: u32,
     /// Ed25519 over [`vote_bytes`].
@@ -70,15 +70,15 @@ pub struct SignedVote {
 }
 
 impl SignedVote {
-    /// Reads a vote.
+    /// Parses a vote.
     ///
     /// # Errors
-    /// If the bytes are not canonical or a member is not of its form.
+    /// If the bytes are not canonical or a member is malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
-    /// The canonical bytes: members fixed, ASCII and in order, so written directly.
+    /// The canonical bytes, written directly because the members are fixed, ASCII and ordered.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let block = self
@@ -98,13 +98,13 @@ impl SignedVote {
         .into_bytes()
     }
 
-    /// What its key signed in this network.
+    /// The bytes that the signature covers in this network.
     #[must_use]
     pub fn signed_bytes(&self, network: &Hash) -> Vec<u8> {
         vote_bytes(self.kind, network, self.height, self.round, self.block.as_ref())
     }
 
-    /// Whether its signature is good in this network (ZIP-215).
+    /// Whether the signature is valid in this network (ZIP-215).
     #[must_use]
     pub fn verify(&self, network: &Hash) -> bool {
         verify_zip215(&self.key, &self.signed_bytes(network), &self.signature)
@@ -117,13 +117,13 @@ impl SignedVote {
 pub struct SignedProposal {
     /// BlockId.
     pub block: Hash,
-    /// From 1.
+    /// Block height, from 1.
     pub height: u64,
     /// Vote key of the proposer.
     pub key: PublicKey,
-    /// Round of the prevotes it rests on, below `round`, or nothing.
+    /// Round of the prevotes that justify the proposal, if any; below `round`.
     pub proof_round: Option<u32>,
-    /// 0–1,000,000.
+    /// Consensus round, 0–1,000,000.
     pub round: u32,
     /// Ed25519 over [`proposal_bytes`].
     #[serde(with = "crate::text::hex_bytes")]
@@ -164,15 +164,15 @@ impl TryFrom<WireProposal> for SignedProposal {
 }
 
 impl SignedProposal {
-    /// Reads a proposal.
+    /// Parses a proposal.
     ///
     /// # Errors
-    /// If the bytes are not canonical or a member is not of its form.
+    /// If the bytes are not canonical or a member is malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
-    /// The canonical bytes: members fixed, ASCII and in order, so written directly.
+    /// The canonical bytes, written directly because the members are fixed, ASCII and ordered.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let proof_round = self
@@ -189,13 +189,13 @@ impl SignedProposal {
         .into_bytes()
     }
 
-    /// What its key signed in this network.
+    /// The bytes that the signature covers in this network.
     #[must_use]
     pub fn signed_bytes(&self, network: &Hash) -> Vec<u8> {
         proposal_bytes(network, self.height, self.round, &self.block, self.proof_round)
     }
 
-    /// Whether its signature is good in this network (ZIP-215).
+    /// Whether the signature is valid in this network (ZIP-215).
     #[must_use]
     pub fn verify(&self, network: &Hash) -> bool {
         verify_zip215(&self.key, &self.signed_bytes(network), &self.signature)
@@ -216,45 +216,46 @@ struct Wire<T> {
     second: T,
 }
 
-/// Two that one key signed for one height and round, where it may sign only one. `first` is the one whose signed bytes are the
-/// lesser, so that one double vote has one document: `{"first":…,"form":"sealroad-double-vote.1","second":…}`.
+/// Proof of equivocation: two conflicting messages signed by one key for the same height and round. `first` has the
+/// smaller signed bytes, so that each double vote has exactly one document:
+/// `{"first":…,"form":"sealroad-double-vote.1","second":…}`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DoubleVote {
     /// Two prevotes or two precommits.
     Votes {
-        /// The one whose signed bytes are the lesser.
+        /// The vote with the smaller signed bytes.
         first: SignedVote,
-        /// The other.
+        /// The conflicting vote.
         second: SignedVote,
     },
     /// Two proposals.
     Proposals {
-        /// The one whose signed bytes are the lesser.
+        /// The proposal with the smaller signed bytes.
         first: SignedProposal,
-        /// The other.
+        /// The conflicting proposal.
         second: SignedProposal,
     },
 }
 
-/// Why two signatures are no double vote.
+/// Why two signed messages do not prove a double vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DoubleVoteError {
-    /// They are of two keys.
+    /// The keys differ.
     #[error("they are of two keys")]
     TwoKeys,
-    /// They are of two heights.
+    /// The heights differ.
     #[error("they are of two heights")]
     TwoHeights,
-    /// They are of two rounds.
+    /// The rounds differ.
     #[error("they are of two rounds")]
     TwoRounds,
     /// One is a prevote, the other a precommit.
     #[error("one is a prevote, the other a precommit")]
     TwoKinds,
-    /// Both say the same.
+    /// The signed bytes are identical.
     #[error("both say the same")]
     SameBytes,
-    /// The first is not the one whose signed bytes are the lesser.
+    /// The first message does not have the smaller signed bytes.
     #[error("the first is not the lesser")]
     Order,
     /// A signature does not verify in this network.
@@ -262,45 +263,45 @@ pub enum DoubleVoteError {
     BadSignature,
 }
 
-/// What of a vote or proposal must be equal in both, and what must not.
-struct Side {
+/// The parts of a vote or proposal that a double-vote check compares.
+struct SignedParts {
     key: PublicKey,
     height: u64,
     round: u32,
     kind: Option<VoteKind>,
     signed: Vec<u8>,
-    good: bool,
+    signature_valid: bool,
 }
 
-impl Side {
-    fn of_vote(vote: &SignedVote, network: &Hash) -> Self {
+impl SignedParts {
+    fn from_vote(vote: &SignedVote, network: &Hash) -> Self {
         Self {
             key: vote.key,
             height: vote.height,
             round: vote.round,
             kind: Some(vote.kind),
             signed: vote.signed_bytes(network),
-            good: vote.verify(network),
+            signature_valid: vote.verify(network),
         }
     }
 
-    fn of_proposal(proposal: &SignedProposal, network: &Hash) -> Self {
+    fn from_proposal(proposal: &SignedProposal, network: &Hash) -> Self {
         Self {
             key: proposal.key,
             height: proposal.height,
             round: proposal.round,
             kind: None,
             signed: proposal.signed_bytes(network),
-            good: proposal.verify(network),
+            signature_valid: proposal.verify(network),
         }
     }
 }
 
 impl DoubleVote {
-    /// The proof from two votes, put in order here. Whether it is one, [`DoubleVote::verify`] says.
+    /// Orders two votes into a proof, without checking it; see [`DoubleVote::verify`].
     #[must_use]
     pub fn of_votes(one: SignedVote, other: SignedVote) -> Self {
-        // In one network the order does not depend on which, as all else stands before or is equal.
+        // The order does not depend on the network id, which is the same in both, so any id will do.
         let none = Hash([0; 32]);
         if one.signed_bytes(&none) <= other.signed_bytes(&none) {
             Self::Votes {
@@ -315,7 +316,7 @@ impl DoubleVote {
         }
     }
 
-    /// The proof from two proposals, put in order here. Whether it is one, [`DoubleVote::verify`] says.
+    /// Orders two proposals into a proof, without checking it; see [`DoubleVote::verify`].
     #[must_use]
     pub fn of_proposals(one: SignedProposal, other: SignedProposal) -> Self {
         let none = Hash([0; 32]);
@@ -332,12 +333,12 @@ impl DoubleVote {
         }
     }
 
-    /// Reads the proof.
+    /// Parses the proof.
     ///
     /// # Errors
-    /// If the bytes are not canonical or a member is not of its form.
+    /// If the bytes are not canonical or a member is malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes.
@@ -351,7 +352,7 @@ impl DoubleVote {
         [&br#"{"first":"#[..], &first, middle, &second, b"}"].concat()
     }
 
-    /// The key that broke the rules.
+    /// The key that equivocated.
     #[must_use]
     pub const fn key(&self) -> &PublicKey {
         match self {
@@ -360,7 +361,7 @@ impl DoubleVote {
         }
     }
 
-    /// The height at which it did.
+    /// The height of the equivocation.
     #[must_use]
     pub const fn height(&self) -> u64 {
         match self {
@@ -369,7 +370,7 @@ impl DoubleVote {
         }
     }
 
-    /// The round in which it did.
+    /// The round of the equivocation.
     #[must_use]
     pub const fn round(&self) -> u32 {
         match self {
@@ -378,16 +379,20 @@ impl DoubleVote {
         }
     }
 
-    /// Whether it proves, to anybody, that the key's holder broke the rules in this network.
+    /// Verifies that the key's holder equivocated in this network.
     ///
     /// # Errors
-    /// The first reason it does not.
+    /// The first check that fails.
     pub fn verify(&self, network: &Hash) -> Result<(), DoubleVoteError> {
         let (first, second) = match self {
-            Self::Votes { first, second } => (Side::of_vote(first, network), Side::of_vote(second, network)),
-            Self::Proposals { first, second } => {
-                (Side::of_proposal(first, network), Side::of_proposal(second, network))
-            }
+            Self::Votes { first, second } => (
+                SignedParts::from_vote(first, network),
+                SignedParts::from_vote(second, network),
+            ),
+            Self::Proposals { first, second } => (
+                SignedParts::from_proposal(first, network),
+                SignedParts::from_proposal(second, network),
+            ),
         };
         let ensure = |good: bool, error| if good { Ok(()) } else { Err(error) };
         ensure(first.key == second.key, DoubleVoteError::TwoKeys)?;
@@ -396,7 +401,10 @@ impl DoubleVote {
         ensure(first.kind == second.kind, DoubleVoteError::TwoKinds)?;
         ensure(first.signed != second.signed, DoubleVoteError::SameBytes)?;
         ensure(first.signed < second.signed, DoubleVoteError::Order)?;
-        ensure(first.good && second.good, DoubleVoteError::BadSignature)
+        ensure(
+            first.signature_valid && second.signature_valid,
+            DoubleVoteError::BadSignature,
+        )
     }
 }
 
@@ -412,7 +420,7 @@ impl Serialize for DoubleVote {
 
 impl<'de> Deserialize<'de> for DoubleVote {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        /// Told apart by their members: only a vote has `kind`, only a proposal `proof_round`.
+        /// Distinguished by their members: only a vote has `kind`, only a proposal `proof_round`.
         #[derive(Deserialize)]
         #[serde(untagged)]
         enum Either {

@@ -1,3 +1,5 @@
+//! Tests of vote and proposal encoding and of double-vote proofs.
+
 use super::*;
 use crate::limits::ROUND;
 use crate::testing::vectors::alliance::NOT_OF_ITS_FORM;
@@ -44,7 +46,7 @@ fn blocks() -> (Hash, Hash) {
 }
 
 #[test]
-fn what_is_signed_is_canonical_and_each_kind_has_its_domain() {
+fn signed_bytes_are_canonical_and_domain_separated() {
     let (one, _) = blocks();
     let id = network();
     let mut all = Vec::new();
@@ -75,7 +77,7 @@ fn what_is_signed_is_canonical_and_each_kind_has_its_domain() {
 }
 
 #[test]
-fn votes_and_proposals_read_back_and_verify_in_their_network_only() {
+fn votes_and_proposals_round_trip_and_are_network_bound() {
     let (one, _) = blocks();
     for vote in [
         vote(VoteKind::Prevote, Some(one)),
@@ -134,7 +136,7 @@ fn votes_and_proposals_read_back_and_verify_in_their_network_only() {
     }
 }
 
-fn reads_back(double: &DoubleVote) {
+fn assert_round_trip(double: &DoubleVote) {
     let bytes = double.to_bytes();
     assert_eq!(DoubleVote::parse(&bytes).as_ref(), Ok(double));
     let canonical = crate::canonical::to_bytes(&serde_json::to_value(double).unwrap());
@@ -142,28 +144,28 @@ fn reads_back(double: &DoubleVote) {
 }
 
 #[test]
-fn two_votes_are_proof_whatever_their_order() {
+fn double_vote_proof_is_independent_of_argument_order() {
     let (one, other) = blocks();
     for kind in [VoteKind::Prevote, VoteKind::Precommit] {
-        let (one, other, nothing) = (vote(kind, Some(one)), vote(kind, Some(other)), vote(kind, None));
-        for (left, right) in [(&one, &other), (&one, &nothing), (&other, &nothing)] {
+        let (one, other, nil) = (vote(kind, Some(one)), vote(kind, Some(other)), vote(kind, None));
+        for (left, right) in [(&one, &other), (&one, &nil), (&other, &nil)] {
             let double = DoubleVote::of_votes(left.clone(), right.clone());
             assert_eq!(double.verify(&network()), Ok(()));
             assert_eq!(double, DoubleVote::of_votes(right.clone(), left.clone()));
             assert_eq!(double.key(), &vote_key("port").public());
             assert_eq!((double.height(), double.round()), (7, 2));
-            reads_back(&double);
+            assert_round_trip(&double);
         }
     }
     let (left, right) = (proposal(one, None), proposal(one, Some(0)));
     let double = DoubleVote::of_proposals(left.clone(), right.clone());
     assert_eq!(double.verify(&network()), Ok(()));
     assert_eq!(double, DoubleVote::of_proposals(right, left));
-    reads_back(&double);
+    assert_round_trip(&double);
 }
 
 #[test]
-fn a_proposal_rests_on_an_earlier_round_only() {
+fn proof_round_must_precede_round() {
     let (one, other) = blocks();
     let parsed = |proof_round| {
         let double = DoubleVote::of_proposals(proposal(one, None), proposal(other, proof_round));
@@ -181,15 +183,15 @@ fn a_proposal_rests_on_an_earlier_round_only() {
 }
 
 #[test]
-fn what_is_no_double_vote_says_why() {
+fn invalid_double_vote_reports_reason() {
     let (one, other) = blocks();
     let (first, second) = (vote(VoteKind::Prevote, Some(one)), vote(VoteKind::Prevote, Some(other)));
     let verdict = |second: SignedVote| DoubleVote::of_votes(first.clone(), second).verify(&network());
-    let stranger = vote_key("stranger");
-    let mut theirs = second.clone();
-    theirs.key = stranger.public();
-    theirs.signature = stranger.sign(&theirs.signed_bytes(&network()));
-    assert_eq!(verdict(theirs), Err(DoubleVoteError::TwoKeys));
+    let other_key = vote_key("stranger");
+    let mut other_signer = second.clone();
+    other_signer.key = other_key.public();
+    other_signer.signature = other_key.sign(&other_signer.signed_bytes(&network()));
+    assert_eq!(verdict(other_signer), Err(DoubleVoteError::TwoKeys));
     let later = signed(SignedVote {
         height: 8,
         ..second.clone()
@@ -225,7 +227,7 @@ fn what_is_no_double_vote_says_why() {
 }
 
 #[test]
-fn the_vectors_hold() {
+fn matches_test_vectors() {
     let files = crate::testing::vectors::files();
     let bytes = &files.iter().find(|(file, _)| *file == "votes.json").unwrap().1;
     let vectors: serde_json::Value = serde_json::from_slice(bytes).unwrap();

@@ -1,79 +1,79 @@
-//! Who waits for what becomes of records that several validators have to agree on.
+//! Tracks callers that wait for the receipts of records submitted to BFT consensus.
 
 use crate::error::NodeError;
 use crate::execute::Candidate;
-use crate::receipt::{Answer, Outcome, Receipt};
+use crate::receipt::{Outcome, Receipt, SubmitResult};
 use ledger::Hash;
 use std::collections::HashMap;
 use std::sync::mpsc::Sender;
 
-/// Without a decision for so long the answer is *Signed*: the records are saved here, and go on waiting.
-const PATIENCE_MILLIS: u64 = 10_000;
+/// After this long without a decision the receipt is *Signed*: the records are stored and stay pending.
+const RECEIPT_TIMEOUT_MILLIS: u64 = 10_000;
 
-/// Somebody who submitted records together.
-struct Asker {
+/// A caller waiting for one batch of submitted records.
+struct Waiter {
     ids: Vec<Hash>,
     receipts: HashMap<Hash, Receipt>,
-    answer: Sender<Answer>,
-    until: u64,
+    reply: Sender<SubmitResult>,
+    deadline: u64,
 }
 
-/// All who wait.
+/// All waiting callers, indexed by record id.
 #[derive(Default)]
-pub struct Asked {
-    askers: HashMap<u64, Asker>,
-    of: HashMap<Hash, Vec<u64>>,
+pub struct ReceiptWaiters {
+    waiters: HashMap<u64, Waiter>,
+    waiters_by_record: HashMap<Hash, Vec<u64>>,
     next: u64,
     refused: Vec<Hash>,
 }
 
-/// The receipt of a record whose fate is known already.
-pub fn receipt_of(kept: &Result<HashMap<Hash, Outcome>, NodeError>, candidate: &Candidate) -> Option<Receipt> {
+/// The receipt of a record whose outcome is already known.
+pub fn known_receipt(outcomes: &Result<HashMap<Hash, Outcome>, NodeError>, candidate: &Candidate) -> Option<Receipt> {
     let id = candidate.record.id();
-    let outcome = kept.as_ref().ok()?.get(&id)?.clone();
+    let outcome = outcomes.as_ref().ok()?.get(&id)?.clone();
     Some(Receipt { id, outcome })
 }
 
-impl Asked {
-    /// Somebody waits for these; some may have their receipt already.
-    pub fn wait(&mut self, records: Vec<(Hash, Option<Receipt>)>, answer: Sender<Answer>, now: u64) {
+impl ReceiptWaiters {
+    /// Registers a caller waiting for these records, some of which may already have a receipt.
+    pub fn register(&mut self, records: Vec<(Hash, Option<Receipt>)>, reply: Sender<SubmitResult>, now: u64) {
         let number = self.next;
         self.next += 1;
         let ids: Vec<Hash> = records.iter().map(|(id, _)| *id).collect();
         let known = records.into_iter().filter_map(|(id, receipt)| Some((id, receipt?)));
-        let asker = Asker {
+        let waiter = Waiter {
             receipts: known.collect(),
             ids,
-            answer,
-            until: now + PATIENCE_MILLIS,
+            reply,
+            deadline: now + RECEIPT_TIMEOUT_MILLIS,
         };
-        for id in asker.ids.iter().filter(|id| !asker.receipts.contains_key(*id)) {
-            self.of.entry(*id).or_default().push(number);
+        for id in waiter.ids.iter().filter(|id| !waiter.receipts.contains_key(*id)) {
+            self.waiters_by_record.entry(*id).or_default().push(number);
         }
-        self.askers.insert(number, asker);
-        self.answer_if_known(number);
+        self.waiters.insert(number, waiter);
+        self.reply_if_complete(number);
     }
 
-    fn answer_if_known(&mut self, number: u64) {
-        let known = |asker: &Asker| asker.ids.iter().all(|id| asker.receipts.contains_key(id));
-        if self.askers.get(&number).is_some_and(known) {
-            self.answer(number);
+    fn reply_if_complete(&mut self, number: u64) {
+        let known = |waiter: &Waiter| waiter.ids.iter().all(|id| waiter.receipts.contains_key(id));
+        if self.waiters.get(&number).is_some_and(known) {
+            self.reply(number);
         }
     }
 
-    fn answer(&mut self, number: u64) {
-        let Some(mut asker) = self.askers.remove(&number) else {
+    fn reply(&mut self, number: u64) {
+        let Some(mut waiter) = self.waiters.remove(&number) else {
             return;
         };
-        let mut receipts = Vec::with_capacity(asker.ids.len());
-        for id in asker.ids {
-            if let Some(waiting) = self.of.get_mut(&id) {
+        let mut receipts = Vec::with_capacity(waiter.ids.len());
+        for id in waiter.ids {
+            if let Some(waiting) = self.waiters_by_record.get_mut(&id) {
                 waiting.retain(|other| *other != number);
                 if waiting.is_empty() {
-                    self.of.remove(&id);
+                    self.waiters_by_record.remove(&id);
                 }
             }
-            let outcome = asker
+            let outcome = waiter
                 .receipts
                 .remove(&id)
                 .map_or(Outcome::Signed, |receipt| receipt.outcome);
@@ -81,49 +81,53 @@ impl Asked {
         }
         let refused = receipts.iter().filter(|one| matches!(one.outcome, Outcome::Refused(_)));
         let refused: Vec<Hash> = refused.map(|one| one.id).collect();
-        // Whoever asked may have gone; the records stand all the same.
-        if asker.answer.send(Ok(receipts)).is_ok() {
+        // The caller may have hung up; the records are unaffected.
+        if waiter.reply.send(Ok(receipts)).is_ok() {
             self.refused.extend(refused);
         }
     }
 
-    /// These are decided.
+    /// Records these outcomes and replies to callers whose batch is complete.
     pub fn settle(&mut self, outcomes: &[(Hash, Outcome)]) {
-        if self.of.is_empty() {
+        if self.waiters_by_record.is_empty() {
             return;
         }
         for (id, outcome) in outcomes {
-            for number in self.of.remove(id).unwrap_or_default() {
-                if let Some(asker) = self.askers.get_mut(&number) {
+            for number in self.waiters_by_record.remove(id).unwrap_or_default() {
+                if let Some(waiter) = self.waiters.get_mut(&number) {
                     let outcome = outcome.clone();
-                    asker.receipts.insert(*id, Receipt { id: *id, outcome });
+                    waiter.receipts.insert(*id, Receipt { id: *id, outcome });
                 }
-                self.answer_if_known(number);
+                self.reply_if_complete(number);
             }
         }
     }
 
-    /// Whether somebody who waits for others too will be told what became of this one.
-    pub fn has_answer(&self, id: &Hash) -> bool {
-        self.askers.values().any(|asker| asker.receipts.contains_key(id))
+    /// Whether this record's receipt is held for a caller that still waits for other records.
+    pub fn holds_receipt(&self, id: &Hash) -> bool {
+        self.waiters.values().any(|waiter| waiter.receipts.contains_key(id))
     }
 
-    /// Records of which somebody has heard, since this was last asked, that they are refused.
+    /// Takes the ids of records whose refusal was delivered to a caller since the last call.
     pub fn take_refused(&mut self) -> Vec<Hash> {
         std::mem::take(&mut self.refused)
     }
 
-    /// Answers those who have waited long enough.
-    pub fn give_up(&mut self, now: u64) {
-        let late = self.askers.iter().filter(|(_, asker)| asker.until <= now);
+    /// Replies to callers whose deadline has passed.
+    pub fn expire(&mut self, now: u64) {
+        let late = self.waiters.iter().filter(|(_, waiter)| waiter.deadline <= now);
         let late: Vec<u64> = late.map(|(number, _)| *number).collect();
         for number in late {
-            self.answer(number);
+            self.reply(number);
         }
     }
 
-    /// When somebody has waited long enough.
+    /// The earliest deadline.
     pub fn next(&self) -> u64 {
-        self.askers.values().map(|asker| asker.until).min().unwrap_or(u64::MAX)
+        self.waiters
+            .values()
+            .map(|waiter| waiter.deadline)
+            .min()
+            .unwrap_or(u64::MAX)
     }
 }

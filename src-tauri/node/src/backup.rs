@@ -1,10 +1,10 @@
-//! Backup of the ledger, and what it takes to bring it back.
+//! Writes and restores backups of the ledger.
 
-use crate::desk::Desk;
-use crate::documents::Documents;
+use crate::desk::LocalStore;
+use crate::documents::BlobStore;
 use crate::error::NodeError;
 use crate::folder::rename;
-use crate::network::{INVITATION, Invitation, SEAT};
+use crate::network::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::repair::remove_logs;
 use crate::store::{LEDGER, Store, flush_drive_cache};
 use rusqlite::Connection;
@@ -12,27 +12,27 @@ use rusqlite::backup::Backup;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// Files beside the ledger that a backup carries along, among them the seat and the invitation, without which nobody finds the others again;
-/// votes and what can be derived never are.
-const ALONG: [&str; 4] = ["desk.db", "keys.sealed", SEAT, INVITATION];
-/// What is being brought back, in the folder that it is brought back to.
+/// Files backed up with the ledger, including the validator file and the invitation, which are needed to find the peers
+/// again. Votes and derived data are never backed up.
+const COMPANION_FILES: [&str; 4] = ["desk.db", "keys.sealed", VALIDATOR_FILE, INVITATION_FILE];
+/// Staging folder of a restore in progress, inside the data folder.
 const RESTORING: &str = "restoring";
-/// The same once it is whole.
+/// The staging folder's name once it is complete.
 const RESTORED: &str = "restored";
-/// An invitation that is not for the ledger that was brought back.
-const PUT_ASIDE: &str = "network.old";
+/// New name for an invitation that does not match the restored ledger.
+const OLD_INVITATION: &str = "network.old";
 
-/// Writes a backup folder that does not exist yet, and checks the ledger in it by reading all of it back.
+/// Writes a backup to a new folder and verifies the ledger in it by reading all of it back.
 pub fn write(folder: &Path, to: &Path) -> Result<(), NodeError> {
     if to.exists() {
         return Err(NodeError::LedgerExists(to.to_path_buf()));
     }
-    // Made beside under another name, so that a backup that was cut short is never taken for one.
-    let draft = draft_of(to);
+    // Written under a temporary name, so that an interrupted backup is never mistaken for a complete one.
+    let draft = temp_path(to);
     let _absent = std::fs::remove_dir_all(&draft);
     std::fs::create_dir_all(&draft).map_err(NodeError::io(format!("make {}", draft.display())))?;
     copy_database(&folder.join(LEDGER), &draft.join(LEDGER))?;
-    for name in ALONG {
+    for name in COMPANION_FILES {
         let from = folder.join(name);
         match name {
             _ if !from.exists() => {}
@@ -45,23 +45,23 @@ pub fn write(folder: &Path, to: &Path) -> Result<(), NodeError> {
     if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER) {
         return Err(NodeError::damaged(
             LEDGER,
-            format!("the backup does not read back: {}", fault.what),
+            format!("the backup does not read back: {}", fault.description),
         ));
     }
     rename(&draft, to)
 }
 
-fn draft_of(to: &Path) -> PathBuf {
+fn temp_path(to: &Path) -> PathBuf {
     let mut name = to.file_name().unwrap_or_default().to_os_string();
     name.push(".part");
     to.with_file_name(name)
 }
 
-/// Copies the documents that are whole, as they are: sealed. One that is still coming is fetched again.
+/// Copies the complete documents, still sealed. Partial downloads are fetched again.
 fn copy_documents(from: &Path, to: &Path) -> Result<(), NodeError> {
-    let (from, to) = (Documents::at(from), Documents::at(to));
+    let (from, to) = (BlobStore::at(from), BlobStore::at(to));
     for hash in from.list()? {
-        // One that is damaged is named by fsck, and no reason to be without a backup of all else.
+        // A damaged document is reported by fsck and must not prevent the backup.
         if let Ok(Some(bytes)) = from.get(&hash) {
             to.put(&bytes)?;
         }
@@ -69,41 +69,42 @@ fn copy_documents(from: &Path, to: &Path) -> Result<(), NodeError> {
     Ok(())
 }
 
-/// SQLite's own online copy: right even while the ledger is written.
+/// Uses SQLite's online backup, which is consistent even during writes.
 fn copy_database(from: &Path, to: &Path) -> Result<(), NodeError> {
     let source = Connection::open_with_flags(from, rusqlite::OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     let mut target = Connection::open(to)?;
     flush_drive_cache(&target)?;
-    // In one step, which reads one snapshot: a copy in several begins again whenever another connection writes.
+    // Copy in one step, from one snapshot: an incremental copy restarts whenever another connection writes.
     Backup::new(&source, &mut target)?.run_to_completion(i32::MAX, Duration::ZERO, None)?;
     target.pragma_update(None, "journal_mode", "DELETE")?;
     Ok(())
 }
 
-/// Brings a backup back into a folder that holds no ledger. Votes are never restored: where `votes.db` is still there it decides what may be
-/// signed; where it is missing, a person must say that nothing later was signed. `desk`: one of this folder that is open already takes over
-/// what stood on that of the backup.
+/// Restores a backup into a folder without a ledger. Votes are never restored: an existing `votes.db` decides what may
+/// be signed; without it, the operator must confirm that nothing later was signed. If the folder's `local_store` is
+/// already open, it takes over the backup's contents.
 ///
 /// # Errors
 /// [`NodeError::LedgerExists`], [`NodeError::NoLedger`], or the backup is damaged.
-pub fn restore(backup: &Path, folder: &Path, desk: Option<&Desk>) -> Result<(), NodeError> {
+pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<(), NodeError> {
     if folder.join(LEDGER).exists() {
         return Err(NodeError::LedgerExists(folder.to_path_buf()));
     }
     Store::reader(backup)?;
     let report = crate::fsck(backup)?;
     if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER) {
-        return Err(NodeError::damaged(LEDGER, format!("the backup: {}", fault.what)));
+        return Err(NodeError::damaged(LEDGER, format!("the backup: {}", fault.description)));
     }
     let staged = folder.join(RESTORING);
     let _left_over = std::fs::remove_dir_all(&staged);
     if folder.join(RESTORED).exists() {
-        // One that was cut short at its end: this one takes its place. Half of it must never pass for all of it.
+        // An earlier restore was interrupted in its last step and is replaced. Rename it first, so that a half-deleted
+        // copy never passes for a complete one.
         rename(&folder.join(RESTORED), &staged)?;
         let _left_over = std::fs::remove_dir_all(&staged);
     }
-    if let Err(error) = bring(backup, folder, &staged, desk) {
-        // Who is told that it failed may have the ledger from the others instead.
+    if let Err(error) = stage_restore(backup, folder, &staged, local_store) {
+        // Clean up, so that the user can fetch the ledger from peers instead.
         let _left_over = std::fs::remove_dir_all(&staged);
         return Err(error);
     }
@@ -111,24 +112,31 @@ pub fn restore(backup: &Path, folder: &Path, desk: Option<&Desk>) -> Result<(), 
     finish(folder)
 }
 
-/// Copies all of a backup. The ledger and the invitation wait in a folder of their own until all else is here: without the one the other leads
-/// astray.
-fn bring(backup: &Path, folder: &Path, staged: &Path, desk: Option<&Desk>) -> Result<(), NodeError> {
+/// Copies the whole backup. The ledger and the invitation are staged until everything else is in place, because either
+/// is misleading without the other.
+fn stage_restore(
+    backup: &Path,
+    folder: &Path,
+    staged: &Path,
+    local_store: Option<&LocalStore>,
+) -> Result<(), NodeError> {
     std::fs::create_dir_all(staged).map_err(NodeError::io(format!("make {}", staged.display())))?;
-    for name in ALONG {
-        let to = if name == INVITATION { staged } else { folder };
+    for name in COMPANION_FILES {
+        let to = if name == INVITATION_FILE { staged } else { folder };
         if backup.join(name).exists() && !folder.join(name).exists() {
             let bytes = std::fs::read(backup.join(name)).map_err(NodeError::io(format!("read {name}")))?;
-            crate::folder::write_whole(&to.join(name), &bytes)?;
+            crate::folder::write_atomic(&to.join(name), &bytes)?;
         }
     }
-    if !backup.join(INVITATION).exists() {
-        close_again(folder)?;
+    if !backup.join(INVITATION_FILE).exists() {
+        retire_invitation(folder)?;
     }
-    desk.map(|desk| desk.take_over(backup)).transpose()?;
+    local_store
+        .map(|local_store| local_store.restore_from(backup))
+        .transpose()?;
     crate::desk::note_restored(folder)?;
     copy_documents(backup, folder)?;
-    // Views of another ledger would mislead; they are derived again.
+    // Views of another ledger would be wrong; they are rebuilt.
     let _absent = std::fs::remove_file(folder.join("views.db"));
     let draft = staged.join("ledger.part");
     std::fs::copy(backup.join(LEDGER), &draft).map_err(NodeError::io("copy the ledger"))?;
@@ -138,38 +146,41 @@ fn bring(backup: &Path, folder: &Path, staged: &Path, desk: Option<&Desk>) -> Re
     rename(&draft, &staged.join(LEDGER))
 }
 
-/// What is brought back was not open to others yet, and does not say who belongs: among others anybody could write to it. So it comes back as
-/// the firm's own, to be opened anew. Where others validate too they have what came later.
-fn close_again(folder: &Path) -> Result<(), NodeError> {
-    match Invitation::of_folder(folder)? {
-        Some(papers) if papers.is_ours_alone(folder) => rename(&folder.join(INVITATION), &folder.join(PUT_ASIDE)),
+/// The backup predates opening the network and has no membership, so anyone could write to it. It is restored as a
+/// private ledger, to be opened again. If other validators exist, they have the later blocks.
+fn retire_invitation(folder: &Path) -> Result<(), NodeError> {
+    match Invitation::load(folder)? {
+        Some(invitation) if invitation.is_sole_local_validator(folder) => {
+            rename(&folder.join(INVITATION_FILE), &folder.join(OLD_INVITATION))
+        }
         _ => Ok(()),
     }
 }
 
-/// Whether a backup is being brought back to this folder, or was until a stop: then it is brought back anew, and nothing else founded.
+/// Whether a restore into this folder is in progress or was interrupted; it must then be repeated instead of creating a
+/// new ledger.
 pub fn is_restoring(folder: &Path) -> bool {
     folder.join(RESTORING).exists()
 }
 
-/// The last steps of bringing a backup back, which a stop may have left undone.
+/// Runs the last steps of a restore, which a crash may have interrupted.
 ///
 /// # Errors
-/// The ledger cannot be put in its place.
+/// If the ledger cannot be moved into place.
 pub fn finish(folder: &Path) -> Result<(), NodeError> {
     let restored = folder.join(RESTORED);
     if !folder.join(LEDGER).exists() {
         if !restored.exists() {
             return Ok(());
         }
-        if restored.join(INVITATION).exists() {
-            rename(&restored.join(INVITATION), &folder.join(INVITATION))?;
+        if restored.join(INVITATION_FILE).exists() {
+            rename(&restored.join(INVITATION_FILE), &folder.join(INVITATION_FILE))?;
         }
-        // A log of the old file would be read as one of the new file.
+        // The old file's WAL would be applied to the new file.
         remove_logs(folder, LEDGER)?;
         rename(&restored.join(LEDGER), &folder.join(LEDGER))?;
     }
-    // With a ledger in its place, this one or another, nothing is left to bring back.
+    // Once any ledger is in place, the staging folders are obsolete.
     for left_over in [restored, folder.join(RESTORING)] {
         let _absent = std::fs::remove_dir_all(left_over);
     }
@@ -185,7 +196,7 @@ mod tests {
 
     const TABLE: &[&str] = &["CREATE TABLE t(bytes BLOB)"];
 
-    fn scratch() -> PathBuf {
+    fn temp_dir() -> PathBuf {
         let name = format!("sealroad-backup-{}", Hash::of(&crate::random::<8>().unwrap()));
         let folder = std::env::temp_dir().join(name);
         std::fs::create_dir_all(&folder).unwrap();
@@ -193,11 +204,11 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_ends_while_another_connection_keeps_writing() {
+    fn copy_finishes_during_concurrent_writes() {
         const WRITES: usize = 300_000;
-        let folder = scratch();
+        let folder = temp_dir();
         let writer = open_database(&folder.join("from"), "test", 1, TABLE).unwrap();
-        // More pages than a copy in steps would take at once.
+        // More pages than an incremental copy would take in one step.
         writer
             .execute("INSERT INTO t VALUES(zeroblob(40000000)), (0)", [])
             .unwrap();
@@ -221,8 +232,8 @@ mod tests {
     }
 
     #[test]
-    fn databases_are_flushed_through_the_cache_of_the_drive() {
-        let folder = scratch();
+    fn databases_use_full_fsync() {
+        let folder = temp_dir();
         let database = open_database(&folder.join("db"), "test", 1, TABLE).unwrap();
         let full: bool = database
             .pragma_query_value(None, "fullfsync", |row| row.get(0))

@@ -1,4 +1,5 @@
-//! What the same threads could do at best with the same records: check signatures and insert rows, nothing else.
+//! Benchmark baseline: the throughput of the same threads on the same records when they only verify signatures and
+//! insert rows.
 
 use crate::error::NodeError;
 use crate::store::open_database;
@@ -10,43 +11,43 @@ use std::path::Path;
 use std::sync::mpsc::sync_channel;
 use std::time::Instant;
 
-/// Signatures are checked in batches of this many …
-const BATCH: usize = 256;
-/// … and rows inserted in transactions of this many.
-const GROUP: usize = 1000;
-/// The parts are measured over at most this many records.
-const SAMPLE: usize = 50_000;
+/// Signatures per verification batch.
+const VERIFY_BATCH: usize = 256;
+/// Rows per insert transaction.
+const INSERT_BATCH: usize = 1000;
+/// Maximum records used to measure each stage separately.
+const MAX_SAMPLE: usize = 50_000;
 
-/// A bound and its parts, records per second.
+/// Baseline throughput, in records per second.
 #[derive(Clone, Copy, Debug)]
-pub struct Bound {
-    /// One thread checks while the other inserts.
+pub struct Baseline {
+    /// One thread verifies while the other inserts.
     pub per_s: f64,
-    /// Checking alone, one thread.
+    /// Verification only, on one thread.
     pub verify_per_s: f64,
-    /// Inserting alone.
+    /// Insertion only.
     pub insert_per_s: f64,
 }
 
-/// Measures the bound with records given as bytes, in a folder that is made for it.
+/// Measures the baseline on encoded records, in a folder created for it.
 ///
 /// # Errors
-/// It cannot be written, or a record is none.
-pub fn bound(folder: &Path, signed: &[Vec<u8>]) -> Result<Bound, NodeError> {
+/// If the folder cannot be written or a record is invalid.
+pub fn measure_baseline(folder: &Path, signed: &[Vec<u8>]) -> Result<Baseline, NodeError> {
     let records = signed
         .iter()
         .map(|bytes| Record::parse(bytes).map_err(|error| NodeError::Unknown(error.to_string())))
         .collect::<Result<Vec<_>, _>>()?;
     std::fs::create_dir_all(folder).map_err(NodeError::io("make the folder of the bound"))?;
-    let sample = &records[..records.len().min(SAMPLE)];
+    let sample = &records[..records.len().min(MAX_SAMPLE)];
     let verify_per_s = rate(sample.len(), || verify(sample))?;
-    let alone = table(&folder.join("alone.db"))?;
+    let alone = open_table(&folder.join("alone.db"))?;
     let insert_per_s = rate(sample.len(), || {
-        sample.chunks(GROUP).try_for_each(|group| insert(&alone, group))
+        sample.chunks(INSERT_BATCH).try_for_each(|group| insert(&alone, group))
     })?;
-    let both = table(&folder.join("both.db"))?;
-    let per_s = rate(records.len(), || together(&both, &records))?;
-    Ok(Bound {
+    let both = open_table(&folder.join("both.db"))?;
+    let per_s = rate(records.len(), || verify_and_insert(&both, &records))?;
+    Ok(Baseline {
         per_s,
         verify_per_s,
         insert_per_s,
@@ -61,8 +62,8 @@ fn rate(count: usize, work: impl FnOnce() -> Result<(), NodeError>) -> Result<f6
 
 fn verify(records: &[Record]) -> Result<(), NodeError> {
     let mut random = StdRng::from_seed(crate::random()?);
-    let good = records.chunks(BATCH).all(|some| {
-        ledger::record::verify_batch(some, &mut random)
+    let good = records.chunks(VERIFY_BATCH).all(|batch| {
+        ledger::record::verify_batch(batch, &mut random)
             .into_iter()
             .all(|good| good)
     });
@@ -73,7 +74,7 @@ fn verify(records: &[Record]) -> Result<(), NodeError> {
     }
 }
 
-fn table(path: &Path) -> Result<Connection, NodeError> {
+fn open_table(path: &Path) -> Result<Connection, NodeError> {
     open_database(
         path,
         "bound.db",
@@ -92,11 +93,11 @@ fn insert(table: &Connection, group: &[Record]) -> Result<(), NodeError> {
     Ok(transaction.commit()?)
 }
 
-fn together(table: &Connection, records: &[Record]) -> Result<(), NodeError> {
+fn verify_and_insert(table: &Connection, records: &[Record]) -> Result<(), NodeError> {
     std::thread::scope(|scope| {
         let (checked, to_insert) = sync_channel::<&[Record]>(4);
         let checker = scope.spawn(move || {
-            for group in records.chunks(GROUP) {
+            for group in records.chunks(INSERT_BATCH) {
                 verify(group)?;
                 if checked.send(group).is_err() {
                     break;

@@ -1,5 +1,5 @@
-//! The chain of blocks on disk, and what stands after the newest: builds blocks, judges those of others, and keeps what is decided.
-//! Who decides is not its business.
+//! The stored chain and its current state: builds blocks, validates those of other nodes and commits decided ones. It
+//! is independent of how blocks are decided.
 
 mod ahead;
 mod fallen;
@@ -9,15 +9,15 @@ mod rule_sets;
 mod validation;
 mod voted;
 
-pub use ahead::{Awaited, Judged, reason};
-pub use fallen::Fallen;
+pub use ahead::{AwaitedConfirmation, PeerRecordVerdict, encode_violation};
+pub use fallen::InvalidatedRecords;
 pub use rule_sets::{RuleStatus, begin_with_newest};
 
 use crate::error::NodeError;
-use crate::execute::{Candidate, Changed, Fresh, Overlay, marking, number_by_name};
-use crate::hashing::{Hashed, hash_changed};
+use crate::execute::{BlockChanges, Candidate, ChangedSubject, Overlay, marking_records, number_by_name};
+use crate::hashing::{HashedSubject, hash_changed};
 use crate::node::Head;
-use crate::probe::{Probe, SavePoint};
+use crate::probe::{Failpoint, SavePoint};
 use crate::receipt::Outcome;
 use crate::store::{LEDGER, Store, TreeCache};
 use ledger::index::UpdateBatch;
@@ -26,61 +26,61 @@ use std::borrow::Borrow;
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use systems::{Alliance, At, RuleSet};
+use systems::{Alliance, BlockContext, RuleSet};
 
-/// A block holds at most this many records …
-pub const BLOCK_RECORDS: usize = ledger::limits::BLOCK_RECORDS;
-/// … of this many bytes in all.
-pub const BLOCK_BYTES: usize = ledger::limits::BLOCK_BYTES;
+/// Maximum records per block.
+pub const MAX_BLOCK_RECORDS: usize = ledger::limits::BLOCK_RECORDS;
+/// Maximum total size of a block's records, in bytes.
+pub const MAX_BLOCK_BYTES: usize = ledger::limits::BLOCK_BYTES;
 
-/// Of so many blocks what they changed is kept; whoever is further behind reads the ledger.
-const FRESH: usize = 8;
+/// Number of blocks whose changes are buffered; a consumer further behind reads the ledger.
+const MAX_RECENT_BLOCKS: usize = 8;
 
-/// A block that was built or judged good, with all it changes; nothing of it is on disk.
-pub struct Prepared {
+/// A built or validated block with its state changes, not yet written to disk.
+pub struct PreparedBlock {
     /// Its header.
     pub header: Header,
     /// Its records, in order.
     pub records: Arc<Vec<Record>>,
-    /// Subject number and place, for each record.
-    touches: Vec<Vec<(u64, u64)>>,
+    /// For each record, the subjects it writes: subject number and position in that subject's history.
+    subject_writes: Vec<Vec<(u64, u64)>>,
     /// Sorted by subject.
-    changed: Vec<(Subject, Changed)>,
-    hashed: Vec<Hashed>,
+    changed: Vec<(Subject, ChangedSubject)>,
+    hashed: Vec<HashedSubject>,
     batch: UpdateBatch,
 }
 
-/// Why a block of another is not good: a word for counting, and what was seen.
+/// Why another node's block is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unfit(pub String);
+pub struct InvalidBlock(pub String);
 
-fn unfit(what: impl Into<String>) -> Unfit {
-    Unfit(what.into())
+fn invalid_block(reason: impl Into<String>) -> InvalidBlock {
+    InvalidBlock(reason.into())
 }
 
-/// The ledger and what stands after its newest block.
+/// The ledger and its state after the newest block.
 pub struct Chain {
     pub store: Store,
     pub tree: TreeCache,
     pub genesis: Genesis,
     pub head: Option<Head>,
-    /// What the newest blocks changed, until somebody takes it; see [`Fresh`].
-    pub fresh: Vec<Fresh>,
+    /// Changes of the newest blocks, buffered until they are consumed.
+    pub recent_changes: Vec<BlockChanges>,
     network: Hash,
     rules: RuleStatus,
     overlay: Overlay,
     newest_subject: u64,
     next_record: u64,
-    /// Who certifies the next block.
+    /// The validator set of the next block.
     validators: ValidatorSet,
-    /// Who certifies the block after the next.
-    decided: ValidatorSet,
-    probe: Option<Probe>,
+    /// The validator set of the block after the next.
+    next_validators: ValidatorSet,
+    failpoint: Option<Failpoint>,
 }
 
 impl Chain {
-    /// Opens the ledger of a folder and derives what a stop may have left underived.
-    pub fn open(folder: &Path, probe: Option<Probe>) -> Result<Self, NodeError> {
+    /// Opens a folder's ledger and rebuilds any derived state that a crash left behind.
+    pub fn open(folder: &Path, failpoint: Option<Failpoint>) -> Result<Self, NodeError> {
         let store = Store::open(folder)?;
         let genesis = store
             .genesis()?
@@ -103,33 +103,33 @@ impl Chain {
                 block: block.id,
                 time: block.time,
             }),
-            fresh: Vec::new(),
-            decided: validators.clone(),
+            recent_changes: Vec::new(),
+            next_validators: validators.clone(),
             validators,
             genesis,
             store,
-            probe,
+            failpoint,
         };
         if chain.store.light {
-            chain.next_record = chain.store.next_place()?;
+            chain.next_record = chain.store.next_record_number()?;
         } else {
             chain.recover_tree()?;
         }
-        chain.decided = chain.decided_now()?;
+        chain.next_validators = chain.load_next_validators()?;
         Ok(chain)
     }
 
-    /// The network.
+    /// The network id.
     pub const fn network(&self) -> &Hash {
         &self.network
     }
 
-    /// Who certifies the next block.
+    /// The validator set of the next block.
     pub const fn validators(&self) -> &ValidatorSet {
         &self.validators
     }
 
-    /// Who governs the next block, and under which rules.
+    /// The profile, validators and rule set that govern the next block.
     fn alliance(&self, rules: RuleSet) -> Alliance {
         Alliance {
             profile: self.genesis.profile(),
@@ -138,12 +138,12 @@ impl Chain {
         }
     }
 
-    /// Whether others are to certify than those who certify the next block.
-    pub fn is_changing(&self) -> bool {
-        self.decided != self.validators
+    /// Whether a validator set change is pending.
+    pub fn is_set_change_pending(&self) -> bool {
+        self.next_validators != self.validators
     }
 
-    /// Who certifies a height up to the next.
+    /// The validator set at `height`, which is at most the next height.
     pub fn validators_of(&self, height: u64) -> Result<ValidatorSet, NodeError> {
         let found = self.store.validators_at(height)?;
         Ok(found.unwrap_or_else(|| self.genesis.validators().clone()))
@@ -154,7 +154,7 @@ impl Chain {
         self.head.map_or(0, |head| head.height)
     }
 
-    /// Applies again what was committed and not yet written of the subject index.
+    /// Replays committed blocks that are not yet in the stored subject index.
     fn recover_tree(&mut self) -> Result<(), NodeError> {
         let Some(head) = self.head else { return Ok(()) };
         let mut subjects = BTreeSet::new();
@@ -170,7 +170,7 @@ impl Chain {
             .map(|subject| self.stored_leaf(subject))
             .collect::<Result<Vec<_>, _>>()?;
         let batch = self.tree.update(&self.store, &changes)?;
-        self.tree.keep(batch, 0);
+        self.tree.apply(batch, 0);
         let stored = self.store.block(head.height)?.map(|block| block.header.index_root);
         if stored != Some(self.tree.root(&self.store)?) {
             return Err(NodeError::damaged(
@@ -185,37 +185,38 @@ impl Chain {
         let missing = || NodeError::damaged(LEDGER, format!("subject {subject} is missing"));
         let row = self.store.subject(subject)?.ok_or_else(missing)?;
         let state = self.store.state_bytes(subject)?.ok_or_else(missing)?;
-        Ok((subject.index_key(), row.value(Hash::of(&state)).hash()))
+        Ok((subject.index_key(), row.index_value(Hash::of(&state)).hash()))
     }
 
-    /// The set that the records up to the newest block decide on.
-    fn decided_now(&mut self) -> Result<ValidatorSet, NodeError> {
-        let entry = self.overlay.settled_entry(&self.store, &Subject::validators())?;
-        let decided = entry.and_then(|entry| systems::alliance::decided(&entry.state));
+    /// The validator set decided by the records up to the newest block.
+    fn load_next_validators(&mut self) -> Result<ValidatorSet, NodeError> {
+        let entry = self.overlay.committed_entry(&self.store, &Subject::validators())?;
+        let decided = entry.and_then(|entry| systems::alliance::decided_validator_set(&entry.state));
         Ok(decided.unwrap_or_else(|| self.validators.clone()))
     }
 
     /// The time of a block built now: later than the newest block's.
-    pub fn time(&self, now: Time) -> Time {
+    pub fn next_block_time(&self, now: Time) -> Time {
         self.head.map_or(now, |head| now.max(head.time.plus_millis(1)))
     }
 
-    /// One block of all the candidates that the rules allow; none if they allow none and `empty` is not asked for. Nothing is kept.
+    /// Builds a block from all the candidates that the rules allow; none if they allow none and `empty` is false.
+    /// Nothing is stored.
     pub fn build<C: Borrow<Candidate>>(
         &mut self,
         rules: RuleSet,
         time: Time,
         candidates: &[C],
         empty: bool,
-    ) -> Result<(Vec<Outcome>, Option<Prepared>), NodeError> {
-        // Each read by itself would lock and unlock the file.
-        let alone = !self.store.is_within();
-        if alone {
+    ) -> Result<(Vec<Outcome>, Option<PreparedBlock>), NodeError> {
+        // Use one transaction; otherwise each read would lock and unlock the file.
+        let owns_transaction = !self.store.in_transaction();
+        if owns_transaction {
             self.store.begin()?;
         }
         let built = self.execute(rules, time, candidates, empty);
         self.overlay.discard(self.newest_subject);
-        if alone {
+        if owns_transaction {
             self.store.roll_back()?;
         }
         built
@@ -227,19 +228,19 @@ impl Chain {
         time: Time,
         candidates: &[C],
         empty: bool,
-    ) -> Result<(Vec<Outcome>, Option<Prepared>), NodeError> {
+    ) -> Result<(Vec<Outcome>, Option<PreparedBlock>), NodeError> {
         let alliance = self.alliance(rules);
-        let at = At {
+        let at = BlockContext {
             height: self.height() + 1,
             time,
             alliance: &alliance,
         };
         let mut outcomes = Vec::with_capacity(candidates.len());
         let mut records = Vec::with_capacity(candidates.len());
-        let mut touches = Vec::with_capacity(candidates.len());
+        let mut subject_writes = Vec::with_capacity(candidates.len());
         let mut places = HashMap::with_capacity_and_hasher(candidates.len(), lru::DefaultHasher::default());
         let ids = candidates.iter().map(|candidate| candidate.borrow().record.id());
-        let known = self.store.record_numbers(ids)?;
+        let known = self.store.record_numbers_by_id(ids)?;
         for candidate in candidates.iter().map(Borrow::borrow) {
             let id = candidate.record.id();
             if let Some(index) = places.get(&id) {
@@ -250,15 +251,15 @@ impl Chain {
                 continue;
             }
             if let Some(number) = known.get(&id) {
-                outcomes.push(self.confirmed(*number)?);
+                outcomes.push(self.confirmed_outcome(*number)?);
                 continue;
             }
-            match self.overlay.take(&self.store, &self.network, &at, candidate)? {
+            match self.overlay.apply_record(&self.store, &self.network, &at, candidate)? {
                 Ok(touched) => {
                     let index = u32::try_from(records.len()).unwrap_or(u32::MAX);
                     places.insert(id, index);
                     records.push(candidate.record.clone());
-                    touches.push(touched);
+                    subject_writes.push(touched);
                     outcomes.push(Outcome::Confirmed {
                         height: at.height,
                         index,
@@ -270,18 +271,18 @@ impl Chain {
         if records.is_empty() && !empty {
             return Ok((outcomes, None));
         }
-        let prepared = self.prepare(&at, records, touches)?;
+        let prepared = self.prepare(&at, records, subject_writes)?;
         Ok((outcomes, Some(prepared)))
     }
 
     fn prepare(
         &mut self,
-        at: &At<'_>,
+        at: &BlockContext<'_>,
         records: Vec<Record>,
-        mut touches: Vec<Vec<(u64, u64)>>,
-    ) -> Result<Prepared, NodeError> {
+        mut subject_writes: Vec<Vec<(u64, u64)>>,
+    ) -> Result<PreparedBlock, NodeError> {
         let mut changed = self.overlay.take_changed();
-        number_by_name(self.newest_subject, &mut changed, &mut touches);
+        number_by_name(self.newest_subject, &mut changed, &mut subject_writes);
         let hashed = hash_changed(&changed);
         let changes: Vec<(Hash, Hash)> = hashed.iter().map(|hashed| (hashed.key, hashed.value)).collect();
         let batch = self.tree.update(&self.store, &changes)?;
@@ -291,7 +292,7 @@ impl Chain {
             history_root: self.store.history_root(at.height - 1)?,
             index_root: batch.root,
             network: self.network,
-            next_validators: self.decided.hash(),
+            next_validators: self.next_validators.hash(),
             previous: self.head.map_or(self.network, |head| head.block),
             records_count: u64::try_from(records.len()).unwrap_or(u64::MAX),
             records_root: merkle::root(&leaves),
@@ -299,59 +300,63 @@ impl Chain {
             time: at.time,
             validators: at.alliance.validators.hash(),
         };
-        Ok(Prepared {
+        Ok(PreparedBlock {
             header,
             records: Arc::new(records),
-            touches,
+            subject_writes,
             changed,
             hashed,
             batch,
         })
     }
 
-    /// Keeps a block: in one transaction with its certificate where there is one already.
-    pub fn commit(&mut self, prepared: Prepared, certificate: Option<&CommitCertificate>) -> Result<(), NodeError> {
-        if !self.store.is_within() {
+    /// Stores a block, in one transaction with its certificate if there is one.
+    pub fn commit(
+        &mut self,
+        prepared: PreparedBlock,
+        certificate: Option<&CommitCertificate>,
+    ) -> Result<(), NodeError> {
+        if !self.store.in_transaction() {
             self.store.begin()?;
         }
         let written = self.write(&prepared, certificate);
-        let Prepared {
+        let PreparedBlock {
             header,
             records,
             changed,
             batch,
             ..
         } = prepared;
-        self.tree.keep(batch, header.records_count);
+        self.tree.apply(batch, header.records_count);
         let outcome = written.and_then(|()| {
-            let due = self.tree.is_due();
+            let due = self.tree.is_flush_due();
             if due {
-                self.tree.write(&self.store, header.height)?;
+                self.tree.flush(&self.store, header.height)?;
             }
-            self.probe(SavePoint::BeforeBlock);
+            self.failpoint(SavePoint::BeforeBlock);
             self.store.commit()?;
             Ok(due)
         });
         match outcome {
-            // On failure a fresh, empty cache reads the nodes of the last good tree again, and recovery applies the rest.
+            // On failure, an empty cache reloads the last good tree and recovery replays the rest.
             Err(error) => {
                 self.tree = TreeCache::new();
                 self.store.roll_back()?;
                 self.recover_tree()?;
                 return Err(error);
             }
-            Ok(true) => self.tree.written(),
+            Ok(true) => self.tree.mark_flushed(),
             Ok(false) => {}
         }
-        self.probe(SavePoint::AfterBlock);
-        self.settle(&header, &records, changed)
+        self.failpoint(SavePoint::AfterBlock);
+        self.apply_committed(&header, &records, changed)
     }
 
-    fn write(&self, prepared: &Prepared, certificate: Option<&CommitCertificate>) -> Result<(), NodeError> {
+    fn write(&self, prepared: &PreparedBlock, certificate: Option<&CommitCertificate>) -> Result<(), NodeError> {
         let header = &prepared.header;
         self.store
             .insert_decided(&header.id(), self.next_record, &prepared.records)?;
-        self.store.save_touches(self.next_record, &prepared.touches)?;
+        self.store.save_touches(self.next_record, &prepared.subject_writes)?;
         let changed = prepared.changed.iter().zip(&prepared.hashed);
         self.store.save_subjects(
             self.newest_subject,
@@ -360,75 +365,76 @@ impl Chain {
         self.store.insert_block(header, self.next_record, certificate)?;
         self.store.append_history(header.height, &header.id())?;
         if header.next_validators != header.validators {
-            self.store.save_validators(header.height + 1, &self.decided)?;
+            self.store.save_validators(header.height + 1, &self.next_validators)?;
         }
-        self.switch_by(header).map_or(Ok(()), |set| self.save_switch(set))?;
-        self.store.forget_waiting(prepared.records.iter().map(Record::id))
+        self.rule_switch_in(header)
+            .map_or(Ok(()), |set| self.save_switch(set))?;
+        self.store.clear_committed(prepared.records.iter().map(Record::id))
     }
 
-    /// The block is on disk: what it changed is what stands, and is told.
-    fn settle(
+    /// Updates the in-memory state after the block is on disk, and buffers its changes for consumers.
+    fn apply_committed(
         &mut self,
         header: &Header,
         records: &[Record],
-        changed: Vec<(Subject, Changed)>,
+        changed: Vec<(Subject, ChangedSubject)>,
     ) -> Result<(), NodeError> {
-        if self.fresh.len() >= FRESH {
-            self.fresh.clear();
+        if self.recent_changes.len() >= MAX_RECENT_BLOCKS {
+            self.recent_changes.clear();
         }
-        let founded = changed.iter().map(|(_, changed)| changed.row.number).max();
-        self.newest_subject = self.newest_subject.max(founded.unwrap_or(0));
-        let governed = changed.iter().any(|(subject, _)| *subject == Subject::validators());
-        self.fresh.push(Fresh {
+        let highest_subject = changed.iter().map(|(_, changed)| changed.row.number).max();
+        self.newest_subject = self.newest_subject.max(highest_subject.unwrap_or(0));
+        let validators_changed = changed.iter().any(|(subject, _)| *subject == Subject::validators());
+        self.recent_changes.push(BlockChanges {
             height: header.height,
             time: header.time,
-            touched: self.overlay.settle(changed, self.newest_subject),
-            marking: marking(records),
+            touched: self.overlay.commit(changed, self.newest_subject),
+            marking: marking_records(records),
         });
         self.next_record += header.records_count;
-        let switched = self.switch_by(header).is_some();
+        let switched = self.rule_switch_in(header).is_some();
         self.head = Some(Head {
             height: header.height,
             block: header.id(),
             time: header.time,
         });
         if header.next_validators != header.validators {
-            self.validators = self.decided.clone();
+            self.validators = self.next_validators.clone();
         }
         if switched {
             self.reload_rules()?;
         }
-        if governed {
-            self.decided = self.decided_now()?;
+        if validators_changed {
+            self.next_validators = self.load_next_validators()?;
         }
         Ok(())
     }
 
-    /// Where a confirmed record stands.
-    pub fn confirmed(&self, number: u64) -> Result<Outcome, NodeError> {
-        let (block, index) = self.store.place_of(number)?;
+    /// The outcome, with height and index, of the confirmed record with this number.
+    pub fn confirmed_outcome(&self, number: u64) -> Result<Outcome, NodeError> {
+        let (block, index) = self.store.position_of(number)?;
         Ok(Outcome::Confirmed {
             height: block.height,
             index,
         })
     }
 
-    /// Writes what is kept back: at rest, and before a stop.
+    /// Flushes the cached subject index; called when idle and before shutdown.
     pub fn flush(&mut self) -> Result<(), NodeError> {
         let Some(head) = self.head.filter(|_| self.tree.is_dirty()) else {
             return Ok(());
         };
         let transaction = self.store.connection.unchecked_transaction()?;
-        self.tree.write(&self.store, head.height)?;
+        self.tree.flush(&self.store, head.height)?;
         transaction.commit()?;
-        self.tree.written();
+        self.tree.mark_flushed();
         Ok(())
     }
 
-    /// Tells who watches the saves.
-    pub fn probe(&self, point: SavePoint) {
-        if let Some(probe) = &self.probe {
-            probe(point);
+    /// Calls the failpoint hook, if any.
+    pub fn failpoint(&self, point: SavePoint) {
+        if let Some(failpoint) = &self.failpoint {
+            failpoint(point);
         }
     }
 }

@@ -1,11 +1,11 @@
-//! The clock, which only this crate reads.
+//! The wall-clock abstraction; only this crate reads the clock.
 
 use ledger::Time;
 use std::sync::Mutex;
 
-/// Tells the time. Tests and the sample company bring their own.
+/// A source of the current time. Tests and the sample company supply their own.
 pub trait Clock: Send + Sync {
-    /// Now, UTC, milliseconds.
+    /// The current UTC time, to the millisecond.
     fn now(&self) -> Time;
 }
 
@@ -19,7 +19,8 @@ impl Clock for SystemClock {
     }
 }
 
-/// A clock that is set by hand and otherwise moves a millisecond at each look. Genesis says `clock: simulated` where it is used.
+/// A manually set clock that also advances one millisecond per read. Networks that use it have `clock: simulated` in
+/// their genesis.
 #[derive(Debug)]
 pub struct SimulatedClock(Mutex<Time>);
 

@@ -1,4 +1,4 @@
-//! What stands on the desk and not on the ledger: drafts, settings, column mappings, which files were imported.
+//! Key-value store for local data that is not on the ledger: drafts, settings, column mappings and import history.
 
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::NodeError;
@@ -10,41 +10,41 @@ use serde_json::Value;
 use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// Space and key of the time at which it was last brought back from a backup.
+/// Namespace and key of the time of the last restore from a backup.
 const RESTORED: (&str, &str) = ("desk", "restored");
 
-/// Under this key the vote key is noted that was made in the folder and has signed nothing yet.
+/// Key that marks a vote key as generated in this folder and not yet used.
 pub const FRESH_VOTE: &str = "fresh-vote";
 
-/// Notes that the desk of a folder is an older copy of itself since now: what was fresh then may have signed since. Nothing happens where there
-/// is none.
+/// Records that a folder's local store was restored now, and clears the unused-vote-key marker, as that key may have
+/// signed since. Does nothing if there is no store.
 ///
 /// # Errors
-/// It cannot be saved.
+/// If the write fails.
 pub fn note_restored(folder: &Path) -> Result<(), NodeError> {
     let file = folder.join("desk.db");
     if !file.exists() {
         return Ok(());
     }
     let now = SystemClock.now();
-    let desk = Connection::open(file)?;
-    desk.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE])?;
-    desk.execute(
+    let connection = Connection::open(file)?;
+    connection.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE])?;
+    connection.execute(
         "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",
         params![RESTORED.0, RESTORED.1, serde_json::json!(now).to_string(), now.millis()],
     )?;
     Ok(())
 }
 
-/// A small store of JSON values in named spaces (`desk.db`). Saved before a call returns.
+/// A small store of JSON values in namespaces (`desk.db`). Writes are durable when a call returns.
 #[derive(Debug)]
-pub struct Desk(Mutex<Connection>);
+pub struct LocalStore(Mutex<Connection>);
 
-impl Desk {
-    /// Opens it, making it if need be.
+impl LocalStore {
+    /// Opens the store, creating it if needed.
     ///
     /// # Errors
-    /// The file cannot be made, or is damaged.
+    /// If the file cannot be created or is damaged.
     pub fn open(folder: &DataFolder) -> Result<Self, NodeError> {
         let connection = open_database(&folder.path().join("desk.db"), "desk.db", 1, &[
             "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
@@ -57,10 +57,10 @@ impl Desk {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Keeps a value under a key, replacing what stood there.
+    /// Stores a value under a key, replacing any previous one.
     ///
     /// # Errors
-    /// It cannot be saved.
+    /// If the write fails.
     pub fn put(&self, space: &str, key: &str, value: &Value) -> Result<(), NodeError> {
         let now = chrono::Utc::now().timestamp_millis();
         self.connection().execute(
@@ -70,10 +70,10 @@ impl Desk {
         Ok(())
     }
 
-    /// Keeps several values, all or none.
+    /// Stores several values atomically.
     ///
     /// # Errors
-    /// They cannot be saved.
+    /// If the write fails.
     pub fn put_all(&self, space: &str, entries: impl Iterator<Item = (String, Value)>) -> Result<(), NodeError> {
         let now = chrono::Utc::now().timestamp_millis();
         let mut connection = self.connection();
@@ -88,10 +88,10 @@ impl Desk {
         Ok(transaction.commit()?)
     }
 
-    /// What stands under a key.
+    /// The value stored under a key.
     ///
     /// # Errors
-    /// It cannot be read.
+    /// If the read fails.
     pub fn get(&self, space: &str, key: &str) -> Result<Option<Value>, NodeError> {
         let text: Option<String> = self
             .connection()
@@ -104,11 +104,11 @@ impl Desk {
         text.map(|text| parse(&text)).transpose()
     }
 
-    /// Puts what stood on the desk of a backup in the place of all that stands on this one; nothing happens where the backup has none.
+    /// Replaces all contents with those of a backup's local store; does nothing if the backup has none.
     ///
     /// # Errors
-    /// The backup's is damaged, or it cannot be saved.
-    pub fn take_over(&self, backup: &Path) -> Result<(), NodeError> {
+    /// If the backup's store is damaged or the write fails.
+    pub fn restore_from(&self, backup: &Path) -> Result<(), NodeError> {
         let file = backup.join("desk.db");
         if !file.exists() {
             return Ok(());
@@ -129,37 +129,37 @@ impl Desk {
         Ok(transaction.commit()?)
     }
 
-    /// Notes that what others had handed over is gone with the ledger since now. They hear of it as of a backup, and hand it over again.
+    /// Records that records received from peers were lost with the ledger. Peers see this as a restore and resend them.
     ///
     /// # Errors
-    /// It cannot be saved.
-    pub fn note_emptied(&self) -> Result<(), NodeError> {
+    /// If the write fails.
+    pub fn note_ledger_lost(&self) -> Result<(), NodeError> {
         self.put(RESTORED.0, RESTORED.1, &serde_json::json!(SystemClock.now()))
     }
 
-    /// When it was last brought back from a backup, or lost its ledger, if it was.
+    /// When the store was last restored from a backup or lost its ledger, if ever.
     ///
     /// # Errors
-    /// It cannot be read.
-    pub fn restored(&self) -> Result<Option<Time>, NodeError> {
+    /// If the read fails.
+    pub fn restored_at(&self) -> Result<Option<Time>, NodeError> {
         let at = self.get(RESTORED.0, RESTORED.1)?;
         Ok(at.and_then(|at| serde_json::from_value(at).ok()))
     }
 
-    /// Takes a key away; nothing happens if it is not there.
+    /// Deletes a key if it exists.
     ///
     /// # Errors
-    /// It cannot be saved.
+    /// If the write fails.
     pub fn delete(&self, space: &str, key: &str) -> Result<(), NodeError> {
         self.connection()
             .execute("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
         Ok(())
     }
 
-    /// Takes several keys away, all or none.
+    /// Deletes several keys atomically.
     ///
     /// # Errors
-    /// It cannot be saved.
+    /// If the write fails.
     pub fn delete_all(&self, space: &str, keys: impl Iterator<Item = String>) -> Result<(), NodeError> {
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
@@ -171,25 +171,25 @@ impl Desk {
         Ok(transaction.commit()?)
     }
 
-    /// Takes all keys of a space away.
+    /// Deletes all keys of a namespace.
     ///
     /// # Errors
-    /// It cannot be saved.
+    /// If the write fails.
     pub fn clear(&self, space: &str) -> Result<(), NodeError> {
         self.connection()
             .execute("DELETE FROM desk WHERE space = ?1", [space])?;
         Ok(())
     }
 
-    /// The next keys of a space after one, in their order, with their values; at most so many.
+    /// Up to `limit` entries of a namespace with keys greater than `after`, in key order.
     ///
     /// # Errors
-    /// It cannot be read.
-    pub fn page(&self, space: &str, after: &str, most: u32) -> Result<Vec<(String, Value)>, NodeError> {
+    /// If the read fails.
+    pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>, NodeError> {
         let connection = self.connection();
         let mut statement = connection
             .prepare_cached("SELECT key, value FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3")?;
-        let rows = statement.query_map(params![space, after, most], |row| {
+        let rows = statement.query_map(params![space, after, limit], |row| {
             Ok((row.get(0)?, row.get::<_, String>(1)?))
         })?;
         rows.map(|row| {
@@ -199,22 +199,22 @@ impl Desk {
         .collect()
     }
 
-    /// The keys of a space that were put there last, newest first; at most so many.
+    /// Up to `limit` most recently written keys of a namespace, newest first.
     ///
     /// # Errors
-    /// It cannot be read.
-    pub fn newest(&self, space: &str, most: u32) -> Result<Vec<String>, NodeError> {
+    /// If the read fails.
+    pub fn newest(&self, space: &str, limit: u32) -> Result<Vec<String>, NodeError> {
         let connection = self.connection();
         let mut statement =
             connection.prepare_cached("SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2")?;
-        let keys = statement.query_map(params![space, most], |row| row.get::<_, String>(0))?;
+        let keys = statement.query_map(params![space, limit], |row| row.get::<_, String>(0))?;
         Ok(keys.collect::<Result<_, _>>()?)
     }
 
-    /// All keys of a space with their values and last change, newest first.
+    /// All entries of a namespace with their modification times, newest first.
     ///
     /// # Errors
-    /// It cannot be read.
+    /// If the read fails.
     pub fn list(&self, space: &str) -> Result<Vec<(String, Value, Time)>, NodeError> {
         let connection = self.connection();
         let mut statement =

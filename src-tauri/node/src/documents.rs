@@ -1,9 +1,9 @@
-//! Documents by hash: files that records name by their SHA-256, whole or still coming piece by piece. All are sealed but pictures of goods
-//! on offer, which are for everybody who sees the page that names them.
+//! Content-addressed store for the files that records reference by SHA-256, complete or partially downloaded. All are
+//! sealed except product pictures, which are public to anyone who sees their listing.
 
 use crate::error::NodeError;
 use crate::folder::{DataFolder, rename};
-use crate::net::PIECE;
+use crate::net::MAX_CHUNK_BYTES;
 use ledger::Hash;
 use ledger::sealing::{self, SealError};
 use rand::SeedableRng;
@@ -14,22 +14,22 @@ use std::io::{ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
-/// Where documents lie of which not all pieces are here yet.
-const COMING: &str = "coming";
-/// Bytes that are read at once.
-const AT_ONCE: usize = 1 << 18;
+/// Subfolder for partial downloads.
+const PARTIAL_DIR: &str = "coming";
+/// Read buffer size, in bytes.
+const READ_BUFFER_BYTES: usize = 1 << 18;
 
 /// Seals a document's content to the X25519 keys of its readers (section 11 of `docs/protocol.md`).
 ///
 /// # Errors
-/// The operating system has no randomness; the outer one. No reader, one twice, or a key that cannot be used; the inner one.
+/// Outer error: the operating system has no randomness. Inner error: no reader, a duplicate reader or an unusable key.
 pub fn seal(content: &[u8], readers: &[[u8; 32]]) -> Result<Result<Vec<u8>, SealError>, NodeError> {
     let key = Zeroizing::new(crate::random::<32>()?);
     let mut random = StdRng::from_seed(crate::random()?);
     Ok(sealing::seal(content, &key, readers, &mut random))
 }
 
-/// What a picture of goods is, by its first bytes; none: it is no picture that pages show, or greater than one answer carries.
+/// A product picture's MIME type, from its magic bytes; `None` if the format is unsupported or it exceeds one response.
 #[must_use]
 pub fn picture_type(bytes: &[u8]) -> Option<&'static str> {
     let found = match bytes {
@@ -38,21 +38,21 @@ pub fn picture_type(bytes: &[u8]) -> Option<&'static str> {
         [b'R', b'I', b'F', b'F', _, _, _, _, b'W', b'E', b'B', b'P', ..] => "image/webp",
         _ => return None,
     };
-    (bytes.len() as u64 <= PIECE).then_some(found)
+    (bytes.len() as u64 <= MAX_CHUNK_BYTES).then_some(found)
 }
 
-/// The folder `documents`, one file a document, named by its hash.
+/// The `documents` folder: one file per document, named by its hash.
 #[derive(Clone, Debug)]
-pub struct Documents(PathBuf);
+pub struct BlobStore(PathBuf);
 
-impl Documents {
-    /// The documents of a data folder.
+impl BlobStore {
+    /// The blob store of a data folder.
     #[must_use]
-    pub fn of(folder: &DataFolder) -> Self {
+    pub fn for_folder(folder: &DataFolder) -> Self {
         Self::at(folder.path())
     }
 
-    /// The documents of the data folder that lies there.
+    /// The blob store of the data folder at this path.
     #[must_use]
     pub fn at(folder: &Path) -> Self {
         Self(folder.join("documents"))
@@ -63,10 +63,10 @@ impl Documents {
         self.0.join(&name[..2]).join(name)
     }
 
-    /// Keeps a document; saved when this returns.
+    /// Stores a document durably.
     ///
     /// # Errors
-    /// It cannot be written.
+    /// If the write fails.
     pub fn put(&self, bytes: &[u8]) -> Result<Hash, NodeError> {
         let hash = Hash::of(bytes);
         let path = self.path(&hash);
@@ -76,16 +76,16 @@ impl Documents {
         let folder = path
             .parent()
             .map_or_else(|| self.0.clone(), std::path::Path::to_path_buf);
-        let failed = |what: &str| NodeError::io(format!("{what} document {hash}"));
+        let failed = |action: &str| NodeError::io(format!("{action} document {hash}"));
         std::fs::create_dir_all(&folder).map_err(failed("make the folder of"))?;
-        crate::folder::write_whole(&path, bytes)?;
+        crate::folder::write_atomic(&path, bytes)?;
         Ok(hash)
     }
 
     /// A document, if we hold it.
     ///
     /// # Errors
-    /// It cannot be read, or is not what its name says.
+    /// If the read fails or the content does not match the hash.
     pub fn get(&self, hash: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
         let bytes = match std::fs::read(self.path(hash)) {
             Ok(bytes) => bytes,
@@ -101,27 +101,27 @@ impl Documents {
         Ok(Some(bytes))
     }
 
-    /// A picture of goods that lies here under this hash; a sealed document is none.
+    /// The product picture with this hash; `None` for a sealed document.
     ///
     /// # Errors
-    /// It cannot be read.
+    /// If the read fails.
     pub fn picture(&self, hash: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
-        let bytes = self.piece(hash, 0, PIECE + 1)?;
+        let bytes = self.read_chunk(hash, 0, MAX_CHUNK_BYTES + 1)?;
         let is_picture = |bytes: &Vec<u8>| picture_type(bytes).is_some() && Hash::of(bytes) == *hash;
         Ok(bytes.filter(is_picture))
     }
 
-    /// How many bytes a document has that is here whole.
+    /// The size of a complete document, in bytes.
     #[must_use]
     pub fn size(&self, hash: &Hash) -> Option<u64> {
         std::fs::metadata(self.path(hash)).ok().map(|file| file.len())
     }
 
-    /// A piece of a document that is here whole: at most `length` bytes from `offset` on; empty beyond its end. None: it is not here.
+    /// Reads at most `length` bytes from `offset` of a complete document; empty past its end, `None` if it is absent.
     ///
     /// # Errors
-    /// It cannot be read.
-    pub fn piece(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>, NodeError> {
+    /// If the read fails.
+    pub fn read_chunk(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>, NodeError> {
         let failed = || NodeError::io(format!("read document {hash}"));
         let mut file = match File::open(self.path(hash)) {
             Ok(file) => file,
@@ -129,44 +129,44 @@ impl Documents {
             Err(error) => return Err(failed()(error)),
         };
         file.seek(SeekFrom::Start(offset)).map_err(failed())?;
-        let mut piece = Vec::new();
-        file.take(length).read_to_end(&mut piece).map_err(failed())?;
-        Ok(Some(piece))
+        let mut chunk = Vec::new();
+        file.take(length).read_to_end(&mut chunk).map_err(failed())?;
+        Ok(Some(chunk))
     }
 
-    /// Lets a document go, whole or coming; nothing happens if it is not here.
+    /// Deletes a document, complete or partial, if it exists.
     ///
     /// # Errors
     /// It cannot be deleted.
-    pub fn forget(&self, hash: &Hash) -> Result<(), NodeError> {
+    pub fn delete(&self, hash: &Hash) -> Result<(), NodeError> {
         remove(&self.path(hash), hash)?;
-        self.forget_coming(hash)
+        self.delete_partial(hash)
     }
 
-    /// Lets the pieces go of a document that is still coming; one that is here whole stays.
+    /// Deletes a partial download; a complete document is not affected.
     ///
     /// # Errors
-    /// They cannot be deleted.
-    pub fn forget_coming(&self, hash: &Hash) -> Result<(), NodeError> {
-        remove(&self.coming_path(hash), hash)
+    /// If the file cannot be deleted.
+    pub fn delete_partial(&self, hash: &Hash) -> Result<(), NodeError> {
+        remove(&self.partial_path(hash), hash)
     }
 
-    fn coming_path(&self, hash: &Hash) -> PathBuf {
-        self.0.join(COMING).join(format!("{hash}.part"))
+    fn partial_path(&self, hash: &Hash) -> PathBuf {
+        self.0.join(PARTIAL_DIR).join(format!("{hash}.part"))
     }
 
-    /// How many bytes are here of a document that is still coming.
+    /// The number of bytes downloaded so far.
     #[must_use]
-    pub fn coming(&self, hash: &Hash) -> u64 {
-        std::fs::metadata(self.coming_path(hash)).map_or(0, |file| file.len())
+    pub fn partial_size(&self, hash: &Hash) -> u64 {
+        std::fs::metadata(self.partial_path(hash)).map_or(0, |file| file.len())
     }
 
-    /// Adds the next piece to a document that is coming; saved when this returns.
+    /// Durably appends a chunk to a partial download.
     ///
     /// # Errors
-    /// It cannot be written.
-    pub fn add(&self, hash: &Hash, piece: &[u8]) -> Result<(), NodeError> {
-        let path = self.coming_path(hash);
+    /// If the write fails.
+    pub fn append_chunk(&self, hash: &Hash, chunk: &[u8]) -> Result<(), NodeError> {
+        let path = self.partial_path(hash);
         let failed = || NodeError::io(format!("write document {hash}"));
         std::fs::create_dir_all(path.parent().unwrap_or(&self.0)).map_err(failed())?;
         let mut options = OpenOptions::new();
@@ -177,35 +177,35 @@ impl Documents {
             options.mode(0o600);
         }
         let mut file = options.open(&path).map_err(failed())?;
-        file.write_all(piece).and_then(|()| file.sync_data()).map_err(failed())
+        file.write_all(chunk).and_then(|()| file.sync_data()).map_err(failed())
     }
 
-    /// All pieces are here: gives the document its name, if that is its hash. False: it is another; nothing is left of the pieces.
+    /// Completes a download if its content matches the hash; otherwise deletes it and returns false.
     ///
     /// # Errors
-    /// It cannot be read or named.
-    pub fn finish(&self, hash: &Hash) -> Result<bool, NodeError> {
-        let coming = self.coming_path(hash);
-        if hash_of(&coming)? != *hash {
-            self.forget_coming(hash)?;
+    /// If it cannot be read or renamed.
+    pub fn finish_download(&self, hash: &Hash) -> Result<bool, NodeError> {
+        let partial = self.partial_path(hash);
+        if hash_file(&partial)? != *hash {
+            self.delete_partial(hash)?;
             return Ok(false);
         }
         let path = self.path(hash);
         std::fs::create_dir_all(path.parent().unwrap_or(&self.0))
             .map_err(NodeError::io(format!("make the folder of document {hash}")))?;
-        rename(&coming, &path)?;
+        rename(&partial, &path)?;
         Ok(true)
     }
 
-    /// Whether a document that is here whole is what its name says.
+    /// Whether a complete document matches its hash.
     ///
     /// # Errors
-    /// It cannot be read.
-    pub fn is_sound(&self, hash: &Hash) -> Result<bool, NodeError> {
-        Ok(hash_of(&self.path(hash))? == *hash)
+    /// If the read fails.
+    pub fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
+        Ok(hash_file(&self.path(hash))? == *hash)
     }
 
-    /// The hashes of all documents held, and the names of files that should not be there.
+    /// The hashes of all complete documents, sorted.
     ///
     /// # Errors
     /// The folder cannot be read.
@@ -238,15 +238,15 @@ fn remove(path: &Path, hash: &Hash) -> Result<(), NodeError> {
     }
 }
 
-/// SHA-256 of a file, read piece by piece.
-fn hash_of(path: &Path) -> Result<Hash, NodeError> {
+/// SHA-256 of a file, read in chunks.
+fn hash_file(path: &Path) -> Result<Hash, NodeError> {
     let failed = || NodeError::io(format!("read {}", path.display()));
     let mut file = File::open(path).map_err(failed())?;
     let mut hasher = Sha256::new();
-    let mut piece = vec![0; AT_ONCE];
+    let mut chunk = vec![0; READ_BUFFER_BYTES];
     loop {
-        let read = file.read(&mut piece).map_err(failed())?;
-        match piece.get(..read) {
+        let read = file.read(&mut chunk).map_err(failed())?;
+        match chunk.get(..read) {
             Some(read) if !read.is_empty() => hasher.update(read),
             _ => break,
         }
@@ -259,13 +259,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pieces_of_something_else_leave_a_document_that_is_here() {
+    fn bad_download_leaves_existing_document_intact() {
         let folder = std::env::temp_dir().join(format!("sealroad-pieces-{}", std::process::id()));
-        let documents = Documents::at(&folder);
+        let documents = BlobStore::at(&folder);
         let hash = documents.put(b"a bill of lading").unwrap();
-        documents.add(&hash, b"junk").unwrap();
-        assert!(!documents.finish(&hash).unwrap());
-        assert_eq!((documents.coming(&hash), documents.size(&hash)), (0, Some(16)));
+        documents.append_chunk(&hash, b"junk").unwrap();
+        assert!(!documents.finish_download(&hash).unwrap());
+        assert_eq!((documents.partial_size(&hash), documents.size(&hash)), (0, Some(16)));
         std::fs::remove_dir_all(&folder).unwrap();
     }
 }

@@ -1,19 +1,19 @@
-//! One loop: records come in, blocks go out. It alone writes the ledger.
+//! The state of the writer loop, which turns submitted records into blocks and is the ledger's only writer.
 //!
-//! What comes next, and from whom, is its [`Course`]: one validator decides alone, several agree, or others' blocks are followed by proofs.
-//! Here is what all three have in common, and the turn from one to another.
+//! Its [`Mode`] determines where blocks come from: a sole validator, BFT consensus, or proofs from full nodes. This
+//! module holds what the modes share and the transitions between them.
 
-use crate::agreement::{Action, Agreement, Event, Now, Others};
-use crate::alone::Voter;
+use crate::agreement::{BftAction, BftEvent, BftNode, Now, PeerHeights};
+use crate::alone::SoloVoter;
 use crate::chain::{Chain, begin_with_newest};
 use crate::clock::Clock;
 use crate::error::{Halt, NodeError};
 use crate::execute::{Candidate, violation};
-use crate::light::Light;
-use crate::probe::Probe;
+use crate::light::LightClient;
+use crate::probe::Failpoint;
 use crate::receipt::Outcome;
-use crate::store::{REFETCHED, Store, StoredBlock, Votes};
-use consensus::Patience;
+use crate::store::{REFETCHED, Store, StoredBlock, VoteStore};
+use consensus::Timeouts;
 use ledger::{Genesis, Hash, Party, Record, SecretKey, ValidatorSet};
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -21,76 +21,76 @@ use std::sync::Arc;
 use std::time::Duration;
 use systems::Violation;
 
-/// What a driver is made of.
-pub struct Parts {
-    /// Where its ledger lies.
+/// The configuration of a [`Driver`].
+pub struct DriverConfig {
+    /// The ledger folder.
     pub folder: PathBuf,
     /// The validator's key, if there is one here.
-    pub vote: Option<Arc<SecretKey>>,
-    /// Tells the time.
+    pub vote_key: Option<Arc<SecretKey>>,
+    /// The source of wall-clock time.
     pub clock: Arc<dyn Clock>,
-    /// Is told before and after each save.
-    pub probe: Option<Probe>,
-    /// How long validators wait for each other.
-    pub patience: Patience,
-    /// Even a single validator's blocks are taken from it: it runs elsewhere.
-    pub follows: bool,
+    /// Hook called before and after each save.
+    pub failpoint: Option<Failpoint>,
+    /// The consensus step timeouts.
+    pub timeouts: Timeouts,
+    /// Follow even a sole validator, because it runs on another machine.
+    pub follow_only: bool,
 }
 
-/// How a node comes by the next block.
-pub(crate) enum Course {
-    /// One validator decides, and it is this one. None: it may not vote, because its key or what it has signed is not here.
-    Alone(Option<Voter>),
-    /// Several agree on whole blocks. Who is in no set takes part as the others do, and signs nothing.
-    Agreeing(Box<Agreement>),
-    /// Others keep the blocks: what is followed comes from them, with proofs.
-    Light(Box<Light>),
+/// How a node obtains the next block.
+pub(crate) enum Mode {
+    /// This node is the sole validator. `None`: it may not vote, because its key or vote log is missing.
+    Solo(Option<SoloVoter>),
+    /// Several validators run consensus on full blocks. A node outside the set takes part but signs nothing.
+    Bft(Box<BftNode>),
+    /// Full nodes store the blocks; this node fetches followed subjects from them, with proofs.
+    Light(Box<LightClient>),
 }
 
-/// The state of the loop.
+/// The state of the writer loop.
 pub struct Driver {
     pub(crate) chain: Chain,
-    /// Why nothing new is confirmed here; none when all is well.
+    /// Why no new records are confirmed here; `None` in normal operation.
     pub halt: Option<Halt>,
-    pub(crate) course: Course,
-    /// What became of records since somebody last looked, where others decide and no block is kept here.
+    pub(crate) mode: Mode,
+    /// Record outcomes since they were last drained, for outcomes that do not come from a locally stored block.
     pub(crate) settled: Vec<(Hash, Outcome)>,
-    /// The firm whose records it is told of where they are refused; none where nobody looks.
+    /// The party whose refused records are stored for review; `None` if no party is set.
     party: Option<Party>,
-    pub(crate) parts: Parts,
+    pub(crate) config: DriverConfig,
 }
 
 impl Driver {
-    /// Founds a ledger in an empty folder.
+    /// Creates a ledger in an empty folder.
     ///
     /// # Errors
-    /// There is one already, or it cannot be written.
-    pub fn found(folder: &Path, genesis: &Genesis) -> Result<(), NodeError> {
+    /// If a ledger exists already or the write fails.
+    pub fn create(folder: &Path, genesis: &Genesis) -> Result<(), NodeError> {
         if Store::open(folder)?.genesis()?.is_some() {
             return Err(NodeError::LedgerExists(folder.to_path_buf()));
         }
-        // Votes first: a ledger without votes would have to ask a person.
-        drop(Votes::create(folder, &genesis.network(), 0)?);
-        Self::found_again(folder, genesis, false)
+        // Create the vote log first: a ledger without one would need operator confirmation.
+        drop(VoteStore::create(folder, &genesis.network(), 0)?);
+        Self::recreate(folder, genesis, false)
     }
 
-    /// Begins the votes of a key that has signed nothing yet: who is new waits for nobody's word.
+    /// Creates the vote log for a key that has never signed, so that a new validator needs no operator confirmation.
     ///
     /// # Errors
-    /// There is no ledger, or it cannot be written.
-    pub fn begin_votes(folder: &Path) -> Result<(), NodeError> {
+    /// If there is no ledger or the write fails.
+    pub fn create_vote_log(folder: &Path) -> Result<(), NodeError> {
         let genesis = Store::open(folder)?.genesis()?;
         let genesis = genesis.ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?;
-        drop(Votes::create(folder, &genesis.network(), 0)?);
+        drop(VoteStore::create(folder, &genesis.network(), 0)?);
         Ok(())
     }
 
-    /// Founds a ledger whose file is gone, or is made anew. Its votes stay as they are: those that are left, or none, which is noticed when it is
-    /// opened. `refetched`: its blocks come from the others one by one, beginning with the first.
+    /// Creates a missing ledger file without touching the vote log; a missing log is detected on opening. `refetched`:
+    /// the blocks will be fetched from peers, starting at the first.
     ///
     /// # Errors
-    /// There is one already, or it cannot be written.
-    pub fn found_again(folder: &Path, genesis: &Genesis, refetched: bool) -> Result<(), NodeError> {
+    /// If a ledger exists already or the write fails.
+    pub fn recreate(folder: &Path, genesis: &Genesis, refetched: bool) -> Result<(), NodeError> {
         let store = Store::open(folder)?;
         if store.genesis()?.is_some() {
             return Err(NodeError::LedgerExists(folder.to_path_buf()));
@@ -105,29 +105,30 @@ impl Driver {
         Ok(())
     }
 
-    /// Opens a ledger and finishes what a stop may have left unfinished.
+    /// Opens a ledger and finishes any work that a crash interrupted.
     ///
     /// # Errors
-    /// There is none, or it is damaged.
-    pub fn open(parts: Parts) -> Result<Self, NodeError> {
-        let chain = Chain::open(&parts.folder, parts.probe.clone())?;
-        let light = Light::open(&chain, &parts.folder)?;
+    /// If there is no ledger or it is damaged.
+    pub fn open(config: DriverConfig) -> Result<Self, NodeError> {
+        let chain = Chain::open(&config.folder, config.failpoint.clone())?;
+        let light = LightClient::open(&chain, &config.folder)?;
         let mut driver = Self {
             chain,
-            halt: light.as_ref().and_then(Light::halt),
-            course: light.map_or(Course::Alone(None), |light| Course::Light(Box::new(light))),
+            halt: light.as_ref().and_then(LightClient::halt),
+            mode: light.map_or(Mode::Solo(None), |light| Mode::Light(Box::new(light))),
             settled: Vec::new(),
             party: None,
-            parts,
+            config,
         };
-        if matches!(driver.course, Course::Alone(_)) && (driver.decides_alone() || driver.lacks_own_certificate()?) {
-            driver.go_alone()?;
+        if matches!(driver.mode, Mode::Solo(_)) && (driver.is_solo() || driver.lacks_own_certificate()?) {
+            driver.enter_solo_mode()?;
         }
-        driver.turn(driver.now(Duration::ZERO))?;
+        driver.update_mode(driver.now(Duration::ZERO))?;
         Ok(driver)
     }
 
-    /// Whether a stop took the certificate of the newest block, which one validator gives: the ledger may have been opened to others since.
+    /// Whether a crash left a sole validator's newest block uncertified; the ledger may have been opened to others
+    /// since.
     fn lacks_own_certificate(&self) -> Result<bool, NodeError> {
         let certified = self.chain.store.newest_block(true)?.map_or(0, |block| block.height);
         Ok(self.chain.validators().validators().len() == 1 && certified < self.chain.height())
@@ -139,18 +140,18 @@ impl Driver {
         self.chain.height()
     }
 
-    /// A block that is kept here.
+    /// A locally stored block.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
         self.chain.store.block(height)
     }
 
-    /// The records of a block that is kept here, in order.
+    /// The records of a locally stored block, in order.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn records(&self, height: u64) -> Result<Vec<Record>, NodeError> {
         match self.chain.store.block_row(height)? {
             Some(row) => self.chain.store.block_records(&row),
@@ -158,130 +159,134 @@ impl Driver {
         }
     }
 
-    /// Who certifies the next block.
+    /// The validator set of the next block.
     #[must_use]
     pub const fn validators(&self) -> &ValidatorSet {
         self.chain.validators()
     }
 
-    /// What agrees with others; none where one decides alone, and on a light node.
-    pub(crate) fn agreement(&self) -> Option<&Agreement> {
-        match &self.course {
-            Course::Agreeing(agreement) => Some(agreement),
-            Course::Alone(_) | Course::Light(_) => None,
+    /// The consensus state, in BFT mode only.
+    pub(crate) fn bft(&self) -> Option<&BftNode> {
+        match &self.mode {
+            Mode::Bft(bft) => Some(bft),
+            Mode::Solo(_) | Mode::Light(_) => None,
         }
     }
 
-    /// What follows others by proofs; none where whole blocks are kept.
-    pub(crate) fn light(&self) -> Option<&Light> {
-        match &self.course {
-            Course::Light(light) => Some(light),
-            Course::Alone(_) | Course::Agreeing(_) => None,
+    /// The light-client state, in light mode only.
+    pub(crate) fn light(&self) -> Option<&LightClient> {
+        match &self.mode {
+            Mode::Light(light) => Some(light),
+            Mode::Solo(_) | Mode::Bft(_) => None,
         }
     }
 
-    /// Height and round that is being decided with others.
+    /// The height and round being decided, in BFT mode.
     #[must_use]
     pub fn deciding(&self) -> Option<(u64, u32)> {
-        self.agreement()?.deciding()
+        self.bft()?.deciding()
     }
 
-    /// How far other validators say they are; none where one decides alone.
+    /// The heights that other validators report, in BFT mode.
     #[must_use]
-    pub fn others(&self) -> Option<Others> {
-        Some(self.agreement()?.others(&self.chain))
+    pub fn peer_heights(&self) -> Option<PeerHeights> {
+        Some(self.bft()?.peer_heights(&self.chain))
     }
 
-    /// When something happens here next without anybody saying anything, in milliseconds of the clock that only moves on.
+    /// The monotonic time of the next timer-driven work, in milliseconds.
     #[must_use]
     pub fn next_wake(&self, now: Now) -> Option<u64> {
-        let agreement = self.agreement()?;
-        Some(agreement.next_wake(&self.chain, now))
+        let bft = self.bft()?;
+        Some(bft.next_wake(&self.chain, now))
     }
 
-    /// What time it is, `since` the start.
+    /// The current time, given the duration `since` start-up.
     pub fn now(&self, since: Duration) -> Now {
         Now {
-            time: self.parts.clock.now(),
+            time: self.config.clock.now(),
             millis: u64::try_from(since.as_millis()).unwrap_or(u64::MAX),
         }
     }
 
-    /// What the wall clock says.
+    /// The wall-clock time.
     pub fn time(&self) -> ledger::Time {
-        self.parts.clock.now()
+        self.config.clock.now()
     }
 
-    /// Whether the next block needs nobody's vote but that of one validator: who has its key decides, everybody else waits.
-    fn decides_alone(&self) -> bool {
-        self.chain.validators().validators().len() == 1 && !self.parts.follows
+    /// Whether the next block needs only one validator's vote: the holder of its key decides, and other nodes wait.
+    fn is_solo(&self) -> bool {
+        self.chain.validators().validators().len() == 1 && !self.config.follow_only
     }
 
-    /// The set may have changed with the newest block: from now on agree, or decide alone.
-    pub fn turn(&mut self, now: Now) -> Result<(), NodeError> {
-        match (&self.course, self.decides_alone()) {
-            (Course::Alone(_), false) => self.agree(now),
-            (Course::Agreeing(_), true) => self.go_alone(),
-            (Course::Light(_), _) | (Course::Alone(_), true) | (Course::Agreeing(_), false) => Ok(()),
+    /// Switches between solo and BFT mode if the newest block changed the validator set.
+    pub fn update_mode(&mut self, now: Now) -> Result<(), NodeError> {
+        match (&self.mode, self.is_solo()) {
+            (Mode::Solo(_), false) => self.enter_bft_mode(now),
+            (Mode::Bft(_), true) => self.enter_solo_mode(),
+            (Mode::Light(_), _) | (Mode::Solo(_), true) | (Mode::Bft(_), false) => Ok(()),
         }
     }
 
-    /// Agrees with others from now on.
-    fn agree(&mut self, now: Now) -> Result<(), NodeError> {
-        let exists = Votes::exist(&self.parts.folder);
-        // One at a time has the file of the votes.
-        self.course = Course::Alone(None);
+    /// Switches to BFT mode.
+    fn enter_bft_mode(&mut self, now: Now) -> Result<(), NodeError> {
+        let exists = VoteStore::exists(&self.config.folder);
+        // Close the vote log first; it may have only one owner.
+        self.mode = Mode::Solo(None);
         let votes = if exists {
-            Votes::open(&self.parts.folder, self.chain.network())?
+            VoteStore::open(&self.config.folder, self.chain.network())?
         } else {
-            Votes::create(&self.parts.folder, self.chain.network(), Votes::UNKNOWN)?
+            VoteStore::create(&self.config.folder, self.chain.network(), VoteStore::FLOOR_UNKNOWN)?
         };
-        let key = match &self.parts.vote {
+        let key = match &self.config.vote_key {
             Some(key) => Arc::clone(key),
-            // In no set: it follows.
+            // Not a validator: follow with a throwaway key.
             None => Arc::new(SecretKey::from_seed(&crate::random()?)),
         };
-        let agreement = Agreement::new(&self.chain, key, votes, self.parts.patience, now)?;
-        self.halt = agreement.needs_word(&self.chain, now).then_some(Halt::VotesMissing);
-        self.course = Course::Agreeing(Box::new(agreement));
+        let bft = BftNode::new(&self.chain, key, votes, self.config.timeouts, now)?;
+        self.halt = bft
+            .needs_operator_confirmation(&self.chain, now)
+            .then_some(Halt::VotesMissing);
+        self.mode = Mode::Bft(Box::new(bft));
         Ok(())
     }
 
-    /// An event for those who agree; what could not be saved stops this validator until the next start.
-    pub fn handle(&mut self, now: Now, event: Event) -> Vec<Action> {
+    /// Handles a consensus event; a failed write halts this validator until restart.
+    pub fn handle(&mut self, now: Now, event: BftEvent) -> Vec<BftAction> {
         if self.halt == Some(Halt::Damaged) {
-            // What the system could not write it may have given up: only a new start knows what is on the disk.
+            // The OS may have discarded pages it failed to write, so the state on disk is unknown until restart.
             return Vec::new();
         }
-        let Course::Agreeing(agreement) = &mut self.course else {
+        let Mode::Bft(bft) = &mut self.mode else {
             return Vec::new();
         };
-        let outcome = agreement.handle(&mut self.chain, now, event);
-        self.halt = match (&outcome, &agreement.stopped) {
+        let outcome = bft.handle(&mut self.chain, now, event);
+        self.halt = match (&outcome, &bft.halted) {
             (Err(NodeError::DiskFull), _) => Some(Halt::DiskFull),
             (Err(_), _) | (_, Some(_)) => Some(Halt::Damaged),
-            (Ok(_), None) if agreement.outdated => Some(Halt::UpdateRequired),
-            (Ok(_), None) => agreement.needs_word(&self.chain, now).then_some(Halt::VotesMissing),
+            (Ok(_), None) if bft.outdated => Some(Halt::UpdateRequired),
+            (Ok(_), None) => bft
+                .needs_operator_confirmation(&self.chain, now)
+                .then_some(Halt::VotesMissing),
         };
         if self.halt == Some(Halt::Damaged) {
-            // What cannot be set now matters only to a stop before the next start.
-            let _left = self.chain.store.leave_log();
+            // A failure here matters only to a crash before the next start.
+            let _ignored = self.chain.store.disable_checkpoints();
         }
         outcome.unwrap_or_default()
     }
 
-    /// Saves records of our own in the outbox before anything else is done with them. Gives those that are decided already.
-    pub fn keep(&mut self, candidates: &[Arc<Candidate>]) -> Result<HashMap<Hash, Outcome>, NodeError> {
-        let kept = self.keep_pending(candidates)?;
+    /// Stores our records in the outbox before any other processing. Returns the outcomes of those already decided.
+    pub fn persist(&mut self, candidates: &[Arc<Candidate>]) -> Result<HashMap<Hash, Outcome>, NodeError> {
+        let outcomes = self.save_to_outbox(candidates)?;
         let ids = candidates.iter().map(|candidate| candidate.record.id());
-        let confirmed = ids.zip(kept).filter(|(_, outcome)| *outcome != Outcome::Signed);
+        let confirmed = ids.zip(outcomes).filter(|(_, outcome)| *outcome != Outcome::Signed);
         Ok(confirmed.collect())
     }
 
-    /// Saves records of our own in the outbox, those that stand in no block.
-    pub(crate) fn keep_pending(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>, NodeError> {
+    /// Stores those of our records that are not yet in a block in the outbox.
+    pub(crate) fn save_to_outbox(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>, NodeError> {
         if self.halt == Some(Halt::Damaged) {
-            // Written after a hole in the log it would not be found again.
+            // A write after a hole in the WAL would not be recovered.
             return Err(NodeError::Halted(Halt::Damaged));
         }
         let store = &self.chain.store;
@@ -289,7 +294,7 @@ impl Driver {
         let mut outcomes = Vec::with_capacity(candidates.len());
         for candidate in candidates {
             outcomes.push(match store.record_number(&candidate.record.id())? {
-                Some(number) => self.chain.confirmed(number)?,
+                Some(number) => self.chain.confirmed_outcome(number)?,
                 None => {
                     store.save_pending(&candidate.record)?;
                     Outcome::Signed
@@ -300,47 +305,50 @@ impl Driver {
         Ok(outcomes)
     }
 
-    /// The rules over records as they would apply in the next block; nothing is kept.
+    /// Validates records as in the next block; nothing is stored.
     pub fn check(&mut self, candidates: &[Candidate]) -> Result<Vec<Result<(), systems::Violation>>, NodeError> {
-        self.chain.check(self.parts.clock.now(), candidates)
+        self.chain.check(self.config.clock.now(), candidates)
     }
 
-    /// Records of our own that no block can take any more are refused: the newest block is later than they may be confirmed, or somebody
-    /// has moved on what they move.
+    /// Rejects our pending records that no block can include any more: they have expired, or a subject they advance has
+    /// moved on.
     ///
     /// # Errors
-    /// Storage.
-    pub fn refuse_lapsed(&mut self) -> Result<(), NodeError> {
+    /// On storage errors.
+    pub fn reject_lapsed(&mut self) -> Result<(), NodeError> {
         let Some(head) = self.chain.head else { return Ok(()) };
         let pending = self.chain.store.pending()?;
         if pending.is_empty() {
             return Ok(());
         }
-        let overtaken = self.chain.overtaken()?;
-        let mut refused: HashMap<Hash, Violation> = overtaken.into_iter().map(|(one, why)| (one.id(), why)).collect();
+        let superseded = self.chain.superseded_records()?;
+        let mut refused: HashMap<Hash, Violation> = superseded.into_iter().map(|(one, why)| (one.id(), why)).collect();
         for record in pending.iter().filter(|record| record.until() < head.time) {
             let why = violation("node.too-late", "until", &record.until().to_string());
             refused.insert(record.id(), why);
         }
-        self.refuse(&refused)
+        self.reject(&refused)
     }
 
-    /// Takes out of the outbox those of its records that are refused for good; they lie aside until a person has seen to them.
-    pub(crate) fn refuse(&mut self, refused: &HashMap<Hash, Violation>) -> Result<(), NodeError> {
+    /// Removes finally refused records from the outbox and stores them as rejected for the user to review.
+    pub(crate) fn reject(&mut self, refused: &HashMap<Hash, Violation>) -> Result<(), NodeError> {
         if refused.is_empty() {
             return Ok(());
         }
         let pending = self.chain.store.pending()?.into_iter();
         let refused = pending.filter_map(|record| Some((refused.get(&record.id())?.clone(), record)));
         let refused = refused.map(|(why, record)| (record, why)).collect();
-        let now = self.parts.clock.now();
+        let now = self.config.clock.now();
         self.chain.store.begin()?;
-        let gone = self.chain.give_up(refused, self.party.as_ref(), now).and_then(|gone| {
-            self.chain.store.commit()?;
-            Ok(gone)
-        });
-        match gone {
-            Ok(gone) => self.settled.extend(gone),
+        let outcomes = self
+            .chain
+            .reject_pending(refused, self.party.as_ref(), now)
+            .and_then(|outcomes| {
+                self.chain.store.commit()?;
+                Ok(outcomes)
+            });
+        match outcomes {
+            Ok(outcomes) => self.settled.extend(outcomes),
             Err(error) => {
                 self.chain.store.roll_back()?;
                 return Err(error);
@@ -349,30 +357,30 @@ impl Driver {
         Ok(())
     }
 
-    /// What waits in a validator's outbox and no longer for a block: a full pool did not take it, or it was left out too often.
-    pub(crate) fn left_behind(&self) -> Result<Vec<Arc<Candidate>>, NodeError> {
-        let Course::Agreeing(agreement) = &self.course else {
+    /// Records in a validator's outbox that are not in the mempool, because it was full or they were refused too often.
+    pub(crate) fn outbox_not_in_mempool(&self) -> Result<Vec<Arc<Candidate>>, NodeError> {
+        let Mode::Bft(bft) = &self.mode else {
             return Ok(Vec::new());
         };
         let waiting = self.chain.store.pending()?.into_iter();
-        let left = waiting.filter(|record| !agreement.waits(record));
-        Ok(left.map(|record| Arc::new(Candidate::read(record))).collect())
+        let missing = waiting.filter(|record| !bft.is_in_mempool(record));
+        Ok(missing.map(|record| Arc::new(Candidate::read(record))).collect())
     }
 
-    /// Whose node it is: records that name this party concern us from now on.
-    pub fn concern(&mut self, party: Party) {
+    /// Sets the party that owns this node; records that name it are followed from now on.
+    pub fn set_party(&mut self, party: Party) {
         self.party = Some(party);
-        if let Course::Light(light) = &mut self.course {
-            light.concern(party);
+        if let Mode::Light(light) = &mut self.mode {
+            light.set_party(party);
         }
     }
 
-    /// Where a subject stands once what waits in the outbox is confirmed.
-    pub fn expected(&mut self, subject: &ledger::Subject) -> Result<Option<systems::Entry>, NodeError> {
-        self.chain.expected(self.parts.clock.now(), subject)
+    /// A subject's state once the outbox is confirmed.
+    pub fn pending_entry(&mut self, subject: &ledger::Subject) -> Result<Option<systems::Entry>, NodeError> {
+        self.chain.pending_entry(self.config.clock.now(), subject)
     }
 
-    /// Writes what is kept back: at rest, and before a stop.
+    /// Flushes cached writes; called when idle and before shutdown.
     pub fn flush(&mut self) -> Result<(), NodeError> {
         self.chain.flush()
     }

@@ -1,18 +1,18 @@
-//! What can go wrong here, by what the caller can do about it.
+//! The node's error type and halt reasons, grouped by what the caller can do about them.
 
 use crate::network::BadInvitation;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-/// Why something could not be done.
+/// An error from a node operation.
 #[derive(Debug, thiserror::Error)]
 pub enum NodeError {
-    /// Another Sealroad uses this folder; close it, or ask it.
+    /// Another Sealroad process uses this folder; close it or send the request to it.
     #[error("the folder {folder} is in use by process {pid}")]
     InUse {
         /// The folder.
         folder: PathBuf,
-        /// Who holds it, 0 if unknown.
+        /// The process that holds the lock, 0 if unknown.
         pid: u32,
     },
     /// There is no ledger in the folder.
@@ -21,36 +21,36 @@ pub enum NodeError {
     /// There is a ledger already; nothing was changed.
     #[error("a ledger exists already in {0}")]
     LedgerExists(PathBuf),
-    /// The disk is full: nothing was lost, but nothing new can be kept until there is room.
+    /// The disk is full: nothing was lost, but nothing new can be stored until space is freed.
     #[error("the disk is full")]
     DiskFull,
     /// A file cannot be read or written.
     #[error("{what}: {source}")]
     Io {
-        /// What we tried.
+        /// The attempted operation.
         what: String,
-        /// What the system said.
+        /// The underlying error.
         source: std::io::Error,
     },
-    /// The database says no for another reason than a full disk.
+    /// A database error other than a full disk.
     #[error("database: {0}")]
     Database(rusqlite::Error),
-    /// What is stored is not what was written: run fsck, restore the backup.
+    /// Stored data is corrupt: run fsck and restore a backup.
     #[error("{file} is damaged: {what}")]
     Damaged {
-        /// Which file.
+        /// The damaged file.
         file: &'static str,
-        /// What is wrong.
+        /// A description of the damage.
         what: String,
     },
     /// The folder was written by a newer Sealroad; update this one.
     #[error("form {found} of {file} is newer than {known}")]
     TooNew {
-        /// Which file.
+        /// The file with the newer schema.
         file: &'static str,
-        /// What stands there.
+        /// The file's schema version.
         found: i64,
-        /// What we know.
+        /// The newest schema version that this program supports.
         known: i64,
     },
     /// The passphrase is wrong.
@@ -65,28 +65,28 @@ pub enum NodeError {
     /// There are keys already; they were not overwritten.
     #[error("keys exist already in {0}")]
     KeysExist(PathBuf),
-    /// The operating system keeps no secrets for us here; use a passphrase.
+    /// The operating system's keychain is unavailable; use a passphrase.
     #[error("no keychain: {0}")]
     NoKeychain(String),
     /// The node confirms nothing new.
     #[error("halted: {0:?}")]
     Halted(Halt),
-    /// An invitation by which nobody can join.
+    /// The invitation is unusable.
     #[error("invitation: {0}")]
     BadInvitation(#[from] BadInvitation),
-    /// Too much waits here already; the same may be brought again in a moment, or to another node.
+    /// The queue is full; retry shortly or submit to another node.
     #[error("too much waits here already")]
     Busy,
     /// The driver has stopped (another error was reported when it did).
     #[error("the node has stopped")]
     Stopped,
-    /// Nobody who keeps whole blocks answers.
+    /// No full node responds.
     #[error("no validator answers")]
     Unreachable,
-    /// No randomness.
+    /// The operating system's random number generator failed.
     #[error("the operating system has no randomness")]
     Randomness,
-    /// Nothing is known about this.
+    /// The requested item is unknown.
     #[error("unknown: {0}")]
     Unknown(String),
 }
@@ -98,24 +98,24 @@ pub enum Halt {
     NoVoteKey,
     /// votes.db remembers blocks that this ledger does not hold: a backup was restored under it.
     RestoredBackup,
-    /// votes.db is missing: a person must say that no later blocks were signed elsewhere.
+    /// votes.db is missing: the operator must confirm that no later blocks were signed elsewhere.
     VotesMissing,
     /// The disk is full.
     DiskFull,
     /// Storage failed or is damaged.
     Damaged,
-    /// The validators certified two blocks of one height: a light node goes on from neither.
+    /// The validators certified two blocks at one height; a light node follows neither.
     Fork,
-    /// What a light node trusts is older than the trusting period: a person has to give a new checkpoint.
+    /// A light node's trusted header is older than the trusting period; the user must supply a new checkpoint.
     TrustExpired,
-    /// This machine's clock is behind: to a light node what the validators certified is still to come.
+    /// This machine's clock is behind, so certified headers appear to a light node to be from the future.
     ClockBehind,
     /// The network has moved to a rule set that this program lacks.
     UpdateRequired,
 }
 
 impl Halt {
-    /// Code for words.
+    /// The stable code, used as the translation key.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -148,7 +148,7 @@ impl NodeError {
         }
     }
 
-    /// Code for words.
+    /// The stable code, used as the translation key.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -175,7 +175,7 @@ impl NodeError {
         }
     }
 
-    /// Values for the sentence.
+    /// The values to interpolate into the translated message.
     #[must_use]
     pub fn values(&self) -> BTreeMap<String, String> {
         let pairs: Vec<(&str, String)> = match self {
@@ -213,9 +213,9 @@ impl NodeError {
             .collect()
     }
 
-    /// Trying again may help without changing anything.
+    /// Whether retrying unchanged may succeed.
     #[must_use]
-    pub const fn retry(&self) -> bool {
+    pub const fn is_retryable(&self) -> bool {
         matches!(
             self,
             Self::InUse { .. } | Self::DiskFull | Self::Io { .. } | Self::Busy | Self::Unreachable

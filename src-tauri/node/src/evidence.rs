@@ -1,51 +1,58 @@
-//! Gathers evidence: everything a stranger needs to check a subject, under the newest header.
+//! Builds evidence files: everything a third party needs to verify a subject against the newest header.
 
 use crate::driver::Driver;
 use crate::error::{Halt, NodeError};
-use crate::store::{LEDGER, Store, Stored, SubjectRow};
+use crate::store::{LEDGER, Store, StoredRecord, SubjectRow};
 use ledger::evidence::{ShownBlock, ShownRecord, ShownSubject};
 use ledger::{Evidence, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// More records than this do not fit the largest evidence file anyway.
-const MOST_RECORDS: usize = 50_000;
+/// More records than this would not fit in the largest evidence file.
+const MAX_RECORDS: usize = 50_000;
 
-/// What has been gathered so far.
+/// The subjects and records collected for an evidence file.
 #[derive(Default)]
-struct Gathered {
+struct EvidenceContents {
     subjects: BTreeMap<Subject, Option<(IndexValue, State)>>,
-    /// By running number, which is also the order of (height, index).
-    records: BTreeMap<u64, Stored>,
+    /// Keyed by record number, which also orders them by (height, index).
+    records: BTreeMap<u64, StoredRecord>,
 }
 
-/// Evidence about a subject, canonical bytes.
+/// Builds the evidence about a subject, as canonical bytes.
 pub fn build(driver: &Driver, about: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
-    let gathered = gather(&driver.chain.store, about)?;
-    prove(driver, about, gathered, openings)
+    let contents = collect_contents(&driver.chain.store, about)?;
+    prove(driver, about, contents, openings)
 }
 
-/// In the same form where a subject stands, without its records: enough to judge by, and short however long its story is.
-pub fn standing(driver: &Driver, about: &Subject) -> Result<Vec<u8>, NodeError> {
-    let (row, state) = found(&driver.chain.store, about)?.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
-    let mut gathered = Gathered::default();
-    let present = (row.value(state.hash()), state);
-    gathered.subjects.insert(about.clone(), Some(present));
-    prove(driver, about, gathered, Vec::new())
+/// Builds evidence of a subject's state without its records: enough for validation, and small however long its history
+/// is.
+pub fn build_state_proof(driver: &Driver, about: &Subject) -> Result<Vec<u8>, NodeError> {
+    let (row, state) =
+        load_subject(&driver.chain.store, about)?.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
+    let mut contents = EvidenceContents::default();
+    let present = (row.index_value(state.hash()), state);
+    contents.subjects.insert(about.clone(), Some(present));
+    prove(driver, about, contents, Vec::new())
 }
 
-/// Hangs what was gathered under the newest header.
-fn prove(driver: &Driver, about: &Subject, gathered: Gathered, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+/// Adds the proofs that tie the collected data to the newest header.
+fn prove(
+    driver: &Driver,
+    about: &Subject,
+    contents: EvidenceContents,
+    openings: Vec<Opening>,
+) -> Result<Vec<u8>, NodeError> {
     let head = driver.chain.head.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
     let block = driver
         .chain
         .store
         .block(head.height)?
         .ok_or_else(|| NodeError::damaged(LEDGER, "the newest block is missing"))?;
-    // Without a certificate nothing can be shown; that lasts only while the node may not vote.
+    // There is no proof without a certificate; it is missing only while the node may not vote.
     let commit = block
         .certificate
         .ok_or(NodeError::Halted(driver.halt.unwrap_or(Halt::NoVoteKey)))?;
-    let subjects = gathered
+    let subjects = contents
         .subjects
         .into_iter()
         .map(|(subject, found)| {
@@ -61,8 +68,8 @@ fn prove(driver: &Driver, about: &Subject, gathered: Gathered, openings: Vec<Ope
             })
         })
         .collect::<Result<Vec<_>, NodeError>>()?;
-    let records = place(&driver.chain.store, &gathered.records)?;
-    let heights: BTreeSet<u64> = gathered
+    let records = prove_records(&driver.chain.store, &contents.records)?;
+    let heights: BTreeSet<u64> = contents
         .records
         .values()
         .map(|stored| stored.height)
@@ -97,12 +104,12 @@ fn prove(driver: &Driver, about: &Subject, gathered: Gathered, openings: Vec<Ope
         .map_err(|error| NodeError::damaged(LEDGER, format!("evidence about {about}: {error}")))
 }
 
-/// A subject as it stands; none if nothing was ever recorded about it.
-fn found(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, State)>, NodeError> {
+/// Loads a subject's row and state; `None` if it has no records.
+fn load_subject(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, State)>, NodeError> {
     let Some(row) = store.subject(subject)? else {
         return Ok(None);
     };
-    let damaged = |what: &dyn std::fmt::Display| NodeError::damaged(LEDGER, format!("subject {subject}: {what}"));
+    let damaged = |reason: &dyn std::fmt::Display| NodeError::damaged(LEDGER, format!("subject {subject}: {reason}"));
     let bytes = store
         .state_bytes(subject)?
         .ok_or_else(|| damaged(&"its state is missing"))?;
@@ -110,41 +117,41 @@ fn found(store: &Store, subject: &Subject) -> Result<Option<(SubjectRow, State)>
     Ok(Some((row, state)))
 }
 
-/// The subject, all it depends on, and the keys of all who wrote them.
-fn gather(store: &Store, about: &Subject) -> Result<Gathered, NodeError> {
-    let mut gathered = Gathered::default();
+/// Collects the subject, everything it links to, and the parties that wrote their records.
+fn collect_contents(store: &Store, about: &Subject) -> Result<EvidenceContents, NodeError> {
+    let mut contents = EvidenceContents::default();
     let mut open = vec![about.clone()];
     while let Some(subject) = open.pop() {
-        if gathered.subjects.contains_key(&subject) {
+        if contents.subjects.contains_key(&subject) {
             continue;
         }
-        let Some((row, state)) = found(store, &subject)? else {
-            gathered.subjects.insert(subject, None);
+        let Some((row, state)) = load_subject(store, &subject)? else {
+            contents.subjects.insert(subject, None);
             continue;
         };
         open.extend(state.links().iter().cloned());
-        for number in store.touches(row.number, 0, u32::MAX)? {
-            if gathered.records.len() > MOST_RECORDS {
+        for number in store.record_numbers(row.number, 0, u32::MAX)? {
+            if contents.records.len() > MAX_RECORDS {
                 return Err(NodeError::Unknown(format!(
                     "{about}: its story is too long for one file"
                 )));
             }
-            if let std::collections::btree_map::Entry::Vacant(vacant) = gathered.records.entry(number) {
-                vacant.insert(store.stored(number)?);
+            if let std::collections::btree_map::Entry::Vacant(vacant) = contents.records.entry(number) {
+                vacant.insert(store.stored_record(number)?);
             }
-            if let Some(stored) = gathered.records.get(&number) {
+            if let Some(stored) = contents.records.get(&number) {
                 open.push(Subject::party(stored.record.party()));
             }
         }
-        gathered
+        contents
             .subjects
-            .insert(subject, Some((row.value(state.hash()), state)));
+            .insert(subject, Some((row.index_value(state.hash()), state)));
     }
-    Ok(gathered)
+    Ok(contents)
 }
 
-/// Proves each record in its block; the leaves of a block are read once.
-fn place(store: &Store, records: &BTreeMap<u64, Stored>) -> Result<Vec<ShownRecord>, NodeError> {
+/// Builds each record's inclusion proof, reading each block's leaves once.
+fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>, NodeError> {
     let mut leaves: (u64, Vec<Hash>) = (0, Vec::new());
     records
         .values()

@@ -1,4 +1,5 @@
-//! Runs the systems' rules over records in order, each on the state left by the ones before, and remembers what changed.
+//! Executes records in order against the systems' rules, each on the state left by the previous ones, and tracks the
+//! changes.
 
 use crate::error::NodeError;
 use crate::store::{Store, SubjectRow};
@@ -9,124 +10,127 @@ use std::collections::{BTreeMap, HashMap};
 use std::num::NonZeroUsize;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
-use systems::{At, Context, Entry, Spoken, State, Violation};
+use systems::{BlockContext, Context, Entry, State, ValidatedPayload, Violation};
 
-/// Subjects kept in memory between blocks.
-const REMEMBERED: NonZeroUsize = match NonZeroUsize::new(8_192) {
-    Some(many) => many,
+/// Subjects cached in memory between blocks.
+const CACHE_CAPACITY: NonZeroUsize = match NonZeroUsize::new(8_192) {
+    Some(capacity) => capacity,
     None => NonZeroUsize::MIN,
 };
 
-/// Subjects that evidence lends, at most.
-const LENT: usize = 65_536;
+/// Maximum subject states adopted from evidence.
+const MAX_PROVED_STATES: usize = 65_536;
 
-/// A record whose form, signature and body were found good; whether it is allowed depends on where the ledger stands.
+/// A record with a valid form and signature and its parsed body; whether it is allowed depends on the ledger state.
 #[derive(Clone, Debug)]
 pub struct Candidate {
     /// The record.
     pub record: Record,
-    /// Its body, or why it has no good form.
-    pub spoken: Result<Spoken, Violation>,
+    /// Its validated body, or why the body is malformed.
+    pub payload: Result<ValidatedPayload, Violation>,
 }
 
 impl Candidate {
-    /// Reads the body. The signature is checked elsewhere, many at a time.
+    /// Parses the body. Signatures are verified elsewhere, in batches.
     pub fn read(record: Record) -> Self {
-        // Rules are total. Should one panic all the same, its record is left out and nothing of it stays.
-        let spoken = catch_unwind(|| Spoken::read(&record)).unwrap_or_else(|_| Err(panicked(&record)));
-        Self { record, spoken }
+        // Rules are total; should one panic anyway, its record is refused and leaves no trace.
+        let payload = catch_unwind(|| ValidatedPayload::parse(&record)).unwrap_or_else(|_| Err(panicked(&record)));
+        Self { record, payload }
     }
 }
 
-/// The states of subjects: those remembered, and on top of them what the block being built has changed.
+/// Subject states: a cache of committed ones, overlaid with the changes of the block being built.
 #[derive(Debug)]
 pub struct Overlay {
-    remembered: LruCache<Subject, SubjectRow>,
-    /// Subjects that do not exist on the ledger. Each record asks for three that say where its author stands; in a ledger of one firm
-    /// two of them never do.
+    cache: LruCache<Subject, SubjectRow>,
+    /// Negative cache. Every record looks up three authority subjects, two of which never exist in a solo ledger.
     absent: LruCache<Subject, ()>,
-    /// Subjects that evidence proved and the ledger here does not hold, or not as far: enough to judge what is not decided here.
-    lent: BTreeMap<Subject, SubjectRow>,
-    changed: HashMap<Subject, Changed, lru::DefaultHasher>,
+    /// States proved by evidence that the local ledger lacks or has only in older versions; used to validate pending
+    /// records.
+    proved: BTreeMap<Subject, SubjectRow>,
+    changed: HashMap<Subject, ChangedSubject, lru::DefaultHasher>,
     newest_number: u64,
 }
 
 /// A subject that the block being built has changed.
 #[derive(Clone, Debug)]
-pub struct Changed {
+pub struct ChangedSubject {
     pub row: SubjectRow,
     /// The newest record that wrote it.
-    pub last: Record,
+    pub last_record: Record,
 }
 
 impl Overlay {
-    /// Nothing remembered; `newest_number` is the greatest number a stored subject has.
+    /// Creates an empty overlay; `newest_number` is the highest stored subject number.
     pub fn new(newest_number: u64) -> Self {
         Self {
-            remembered: LruCache::new(REMEMBERED),
-            absent: LruCache::new(REMEMBERED),
-            lent: BTreeMap::new(),
+            cache: LruCache::new(CACHE_CAPACITY),
+            absent: LruCache::new(CACHE_CAPACITY),
+            proved: BTreeMap::new(),
             changed: HashMap::default(),
             newest_number,
         }
     }
 
-    /// The subject as it stands on the ledger.
-    fn settled(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>, NodeError> {
-        // Without an error: there is no such subject.
-        let found = self.remembered.try_get_or_insert_ref(subject, || {
+    /// The subject's committed state.
+    fn committed_row(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>, NodeError> {
+        // `Err(None)` means that the subject does not exist.
+        let found = self.cache.try_get_or_insert_ref(subject, || {
             let here = store.subject(subject).map_err(Some)?;
             let known = here.as_ref().map_or(0, |row| row.entry.count);
-            let lent = self.lent.get(subject).filter(|row| row.entry.count > known).cloned();
-            lent.or(here).ok_or(None)
+            let proved = self.proved.get(subject).filter(|row| row.entry.count > known).cloned();
+            proved.or(here).ok_or(None)
         });
         found.map(Some).or_else(|error| error.map_or(Ok(None), Err))
     }
 
-    /// A subject as evidence proved it; what is older than was proved before is not heard of. Not for who builds blocks.
-    pub fn lend(&mut self, subject: Subject, entry: Entry) {
-        let before = self.lent.get(&subject);
+    /// Adopts a state proved by evidence, unless a newer one was proved before. Not for nodes that build blocks.
+    pub fn add_proved_state(&mut self, subject: Subject, entry: Entry) {
+        let before = self.proved.get(&subject);
         if before.is_some_and(|before| before.entry.count > entry.count) {
             return;
         }
-        self.forget(&subject);
-        if self.lent.len() >= LENT {
-            // What is still needed is lent again when it is asked for again.
-            std::mem::take(&mut self.lent).keys().for_each(|lent| self.forget(lent));
+        self.evict(&subject);
+        if self.proved.len() >= MAX_PROVED_STATES {
+            // States that are still needed are adopted again on demand.
+            std::mem::take(&mut self.proved)
+                .keys()
+                .for_each(|proved| self.evict(proved));
         }
         let row = SubjectRow {
             number: 0,
             entry,
             frontier: Frontier::default(),
         };
-        self.lent.insert(subject, row);
+        self.proved.insert(subject, row);
     }
 
-    /// The subject as it stands in the block being built.
+    /// The subject's state in the block being built.
     pub fn entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
         if let Some(changed) = self.changed.get(subject) {
             return Ok(Some(changed.row.entry.clone()));
         }
-        Ok(self.settled(store, subject)?.map(|row| row.entry.clone()))
+        Ok(self.committed_row(store, subject)?.map(|row| row.entry.clone()))
     }
 
-    /// Takes a record into the block being built if the rules allow it. Gives for each written subject its number and the place the record has there.
+    /// Applies a record to the block being built if the rules allow it. Returns each written subject's number and the
+    /// record's position in its history.
     ///
     /// # Errors
-    /// Outer: storage. Inner: the rule it breaks.
-    pub fn take(
+    /// Outer error: storage. Inner error: the violated rule.
+    pub fn apply_record(
         &mut self,
         store: &Store,
         network: &Hash,
-        at: &At<'_>,
+        at: &BlockContext<'_>,
         candidate: &Candidate,
     ) -> Result<Result<Vec<(u64, u64)>, Violation>, NodeError> {
         let record = &candidate.record;
-        let spoken = match &candidate.spoken {
-            Ok(spoken) => spoken,
+        let payload = match &candidate.payload {
+            Ok(payload) => payload,
             Err(violation) => return Ok(Err(violation.clone())),
         };
-        if let Some(violation) = misplaced(record, network, at.time) {
+        if let Some(violation) = envelope_violation(record, network, at.time) {
             return Ok(Err(violation));
         }
         let mut entries = BTreeMap::new();
@@ -135,7 +139,7 @@ impl Overlay {
                 entries.insert(subject.clone(), entry);
             }
         }
-        for subject in systems::standing(record.party()) {
+        for subject in systems::authority_subjects(record.party()) {
             let known_absent = !self.changed.contains_key(&subject) && self.absent.get(&subject).is_some();
             if known_absent || entries.contains_key(&subject) {
                 continue;
@@ -148,7 +152,7 @@ impl Overlay {
         let outcome = catch_unwind(AssertUnwindSafe(|| {
             systems::check(
                 record,
-                spoken,
+                payload,
                 &Context {
                     height: at.height,
                     time: at.time,
@@ -156,7 +160,7 @@ impl Overlay {
                     entries: &entries,
                 },
             )?;
-            Ok(new_states(record, spoken, &entries, at))
+            Ok(new_states(record, payload, &entries, at))
         }));
         match outcome {
             Ok(Ok(states)) => states
@@ -169,7 +173,13 @@ impl Overlay {
         }
     }
 
-    fn write(&mut self, store: &Store, record: &Record, at: &At<'_>, new: NewState) -> Result<(u64, u64), NodeError> {
+    fn write(
+        &mut self,
+        store: &Store,
+        record: &Record,
+        at: &BlockContext<'_>,
+        new: NewState,
+    ) -> Result<(u64, u64), NodeError> {
         let advance = |row: &mut SubjectRow| {
             let place = row.entry.count;
             row.entry = Entry {
@@ -183,107 +193,109 @@ impl Overlay {
         };
         let last = record.clone();
         if let Some(changed) = self.changed.get_mut(&new.subject) {
-            changed.last = last;
+            changed.last_record = last;
             return Ok(advance(&mut changed.row));
         }
-        let settled = match new.founds {
+        let settled = match new.creates {
             true => None,
-            false => self.settled(store, &new.subject)?.cloned(),
+            false => self.committed_row(store, &new.subject)?.cloned(),
         };
         let mut row = settled.unwrap_or_else(|| {
             self.newest_number += 1;
-            SubjectRow::founded(self.newest_number, Arc::clone(&new.state))
+            SubjectRow::new(self.newest_number, Arc::clone(&new.state))
         });
         let placed = advance(&mut row);
-        self.changed.insert(new.subject, Changed { row, last });
+        self.changed
+            .insert(new.subject, ChangedSubject { row, last_record: last });
         Ok(placed)
     }
 
-    /// The entry of a subject as it stands on the ledger.
-    pub fn settled_entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
-        Ok(self.settled(store, subject)?.map(|row| row.entry.clone()))
+    /// The subject's committed entry.
+    pub fn committed_entry(&mut self, store: &Store, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        Ok(self.committed_row(store, subject)?.map(|row| row.entry.clone()))
     }
 
-    /// What stands otherwise than the ledger here says: what evidence proved, and what the block being built has changed.
-    pub fn beyond(&self) -> BTreeMap<Subject, Entry> {
+    /// All states that differ from the local ledger: those proved by evidence and those changed in the block being
+    /// built.
+    pub fn uncommitted_entries(&self) -> BTreeMap<Subject, Entry> {
         let changed = self.changed.iter().map(|(subject, changed)| (subject, &changed.row));
-        let all = self.lent.iter().chain(changed);
+        let all = self.proved.iter().chain(changed);
         all.map(|(subject, row)| (subject.clone(), row.entry.clone())).collect()
     }
 
-    /// What the block being built has changed, sorted by subject; here it is forgotten.
-    pub fn take_changed(&mut self) -> Vec<(Subject, Changed)> {
+    /// Drains the changes of the block being built, sorted by subject.
+    pub fn take_changed(&mut self) -> Vec<(Subject, ChangedSubject)> {
         let mut changed: Vec<_> = self.changed.drain().collect();
         changed.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
         changed
     }
 
-    /// A block is saved: what it changed is what stands, and is told.
-    pub fn settle(&mut self, changed: Vec<(Subject, Changed)>, newest_number: u64) -> Vec<Touched> {
+    /// Moves a committed block's changes into the cache and returns them for consumers.
+    pub fn commit(&mut self, changed: Vec<(Subject, ChangedSubject)>, newest_number: u64) -> Vec<SubjectUpdate> {
         self.newest_number = newest_number;
         changed
             .into_iter()
-            .map(|(subject, Changed { row, last })| {
-                let touched = Touched {
+            .map(|(subject, ChangedSubject { row, last_record: last })| {
+                let touched = SubjectUpdate {
                     subject: subject.clone(),
                     entry: row.entry.clone(),
-                    last,
+                    last_record: last,
                 };
                 self.absent.pop(&subject);
-                self.remembered.put(subject, row);
+                self.cache.put(subject, row);
                 touched
             })
             .collect()
     }
 
-    /// A subject was written past us: it is read again.
-    pub fn forget(&mut self, subject: &Subject) {
-        self.remembered.pop(subject);
+    /// Evicts a subject that was written without this overlay, so that it is reloaded.
+    pub fn evict(&mut self, subject: &Subject) {
+        self.cache.pop(subject);
         self.absent.pop(subject);
     }
 
-    /// The block is not saved, or not yet: forget it.
+    /// Discards the uncommitted changes.
     pub fn discard(&mut self, newest_number: u64) {
         self.changed.clear();
         self.newest_number = newest_number;
     }
 }
 
-/// Numbers the subjects that a block founds, those above `newest`, in the order of their names. So orders share pages with orders, and a page
-/// that is written for one of them holds no products and lots, which seldom change.
-pub fn number_by_name(newest: u64, changed: &mut [(Subject, Changed)], touches: &mut [Vec<(u64, u64)>]) {
+/// Renumbers the subjects that a block creates, those above `newest`, in name order. Orders then share database pages
+/// with orders, so rewriting one does not rewrite products and lots, which seldom change.
+pub fn number_by_name(newest: u64, changed: &mut [(Subject, ChangedSubject)], subject_writes: &mut [Vec<(u64, u64)>]) {
     let numbers = changed.iter_mut().map(|(_, changed)| &mut changed.row.number);
-    let founded = numbers.filter(|number| **number > newest).zip(newest + 1..);
-    let anew: HashMap<u64, u64, lru::DefaultHasher> = founded
+    let created = numbers.filter(|number| **number > newest).zip(newest + 1..);
+    let renumbered: HashMap<u64, u64, lru::DefaultHasher> = created
         .map(|(number, next)| (std::mem::replace(number, next), next))
         .collect();
-    for (number, _) in touches.iter_mut().flatten() {
-        *number = anew.get(number).copied().unwrap_or(*number);
+    for (number, _) in subject_writes.iter_mut().flatten() {
+        *number = renumbered.get(number).copied().unwrap_or(*number);
     }
 }
 
-/// What a block changed. Who keeps tables takes it from here instead of reading the block again.
+/// A block's changes, which the views consume instead of rereading the block.
 #[derive(Debug)]
-pub struct Fresh {
+pub struct BlockChanges {
     pub height: u64,
     pub time: Time,
     /// Sorted by subject.
-    pub touched: Vec<Touched>,
+    pub touched: Vec<SubjectUpdate>,
     /// Records that put marks on packages.
     pub marking: Vec<Record>,
 }
 
-/// A subject that a block has changed, as it stands after it.
+/// A subject that a block changed, with its resulting state.
 #[derive(Clone, Debug)]
-pub struct Touched {
+pub struct SubjectUpdate {
     pub subject: Subject,
     pub entry: Entry,
     /// The newest record that wrote it.
-    pub last: Record,
+    pub last_record: Record,
 }
 
-/// Of a block's records those that put marks on packages.
-pub fn marking(records: &[Record]) -> Vec<Record> {
+/// Selects the records that put marks on packages.
+pub fn marking_records(records: &[Record]) -> Vec<Record> {
     let marking = records
         .iter()
         .filter(|record| systems::logistics::summary::counts_packages(record));
@@ -293,28 +305,33 @@ pub fn marking(records: &[Record]) -> Vec<Record> {
 struct NewState {
     subject: Subject,
     state: Arc<State>,
-    founds: bool,
+    creates: bool,
     moves_turn: bool,
 }
 
-fn new_states(record: &Record, spoken: &Spoken, entries: &BTreeMap<Subject, Entry>, at: &At<'_>) -> Vec<NewState> {
-    let written = record.subjects().iter().zip(spoken.moves_turns());
+fn new_states(
+    record: &Record,
+    payload: &ValidatedPayload,
+    entries: &BTreeMap<Subject, Entry>,
+    at: &BlockContext<'_>,
+) -> Vec<NewState> {
+    let written = record.subjects().iter().zip(payload.advances_turns());
     written
         .map(|(subject, moves_turn)| {
             let before = entries.get(subject).map(|entry| &*entry.state);
-            let state = systems::apply(before, subject, record, spoken.payload(), at);
+            let state = systems::apply(before, subject, record, payload.payload(), at);
             NewState {
                 subject: subject.clone(),
                 state: Arc::new(state),
-                founds: before.is_none(),
+                creates: before.is_none(),
                 moves_turn,
             }
         })
         .collect()
 }
 
-/// What keeps a record out of any block now, whatever it says.
-fn misplaced(record: &Record, network: &Hash, now: Time) -> Option<Violation> {
+/// Checks the envelope: the record must be for this network and not expired.
+fn envelope_violation(record: &Record, network: &Hash, now: Time) -> Option<Violation> {
     if record.network() != *network {
         return Some(violation(
             "node.wrong-network",
@@ -332,7 +349,7 @@ fn panicked(record: &Record) -> Violation {
     violation("node.rule-panicked", "kind", record.kind().as_str())
 }
 
-/// A refusal that no room states.
+/// Builds a violation that comes from the node rather than from a system.
 pub fn violation(rule: &'static str, field: &str, value: &str) -> Violation {
     Violation {
         rule,

@@ -1,4 +1,4 @@
-//! The data folder of one installation: one lock, so that two programs never write the same ledger.
+//! The data folder and its lock, which prevents two processes from writing the same ledger; also atomic file writes.
 
 use crate::error::NodeError;
 use serde::{Deserialize, Serialize};
@@ -11,22 +11,22 @@ use std::time::{Duration, Instant};
 const LOCK: &str = "lock";
 const LEDGER: &str = "ledger.db";
 
-/// How long a folder is waited for that another process holds without saying where it can be asked: most such only look, and are gone
-/// in a moment. A validator must not stay away because somebody asked how it is just when it started.
-const PATIENCE: Duration = Duration::from_secs(2);
-/// So often it is looked whether they have gone.
-const LOOK: Duration = Duration::from_millis(20);
+/// How long to wait for a lock holder that has announced no address. Most are brief read-only commands, which must not
+/// stop a validator from starting.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(2);
+/// The polling interval while waiting for the lock.
+const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// A folder that only we write while this value lives.
+/// A data folder, locked exclusively for the lifetime of this value.
 #[derive(Debug)]
 pub struct DataFolder {
     path: PathBuf,
     lock: Mutex<File>,
 }
 
-/// What the lock file says, for people and for a terminal that looks for a running instance.
+/// The lock file's content, read by people and by the CLI to find a running instance.
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct Holder {
+struct LockHolder {
     pid: u32,
     #[serde(default)]
     url: String,
@@ -35,21 +35,21 @@ struct Holder {
 }
 
 impl DataFolder {
-    /// Opens the folder, making it if need be, and takes its lock, waiting two seconds for whoever only looks.
+    /// Opens the folder, creating it if needed, and takes its lock, waiting up to two seconds for brief holders.
     ///
     /// # Errors
-    /// [`NodeError::InUse`] when another process holds it; [`NodeError::Io`] when it cannot be made.
+    /// [`NodeError::InUse`] if another process holds it; [`NodeError::Io`] if it cannot be created.
     pub fn open(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
-        let folder = Self::hold(path)?;
+        let folder = Self::open_for_restore(path)?;
         crate::backup::finish(&folder.path)?;
         Ok(folder)
     }
 
-    /// As [`Self::open`], for whoever brings a backup back to it: an earlier one that was cut short is not finished.
+    /// Like [`Self::open`], but for restoring a backup: an interrupted earlier restore is not finished.
     ///
     /// # Errors
     /// As [`Self::open`].
-    pub fn hold(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
+    pub fn open_for_restore(path: impl Into<PathBuf>) -> Result<Self, NodeError> {
         let path = path.into();
         std::fs::create_dir_all(&path).map_err(NodeError::io(format!("make {}", path.display())))?;
         let file = path.join(LOCK);
@@ -64,71 +64,71 @@ impl DataFolder {
         let lock = options
             .open(&file)
             .map_err(NodeError::io(format!("open {}", file.display())))?;
-        let begun = Instant::now();
+        let started = Instant::now();
         while let Err(error) = lock.try_lock() {
             if let TryLockError::Error(error) = error {
                 return Err(NodeError::io(format!("lock {}", file.display()))(error));
             }
             let holder = read_holder(&path).unwrap_or_default();
-            if !holder.url.is_empty() || begun.elapsed() >= PATIENCE {
+            if !holder.url.is_empty() || started.elapsed() >= LOCK_TIMEOUT {
                 let pid = holder.pid;
                 return Err(NodeError::InUse { folder: path, pid });
             }
-            std::thread::sleep(LOOK);
+            std::thread::sleep(LOCK_POLL_INTERVAL);
         }
         let folder = Self {
             path,
             lock: Mutex::new(lock),
         };
-        folder.write_holder(&Holder {
+        folder.write_holder(&LockHolder {
             pid: std::process::id(),
-            ..Holder::default()
+            ..LockHolder::default()
         })?;
         Ok(folder)
     }
 
-    /// Where it is.
+    /// The folder's path.
     #[must_use]
     pub fn path(&self) -> &Path {
         &self.path
     }
 
-    /// Has a ledger been founded here?
+    /// Whether the folder contains a ledger.
     #[must_use]
     pub fn has_ledger(&self) -> bool {
         self.path.join(LEDGER).exists()
     }
 
-    /// Whether a backup was being brought back here when it was stopped: it is to be brought back again, and nothing founded instead.
+    /// Whether a restore was interrupted here; it must then be repeated instead of creating a new ledger.
     #[must_use]
     pub fn is_restoring(&self) -> bool {
         crate::backup::is_restoring(&self.path)
     }
 
-    /// Says where this instance can be asked, for a terminal on the same machine.
+    /// Publishes this instance's address and token for a CLI on the same machine.
     ///
     /// # Errors
     /// The lock file cannot be written.
     pub fn announce(&self, url: &str, token: &str) -> Result<(), NodeError> {
-        self.write_holder(&Holder {
+        self.write_holder(&LockHolder {
             pid: std::process::id(),
             url: url.to_owned(),
             token: token.to_owned(),
         })
     }
 
-    /// The address and token of an instance that uses the folder now and said where it can be asked.
+    /// The address and token announced by the instance that currently holds the folder.
     #[must_use]
-    pub fn running(path: &Path) -> Option<(String, String)> {
+    pub fn running_instance(path: &Path) -> Option<(String, String)> {
         let file = OpenOptions::new().read(true).write(true).open(path.join(LOCK)).ok()?;
         if file.try_lock().is_ok() {
-            return None; // nobody holds it
+            return None; // not locked
         }
         let holder = read_holder(path)?;
         (!holder.url.is_empty()).then_some((holder.url, holder.token))
     }
 
-    fn write_holder(&self, holder: &Holder) -> Result<(), NodeError> {
+    fn write_holder(&self, holder: &LockHolder) -> Result<(), NodeError> {
         let text = serde_json::to_vec(holder).unwrap_or_default();
         let mut file = self.lock.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
         file.set_len(0)
@@ -139,7 +139,7 @@ impl DataFolder {
     }
 }
 
-fn read_holder(path: &Path) -> Option<Holder> {
+fn read_holder(path: &Path) -> Option<LockHolder> {
     let mut text = String::new();
     File::open(path.join(LOCK))
         .ok()?
@@ -149,13 +149,13 @@ fn read_holder(path: &Path) -> Option<Holder> {
     serde_json::from_str(&text).ok()
 }
 
-/// Writes beside, syncs and renames: the old file or the new one stands there, never half of either, whenever the power is lost. Only
-/// its owner may read it.
+/// Atomically replaces a file (write, sync, rename), so that a power loss leaves either the old or the new content.
+/// Only the owner may read it.
 ///
 /// # Errors
-/// It cannot be written.
-pub fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
-    let draft = path.with_extension("new");
+/// If the write fails.
+pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
+    let temp = path.with_extension("new");
     let failed = || NodeError::io(format!("write {}", path.display()));
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(true);
@@ -164,18 +164,18 @@ pub fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), NodeError> {
         use std::os::unix::fs::OpenOptionsExt;
         options.mode(0o600);
     }
-    let mut file = options.open(&draft).map_err(failed())?;
+    let mut file = options.open(&temp).map_err(failed())?;
     file.write_all(bytes).and_then(|()| file.sync_all()).map_err(failed())?;
-    rename(&draft, path)
+    rename(&temp, path)
 }
 
-/// Gives a file that is on the disk its name, for good: without the folder's own sync a power loss takes the name back.
+/// Renames a synced file durably; without syncing the folder, a power loss could undo the rename.
 ///
 /// # Errors
-/// It cannot be renamed, or the folder not be synced.
-pub fn rename(draft: &Path, path: &Path) -> Result<(), NodeError> {
-    std::fs::rename(draft, path).map_err(NodeError::io(format!("name {}", path.display())))?;
-    // Where folders cannot be opened (Windows) names are saved with the file.
+/// If the rename or the folder sync fails.
+pub fn rename(temp: &Path, path: &Path) -> Result<(), NodeError> {
+    std::fs::rename(temp, path).map_err(NodeError::io(format!("name {}", path.display())))?;
+    // Where folders cannot be opened (Windows), names are saved with the file.
     if let Some(folder) = path.parent().and_then(|folder| File::open(folder).ok()) {
         folder
             .sync_all()

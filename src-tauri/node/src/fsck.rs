@@ -1,4 +1,4 @@
-//! Checks everything stored, from the bytes of the records up to the root of the index, and names what is wrong.
+//! Verifies all stored data, from the record bytes up to the index root, and reports each fault.
 
 mod beside;
 mod history;
@@ -8,7 +8,7 @@ mod schema;
 mod tables;
 
 pub use beside::fsck_keys;
-pub use records::{Piece, pieces};
+pub use records::{RecordChunk, record_chunks};
 
 use crate::error::NodeError;
 use crate::network::Invitation;
@@ -20,98 +20,103 @@ use rand::rngs::StdRng;
 use std::collections::HashMap;
 use std::path::Path;
 
-/// What a check of everything stored found.
+/// The result of a consistency check.
 #[derive(Clone, Debug)]
-pub struct Fsck {
-    /// Nothing wrong.
+pub struct FsckReport {
+    /// Whether no fault was found.
     pub clean: bool,
     /// Height of the newest block.
     pub height: u64,
     /// Its `index_root`.
     pub root: Hash,
-    /// What is wrong, at most 100.
-    pub faults: Vec<Fault>,
+    /// The faults found, at most 100.
+    pub faults: Vec<FsckFault>,
 }
 
-/// Something wrong.
+/// One inconsistency found by fsck.
 #[derive(Clone, Debug)]
-pub struct Fault {
-    /// Which file.
+pub struct FsckFault {
+    /// The affected file.
     pub file: &'static str,
-    /// Which block.
+    /// The affected block's height.
     pub height: Option<u64>,
-    /// Which record; where its own bytes are damaged, what they make of it.
+    /// The affected record's id; for damaged bytes, the id computed from them.
     pub record: Option<Hash>,
-    /// Its place in the block, from 0.
+    /// The record's index in the block, from 0.
     pub place: Option<u32>,
-    /// What.
-    pub what: String,
+    /// A description of the fault.
+    pub description: String,
 }
 
-/// A subject as the records that wrote it say.
+/// A subject's history, rebuilt from its records.
 #[derive(Default)]
-struct Written {
+struct SubjectHistory {
     tree: Frontier,
     changed: u64,
-    /// Running numbers of its records, in order.
+    /// The numbers of its records, in order.
     records: Vec<u64>,
 }
 
-const MOST_FAULTS: usize = 100;
-/// Where one of these stands, there has been a ledger.
-const TRACES: [&str; 3] = [VOTES, "views.db", "keys.sealed"];
-/// What to do about a ledger that cannot be read.
-const RESTORE: &str = "restore the newest backup into another folder";
-/// And where others have the same ledger.
-const REPAIR: &str = "repair it, and it comes from the other validators";
-/// So much is written to learn whether the disk is full: twice what SQLite wants before it reads.
-const ROOM: usize = 64 * 1024;
+const MAX_FAULTS: usize = 100;
+/// Files whose presence shows that the folder once had a ledger.
+const LEDGER_TRACES: [&str; 3] = [VOTES, "views.db", "keys.sealed"];
+/// Advice for an unreadable ledger.
+const RESTORE_ADVICE: &str = "restore the newest backup into another folder";
+/// Advice for an unreadable ledger that other validators also hold.
+const REPAIR_ADVICE: &str = "repair it, and it comes from the other validators";
+/// Bytes written to test for a full disk: twice what SQLite needs before it reads.
+const DISK_PROBE_BYTES: usize = 64 * 1024;
 
-impl Fsck {
-    /// The report on a ledger that is gone without a trace.
-    pub(crate) fn gone() -> Self {
-        unreadable("it is missing".to_owned())
+impl FsckReport {
+    /// The report for a ledger that has disappeared without a trace.
+    pub(crate) fn ledger_missing() -> Self {
+        unreadable_report("it is missing".to_owned())
     }
 }
 
-struct Check {
+struct Checker {
     store: Store,
     genesis: Genesis,
-    faults: Vec<Fault>,
+    faults: Vec<FsckFault>,
     random: StdRng,
-    /// What the records say of each subject.
-    subjects: HashMap<Subject, Written>,
+    /// Each subject's history according to the records.
+    subjects: HashMap<Subject, SubjectHistory>,
     blocks: Frontier,
     previous: Option<Header>,
-    /// Who certifies the next block.
+    /// The validator set of the next block.
     validators: ValidatorSet,
-    /// How often that changed.
-    changes: u64,
+    /// The number of validator set changes so far.
+    set_changes: u64,
 }
 
-/// Checks everything stored in a folder but its keys. Nothing of it is changed; tables that do not say what the ledger says are marked, so
-/// that the next start makes them anew.
+/// Checks everything in a folder except its keys. Nothing is modified, but views that disagree with the ledger are
+/// marked for rebuilding at the next start.
 ///
 /// # Errors
-/// There is no ledger and no trace of one, it is a newer Sealroad's, or the disk is so full that nothing can be read.
-pub fn fsck(folder: &Path) -> Result<Fsck, NodeError> {
-    let store = match reader(folder) {
+/// If there is no trace of a ledger, it was written by a newer Sealroad, or the disk is too full to read it.
+pub fn fsck(folder: &Path) -> Result<FsckReport, NodeError> {
+    let store = match open_ledger(folder) {
         Ok(store) => store,
-        Err(what) => return Ok(unreadable(what?)),
+        Err(description) => return Ok(unreadable_report(description?)),
     };
     let genesis = match store.genesis() {
         Ok(Some(genesis)) => genesis,
         Ok(None) if store.newest_block(false)?.is_none() => return Err(NodeError::NoLedger(folder.to_path_buf())),
-        Ok(None) => return Ok(unreadable(format!("its genesis is missing: {}", way_out(folder)))),
+        Ok(None) => {
+            return Ok(unreadable_report(format!(
+                "its genesis is missing: {}",
+                recovery_advice(folder)
+            )));
+        }
         Err(error) => {
-            let what = told(folder, error)?;
-            return Ok(unreadable(format!("{what}: {}", way_out(folder))));
+            let description = describe_fault(folder, error)?;
+            return Ok(unreadable_report(format!("{description}: {}", recovery_advice(folder))));
         }
     };
-    let mut check = Check {
+    let mut check = Checker {
         store,
         validators: genesis.validators().clone(),
-        changes: 0,
+        set_changes: 0,
         genesis,
         faults: Vec::new(),
         random: StdRng::from_seed(crate::random()?),
@@ -119,37 +124,37 @@ pub fn fsck(folder: &Path) -> Result<Fsck, NodeError> {
         blocks: Frontier::default(),
         previous: None,
     };
-    check.pages();
-    check.schema();
+    check.check_pages();
+    check.check_schema();
     let light = check.store.light;
-    let head = if light { check.light() } else { check.blocks() };
+    let head = if light { check.check_light() } else { check.blocks() };
     let head = match head {
         Ok(head) => head,
         Err(error) => {
-            let what = told(folder, error)?;
-            check.fault(LEDGER, None, None, what);
+            let description = describe_fault(folder, error)?;
+            check.report(LEDGER, None, None, description);
             None
         }
     };
     if check.faults.is_empty() && !light {
-        check.tables(folder)?;
+        check.check_views(folder)?;
     }
     if !light
         && check.faults.iter().all(|fault| fault.file != LEDGER)
-        && let Err(error) = check.states(head.as_ref())
+        && let Err(error) = check.check_states(head.as_ref())
     {
-        let what = told(folder, error)?;
-        check.fault(LEDGER, None, None, what);
+        let description = describe_fault(folder, error)?;
+        check.report(LEDGER, None, None, description);
     }
-    check.outbox();
+    check.check_outbox();
     if !light {
-        check.votes(folder)?;
+        check.check_votes(folder)?;
     }
-    check.desk(folder)?;
-    check.documents(folder);
+    check.check_local_store(folder)?;
+    check.check_documents(folder);
     let root = head.as_ref().map_or(ledger::index::EMPTY, |header| header.index_root);
     let height = head.map_or(0, |header| header.height);
-    Ok(Fsck {
+    Ok(FsckReport {
         clean: check.faults.is_empty(),
         height,
         root,
@@ -157,77 +162,85 @@ pub fn fsck(folder: &Path) -> Result<Fsck, NodeError> {
     })
 }
 
-/// The ledger; what is wrong with it, or why that cannot be told.
-fn reader(folder: &Path) -> Result<Store, Result<String, NodeError>> {
+/// Opens the ledger read-only. The error is a fault description, or the error that prevented a diagnosis.
+fn open_ledger(folder: &Path) -> Result<Store, Result<String, NodeError>> {
     if !folder.join(LEDGER).exists() {
-        return Err(if TRACES.iter().any(|name| folder.join(name).exists()) {
-            Ok(format!("it is missing: {}", way_out(folder)))
+        return Err(if LEDGER_TRACES.iter().any(|name| folder.join(name).exists()) {
+            Ok(format!("it is missing: {}", recovery_advice(folder)))
         } else {
             Err(NodeError::NoLedger(folder.to_path_buf()))
         });
     }
-    Store::reader(folder).map_err(|error| told(folder, error).map(|what| format!("{what}: {}", way_out(folder))))
+    Store::reader(folder).map_err(|error| {
+        describe_fault(folder, error).map(|description| format!("{description}: {}", recovery_advice(folder)))
+    })
 }
 
-fn way_out(folder: &Path) -> &'static str {
-    match Invitation::of_folder(folder) {
-        Ok(Some(_)) => REPAIR,
-        _ => RESTORE,
+fn recovery_advice(folder: &Path) -> &'static str {
+    match Invitation::load(folder) {
+        Ok(Some(_)) => REPAIR_ADVICE,
+        _ => RESTORE_ADVICE,
     }
 }
 
-/// The report on a ledger of which nothing can be read.
-fn unreadable(what: String) -> Fsck {
-    Fsck {
+/// The report for a ledger that cannot be read at all.
+fn unreadable_report(description: String) -> FsckReport {
+    FsckReport {
         clean: false,
         height: 0,
         root: ledger::index::EMPTY,
-        faults: vec![Fault {
+        faults: vec![FsckFault {
             file: LEDGER,
             height: None,
             record: None,
             place: None,
-            what,
+            description,
         }],
     }
 }
 
-/// An error as a fault of the file that was read, unless it says nothing about the file.
+/// Converts an error into a fault description, unless it is not the file's fault.
 ///
 /// # Errors
-/// The disk is full, where SQLite reads nothing either; or the file is a newer Sealroad's.
-fn told(folder: &Path, error: NodeError) -> Result<String, NodeError> {
+/// If the disk is full, which also stops SQLite from reading, or the file was written by a newer Sealroad.
+fn describe_fault(folder: &Path, error: NodeError) -> Result<String, NodeError> {
     match error {
         NodeError::DiskFull | NodeError::TooNew { .. } => Err(error),
-        NodeError::Database(_) if is_full(folder) => Err(NodeError::DiskFull),
-        NodeError::Damaged { what, .. } => Ok(what),
+        NodeError::Database(_) if is_disk_full(folder) => Err(NodeError::DiskFull),
+        NodeError::Damaged { what: description, .. } => Ok(description),
         other => Ok(other.to_string()),
     }
 }
 
-/// Whether the disk of a folder has no room.
-fn is_full(folder: &Path) -> bool {
+/// Whether the folder's disk is full.
+fn is_disk_full(folder: &Path) -> bool {
     let probe = folder.join("fsck.room");
-    let written = std::fs::write(&probe, vec![0; ROOM]);
+    let written = std::fs::write(&probe, vec![0; DISK_PROBE_BYTES]);
     let _absent = std::fs::remove_file(&probe);
     written.is_err_and(|error| matches!(NodeError::io("write")(error), NodeError::DiskFull))
 }
 
-impl Check {
-    fn fault(&mut self, file: &'static str, height: Option<u64>, record: Option<Hash>, what: impl Into<String>) {
-        if self.faults.len() < MOST_FAULTS {
-            self.faults.push(Fault {
+impl Checker {
+    fn report(
+        &mut self,
+        file: &'static str,
+        height: Option<u64>,
+        record: Option<Hash>,
+        description: impl Into<String>,
+    ) {
+        if self.faults.len() < MAX_FAULTS {
+            self.faults.push(FsckFault {
                 file,
                 height,
                 record,
                 place: None,
-                what: what.into(),
+                description: description.into(),
             });
         }
     }
 
-    /// SQLite's own view of its pages.
-    fn pages(&mut self) {
+    /// Runs SQLite's integrity check.
+    fn check_pages(&mut self) {
         let lines: Result<Vec<String>, _> = self
             .store
             .connection
@@ -235,37 +248,37 @@ impl Check {
             .and_then(|mut statement| statement.query_map([], |row| row.get(0))?.collect());
         match lines {
             Ok(lines) if lines == ["ok"] => {}
-            Ok(lines) => lines.into_iter().for_each(|line| self.fault(LEDGER, None, None, line)),
-            Err(error) => self.fault(LEDGER, None, None, error.to_string()),
+            Ok(lines) => lines.into_iter().for_each(|line| self.report(LEDGER, None, None, line)),
+            Err(error) => self.report(LEDGER, None, None, error.to_string()),
         }
-        // A header that cannot be read is named with its block.
+        // An unreadable header is reported with its block.
         if matches!(self.store.format_fits_rules(), Ok(false)) {
-            self.fault(LEDGER, None, None, "its format is not that of its rule set");
+            self.report(LEDGER, None, None, "its format is not that of its rule set");
         }
     }
 
-    /// Every block from the first: chain, certificate, records, signatures. Gives the newest header.
+    /// Checks every block's chaining, certificate, records and signatures. Returns the newest header.
     fn blocks(&mut self) -> Result<Option<Header>, NodeError> {
         let newest = self.store.newest_block(false)?.map_or(0, |block| block.height);
         let mut number = 0;
         for height in 1..=newest {
-            // A height that was changed to an astronomic one would otherwise be walked to.
-            if self.faults.len() >= MOST_FAULTS {
+            // Stop early, or a corrupted, huge height would be iterated to.
+            if self.faults.len() >= MAX_FAULTS {
                 break;
             }
             let row = match self.store.block_row(height) {
                 Ok(Some(row)) => row,
                 Ok(None) => {
-                    self.fault(LEDGER, Some(height), None, "the block is missing");
+                    self.report(LEDGER, Some(height), None, "the block is missing");
                     continue;
                 }
                 Err(error) => {
-                    self.fault(LEDGER, Some(height), None, error.to_string());
+                    self.report(LEDGER, Some(height), None, error.to_string());
                     continue;
                 }
             };
             if row.first != number {
-                self.fault(
+                self.report(
                     LEDGER,
                     Some(height),
                     None,
@@ -275,33 +288,33 @@ impl Check {
             number = row.first + row.count;
             match self.store.block(height) {
                 Ok(Some(block)) => {
-                    self.header(&row, &block.header);
-                    self.certificate(&block, newest);
-                    self.records(&row, &block.header);
-                    self.next_validators(&block.header);
+                    self.check_header(&row, &block.header);
+                    self.check_certificate(&block, newest);
+                    self.check_records(&row, &block.header);
+                    self.check_next_validators(&block.header);
                     self.blocks.push(&block.header.id());
                     self.previous = Some(block.header);
                 }
-                Ok(None) => self.fault(LEDGER, Some(height), None, "the block is missing"),
-                Err(error) => self.fault(LEDGER, Some(height), None, error.to_string()),
+                Ok(None) => self.report(LEDGER, Some(height), None, "the block is missing"),
+                Err(error) => self.report(LEDGER, Some(height), None, error.to_string()),
             }
         }
-        self.ahead()?;
-        if self.store.count_validators()? != self.changes {
-            self.fault(LEDGER, None, None, "validators are kept that no block names");
+        self.check_staged_records()?;
+        if self.store.count_validator_sets()? != self.set_changes {
+            self.report(LEDGER, None, None, "validators are kept that no block names");
         }
         Ok(self.previous.clone())
     }
 
-    /// A set change must have its set.
-    fn next_validators(&mut self, header: &Header) {
+    /// A header that changes the validator set must have that set stored.
+    fn check_next_validators(&mut self, header: &Header) {
         if header.next_validators == header.validators {
             return;
         }
-        self.changes += 1;
+        self.set_changes += 1;
         match self.store.validators_at(header.height + 1) {
             Ok(Some(set)) if set.hash() == header.next_validators => self.validators = set,
-            _ => self.fault(
+            _ => self.report(
                 LEDGER,
                 Some(header.height),
                 None,
@@ -310,7 +323,7 @@ impl Check {
         }
     }
 
-    fn header(&mut self, row: &BlockRow, header: &Header) {
+    fn check_header(&mut self, row: &BlockRow, header: &Header) {
         let height = Some(row.height);
         let expected = self.previous.as_ref().map_or(self.genesis.network(), Header::id);
         let validators = self.validators.hash();
@@ -328,47 +341,48 @@ impl Check {
                 "time order",
             ),
         ];
-        for (_, what) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
-            self.fault(
+        for (_, description) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
+            self.report(
                 LEDGER,
                 height,
                 None,
-                format!("{what} of the block is not what it must be"),
+                format!("{description} of the block is not what it must be"),
             );
         }
     }
 
-    fn certificate(&mut self, block: &crate::StoredBlock, newest: u64) {
+    fn check_certificate(&mut self, block: &crate::StoredBlock, newest: u64) {
         let height = block.header.height;
         match &block.certificate {
-            // A stop between saving the newest block and voting for it leaves it so; the next start finishes it.
+            // A crash between storing the newest block and voting for it leaves it uncertified; the next start
+            // completes it.
             None if height == newest => {}
-            None => self.fault(LEDGER, Some(height), None, "the commit certificate is missing"),
+            None => self.report(LEDGER, Some(height), None, "the commit certificate is missing"),
             Some(certificate) => {
                 if let Err(error) = certificate.verify(&block.header, &self.validators) {
-                    self.fault(LEDGER, Some(height), None, format!("commit certificate: {error}"));
+                    self.report(LEDGER, Some(height), None, format!("commit certificate: {error}"));
                 }
             }
         }
     }
 
-    /// Every subject: its records, its place in the index, and the tree that was written.
-    fn states(&mut self, head: Option<&Header>) -> Result<(), NodeError> {
-        let mut subjects: Vec<(Subject, Written)> = std::mem::take(&mut self.subjects).into_iter().collect();
+    /// Checks every subject's records and index entry, and the stored index tree.
+    fn check_states(&mut self, head: Option<&Header>) -> Result<(), NodeError> {
+        let mut subjects: Vec<(Subject, SubjectHistory)> = std::mem::take(&mut self.subjects).into_iter().collect();
         subjects.sort_unstable_by(|one, other| one.0.cmp(&other.0));
         let mut changes = Vec::with_capacity(subjects.len());
         for (subject, written) in &subjects {
             let height = Some(written.changed);
             let Some(row) = self.store.subject(subject)? else {
-                self.fault(LEDGER, height, None, format!("subject {subject} is missing"));
+                self.report(LEDGER, height, None, format!("subject {subject} is missing"));
                 continue;
             };
             if row.frontier != written.tree
                 || row.entry.count != written.tree.count()
                 || row.entry.changed != written.changed
-                || self.store.listed(row.number)? != written.records
+                || self.store.contiguous_record_numbers(row.number)? != written.records
             {
-                self.fault(
+                self.report(
                     LEDGER,
                     height,
                     None,
@@ -376,7 +390,7 @@ impl Check {
                 );
             }
             if self.store.subject_name(subject)?.as_deref() != Some(subject.as_str()) {
-                self.fault(
+                self.report(
                     LEDGER,
                     height,
                     None,
@@ -384,14 +398,14 @@ impl Check {
                 );
             }
             let state = self.store.state_bytes(subject)?.unwrap_or_default();
-            changes.push((subject.index_key(), row.value(Hash::of(&state)).hash()));
+            changes.push((subject.index_key(), row.index_value(Hash::of(&state)).hash()));
         }
         let stored: i64 = self
             .store
             .connection
             .query_row("SELECT count(*) FROM subjects", [], |row| row.get(0))?;
         if usize::try_from(stored) != Ok(subjects.len()) {
-            self.fault(
+            self.report(
                 LEDGER,
                 None,
                 None,
@@ -402,7 +416,7 @@ impl Check {
         let nodes = std::collections::BTreeMap::new();
         let Ok(rebuilt) = ledger::index::update(&nodes, &changes);
         if rebuilt.root != expected {
-            self.fault(
+            self.report(
                 LEDGER,
                 head.map(|header| header.height),
                 None,
@@ -410,21 +424,21 @@ impl Check {
             );
         }
         let Some(head) = head else { return Ok(()) };
-        self.tree(head, &changes, &rebuilt)?;
-        self.history(head)
+        self.check_index_tree(head, &changes, &rebuilt)?;
+        self.check_history(head)
     }
 
-    /// The inner nodes as written: all of them must be those that follow from the states; where the newest blocks are not
-    /// written yet, the root must come out when their subjects are applied.
-    fn tree(
+    /// Checks the stored inner nodes against those rebuilt from the states. If the newest blocks are not flushed yet,
+    /// applying their subjects must yield the root.
+    fn check_index_tree(
         &mut self,
         head: &Header,
         changes: &[(Hash, Hash)],
         rebuilt: &ledger::index::UpdateBatch,
     ) -> Result<(), NodeError> {
         let written = self.store.tree_height()?;
-        if written > head.height || !self.store.tree_height_stands()? {
-            self.fault(LEDGER, None, None, "how far the subject index is written is not known");
+        if written > head.height || !self.store.is_tree_height_valid()? {
+            self.report(LEDGER, None, None, "how far the subject index is written is not known");
         }
         let damaged = if written == head.height {
             let mut differing = false;
@@ -442,17 +456,17 @@ impl Check {
             TreeCache::new().update(&self.store, &later)?.root != head.index_root
         };
         if damaged {
-            self.fault(LEDGER, None, None, "the written subject index is damaged");
+            self.report(LEDGER, None, None, "the written subject index is damaged");
         }
         Ok(())
     }
 
-    /// The outbox: records by their ids, signed, in a form that can be sent.
-    fn outbox(&mut self) {
+    /// Checks that outbox records parse, match their ids and are validly signed.
+    fn check_outbox(&mut self) {
         match self.store.pending_ids() {
             Ok(entries) => {
                 for (id, record) in entries {
-                    let what = match record {
+                    let description = match record {
                         Some(record) if record.id() != id => "the outbox holds something else under this id",
                         // An id does not cover the signature.
                         Some(record) if record.verify_signature().is_err() => {
@@ -461,34 +475,34 @@ impl Check {
                         Some(_) => continue,
                         None => "the outbox holds what is no record under this id",
                     };
-                    self.fault(LEDGER, None, Some(id), what);
+                    self.report(LEDGER, None, Some(id), description);
                 }
             }
-            Err(error) => self.fault(LEDGER, None, None, format!("outbox: {error}")),
+            Err(error) => self.report(LEDGER, None, None, format!("outbox: {error}")),
         }
-        self.beside_outbox();
+        self.check_rejected_and_conflicting();
     }
 
-    /// What was set aside, and what others handed over: records that are signed.
-    fn beside_outbox(&mut self) {
-        let rivals = self
+    /// Checks the signatures of rejected and conflicting records.
+    fn check_rejected_and_conflicting(&mut self) {
+        let conflicting = self
             .store
-            .rivals()
+            .conflicting_records()
             .map(|all| all.into_iter().map(|one| one.record).collect());
-        let aside = self
+        let rejected = self
             .store
-            .aside()
+            .rejected_records()
             .map(|all| all.into_iter().map(|one| one.record).collect());
-        let lists: [Result<Vec<Record>, NodeError>; 2] = [rivals, aside];
+        let lists: [Result<Vec<Record>, NodeError>; 2] = [conflicting, rejected];
         for list in lists {
             match list {
                 Ok(records) => {
                     for record in records.iter().filter(|record| record.verify_signature().is_err()) {
-                        let what = "the signature of this record beside the outbox does not verify";
-                        self.fault(LEDGER, None, Some(record.id()), what);
+                        let description = "the signature of this record beside the outbox does not verify";
+                        self.report(LEDGER, None, Some(record.id()), description);
                     }
                 }
-                Err(error) => self.fault(LEDGER, None, None, format!("beside the outbox: {error}")),
+                Err(error) => self.report(LEDGER, None, None, format!("beside the outbox: {error}")),
             }
         }
     }

@@ -1,5 +1,5 @@
-//! A long chain that is made for a measurement: every block is built and kept as a validator builds and keeps it, and signed by keys that
-//! the measurement holds. Only the disk is not waited for.
+//! Generates long chains for benchmarks. Blocks are built and stored as by a validator and signed with the benchmark's
+//! keys, but without waiting for the disk.
 
 use crate::DataFolder;
 use crate::chain::Chain;
@@ -11,18 +11,18 @@ use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::{CommitCertificate, Genesis, Record, SecretKey, Time};
 use std::path::PathBuf;
 
-/// The chain while it grows.
-pub struct Grown {
+/// A chain under construction.
+pub struct ChainFixture {
     folder: PathBuf,
     chain: Chain,
 }
 
-impl Grown {
-    /// Founds it in a folder that has none.
+impl ChainFixture {
+    /// Creates the chain in a folder without a ledger.
     ///
     /// # Errors
-    /// There is one, or it cannot be written.
-    pub fn found(folder: &DataFolder, genesis: &Genesis) -> Result<Self, NodeError> {
+    /// If a ledger exists or the write fails.
+    pub fn create(folder: &DataFolder, genesis: &Genesis) -> Result<Self, NodeError> {
         Node::prepare(folder, genesis)?;
         let chain = Chain::open(folder.path(), None)?;
         chain.store.connection.pragma_update(None, "synchronous", "OFF")?;
@@ -38,11 +38,11 @@ impl Grown {
         self.chain.height()
     }
 
-    /// One block more, signed by those of the keys that are in the set.
+    /// Appends a block, signed by those of `keys` that are in the validator set.
     ///
     /// # Errors
-    /// Storage; or a record may not stand in a block, which is named.
-    pub fn block(&mut self, time: Time, records: Vec<Record>, keys: &[SecretKey]) -> Result<(), NodeError> {
+    /// On storage errors, or if a record is refused; the error names the violation.
+    pub fn append_block(&mut self, time: Time, records: Vec<Record>, keys: &[SecretKey]) -> Result<(), NodeError> {
         let candidates: Vec<Candidate> = records.into_iter().map(Candidate::read).collect();
         let (outcomes, prepared) = self.chain.build(self.chain.next_rules(), time, &candidates, true)?;
         if let Some(Outcome::Refused(violation)) = outcomes.iter().find(|one| matches!(one, Outcome::Refused(_))) {
@@ -50,14 +50,14 @@ impl Grown {
         }
         let prepared = prepared.ok_or_else(|| NodeError::Unknown("no block".to_owned()))?;
         let (height, block) = (prepared.header.height, prepared.header.id());
-        let said = precommit_bytes(self.chain.network(), height, 0, &block);
+        let precommit = precommit_bytes(self.chain.network(), height, 0, &block);
         let known = |key: &&SecretKey| self.chain.validators().get(&key.public()).is_some();
         let mut signatures: Vec<CommitSignature> = keys
             .iter()
             .filter(known)
             .map(|key| CommitSignature {
                 key: key.public(),
-                signature: key.sign(&said),
+                signature: key.sign(&precommit),
             })
             .collect();
         signatures.sort_by_key(|one| one.key);
@@ -68,14 +68,14 @@ impl Grown {
             signatures,
         };
         self.chain.commit(prepared, Some(&certificate))?;
-        self.chain.fresh.clear();
+        self.chain.recent_changes.clear();
         Ok(())
     }
 
-    /// Writes everything to the disk.
+    /// Flushes everything to disk.
     ///
     /// # Errors
-    /// It cannot be written.
+    /// If the write fails.
     pub fn finish(mut self) -> Result<(), NodeError> {
         self.chain.flush()?;
         drop(self.chain);

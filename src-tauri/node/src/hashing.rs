@@ -1,44 +1,45 @@
-//! What a block makes of subjects, as it is stored and as it stands in the index.
+//! Encodes and hashes the subject states that a block changed, for storage and for the index.
 
-use crate::execute::Changed;
+use crate::execute::ChangedSubject;
 use ledger::{Hash, Subject};
 
 /// A changed subject: its key, its state's canonical bytes, and the hash of its value in the index.
-pub struct Hashed {
+pub struct HashedSubject {
     pub key: Hash,
     pub state: Vec<u8>,
     pub value: Hash,
 }
 
-impl Hashed {
-    fn of(subject: &Subject, changed: &Changed) -> Self {
+impl HashedSubject {
+    fn new(subject: &Subject, changed: &ChangedSubject) -> Self {
         let state = changed.row.entry.state.to_canonical();
         Self {
             key: subject.index_key(),
-            value: changed.row.value(Hash::of(&state)).hash(),
+            value: changed.row.index_value(Hash::of(&state)).hash(),
             state,
         }
     }
 }
 
-/// Fewer are hashed before a new thread has got a core of its own.
-const FEW: usize = 1024;
+/// Below this many subjects, hashing finishes before a new thread would be scheduled.
+const PARALLEL_THRESHOLD: usize = 1024;
 
-/// Hashes what has changed, many of it on a second thread.
-pub fn hash_changed(changed: &[(Subject, Changed)]) -> Vec<Hashed> {
-    let hash = |some: &[(Subject, Changed)]| -> Vec<Hashed> {
-        some.iter()
-            .map(|(subject, changed)| Hashed::of(subject, changed))
+/// Hashes the changed subjects, on two threads if there are many.
+pub fn hash_changed(changed: &[(Subject, ChangedSubject)]) -> Vec<HashedSubject> {
+    let hash = |chunk: &[(Subject, ChangedSubject)]| -> Vec<HashedSubject> {
+        chunk
+            .iter()
+            .map(|(subject, changed)| HashedSubject::new(subject, changed))
             .collect()
     };
-    if changed.len() < FEW {
+    if changed.len() < PARALLEL_THRESHOLD {
         return hash(changed);
     }
     let (one, other) = changed.split_at(changed.len() / 2);
     std::thread::scope(|scope| {
-        let beside = scope.spawn(|| hash(other));
+        let worker = scope.spawn(|| hash(other));
         let mut hashed = hash(one);
-        hashed.extend(beside.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+        hashed.extend(worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
         hashed
     })
 }

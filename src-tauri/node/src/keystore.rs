@@ -1,11 +1,11 @@
-//! Private keys: sealed in one file, opened by a passphrase or by a key that the system's keychain keeps.
+//! Stores private keys in one encrypted file, unlocked by a passphrase or by a key in the system keychain.
 //!
-//! The file `keys.sealed` is JSON: how the sealing key is made, a nonce, and the seeds under XChaCha20-Poly1305
-//! (draft-irtf-cfrg-xchacha-03) with the header as associated data. From a passphrase the sealing key is made by Argon2id (RFC 9106; 64 MiB, 3
-//! passes, 1 lane: above its second recommended choice for one lane). Keys never leave this process.
+//! The file `keys.sealed` is JSON: key derivation parameters, a nonce, and the seeds under XChaCha20-Poly1305
+//! (draft-irtf-cfrg-xchacha-03) with the header as associated data. A passphrase is stretched with Argon2id (RFC 9106;
+//! 64 MiB, 3 passes, 1 lane: above its second recommended choice for one lane). Keys never leave this process.
 
 use crate::error::NodeError;
-use crate::folder::{DataFolder, write_whole};
+use crate::folder::{DataFolder, write_atomic};
 use argon2::{Algorithm, Argon2, Params, Version};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{Key, XChaCha20Poly1305, XNonce};
@@ -19,12 +19,12 @@ use zeroize::Zeroizing;
 const FILE: &str = "keys.sealed";
 const FORM: &str = "sealroad-keys.1";
 const KEYCHAIN_SERVICE: &str = "Sealroad";
-const SHORTEST_PASSPHRASE: usize = 8;
-/// What Argon2id costs, see above.
+const MIN_PASSPHRASE_CHARS: usize = 8;
+/// Argon2id cost parameters; see the module documentation.
 const MEMORY_KIB: u32 = 64 * 1024;
 const PASSES: u32 = 3;
 
-/// What opens the key file.
+/// The credential that unlocks the key file.
 #[derive(Clone)]
 pub enum KeyLock {
     /// A passphrase of at least eight characters.
@@ -33,7 +33,7 @@ pub enum KeyLock {
     Keychain,
 }
 
-/// Whether there are keys and what opens them.
+/// Whether a key file exists and how it is unlocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyState {
     /// No keys yet.
@@ -53,7 +53,7 @@ struct SealedHeader {
     salt: String,
     memory_kib: u32,
     passes: u32,
-    /// The firm they speak for, where that was not founded with the root key in here.
+    /// The party these keys sign for, if it was not founded with the root key in this file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     party: Option<Party>,
 }
@@ -65,7 +65,7 @@ struct SealedFile {
     sealed: String,
 }
 
-/// Named keys, open.
+/// An unlocked set of named keys.
 pub struct Keystore {
     path: PathBuf,
     header: SealedHeader,
@@ -75,7 +75,7 @@ pub struct Keystore {
 }
 
 impl Keystore {
-    /// Whether there are keys in the folder and what opens them.
+    /// Whether the folder has a key file and how it is unlocked.
     #[must_use]
     pub fn state(folder: &DataFolder) -> KeyState {
         match read(&folder.path().join(FILE)) {
@@ -85,7 +85,7 @@ impl Keystore {
         }
     }
 
-    /// Makes an empty key file.
+    /// Creates an empty key file.
     ///
     /// # Errors
     /// [`NodeError::KeysExist`], [`NodeError::PassphraseTooShort`], [`NodeError::NoKeychain`], or it cannot be written.
@@ -95,7 +95,7 @@ impl Keystore {
             return Err(NodeError::KeysExist(folder.path().to_path_buf()));
         }
         let name = match lock {
-            KeyLock::Passphrase(text) if text.chars().count() < SHORTEST_PASSPHRASE => {
+            KeyLock::Passphrase(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => {
                 return Err(NodeError::PassphraseTooShort);
             }
             KeyLock::Passphrase(_) => "argon2id",
@@ -142,24 +142,24 @@ impl Keystore {
             seeds,
             keys: BTreeMap::new(),
         };
-        Ok(store.whole())
+        Ok(store.with_all_keys())
     }
 
-    /// With the keys again that were [taken](Self::take), for whoever opens the ledger anew.
+    /// Restores the keys that were [taken](Self::take), for reopening the ledger.
     #[must_use]
-    pub fn whole(mut self) -> Self {
+    pub fn with_all_keys(mut self) -> Self {
         let keys = self.seeds.iter();
         let keys = keys.map(|(name, seed)| (name.clone(), SecretKey::from_seed(seed)));
         self.keys = keys.collect();
         self
     }
 
-    /// Checks the key file of a folder: its form, and with a passphrase its content. One that the keychain opens is not opened here, as
-    /// the system would ask the person.
+    /// Checks a folder's key file: its form and, given a passphrase, its content. A keychain-protected file is not
+    /// unlocked, as the system would prompt the user.
     ///
     /// # Errors
     /// As [`Keystore::open`].
-    pub(crate) fn examine(folder: &Path, passphrase: Option<&str>) -> Result<(), NodeError> {
+    pub(crate) fn verify_file(folder: &Path, passphrase: Option<&str>) -> Result<(), NodeError> {
         let file = read(&folder.join(FILE))?;
         let header = &file.header;
         let bytes = |text: &str| hex::decode(text).map_or(0, |bytes| bytes.len());
@@ -174,8 +174,8 @@ impl Keystore {
             // An empty JSON object and the tag are the least that is sealed.
             (bytes(&file.sealed) < 2 + 16, "length"),
         ];
-        if let Some((_, what)) = wrong.into_iter().find(|(wrong, _)| *wrong) {
-            return Err(NodeError::damaged(FILE, format!("{what} not in the form we write")));
+        if let Some((_, member)) = wrong.into_iter().find(|(wrong, _)| *wrong) {
+            return Err(NodeError::damaged(FILE, format!("{member} not in the form we write")));
         }
         if let (Some(passphrase), "argon2id") = (passphrase, header.lock.as_str()) {
             unseal(
@@ -186,12 +186,12 @@ impl Keystore {
         Ok(())
     }
 
-    /// Makes a new key under a name; saved before it is given out. A key that exists under that name is kept and given.
+    /// Generates a key under a name and saves it before returning. If the name exists, returns that key instead.
     ///
     /// # Errors
-    /// It cannot be saved.
-    pub fn make(&mut self, name: &str) -> Result<PublicKey, NodeError> {
-        // One that was taken is there as well.
+    /// If the write fails.
+    pub fn get_or_create(&mut self, name: &str) -> Result<PublicKey, NodeError> {
+        // The seeds include keys that were taken.
         if let Some(seed) = self.seeds.get(name) {
             return Ok(SecretKey::from_seed(seed).public());
         }
@@ -219,26 +219,27 @@ impl Keystore {
         self.keys.get(name)
     }
 
-    /// The X25519 key for reading sealed documents that is made from the seed of that name. It is another number than any key that
-    /// signs, so that neither use can be turned against the other. None: there is no such seed.
+    /// The X25519 key for reading sealed documents, derived from the named seed. It differs from every signing key, so
+    /// that neither use can be turned against the other. `None` if there is no such seed.
     #[must_use]
-    pub fn reader(&self, name: &str) -> Option<RecipientSecret> {
+    pub fn recipient_secret(&self, name: &str) -> Option<RecipientSecret> {
         let seed = self.seeds.get(name)?;
         let secret = Zeroizing::new(Hash::of_parts(&[b"sealroad-reading.1", &**seed]).0);
         RecipientSecret::from_bytes(&secret).ok()
     }
 
-    /// The firm that these keys speak for: the one that was [noted](Self::speak_for), else the one founded with `root`.
+    /// The party these keys sign for: the one [set explicitly](Self::set_party), else the one founded with `root`.
     #[must_use]
     pub fn party(&self, root: PublicKey) -> Party {
         self.header.party.unwrap_or_else(|| Party::of(root))
     }
 
-    /// Notes the firm that these keys speak for though it was founded with another one, so that a copy of the file says it too.
+    /// Records the party these keys sign for when it was founded with another key, so that copies of the file carry it
+    /// too.
     ///
     /// # Errors
-    /// It cannot be saved.
-    pub fn speak_for(&mut self, party: Party) -> Result<(), NodeError> {
+    /// If the write fails.
+    pub fn set_party(&mut self, party: Party) -> Result<(), NodeError> {
         if self.header.party == Some(party) {
             return Ok(());
         }
@@ -246,17 +247,17 @@ impl Keystore {
         self.save()
     }
 
-    /// Gives the key of that name away, to whoever alone is to sign with it; it stays in the file.
+    /// Moves the named key out to its sole user; it stays in the file.
     pub fn take(&mut self, name: &str) -> Option<SecretKey> {
         self.keys.remove(name)
     }
 
-    /// Seals the key of that name for whoever holds `secret` (32 bytes that nobody can guess), to be kept anywhere: hex of nonce and
-    /// XChaCha20-Poly1305 with the name as associated data. None: there is no such key.
+    /// Exports the named key encrypted under `secret` (32 unguessable bytes), safe to store anywhere: hex of the nonce
+    /// and the XChaCha20-Poly1305 ciphertext, with the name as associated data. `None` if there is no such key.
     ///
     /// # Errors
-    /// The operating system has no randomness to give.
-    pub fn confide(&self, name: &str, secret: &[u8; 32]) -> Result<Option<String>, NodeError> {
+    /// If the operating system has no randomness.
+    pub fn export_key(&self, name: &str, secret: &[u8; 32]) -> Result<Option<String>, NodeError> {
         let Some(seed) = self.seeds.get(name) else {
             return Ok(None);
         };
@@ -273,12 +274,12 @@ impl Keystore {
         Ok(Some(hex::encode([nonce.as_slice(), &sealed].concat())))
     }
 
-    /// Takes in a key that was [confided](Self::confide) under this name; saved before it is given out.
+    /// Imports a key that was [exported](Self::export_key) under this name, and saves it before returning.
     ///
     /// # Errors
-    /// [`NodeError::WrongPassphrase`] if the secret or the name is another or the text was changed; it cannot be saved.
-    pub fn receive(&mut self, name: &str, confided: &str, secret: &[u8; 32]) -> Result<PublicKey, NodeError> {
-        let seed = unseal_confided(name, confided, secret).ok_or(NodeError::WrongPassphrase)?;
+    /// [`NodeError::WrongPassphrase`] if the secret or name is wrong or the text was altered; or if the write fails.
+    pub fn import_key(&mut self, name: &str, exported: &str, secret: &[u8; 32]) -> Result<PublicKey, NodeError> {
+        let seed = decrypt_exported(name, exported, secret).ok_or(NodeError::WrongPassphrase)?;
         let key = SecretKey::from_seed(&seed);
         let public = key.public();
         self.seeds.insert(name.to_owned(), seed);
@@ -287,28 +288,28 @@ impl Keystore {
         Ok(public)
     }
 
-    /// Whether [`receive`](Self::receive) would take this in.
+    /// Whether [`import_key`](Self::import_key) would accept this.
     #[must_use]
-    pub fn is_confided(name: &str, confided: &str, secret: &[u8; 32]) -> bool {
-        unseal_confided(name, confided, secret).is_some()
+    pub fn can_import(name: &str, exported: &str, secret: &[u8; 32]) -> bool {
+        decrypt_exported(name, exported, secret).is_some()
     }
 
-    /// Puts the key file of a folder aside, under a name beside it that is free, because nobody can open it any more; it is never
-    /// deleted. Where there is none, nothing happens.
+    /// Renames a key file that can no longer be unlocked to an unused name; it is never deleted. Does nothing if there
+    /// is none.
     ///
     /// # Errors
     /// It cannot be renamed.
-    pub fn put_aside(folder: &DataFolder) -> Result<Option<PathBuf>, NodeError> {
+    pub fn archive_key_file(folder: &DataFolder) -> Result<Option<PathBuf>, NodeError> {
         let path = folder.path().join(FILE);
         if !path.exists() {
             return Ok(None);
         }
         let free = (1_u32..).map(|n| folder.path().join(format!("{FILE}.lost-{n}")));
-        let Some(aside) = free.into_iter().find(|aside| !aside.exists()) else {
+        let Some(archived) = free.into_iter().find(|archived| !archived.exists()) else {
             return Ok(None);
         };
-        crate::folder::rename(&path, &aside)?;
-        Ok(Some(aside))
+        crate::folder::rename(&path, &archived)?;
+        Ok(Some(archived))
     }
 
     /// All names, without those whose keys were taken.
@@ -334,7 +335,7 @@ impl Keystore {
             nonce: hex::encode(nonce),
             sealed: hex::encode(sealed),
         };
-        write_whole(&self.path, &serde_json::to_vec_pretty(&file).unwrap_or_default())
+        write_atomic(&self.path, &serde_json::to_vec_pretty(&file).unwrap_or_default())
     }
 }
 
@@ -361,7 +362,7 @@ fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zero
         .ok_or_else(damaged)?;
     let sealed = hex::decode(&file.sealed).map_err(|_| damaged())?;
     let aad = serde_json::to_vec(&file.header).unwrap_or_default();
-    // A wrong passphrase and a changed file look the same to the cipher; the first is by far the likelier.
+    // The cipher cannot distinguish a wrong passphrase from a modified file; the first is far more likely.
     let plain = XChaCha20Poly1305::new(&Key::from(*sealing))
         .decrypt(
             &XNonce::from(nonce),
@@ -386,8 +387,8 @@ fn unseal(file: &SealedFile, sealing: &[u8; 32]) -> Result<BTreeMap<String, Zero
         .collect()
 }
 
-fn unseal_confided(name: &str, confided: &str, secret: &[u8; 32]) -> Option<Zeroizing<[u8; 32]>> {
-    let bytes = hex::decode(confided).ok()?;
+fn decrypt_exported(name: &str, exported: &str, secret: &[u8; 32]) -> Option<Zeroizing<[u8; 32]>> {
+    let bytes = hex::decode(exported).ok()?;
     let (nonce, sealed) = bytes.split_first_chunk::<24>()?;
     let payload = Payload {
         msg: sealed,
@@ -405,7 +406,7 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
         KeyLock::Passphrase(_) if header.lock != "argon2id" => return Err(NodeError::WrongPassphrase),
         KeyLock::Passphrase(text) => {
             let salt = hex::decode(&header.salt).map_err(|_| NodeError::damaged(FILE, "salt"))?;
-            // Bounds, so that a changed file cannot ask for all the memory there is.
+            // Clamped, so that a tampered file cannot demand unbounded memory.
             let params = Params::new(
                 header.memory_kib.clamp(8, 1 << 20),
                 header.passes.clamp(1, 16),

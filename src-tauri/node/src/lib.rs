@@ -1,7 +1,8 @@
-//! One machine's share of the network: the ledger on disk, its validator, its keys, its clock.
+//! A Sealroad node: the ledger on disk, its validator, its keys and its clock.
 //!
-//! This crate alone has SQLite, files, threads, the clock and randomness. What a record means is decided in `systems`, whether
-//! a proof is true in `ledger`; here both are carried out and kept. [`Node`] is the only public door to the ledger.
+//! Only this crate uses SQLite, files, threads, the clock and randomness. `systems` defines what records mean and
+//! `ledger` verifies proofs; this crate runs both and persists the results. [`Node`] is the only public interface to
+//! the ledger.
 
 mod agreement;
 mod alone;
@@ -40,51 +41,57 @@ mod store;
 mod upgrade;
 mod views;
 
-pub use agreement::Others;
+pub use agreement::PeerHeights;
 pub use backup::restore;
-pub use bound::{Bound, bound};
-pub use chain::{Awaited, RuleStatus};
+pub use bound::{Baseline, measure_baseline};
+pub use chain::{AwaitedConfirmation, RuleStatus};
 pub use clock::{Clock, SimulatedClock, SystemClock};
-pub use desk::{Desk, FRESH_VOTE};
-pub use documents::{Documents, picture_type, seal};
+pub use desk::{FRESH_VOTE, LocalStore};
+pub use documents::{BlobStore, picture_type, seal};
 pub use error::{Halt, NodeError};
-pub use exchange::{Contact, Held, NotKept};
+pub use exchange::{Contact, PeerCopy, PeerRefusal};
 pub use folder::DataFolder;
-pub use fsck::{Fault, Fsck, fsck, fsck_keys};
-pub use grown::Grown;
+pub use fsck::{FsckFault, FsckReport, fsck, fsck_keys};
+pub use grown::ChainFixture;
 pub use keystore::{KeyLock, KeyState, Keystore};
-pub use light::Following;
-pub use network::{BadInvitation, Invitation, Membership, Network, SEAT, Seat, Talk};
-pub use node::{Committed, Head, Node, Options};
-pub use private::{Confided, PrivateFields};
-pub use probe::{Probe, SavePoint};
-pub use receipt::{Batch, Outcome, Receipt, Ticket};
-pub use repair::{Mended, Repaired, Unmended, begin_after_fork, refound, repair};
-pub use shelf::{Enclosure, NamedDocument, PREFIX, Shelf, Told, kept_media_type, kept_name};
-pub use store::{Aside, Rival, Stored, StoredBlock, checkpoint};
+pub use light::LightStatus;
+pub use network::{
+    BadInvitation, ContactStatus, Invitation, Network, NetworkConfig, VALIDATOR_FILE, ValidatorDescriptor,
+};
+pub use node::{CommitEvent, Head, Node, Options};
+pub use private::{PrivateFields, PrivateValue};
+pub use probe::{Failpoint, SavePoint};
+pub use receipt::{BatchTicket, Outcome, Receipt, Ticket};
+pub use repair::{RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, reset_after_fork};
+pub use shelf::{
+    ATTACHMENT_PREFIX, Attachment, AttachmentIndex, DeliveryStatus, DocumentMetadata, normalize_media_type,
+    sanitize_file_name,
+};
+pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
 pub use views::{RowPage, RowQuery, Tables};
 
-/// The driver without its threads: one event at a time, time given. Whoever simulates a network drives the very code that runs in one.
+/// The driver without threads or I/O: one event at a time, with time passed in. Simulations run the same code as a real
+/// network.
 pub mod stepped {
-    pub use crate::agreement::said::{Decided, Plan, SAID_BYTES, Said, Unreadable};
-    pub use crate::agreement::{Action, Event, Now, Stopped, To};
-    pub use crate::driver::{Driver, Parts};
+    pub use crate::agreement::said::{DecidedBlock, MAX_MESSAGE_BYTES, MalformedMessage, PeerMessage, Preproposal};
+    pub use crate::agreement::{BftAction, BftEvent, HaltReason, Now, Recipient};
+    pub use crate::driver::{Driver, DriverConfig};
     pub use crate::execute::Candidate;
-    pub use crate::light::{Answered, Look, Question, ours};
-    pub use consensus::{Message, Patience, ProposedHeader};
+    pub use crate::light::{SyncRequest, SyncRound, SyncStep, core_subjects};
+    pub use consensus::{Message, ProposedHeader, Timeouts};
 }
 
-/// What reads the bytes of strangers, by itself: whoever gives it bytes of all kinds tries the code that listens.
+/// The parsers of untrusted network input, exported for fuzzing.
 pub mod heard {
     pub use crate::agreement::said::records;
-    pub use crate::exchange::{Exchanged, Opened};
-    pub use crate::network::PieceAsked;
+    pub use crate::exchange::{ExchangeMessage, OpeningVerdict};
+    pub use crate::network::ChunkRequest;
 }
 
 /// Random bytes from the operating system.
 ///
 /// # Errors
-/// The operating system has none to give.
+/// If the operating system has no randomness.
 pub fn random<const N: usize>() -> Result<[u8; N], NodeError> {
     let mut bytes = [0; N];
     getrandom::fill(&mut bytes).map_err(|_| NodeError::Randomness)?;

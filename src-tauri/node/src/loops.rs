@@ -1,15 +1,15 @@
-//! The threads behind the door: one checks signatures, one drives, one folds.
+//! The node's worker threads: signature verifier, ledger writer and WAL checkpointer.
 
-use crate::agreement::said::{Decided, Said};
-use crate::agreement::{Action, Event, Now, To};
-use crate::asked::{Asked, receipt_of};
-use crate::chain::BLOCK_RECORDS;
-use crate::driver::{Course, Driver};
+use crate::agreement::said::{DecidedBlock, PeerMessage};
+use crate::agreement::{BftAction, BftEvent, Now, Recipient};
+use crate::asked::{ReceiptWaiters, known_receipt};
+use crate::chain::MAX_BLOCK_RECORDS;
+use crate::driver::{Driver, Mode};
 use crate::error::{Halt, NodeError};
 use crate::execute::{Candidate, violation};
-use crate::left::Left;
+use crate::left::RetryQueue;
 use crate::node::Head;
-use crate::receipt::{Answer, Outcome, Receipt};
+use crate::receipt::{Outcome, Receipt, SubmitResult};
 use crate::store::LEDGER;
 use crate::views::Views;
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, PublicKey, Record};
@@ -22,21 +22,21 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender};
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
-/// Records on their way in.
+/// Incoming records, before signature verification.
 pub struct Submission {
     pub records: Vec<Record>,
     pub origin: Origin,
 }
 
-/// Who brings records, and what of them is wanted.
+/// The source of submitted records.
 pub enum Origin {
-    /// We ourselves, and wait for the answer.
-    Asked(Sender<Answer>),
-    /// Their author, over the network, who asks for the answer later.
-    Brought,
-    /// Another validator passes them on.
-    Passed(PublicKey),
-    /// They are a block that was decided.
+    /// A local caller, which waits for the receipts.
+    Local(Sender<SubmitResult>),
+    /// Their author, over the network, who polls for the result later.
+    Remote,
+    /// Relayed by another validator.
+    Relayed(PublicKey),
+    /// The records of a decided block.
     Decided {
         from: PublicKey,
         header: Box<Header>,
@@ -44,81 +44,80 @@ pub enum Origin {
     },
 }
 
-/// Records whose signatures were checked.
-pub struct Checked {
-    /// In the order of submission; a bad signature stands as a violation.
+/// Records after signature verification.
+pub struct VerifiedBatch {
+    /// In submission order; a bad signature becomes a refusal receipt.
     candidates: Vec<Result<Arc<Candidate>, Receipt>>,
     origin: Origin,
 }
 
-impl Checked {
+impl VerifiedBatch {
     fn bytes(&self) -> usize {
         let candidates = self.candidates.iter().flatten();
         candidates.map(|candidate| candidate.record.bytes().len()).sum()
     }
 }
 
-/// What is to be said once everybody can see where the driver stands.
-pub type Told = Box<dyn FnOnce() + Send>;
+/// A reply to send once the driver's new state is published.
+pub type DeferredReply = Box<dyn FnOnce() + Send>;
 
-/// What the driver is given to do.
+/// A work item for the writer thread.
 pub enum Work {
-    Group(Vec<Checked>),
-    Said(PublicKey, Said),
-    Ask(Box<dyn FnOnce(&mut Driver) -> Told + Send>),
+    Batches(Vec<VerifiedBatch>),
+    Message(PublicKey, PeerMessage),
+    Call(Box<dyn FnOnce(&mut Driver) -> DeferredReply + Send>),
     Stop,
 }
 
-/// Where what is said to other nodes goes. Never waits.
-pub trait Spread: Send + Sync {
-    /// To all other validators, or to one node.
-    fn say(&self, to: To, said: Said);
-    /// A node did what nobody in good faith does.
-    fn blame(&self, who: PublicKey, what: &'static str);
-    /// A validator voted twice.
-    fn offence(&self, proof: DoubleVote);
+/// The sink for messages to other nodes; never blocks.
+pub trait Broadcast: Send + Sync {
+    /// Sends a message to all other validators or to one node.
+    fn send(&self, to: Recipient, message: PeerMessage);
+    /// Penalises a node for misbehaviour.
+    fn blame(&self, peer: PublicKey, what: &'static str);
+    /// Reports that a validator voted twice.
+    fn report_offence(&self, proof: DoubleVote);
 }
 
-/// Whom a light node asks.
-pub trait Reach: Send + Sync {
+/// The source of a light node's proofs.
+pub trait ProofProvider: Send + Sync {
     /// Evidence about a subject, proved to be of our network.
     ///
     /// # Errors
-    /// [`NodeError::Unknown`]: who answers does not give it. [`NodeError::Unreachable`]: nobody answers in time.
+    /// [`NodeError::Unknown`] if the peer does not supply it; [`NodeError::Unreachable`] if no peer responds in time.
     fn evidence(&self, subject: &ledger::Subject, openings: Vec<ledger::Opening>) -> Result<Vec<u8>, NodeError>;
 
-    /// What proves where a subject stands, without its records.
+    /// A proof of a subject's state, without its records.
     ///
     /// # Errors
-    /// As above.
-    fn standing(&self, subject: &ledger::Subject) -> Result<Vec<u8>, NodeError>;
+    /// As [`Self::evidence`].
+    fn state_proof(&self, subject: &ledger::Subject) -> Result<Vec<u8>, NodeError>;
 }
 
-/// What everybody may see of the driver.
+/// The driver state that is shared with other threads.
 #[derive(Default)]
-pub struct Shared {
-    /// Set once, where a light node can reach others.
-    pub reach: OnceLock<Arc<dyn Reach>>,
+pub struct SharedState {
+    /// Set once, when a light node can reach its peers.
+    pub proof_provider: OnceLock<Arc<dyn ProofProvider>>,
     pub head: RwLock<Option<Head>>,
     pub halt: RwLock<Option<Halt>>,
     pub rules: RwLock<crate::RuleStatus>,
     /// Set once, when other nodes can be reached.
-    pub spread: OnceLock<Arc<dyn Spread>>,
+    pub broadcast: OnceLock<Arc<dyn Broadcast>>,
 }
 
-/// Shows where the driver stands.
-pub fn publish(driver: &Driver, shared: &Shared) {
+/// Publishes the driver's head, halt reason and rule status.
+pub fn publish(driver: &Driver, shared: &SharedState) {
     *shared.head.write().unwrap_or_else(PoisonError::into_inner) = driver.chain.head;
     *shared.halt.write().unwrap_or_else(PoisonError::into_inner) = driver.halt;
     *shared.rules.write().unwrap_or_else(PoisonError::into_inner) = driver.rule_status();
 }
 
-/// Signatures are checked so many at a time: beyond, the cost of each hardly falls, and what is worked with no longer fits into memory
-/// that is at hand.
-const VERIFY: usize = 1024;
+/// Signatures per verification batch; larger batches are hardly cheaper per signature and no longer fit in fast memory.
+const VERIFY_BATCH: usize = 1024;
 
-/// Checks signatures, as many at a time as wait, while the driver works on the ones before.
-pub fn check_loop(
+/// Verifies queued signatures in batches while the writer processes the previous ones.
+pub fn verify_loop(
     mut random: StdRng,
     submissions: &Receiver<Submission>,
     work: &SyncSender<Work>,
@@ -128,10 +127,10 @@ pub fn check_loop(
     while let Some(first) = next.take().or_else(|| submissions.recv().ok()) {
         let mut count = first.records.len();
         let mut group = vec![first];
-        // What would not fit into one block waits for the next: a block costs the same saves however small it is.
+        // Fill up to one block, since a block costs the same disk writes however small it is; the rest waits.
         while let Ok(submission) = submissions.try_recv() {
             count += submission.records.len();
-            if count > BLOCK_RECORDS {
+            if count > MAX_BLOCK_RECORDS {
                 next = Some(submission);
                 break;
             }
@@ -143,27 +142,27 @@ pub fn check_loop(
             .collect();
         backlog.fetch_sub(records.len(), Ordering::Relaxed);
         let mut good = records
-            .chunks(VERIFY)
-            .flat_map(|some| ledger::record::verify_batch(some, &mut random))
+            .chunks(VERIFY_BATCH)
+            .flat_map(|batch| ledger::record::verify_batch(batch, &mut random))
             .collect::<Vec<_>>()
             .into_iter();
-        let checked = group.into_iter().map(|submission| Checked {
+        let checked = group.into_iter().map(|submission| VerifiedBatch {
             candidates: submission
                 .records
                 .into_iter()
-                .map(|record| read(record, good.next() == Some(true)))
+                .map(|record| to_candidate(record, good.next() == Some(true)))
                 .collect(),
             origin: submission.origin,
         });
-        if work.send(Work::Group(checked.collect())).is_err() {
+        if work.send(Work::Batches(checked.collect())).is_err() {
             return;
         }
     }
-    // The driver may have gone already.
+    // The writer may have exited already.
     let _gone = work.send(Work::Stop);
 }
 
-fn read(record: Record, good: bool) -> Result<Arc<Candidate>, Receipt> {
+fn to_candidate(record: Record, good: bool) -> Result<Arc<Candidate>, Receipt> {
     if good {
         return Ok(Arc::new(Candidate::read(record)));
     }
@@ -178,90 +177,91 @@ fn read(record: Record, good: bool) -> Result<Arc<Candidate>, Receipt> {
     })
 }
 
-/// How long the driver rests before it writes what it keeps back.
-const REST: Duration = Duration::from_secs(2);
+/// Idle time after which the writer flushes its caches.
+const IDLE_FLUSH_DELAY: Duration = Duration::from_secs(2);
 
-/// Shows where the driver stands, and hands what its newest blocks changed to the views.
-fn show(driver: &mut Driver, shared: &Shared, views: Option<&Views>) {
+/// Publishes the driver's state and passes the newest blocks' changes to the views.
+fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Views>) {
     publish(driver, shared);
-    let fresh = driver.chain.fresh.drain(..);
+    let fresh = driver.chain.recent_changes.drain(..);
     if let Some(views) = views {
-        let height = match &driver.course {
-            Course::Light(light) => light.step(),
-            Course::Alone(_) | Course::Agreeing(_) => driver.chain.head.map_or(0, |head| head.height),
+        let height = match &driver.mode {
+            Mode::Light(light) => light.step(),
+            Mode::Solo(_) | Mode::Bft(_) => driver.chain.head.map_or(0, |head| head.height),
         };
-        views.notice(height, fresh);
+        views.notify_height(height, fresh);
     }
 }
 
-/// Folds the write-ahead log into ledger.db whenever the driver has written a good deal, so that the driver need not.
+/// Checkpoints the write-ahead log into ledger.db on request, off the writer thread.
 ///
-/// What fails here is done, or said, by the driver's own folding, which starts when the log has grown further.
-pub fn fold_loop(folder: &Path, nudges: &Receiver<()>) {
+/// Failures are ignored: the writer's own checkpoint, which starts once the log has grown further, retries or reports
+/// them.
+pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>) {
     let Ok(connection) = Connection::open(folder.join(LEDGER)) else {
         return;
     };
-    // It folds when it is told to, and not because it ends.
-    let _kept = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true);
+    // Checkpoint only on request, not on close.
+    let _ignored = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true);
     if crate::store::flush_drive_cache(&connection).is_err() {
         return;
     }
-    while nudges.recv().is_ok() {
+    while requests.recv().is_ok() {
         let _folded_later = connection.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(()));
     }
 }
 
-/// So many bytes of records between two foldings: a page that many blocks change is written once for all of them.
-const FOLD: usize = 24 << 20;
+/// Bytes of records between checkpoints, so that a page changed by many blocks is written once.
+const CHECKPOINT_INTERVAL_BYTES: usize = 24 << 20;
 
-/// The driver's loop and what it looks at.
-pub struct Drive<'a> {
+/// The writer thread's state.
+pub struct Writer<'a> {
     pub driver: Driver,
-    pub shared: &'a Shared,
-    /// None on a validator that nobody looks at.
+    pub shared: &'a SharedState,
+    /// `None` on a headless validator.
     pub views: Option<&'a Views>,
-    pub fold: &'a SyncSender<()>,
-    pub asked: Asked,
+    pub checkpoint: &'a SyncSender<()>,
+    pub waiters: ReceiptWaiters,
     pub started: Instant,
-    pub left: Left,
+    pub retries: RetryQueue,
 }
 
-impl Drive<'_> {
-    /// Drives until told to stop.
+impl Writer<'_> {
+    /// Processes work until it receives a stop.
     pub fn run(mut self, work: &Receiver<Work>) {
         let mut written = 0;
         loop {
-            let rest = self.rest();
-            let got = work.recv_timeout(rest);
+            let timeout = self.wait_timeout();
+            let got = work.recv_timeout(timeout);
             match got {
-                Ok(Work::Group(group)) => {
-                    written += group.iter().map(Checked::bytes).sum::<usize>();
-                    self.group(group);
-                    // If it is still folding the next nudge will do.
-                    if written >= FOLD && self.fold.try_send(()).is_ok() {
+                Ok(Work::Batches(group)) => {
+                    written += group.iter().map(VerifiedBatch::bytes).sum::<usize>();
+                    self.handle_batches(group);
+                    // If a checkpoint is still running, retry after the next batch.
+                    if written >= CHECKPOINT_INTERVAL_BYTES && self.checkpoint.try_send(()).is_ok() {
                         written = 0;
                     }
                 }
-                Ok(Work::Said(from, said)) => self.event(Event::Said { from, said }),
-                Ok(Work::Ask(ask)) => {
+                Ok(Work::Message(from, message)) => self.handle_event(BftEvent::Message { from, message }),
+                Ok(Work::Call(ask)) => {
                     let answer = ask(&mut self.driver);
-                    self.asked.settle(&std::mem::take(&mut self.driver.settled));
-                    self.after();
+                    self.waiters.settle(&std::mem::take(&mut self.driver.settled));
+                    self.after_change();
                     answer();
                 }
                 Ok(Work::Stop) | Err(RecvTimeoutError::Disconnected) => break,
-                Err(RecvTimeoutError::Timeout) if self.driver.agreement().is_some() => self.event(Event::Tick),
+                Err(RecvTimeoutError::Timeout) if self.driver.bft().is_some() => self.handle_event(BftEvent::Tick),
                 Err(RecvTimeoutError::Timeout) => {
-                    self.asked.give_up(self.now().millis);
+                    self.waiters.expire(self.now().millis);
                     self.flush();
                 }
             }
         }
-        // What is not written is derived again at the next start.
+        // Unflushed data is rebuilt at the next start.
         let _derivable = self.driver.flush();
         if self.driver.halt != Some(Halt::Damaged) {
-            // What is not folded in now is at the next start.
-            let _later = self.driver.chain.store.fold_in();
+            // A failed checkpoint is repeated at the next start.
+            let _later = self.driver.chain.store.checkpoint_wal();
         }
     }
 
@@ -269,13 +269,13 @@ impl Drive<'_> {
         self.driver.now(self.started.elapsed())
     }
 
-    fn rest(&self) -> Duration {
+    fn wait_timeout(&self) -> Duration {
         let now = self.now();
-        let Some(agreement) = self.driver.agreement() else {
-            let given_up = Duration::from_millis(self.asked.next().saturating_sub(now.millis));
-            return REST.min(given_up);
+        let Some(bft) = self.driver.bft() else {
+            let until_deadline = Duration::from_millis(self.waiters.next().saturating_sub(now.millis));
+            return IDLE_FLUSH_DELAY.min(until_deadline);
         };
-        let wake = agreement.next_wake(&self.driver.chain, now).min(self.asked.next());
+        let wake = bft.next_wake(&self.driver.chain, now).min(self.waiters.next());
         Duration::from_millis(wake.saturating_sub(now.millis).min(1_000))
     }
 
@@ -286,88 +286,89 @@ impl Drive<'_> {
         }
     }
 
-    /// After anything that may have moved the ledger.
-    fn after(&mut self) {
-        if self.driver.turn(self.now()).is_err() {
+    /// Updates the mode and publishes the state after anything that may have changed the ledger.
+    fn after_change(&mut self) {
+        if self.driver.update_mode(self.now()).is_err() {
             self.driver.halt = Some(Halt::Damaged);
         }
-        show(&mut self.driver, self.shared, self.views);
+        publish_changes(&mut self.driver, self.shared, self.views);
     }
 
-    fn event(&mut self, event: Event) {
+    fn handle_event(&mut self, event: BftEvent) {
         let now = self.now();
         let (height, halt) = (self.driver.chain.height(), self.driver.halt);
         let actions = self.driver.handle(now, event);
         if self.driver.chain.height() != height {
-            // What cannot be read now is read at the next block.
-            let _later = self.driver.refuse_lapsed();
-            self.after();
+            // A failed read is repeated at the next block.
+            let _later = self.driver.reject_lapsed();
+            self.after_change();
         } else if self.driver.halt != halt {
             publish(&self.driver, self.shared);
         }
         for action in actions {
-            self.carry_out(action);
+            self.execute_action(action);
         }
-        self.asked.settle(&std::mem::take(&mut self.driver.settled));
-        self.asked.give_up(now.millis);
-        let refused = self.asked.take_refused();
+        self.waiters.settle(&std::mem::take(&mut self.driver.settled));
+        self.waiters.expire(now.millis);
+        let refused = self.waiters.take_refused();
         if !refused.is_empty() {
-            // Who is told no corrects it and signs anew: the old one must not come true later. What cannot be removed is tried again.
-            let _left = self.driver.chain.store.forget_pending(refused.into_iter());
+            // A caller that got a refusal signs a corrected record, so the old one must not be confirmed later. A
+            // failed removal is retried.
+            let _ignored = self.driver.chain.store.remove_pending(refused.into_iter());
         }
-        self.left.set_aside(&mut self.driver, &self.asked, now.millis);
-        let candidates = self.left.due(&self.driver, &self.asked, now.millis);
+        self.retries.reject_refused(&mut self.driver, &self.waiters, now.millis);
+        let candidates = self.retries.due_records(&self.driver, &self.waiters, now.millis);
         if !candidates.is_empty() {
-            self.event(Event::Records { from: None, candidates });
+            self.handle_event(BftEvent::Records { from: None, candidates });
         }
     }
 
-    fn carry_out(&mut self, action: Action) {
-        let spread = self.shared.spread.get();
+    fn execute_action(&mut self, action: BftAction) {
+        let broadcast = self.shared.broadcast.get();
         match action {
-            Action::Settled(outcomes) => {
-                self.asked.settle(&outcomes);
-                self.left.notice(&self.driver, &outcomes, self.now().millis);
+            BftAction::Settled(outcomes) => {
+                self.waiters.settle(&outcomes);
+                self.retries.on_outcomes(&self.driver, &outcomes, self.now().millis);
             }
-            Action::Say(to, said) => {
-                if let Some(spread) = spread {
-                    spread.say(to, said);
+            BftAction::Send(to, message) => {
+                if let Some(broadcast) = broadcast {
+                    broadcast.send(to, message);
                 }
             }
-            Action::Offence(proof) => {
-                if let Some(spread) = spread {
-                    spread.offence(proof);
+            BftAction::Offence(proof) => {
+                if let Some(broadcast) = broadcast {
+                    broadcast.report_offence(proof);
                 }
             }
-            Action::Blame(who, what) => {
-                if let Some(spread) = spread {
-                    spread.blame(who, what);
+            BftAction::Blame(peer, what) => {
+                if let Some(broadcast) = broadcast {
+                    broadcast.blame(peer, what);
                 }
             }
         }
     }
 
-    fn group(&mut self, group: Vec<Checked>) {
-        match self.driver.course {
-            Course::Alone(_) => {
-                let answers = confirm(&mut self.driver, group);
-                self.after();
+    fn handle_batches(&mut self, group: Vec<VerifiedBatch>) {
+        match self.driver.mode {
+            Mode::Solo(_) => {
+                let answers = confirm_solo(&mut self.driver, group);
+                self.after_change();
                 answers.into_iter().for_each(|answer| answer());
             }
-            Course::Agreeing(_) | Course::Light(_) => group.into_iter().for_each(|checked| self.take(checked)),
+            Mode::Bft(_) | Mode::Light(_) => group.into_iter().for_each(|checked| self.route_batch(checked)),
         }
     }
 
-    /// Records for the pool, or for the outbox until others confirm them, or a block to take over.
-    fn take(&mut self, checked: Checked) {
+    /// Routes verified records to the mempool, to the outbox, or to block import.
+    fn route_batch(&mut self, checked: VerifiedBatch) {
         let good = checked.candidates.iter().all(Result::is_ok);
         let candidates: Vec<Arc<Candidate>> = checked.candidates.iter().flatten().cloned().collect();
         match checked.origin {
-            Origin::Asked(answer) => {
-                let mut all = self.left.under(&self.driver, &candidates);
-                let kept = self.driver.keep(&candidates);
+            Origin::Local(answer) => {
+                let mut all = self.retries.dependencies_of(&self.driver, &candidates);
+                let stored = self.driver.persist(&candidates);
                 let receipts = checked.candidates.iter().map(|one| match one {
-                    Ok(candidate) => receipt_of(&kept, candidate),
+                    Ok(candidate) => known_receipt(&stored, candidate),
                     Err(receipt) => Some(receipt.clone()),
                 });
                 let ids = checked.candidates.iter().map(|one| match one {
@@ -375,22 +376,22 @@ impl Drive<'_> {
                     Err(receipt) => receipt.id,
                 });
                 let pairs: Vec<(Hash, Option<Receipt>)> = ids.zip(receipts).collect();
-                match kept {
-                    Ok(_) => self.asked.wait(pairs, answer, self.now().millis),
+                match stored {
+                    Ok(_) => self.waiters.register(pairs, answer, self.now().millis),
                     Err(error) => {
-                        // Whoever asked may have gone.
+                        // The caller may have hung up.
                         let _gone = answer.send(Err(error));
                         return;
                     }
                 }
                 all.extend(candidates);
-                self.event(Event::Records {
+                self.handle_event(BftEvent::Records {
                     from: None,
                     candidates: all,
                 });
             }
-            Origin::Brought => self.event(Event::Records { from: None, candidates }),
-            Origin::Passed(from) => self.event(Event::Records {
+            Origin::Remote => self.handle_event(BftEvent::Records { from: None, candidates }),
+            Origin::Relayed(from) => self.handle_event(BftEvent::Records {
                 from: Some(from),
                 candidates,
             }),
@@ -398,26 +399,26 @@ impl Drive<'_> {
                 from,
                 header,
                 certificate,
-            } => self.event(Event::Block {
+            } => self.handle_event(BftEvent::Block {
                 from,
                 header,
                 certificate: *certificate,
                 candidates,
-                good,
+                signatures_valid: good,
             }),
         }
     }
 }
 
-/// What was said, as the threads take it: records have their signatures checked first.
-pub fn incoming(from: PublicKey, said: Said) -> Result<Submission, Box<Said>> {
-    match said {
-        Said::Records(records) => Ok(Submission {
+/// Turns a peer message with records into a submission for signature verification; returns other messages unchanged.
+pub fn into_submission(from: PublicKey, message: PeerMessage) -> Result<Submission, Box<PeerMessage>> {
+    match message {
+        PeerMessage::Records(records) => Ok(Submission {
             records,
-            origin: Origin::Passed(from),
+            origin: Origin::Relayed(from),
         }),
-        Said::Block(decided) => {
-            let Decided {
+        PeerMessage::Block(decided) => {
+            let DecidedBlock {
                 header,
                 certificate,
                 records,
@@ -436,10 +437,10 @@ pub fn incoming(from: PublicKey, said: Said) -> Result<Submission, Box<Said>> {
     }
 }
 
-/// Confirms a group in one go; gives what is to be said to each submitter, to be said when the new head is known.
-fn confirm(driver: &mut Driver, group: Vec<Checked>) -> Vec<Box<dyn FnOnce()>> {
+/// Confirms a batch in solo mode; returns the replies to send once the new head is published.
+fn confirm_solo(driver: &mut Driver, group: Vec<VerifiedBatch>) -> Vec<Box<dyn FnOnce()>> {
     let mut candidates = Vec::with_capacity(group.iter().map(|checked| checked.candidates.len()).sum());
-    let mut askers = Vec::with_capacity(group.len());
+    let mut callers = Vec::with_capacity(group.len());
     for checked in group {
         let receipts: Vec<Result<Hash, Receipt>> = checked
             .candidates
@@ -452,19 +453,19 @@ fn confirm(driver: &mut Driver, group: Vec<Checked>) -> Vec<Box<dyn FnOnce()>> {
                 })
             })
             .collect();
-        askers.push((receipts, checked.origin));
+        callers.push((receipts, checked.origin));
     }
     let mut outcomes = driver.submit(&candidates).map(Vec::into_iter);
-    let mut answers: Vec<Box<dyn FnOnce()>> = Vec::with_capacity(askers.len());
-    for (receipts, origin) in askers {
+    let mut answers: Vec<Box<dyn FnOnce()>> = Vec::with_capacity(callers.len());
+    for (receipts, origin) in callers {
         let answer = match &mut outcomes {
             Ok(outcomes) => Ok(receipts.into_iter().map(|one| receipt(one, outcomes)).collect()),
-            Err(error) => Err(again(error)),
+            Err(error) => Err(clone_error(error)),
         };
-        if let Origin::Asked(asker) = origin {
+        if let Origin::Local(caller) = origin {
             answers.push(Box::new(move || {
-                // Whoever submitted may have gone; the record stands all the same.
-                let _gone = asker.send(answer);
+                // The caller may have hung up; the record is unaffected.
+                let _gone = caller.send(answer);
             }));
         }
     }
@@ -481,8 +482,8 @@ fn receipt(one: Result<Hash, Receipt>, outcomes: &mut impl Iterator<Item = Outco
     )
 }
 
-/// The same error for each of many.
-fn again(error: &NodeError) -> NodeError {
+/// Copies an error for each of several callers.
+fn clone_error(error: &NodeError) -> NodeError {
     match error {
         NodeError::DiskFull => NodeError::DiskFull,
         NodeError::Damaged { file, what } => NodeError::Damaged {

@@ -1,21 +1,22 @@
-//! The only public door: start, stop, submit, read.
+//! [`Node`], the public interface to a ledger: start, stop, submit and read.
 
-use crate::agreement::said::Said;
-use crate::asked::Asked;
+use crate::agreement::said::PeerMessage;
+use crate::asked::ReceiptWaiters;
 use crate::clock::Clock;
-use crate::driver::{Driver, Parts};
+use crate::driver::{Driver, DriverConfig};
 use crate::error::{Halt, NodeError};
-use crate::exchange::{Carried, lend_again};
+use crate::exchange::{EvidenceCache, reload_proved_states};
 use crate::folder::DataFolder;
-use crate::left::Left;
+use crate::left::RetryQueue;
 use crate::loops::{
-    Drive, Origin, Reach, Shared, Spread, Submission, Told, Work, check_loop, fold_loop, incoming, publish,
+    Broadcast, DeferredReply, Origin, ProofProvider, SharedState, Submission, Work, Writer, checkpoint_loop,
+    into_submission, publish, verify_loop,
 };
-use crate::probe::Probe;
-use crate::receipt::{Answer, Batch, Ticket};
+use crate::probe::Failpoint;
+use crate::receipt::{BatchTicket, SubmitResult, Ticket};
 use crate::store::Store;
 use crate::views::{RowPage, RowQuery, Views};
-use consensus::Patience;
+use consensus::Timeouts;
 use ledger::{Anchor, Genesis, Hash, PublicKey, Record, SecretKey, Subject, Time};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
@@ -38,9 +39,9 @@ pub struct Head {
     pub time: Time,
 }
 
-/// What a new block touched.
+/// The notification of newly committed changes.
 #[derive(Clone, Debug)]
-pub struct Committed {
+pub struct CommitEvent {
     /// Newest height that the views now show.
     pub height: u64,
     /// Its witnessed time.
@@ -49,71 +50,71 @@ pub struct Committed {
     pub subjects: Vec<Subject>,
 }
 
-/// How a node is run.
+/// The options for opening a node.
 pub struct Options {
     /// The validator's key, if there is one here.
-    pub vote: Option<SecretKey>,
-    /// Tells the time.
+    pub vote_key: Option<SecretKey>,
+    /// The source of wall-clock time.
     pub clock: Arc<dyn Clock>,
-    /// Is told before and after each save.
-    pub probe: Option<Probe>,
-    /// Keeps tables and search; a validator that nobody looks at does without.
+    /// Hook called before and after each save.
+    pub failpoint: Option<Failpoint>,
+    /// Whether to maintain the views and search index; a headless validator does not need them.
     pub views: bool,
-    /// How long validators wait for each other.
-    pub patience: Patience,
-    /// Takes blocks from others even where a single validator decides.
-    pub follows: bool,
+    /// The consensus step timeouts.
+    pub timeouts: Timeouts,
+    /// Follow even a sole validator, because it runs on another machine.
+    pub follow_only: bool,
 }
 
 impl Options {
-    /// A node that people look at.
+    /// The default options, with views enabled.
     #[must_use]
     pub fn new(vote: Option<SecretKey>, clock: Arc<dyn Clock>) -> Self {
         Self {
-            vote,
+            vote_key: vote,
             clock,
-            probe: None,
+            failpoint: None,
             views: true,
-            patience: Patience::default(),
-            follows: false,
+            timeouts: Timeouts::default(),
+            follow_only: false,
         }
     }
 }
 
-/// Records whose signatures are not checked yet, at most; more are sent away.
-const BACKLOG: usize = 32_768;
+/// Maximum records awaiting signature verification; further remote ones are refused.
+const MAX_BACKLOG: usize = 32_768;
 
-/// A node: the ledger of a folder, open. Shareable between threads; closing it waits for what is under way.
+/// An open ledger with its worker threads. It can be shared between threads; closing it waits for work in progress.
 pub struct Node {
     folder: PathBuf,
     genesis: Genesis,
     submissions: Mutex<Option<Sender<Submission>>>,
     work: SyncSender<Work>,
-    pub(crate) shared: Arc<Shared>,
+    pub(crate) shared: Arc<SharedState>,
     readers: Mutex<Vec<Store>>,
     pub(crate) views: Arc<Views>,
-    keeps_views: bool,
-    carried: Carried,
+    has_views: bool,
+    evidence_cache: EvidenceCache,
     backlog: Arc<AtomicUsize>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
 
 impl Node {
-    /// Founds a ledger in a folder that has none, and opens it.
+    /// Creates a ledger in a folder that has none, and opens it.
     ///
     /// # Errors
     /// [`NodeError::LedgerExists`], or it cannot be written.
-    pub fn found(
+    pub fn create(
         folder: &DataFolder,
         genesis: &Genesis,
         vote: SecretKey,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, NodeError> {
-        Driver::found(folder.path(), genesis)?;
+        Driver::create(folder.path(), genesis)?;
         Self::open(folder, Some(vote), clock)
     }
 
-    /// Opens the ledger of a folder. Without a vote key it reads, and keeps what is submitted in the outbox.
+    /// Opens a folder's ledger. Without a vote key it only reads, and stores submitted records in the outbox.
     ///
     /// # Errors
     /// [`NodeError::NoLedger`], [`NodeError::Damaged`], [`NodeError::TooNew`].
@@ -121,64 +122,64 @@ impl Node {
         Self::open_with(folder, Options::new(vote, clock))
     }
 
-    /// As [`Node::open`], with all that can be chosen.
+    /// As [`Node::open`], with all options.
     ///
     /// # Errors
     /// See [`Node::open`].
     pub fn open_with(folder: &DataFolder, options: Options) -> Result<Self, NodeError> {
         let path = folder.path().to_path_buf();
-        let keeps_views = options.views;
-        let mut driver = Driver::open(Parts {
+        let has_views = options.views;
+        let mut driver = Driver::open(DriverConfig {
             folder: path.clone(),
-            vote: options.vote.map(Arc::new),
+            vote_key: options.vote_key.map(Arc::new),
             clock: options.clock,
-            probe: options.probe,
-            patience: options.patience,
-            follows: options.follows,
+            failpoint: options.failpoint,
+            timeouts: options.timeouts,
+            follow_only: options.follow_only,
         })?;
         driver.confirm_pending()?;
-        let carried = Carried::of(&path);
+        let evidence_cache = EvidenceCache::for_folder(&path);
         if driver.light().is_some() {
-            lend_again(&mut driver, &carried)?;
+            reload_proved_states(&mut driver, &evidence_cache)?;
         }
         let genesis = driver.chain.genesis.clone();
-        let shared = Arc::new(Shared::default());
+        let shared = Arc::new(SharedState::default());
         publish(&driver, &shared);
         let views = Arc::new(Views::open(&path)?);
         let backlog = Arc::new(AtomicUsize::new(0));
         let random = StdRng::from_seed(crate::random()?);
         let (work, work_in) = sync_channel(16);
         let (submissions, submissions_in) = channel();
-        let (fold, nudges) = sync_channel(1);
+        let (checkpoint, checkpoint_requests) = sync_channel(1);
         let mut threads = vec![
             spawn("check", {
                 let (work, backlog) = (work.clone(), Arc::clone(&backlog));
-                move || check_loop(random, &submissions_in, &work, &backlog)
+                move || verify_loop(random, &submissions_in, &work, &backlog)
             })?,
             spawn("drive", {
-                let (shared, views) = (Arc::clone(&shared), keeps_views.then(|| Arc::clone(&views)));
+                let (shared, views) = (Arc::clone(&shared), has_views.then(|| Arc::clone(&views)));
                 let started = Instant::now();
                 move || {
-                    let drive = Drive {
+                    let writer = Writer {
                         driver,
                         shared: &shared,
                         views: views.as_deref(),
-                        fold: &fold,
-                        asked: Asked::default(),
+                        checkpoint: &checkpoint,
+                        waiters: ReceiptWaiters::default(),
                         started,
-                        left: Left::default(),
+                        retries: RetryQueue::default(),
                     };
-                    drive.run(&work_in);
+                    writer.run(&work_in);
                 }
             })?,
             spawn("fold", {
                 let folder = path.clone();
-                move || fold_loop(&folder, &nudges)
+                move || checkpoint_loop(&folder, &checkpoint_requests)
             })?,
         ];
-        if keeps_views {
+        if has_views {
             let views = Arc::clone(&views);
-            threads.push(spawn("views", move || views.follow())?);
+            threads.push(spawn("views", move || views.run_indexer())?);
         }
         Ok(Self {
             folder: path,
@@ -188,145 +189,148 @@ impl Node {
             shared,
             readers: Mutex::new(Vec::new()),
             views,
-            keeps_views,
-            carried,
+            has_views,
+            evidence_cache,
             backlog,
             threads: Mutex::new(threads),
         })
     }
 
-    /// Height and round that is being decided with others; none where nothing is, or one validator decides alone.
+    /// The height and round being decided; `None` when idle or in solo mode.
     ///
     /// # Errors
-    /// The node was stopped.
+    /// If the node has stopped.
     pub fn deciding(&self) -> Result<Option<(u64, u32)>, NodeError> {
-        self.ask(|driver| Ok(driver.deciding()))
+        self.with_driver(|driver| Ok(driver.deciding()))
     }
 
-    /// How far other validators say they are; none where one decides alone.
+    /// The heights that other validators report; `None` in solo mode.
     ///
     /// # Errors
-    /// The node was stopped.
-    pub fn others(&self) -> Result<Option<crate::Others>, NodeError> {
-        self.ask(|driver| Ok(driver.others()))
+    /// If the node has stopped.
+    pub fn peer_heights(&self) -> Result<Option<crate::PeerHeights>, NodeError> {
+        self.with_driver(|driver| Ok(driver.peer_heights()))
     }
 
-    /// From now on what validators say to each other goes out here, first of all what the outbox holds since the last stop. To be
-    /// set once.
+    /// Sets the sink for consensus messages and resubmits the outbox. Call it once.
     ///
     /// # Errors
-    /// The outbox cannot be read; the node was stopped.
-    pub fn spread(&self, spread: Arc<dyn Spread>) -> Result<(), NodeError> {
-        // A second one would be a second network for the same ledger: the first stays.
-        let _set_already = self.shared.spread.set(spread);
+    /// If the outbox cannot be read or the node has stopped.
+    pub fn set_broadcast(&self, broadcast: Arc<dyn Broadcast>) -> Result<(), NodeError> {
+        // A ledger has only one network, so the first sink stays.
+        let _set_already = self.shared.broadcast.set(broadcast);
         self.enqueue(Submission {
             records: self.outbox()?,
-            origin: Origin::Brought,
+            origin: Origin::Remote,
         })
     }
 
-    /// From now on a light node asks others here. To be set once.
-    pub(crate) fn reach_by(&self, reach: Arc<dyn Reach>) {
-        // A second one would be a second network for the same ledger: the first stays.
-        let _set_already = self.shared.reach.set(reach);
+    /// Sets a light node's source of proofs. Call it once.
+    pub(crate) fn set_proof_provider(&self, provider: Arc<dyn ProofProvider>) {
+        // A ledger has only one network, so the first provider stays.
+        let _set_already = self.shared.proof_provider.set(provider);
     }
 
-    /// Whom a light node asks; none where whole blocks are kept, or nobody can be reached.
-    pub(crate) fn reach(&self) -> Option<&Arc<dyn Reach>> {
-        self.shared.reach.get()
+    /// A light node's source of proofs; `None` on a full node or without a network.
+    pub(crate) fn proof_provider(&self) -> Option<&Arc<dyn ProofProvider>> {
+        self.shared.proof_provider.get()
     }
 
-    /// The evidence that is carried about.
-    pub(crate) const fn carried(&self) -> &Carried {
-        &self.carried
+    /// The cache of evidence for offline use.
+    pub(crate) const fn evidence_cache(&self) -> &EvidenceCache {
+        &self.evidence_cache
     }
 
-    /// Another node said something to us as a validator.
+    /// Queues a consensus message from a peer.
     ///
     /// # Errors
-    /// The node was stopped.
-    pub fn hear(&self, from: PublicKey, said: Said) -> Result<(), NodeError> {
-        match incoming(from, said) {
+    /// If the node has stopped.
+    pub fn receive_message(&self, from: PublicKey, message: PeerMessage) -> Result<(), NodeError> {
+        match into_submission(from, message) {
             Ok(submission) => self.enqueue(submission),
-            Err(said) => self.work.send(Work::Said(from, *said)).map_err(|_| NodeError::Stopped),
+            Err(message) => self
+                .work
+                .send(Work::Message(from, *message))
+                .map_err(|_| NodeError::Stopped),
         }
     }
 
-    /// Takes records that their authors bring over the network, into the pool if they may wait there. Whoever brought them asks later
-    /// what became of them.
+    /// Queues records that their authors submitted over the network for the mempool. The submitter polls for their
+    /// status later.
     ///
     /// # Errors
-    /// [`NodeError::Busy`] when too many wait to be looked at; the node was stopped.
-    pub fn bring(&self, records: Vec<Record>) -> Result<(), NodeError> {
-        if self.backlog.load(Ordering::Relaxed) + records.len() > BACKLOG {
+    /// [`NodeError::Busy`] if the verification backlog is full, or if the node has stopped.
+    pub fn submit_remote(&self, records: Vec<Record>) -> Result<(), NodeError> {
+        if self.backlog.load(Ordering::Relaxed) + records.len() > MAX_BACKLOG {
             return Err(NodeError::Busy);
         }
         self.enqueue(Submission {
             records,
-            origin: Origin::Brought,
+            origin: Origin::Remote,
         })
     }
 
     fn enqueue(&self, submission: Submission) -> Result<(), NodeError> {
         let submissions = lock(&self.submissions);
-        let door = submissions.as_ref().ok_or(NodeError::Stopped)?;
+        let sender = submissions.as_ref().ok_or(NodeError::Stopped)?;
         self.backlog.fetch_add(submission.records.len(), Ordering::Relaxed);
-        door.send(submission).map_err(|_| NodeError::Stopped)
+        sender.send(submission).map_err(|_| NodeError::Stopped)
     }
 
     /// Submits records as one ordered batch and waits until each is durable or refused.
     ///
     /// # Errors
-    /// Storage failed, or the node was stopped.
-    pub fn submit(&self, records: Vec<Record>) -> Answer {
-        self.submit_together(records)?.wait()
+    /// On storage errors, or if the node has stopped.
+    pub fn submit(&self, records: Vec<Record>) -> SubmitResult {
+        self.submit_batch(records)?.wait()
     }
 
     /// Submits records as one ordered batch without waiting.
     ///
     /// # Errors
-    /// The node was stopped.
-    pub fn submit_together(&self, records: Vec<Record>) -> Result<Batch, NodeError> {
-        Ok(Batch(self.send(records)?))
+    /// If the node has stopped.
+    pub fn submit_batch(&self, records: Vec<Record>) -> Result<BatchTicket, NodeError> {
+        Ok(BatchTicket(self.send(records)?))
     }
 
     /// Submits a record without waiting.
     ///
     /// # Errors
-    /// The node was stopped.
+    /// If the node has stopped.
     pub fn submit_later(&self, record: Record) -> Result<Ticket, NodeError> {
         Ok(Ticket(self.send(vec![record])?))
     }
 
-    fn send(&self, records: Vec<Record>) -> Result<Receiver<Answer>, NodeError> {
+    fn send(&self, records: Vec<Record>) -> Result<Receiver<SubmitResult>, NodeError> {
         let (answer, receiver) = channel();
         self.enqueue(Submission {
             records,
-            origin: Origin::Asked(answer),
+            origin: Origin::Local(answer),
         })?;
         Ok(receiver)
     }
 
-    /// Asks the driver, which knows what no reader sees: the tree in memory, the votes.
-    pub(crate) fn ask<T: Send + 'static>(
+    /// Runs a closure on the writer thread, which holds state that readers cannot see: the in-memory index tree and the
+    /// votes.
+    pub(crate) fn with_driver<T: Send + 'static>(
         &self,
-        question: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
+        operation: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
     ) -> Result<T, NodeError> {
         let (answer, receiver) = channel();
-        let ask = Box::new(move |driver: &mut Driver| -> Told {
-            let answered = question(driver);
-            // Whoever asked may have gone; then nobody needs the answer.
+        let ask = Box::new(move |driver: &mut Driver| -> DeferredReply {
+            let answered = operation(driver);
+            // The caller may have hung up.
             Box::new(move || drop(answer.send(answered)))
         });
-        self.work.send(Work::Ask(ask)).map_err(|_| NodeError::Stopped)?;
+        self.work.send(Work::Call(ask)).map_err(|_| NodeError::Stopped)?;
         receiver.recv().map_err(|_| NodeError::Stopped)?
     }
 
-    /// Reads from a connection of one's own.
-    pub(crate) fn read<T>(&self, question: impl FnOnce(&Store) -> Result<T, NodeError>) -> Result<T, NodeError> {
+    /// Runs a closure on a pooled read connection.
+    pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T, NodeError>) -> Result<T, NodeError> {
         let store = lock(&self.readers).pop();
         let store = store.map_or_else(|| Store::reader(&self.folder), Ok)?;
-        let answer = question(&store);
+        let answer = operation(&store);
         lock(&self.readers).push(store);
         answer
     }
@@ -337,18 +341,19 @@ impl Node {
         *self.shared.head.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Why nothing new is confirmed; none when all is well.
+    /// Why no new records are confirmed; `None` in normal operation.
     #[must_use]
     pub fn halted(&self) -> Option<Halt> {
         *self.shared.halt.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The person's word that no later blocks were signed elsewhere with this validator's key; votes begin anew.
+    /// Records the operator's confirmation that this validator's key signed no later blocks elsewhere, and restarts
+    /// voting.
     ///
     /// # Errors
-    /// Votes are not missing, or it cannot be saved.
+    /// If the votes are not missing or the write fails.
     pub fn confirm_votes_lost(&self) -> Result<(), NodeError> {
-        self.ask(|driver| {
+        self.with_driver(|driver| {
             driver.confirm_votes_lost()?;
             driver.confirm_pending()
         })
@@ -372,23 +377,23 @@ impl Node {
         Anchor::of(self.genesis.clone())
     }
 
-    /// Is told of each new block once the views show it.
-    pub fn on_commit(&self, listener: Box<dyn Fn(&Committed) + Send + Sync>) {
+    /// Registers a listener that is called for each new block once the views show it.
+    pub fn on_commit(&self, listener: Box<dyn Fn(&CommitEvent) + Send + Sync>) {
         self.views.listen(listener);
     }
 
     /// A page of a table.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
         self.views.rows(query)
     }
 
-    /// Rows that match words or a code, best first.
+    /// Rows that match a text or a code, best first.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn search(&self, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
         self.views.search(text, limit)
     }
@@ -396,81 +401,82 @@ impl Node {
     /// The row of a subject.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
         self.views.row(subject)
     }
 
-    /// What was folded out of a subject's records by the same `code` and kept.
+    /// The saved snapshot of a fold over a subject's records, if the same `code` produced it.
     ///
     /// # Errors
-    /// Storage.
-    pub fn folded(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
-        self.views.folded(subject, code)
+    /// On storage errors.
+    pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>, NodeError> {
+        self.views.snapshot(subject, code)
     }
 
-    /// Keeps what was folded out of a subject's records. Like all that is derived it may be gone at any time.
+    /// Saves a snapshot of a fold over a subject's records. Like all derived data, it may be discarded at any time.
     ///
     /// # Errors
-    /// Storage; or the views are being written at this moment, and nobody should wait for them.
-    pub fn keep_folded(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<(), NodeError> {
-        self.views.keep_folded(subject, code, body)
+    /// On storage errors, or if the views are being written; it does not wait for them.
+    pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<(), NodeError> {
+        self.views.save_snapshot(subject, code, body)
     }
 
-    /// What the views can show at this moment: the newest block's height; of a light node the number of its newest answer.
-    fn to_show(&self) -> u64 {
-        // A reader that fails is no reason to wait.
+    /// The position that the views should reach: the head height, or a light node's latest sync step.
+    fn views_target(&self) -> u64 {
+        // After a read error, fall back to the head height.
         let step = self.read(|store| store.light.then(|| store.step()).transpose());
         let head = || self.head().map_or(0, |head| head.height);
         step.ok().flatten().unwrap_or_else(head)
     }
 
-    /// How many blocks the views show, of how many.
+    /// The views' current position and their target.
     #[must_use]
     pub fn views_progress(&self) -> (u64, u64) {
-        (self.views.height(), self.to_show())
+        (self.views.height(), self.views_target())
     }
 
     /// Waits until the views show the newest block of this moment.
-    pub fn views_ready(&self) {
-        if self.keeps_views {
-            self.views.wait_for(self.to_show());
+    pub fn wait_for_views(&self) {
+        if self.has_views {
+            self.views.wait_for(self.views_target());
         }
     }
 
-    /// Writes a backup of the ledger to a file that does not exist, and checks it by reading it back.
+    /// Writes a backup to a path that does not exist yet, and verifies it by reading it back.
     ///
     /// # Errors
-    /// It cannot be written, or is not what it should be.
+    /// If it cannot be written or fails verification.
     pub fn backup(&self, to: &Path) -> Result<(), NodeError> {
-        self.ask(|driver| driver.flush())?;
+        self.with_driver(|driver| driver.flush())?;
         crate::backup::write(&self.folder, to)
     }
 
-    /// Checks everything stored.
+    /// Runs a consistency check of all stored data.
     ///
     /// # Errors
     /// The ledger cannot be opened at all.
-    pub fn fsck(&self) -> Result<crate::Fsck, NodeError> {
-        self.ask(|driver| driver.flush())?;
-        self.views_ready();
+    pub fn fsck(&self) -> Result<crate::FsckReport, NodeError> {
+        self.with_driver(|driver| driver.flush())?;
+        self.wait_for_views();
         crate::fsck(&self.folder)
     }
 
-    /// Stops: what is under way is finished and saved.
+    /// Stops the node after finishing and saving work in progress.
     pub fn stop(self) {
         drop(self);
     }
 
-    /// As [`Node::stop`], while others still hold the node: they can read on, and every other question is
-    /// answered with [`NodeError::Stopped`]. After it the ledger can be opened again.
+    /// As [`Node::stop`], for a shared node: reads still work, and all other calls return [`NodeError::Stopped`]. The
+    /// ledger can then be reopened.
     pub fn close(&self) {
         lock(&self.submissions).take();
         self.views.stop();
-        // A listener may be the last to hold the node, and its thread cannot wait for itself.
+        // A listener may hold the last reference to the node, and its thread cannot join itself.
         let other = |thread: &JoinHandle<()>| thread.thread().id() != std::thread::current().id();
         for thread in lock(&self.threads).drain(..).filter(other) {
-            // The check loop ends when its door is shut, and tells the driver. A thread that panicked has said so already.
+            // The verifier exits when its channel closes and stops the writer. A panicked thread has already reported
+            // its panic.
             let _ended = thread.join();
         }
     }

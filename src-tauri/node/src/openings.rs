@@ -1,31 +1,31 @@
-//! What desktops make of the openings that they show each other, whether those name documents or say something themselves
-//! (`docs/protocol.md`, sections 17 and 19).
+//! Batches and verifies the openings of private fields that desktops disclose to each other, both attachments and plain
+//! values (`docs/protocol.md`, sections 17 and 19).
 
 use crate::error::NodeError;
-use crate::exchange::{OPENINGS, Opened};
+use crate::exchange::{MAX_OPENINGS, OpeningVerdict};
 use crate::node::Node;
 use ledger::{Hash, Opening, Party, Record};
 
-/// Bytes of what one firm may lay here, of each of the two: 2 GiB.
-pub const FROM_ONE: u64 = 2 << 30;
-/// Most bytes of the openings shown in one message, unless one alone is longer.
-const BYTES: usize = 64 * 1024;
+/// Storage quota per firm, for attachments and for values each: 2 GiB.
+pub const MAX_BYTES_PER_PARTY: u64 = 2 << 30;
+/// Maximum bytes of openings per message, unless a single one is longer.
+const MAX_BATCH_BYTES: usize = 64 * 1024;
 
-/// Whether an opening is believed, or the rule that it breaks.
-pub type Judged = Result<(), &'static str>;
+/// Whether an opening is accepted, or the code of the rule it violates.
+pub type OpeningCheck = Result<(), &'static str>;
 
-/// The openings that go into one message.
+/// The openings collected for one message.
 #[derive(Default)]
-pub struct Shown {
+pub struct OpeningBatch {
     bytes: usize,
     pub openings: Vec<Opening>,
 }
 
-impl Shown {
-    /// Takes one more. False: there is no room for it.
+impl OpeningBatch {
+    /// Adds an opening. Returns false if the batch is full.
     pub fn add(&mut self, opening: Opening) -> bool {
-        self.bytes += serde_json::to_vec(&opening).map_or(BYTES, |text| text.len());
-        let fits = self.openings.len() < OPENINGS && self.bytes <= BYTES;
+        self.bytes += serde_json::to_vec(&opening).map_or(MAX_BATCH_BYTES, |text| text.len());
+        let fits = self.openings.len() < MAX_OPENINGS && self.bytes <= MAX_BATCH_BYTES;
         if fits || self.openings.is_empty() {
             self.openings.push(opening);
             return true;
@@ -34,48 +34,48 @@ impl Shown {
     }
 }
 
-/// Whether a record is confirmed or waits here.
-pub fn is_here(node: &Node, id: &Hash) -> Result<bool, NodeError> {
-    node.read(|store| store.is_here(id))
+/// Whether a record is confirmed or pending here.
+pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool, NodeError> {
+    node.read(|store| store.has_record(id))
 }
 
-/// A record that is confirmed or waits here.
-fn record_here(node: &Node, id: &Hash) -> Result<Option<Record>, NodeError> {
+/// Finds a confirmed or pending record.
+fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>, NodeError> {
     node.read(|store| match store.record_number(id)? {
-        Some(number) => Ok(Some(store.stored(number)?.record)),
+        Some(number) => Ok(Some(store.stored_record(number)?.record)),
         None if store.is_pending(id)? => Ok(store.pending()?.into_iter().find(|record| record.id() == *id)),
         None => Ok(None),
     })
 }
 
-/// What is made of openings that a desktop shows of records by `authors`: `take` judges, and keeps, what their records commit to. Of a record
-/// that is not here yet nothing is said: it is shown again.
-pub fn judge(
+/// Verifies openings of records by `authors` against their commitments and passes the valid ones to `store`. An opening
+/// whose record has not arrived gets no verdict, so it is sent again.
+pub fn verify_openings(
     node: &Node,
     authors: &[Party],
-    shown: Vec<Opening>,
-    mut take: impl FnMut(&Party, Opening) -> Result<Judged, NodeError>,
-) -> Result<Vec<Opened>, NodeError> {
-    let mut opened = Vec::new();
-    for opening in shown {
-        let Some(record) = record_here(node, &opening.record)? else {
+    openings: Vec<Opening>,
+    mut store: impl FnMut(&Party, Opening) -> Result<OpeningCheck, NodeError>,
+) -> Result<Vec<OpeningVerdict>, NodeError> {
+    let mut verdicts = Vec::new();
+    for opening in openings {
+        let Some(record) = find_record(node, &opening.record)? else {
             continue;
         };
         let (id, name) = (opening.record, opening.name.clone());
-        let judged = if !authors.contains(record.party()) {
+        let check = if !authors.contains(record.party()) {
             Err("documents.not-theirs")
         } else if !record.commits().iter().any(|commitment| opening.opens(commitment)) {
             Err("documents.not-committed")
         } else {
-            take(record.party(), opening)?
+            store(record.party(), opening)?
         };
-        opened.push(Opened {
+        verdicts.push(OpeningVerdict {
             name,
             record: id,
-            rule: judged.err().map(str::to_owned),
+            rule: check.err().map(str::to_owned),
         });
     }
-    Ok(opened)
+    Ok(verdicts)
 }
 
 #[cfg(test)]
@@ -84,7 +84,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn one_message_takes_a_long_opening_or_several_short_ones() {
+    fn batch_holds_one_long_or_several_short_openings() {
         let opening = |length: usize| Opening {
             name: "note".to_owned(),
             record: Hash([1; 32]),
@@ -92,12 +92,12 @@ mod tests {
             value: json!("x".repeat(length)),
         };
         let taken = |lengths: &[usize]| {
-            let mut shown = Shown::default();
-            lengths.iter().take_while(|length| shown.add(opening(**length))).count()
+            let mut batch = OpeningBatch::default();
+            lengths.iter().take_while(|length| batch.add(opening(**length))).count()
         };
-        assert_eq!(taken(&[BYTES, 1]), 1);
-        assert_eq!(taken(&[1, BYTES, 1]), 1);
-        assert_eq!(taken(&[BYTES / 4; 8]), 3);
-        assert_eq!(taken(&[1; 100]), OPENINGS);
+        assert_eq!(taken(&[MAX_BATCH_BYTES, 1]), 1);
+        assert_eq!(taken(&[1, MAX_BATCH_BYTES, 1]), 1);
+        assert_eq!(taken(&[MAX_BATCH_BYTES / 4; 8]), 3);
+        assert_eq!(taken(&[1; 100]), MAX_OPENINGS);
     }
 }

@@ -1,4 +1,4 @@
-//! Ledgers that are made now and opened later.
+//! Creates or converts ledgers without opening them.
 
 use crate::driver::Driver;
 use crate::error::NodeError;
@@ -7,32 +7,33 @@ use crate::node::Node;
 use ledger::Genesis;
 
 impl Node {
-    /// Founds a ledger in a folder that has none, to be opened later: a validator's, before the others are there.
+    /// Creates a ledger in a folder that has none, to be opened later, as for a validator whose peers are not running
+    /// yet.
     ///
     /// # Errors
     /// [`NodeError::LedgerExists`], or it cannot be written.
     pub fn prepare(folder: &DataFolder, genesis: &Genesis) -> Result<(), NodeError> {
-        Driver::found(folder.path(), genesis)
+        Driver::create(folder.path(), genesis)
     }
 
-    /// Founds the ledger of a light node in a folder that has none, to be opened later: it goes on from what is trusted.
+    /// Creates a light node's ledger in a folder that has none, starting from `trusted`, to be opened later.
     ///
     /// # Errors
     /// [`NodeError::LedgerExists`], or it cannot be written.
     pub fn prepare_light(folder: &DataFolder, trusted: &ledger::Trusted) -> Result<(), NodeError> {
-        crate::light::Light::found(folder.path(), trusted)
+        crate::light::LightClient::create(folder.path(), trusted)
     }
 
-    /// From now on whole blocks are kept in this folder, from the first on: they are fetched again. What waits in the outbox stays. With a
-    /// `fresh` vote key, which has signed nothing yet, it votes as soon as it is in the set.
+    /// Converts the folder to a full node, which fetches all blocks from the first; the outbox is preserved. With a
+    /// `fresh` vote key, which has never signed, it votes as soon as it is in the set.
     ///
     /// # Errors
-    /// It cannot be read or written.
-    pub fn keep_whole(folder: &DataFolder, fresh: bool) -> Result<(), NodeError> {
+    /// If it cannot be read or written.
+    pub fn convert_to_full_node(folder: &DataFolder, fresh: bool) -> Result<(), NodeError> {
         if fresh {
-            // First: a stop in between must not leave a key that is taken for one that has signed.
-            Driver::begin_votes(folder.path())?;
+            // First, so that a crash in between does not leave a fresh key that is taken for a used one.
+            Driver::create_vote_log(folder.path())?;
         }
-        crate::light::keep_whole(folder.path())
+        crate::light::convert_to_full_node(folder.path())
     }
 }

@@ -1,12 +1,14 @@
-//! What records say to some only: private fields that name no document, as prices, amounts and words (`docs/protocol.md`, section 19).
+//! Stores and discloses private fields other than attachments, such as prices, amounts and notes (`docs/protocol.md`,
+//! section 19).
 //!
-//! What opens them lies on the desk, in every kind of ledger, and is read when somebody asks for it: a firm has a hundred thousand orders.
+//! Their openings are in the local store, for every kind of ledger, and are read on demand, since a firm may have a
+//! hundred thousand orders.
 
-use crate::desk::Desk;
+use crate::desk::LocalStore;
 use crate::error::NodeError;
-use crate::exchange::{Contact, Opened};
+use crate::exchange::{Contact, OpeningVerdict};
 use crate::node::Node;
-use crate::openings::{FROM_ONE, Judged, Shown, is_here, judge};
+use crate::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -14,294 +16,315 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Where the desk keeps openings, by record.
-const SPACE: &str = "openings";
-/// Where it keeps, by node key, the desktops of other firms to which they are shown.
-const DESKTOPS: &str = "openings-desktops";
-/// Before a node key: what that desktop has yet to say something of, by record and name.
-const DUE: &str = "openings-due";
-/// Where it keeps, by party, how many bytes that one has laid here.
-const LAID: &str = "openings-laid";
-/// Bytes of a field's value in canonical form, most.
-const VALUE: usize = 64 * 1024;
-/// Firms that may read one field, most.
-const READERS: usize = 16;
-/// Records looked through at once.
-const PAGE: u32 = 500;
-/// Openings looked at for one message: some may be of records that never came to stand.
-const LOOKED: u32 = 256;
+/// Namespace of the openings, by record.
+const OPENINGS_SPACE: &str = "openings";
+/// Namespace of the peers that openings are disclosed to, by node key.
+const PEERS_SPACE: &str = "openings-desktops";
+/// Namespace prefix, followed by a node key, of the openings that this peer has not acknowledged, by record and name.
+const QUEUE_SPACE_PREFIX: &str = "openings-due";
+/// Namespace of the bytes that each party has stored here.
+const USAGE_SPACE: &str = "openings-laid";
+/// Maximum size of a field's canonical value, in bytes.
+const MAX_VALUE_BYTES: usize = 64 * 1024;
+/// Maximum readers of one field.
+const MAX_READERS: usize = 16;
+/// Records read per page.
+const PAGE_SIZE: u32 = 500;
+/// Openings examined per message; some may belong to records that were never accepted.
+const MAX_EXAMINED: u32 = 256;
 
-/// The value of a private field that names no document.
+/// The value of a private field that is not an attachment, with its readers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Confided {
-    /// Who may read it, its author among them: sorted, no repeats, 1–16.
+pub struct PrivateValue {
+    /// The parties that may read it, including its author: 1–16, sorted, without duplicates.
     pub readers: Vec<Party>,
-    /// What it says.
+    /// The value.
     pub value: Value,
 }
 
-impl Confided {
-    /// What an opening confides, if it is of this form.
+impl PrivateValue {
+    /// Parses an opening's value, if it has this form.
     #[must_use]
-    pub fn of(opening: &Opening) -> Option<Self> {
-        // Serde would take an array of the two for it as well, which no other reader does.
+    pub fn from_opening(opening: &Opening) -> Option<Self> {
+        // Serde would also accept a two-element array, which other implementations do not.
         let object = opening.value.is_object().then(|| opening.value.clone())?;
-        let confided: Self = serde_json::from_value(object).ok()?;
-        confided.is_good().then_some(confided)
+        let private: Self = serde_json::from_value(object).ok()?;
+        private.is_valid().then_some(private)
     }
 
-    /// Whether every member is as the protocol says.
+    /// Whether all members conform to the protocol.
     #[must_use]
-    pub fn is_good(&self) -> bool {
-        (1..=READERS).contains(&self.readers.len())
+    pub fn is_valid(&self) -> bool {
+        (1..=MAX_READERS).contains(&self.readers.len())
             && self.readers.is_sorted_by(|one, next| one < next)
-            && canonical::to_bytes(self).is_ok_and(|bytes| bytes.len() <= VALUE)
+            && canonical::to_bytes(self).is_ok_and(|bytes| bytes.len() <= MAX_VALUE_BYTES)
     }
 }
 
-fn is_for(opening: &Opening, party: &Party) -> bool {
-    Confided::of(opening).is_some_and(|confided| confided.readers.contains(party))
+fn is_readable_by(opening: &Opening, party: &Party) -> bool {
+    PrivateValue::from_opening(opening).is_some_and(|private| private.readers.contains(party))
 }
 
-/// What the desk keeps of a record.
+/// A record's openings as stored.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Kept {
+struct StoredOpenings {
     author: Party,
     openings: Vec<Opening>,
 }
 
-/// A desktop that is shown openings.
+/// A peer that openings are disclosed to.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Desktop {
+struct DisclosurePeer {
     party: Party,
-    /// How old its desk was when all that it may read was last due.
+    /// The peer's restore time when all its openings were last queued.
     restored: Option<Time>,
 }
 
-/// Under which key an opening is due.
-fn place(record: &Hash, name: &str) -> String {
+/// An opening's key in a peer's queue.
+fn queue_key(record: &Hash, name: &str) -> String {
     format!("{record} {name}")
 }
 
-fn due(node: &str) -> String {
-    format!("{DUE} {node}")
+fn queue_space(node: &str) -> String {
+    format!("{QUEUE_SPACE_PREFIX} {node}")
 }
 
-/// The private fields that are open here.
+/// The private fields that this firm can read, with their disclosure queues.
 pub struct PrivateFields {
-    /// Who we are to other desktops.
-    us: Party,
-    desk: Arc<Desk>,
-    /// One change after the other: the openings of a record stand in one value.
-    changing: Mutex<()>,
+    /// Our party.
+    own_party: Party,
+    local_store: Arc<LocalStore>,
+    /// Serialises updates, because a record's openings are stored as one value.
+    write_lock: Mutex<()>,
 }
 
 impl PrivateFields {
-    /// Those of a desk.
+    /// Wraps a local store.
     #[must_use]
-    pub const fn new(us: Party, desk: Arc<Desk>) -> Self {
+    pub const fn new(us: Party, local_store: Arc<LocalStore>) -> Self {
         Self {
-            us,
-            desk,
-            changing: Mutex::new(()),
+            own_party: us,
+            local_store,
+            write_lock: Mutex::new(()),
         }
     }
 
-    fn change(&self) -> MutexGuard<'_, ()> {
-        self.changing.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_writes(&self) -> MutexGuard<'_, ()> {
+        self.write_lock.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn kept(&self, record: &Hash) -> Result<Option<Kept>, NodeError> {
-        let kept = self.desk.get(SPACE, &record.to_string())?;
-        Ok(kept.and_then(|kept| serde_json::from_value(kept).ok()))
+    fn load(&self, record: &Hash) -> Result<Option<StoredOpenings>, NodeError> {
+        let stored = self.local_store.get(OPENINGS_SPACE, &record.to_string())?;
+        Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
     }
 
-    fn desktops(&self) -> Result<Vec<(String, Desktop)>, NodeError> {
-        let desktops = self.desk.list(DESKTOPS)?.into_iter();
+    fn peers(&self) -> Result<Vec<(String, DisclosurePeer)>, NodeError> {
+        let desktops = self.local_store.list(PEERS_SPACE)?.into_iter();
         let read = |(node, desktop, _)| Some((node, serde_json::from_value(desktop).ok()?));
         Ok(desktops.filter_map(read).collect())
     }
 
-    /// What opens the fields of a record, as far as they are open here.
+    /// The known openings of a record's fields.
     ///
     /// # Errors
-    /// The desk cannot be read.
+    /// If the local store cannot be read.
     pub fn openings(&self, record: &Hash) -> Result<Vec<Opening>, NodeError> {
-        Ok(self.kept(record)?.map_or_else(Vec::new, |kept| kept.openings))
+        Ok(self.load(record)?.map_or_else(Vec::new, |stored| stored.openings))
     }
 
-    /// Keeps what opens fields of records that `author` signs, before anybody else has the records.
+    /// Stores and queues the openings of records that `author` signs, before the records are sent anywhere.
     ///
     /// # Errors
-    /// It cannot be saved.
-    pub fn keep(&self, author: &Party, openings: Vec<Opening>) -> Result<(), NodeError> {
+    /// If the write fails.
+    pub fn save_own(&self, author: &Party, openings: Vec<Opening>) -> Result<(), NodeError> {
         if openings.is_empty() {
             return Ok(());
         }
-        let _changing = self.change();
-        for (node, desktop) in self.desktops()? {
-            let theirs = openings.iter().filter(|opening| is_for(opening, &desktop.party));
-            self.make_due(&node, theirs)?;
+        let _guard = self.lock_writes();
+        for (node, desktop) in self.peers()? {
+            let readable = openings
+                .iter()
+                .filter(|opening| is_readable_by(opening, &desktop.party));
+            self.enqueue(&node, readable)?;
         }
         self.add(openings.into_iter().map(|opening| (*author, opening)))
     }
 
-    fn make_due<'a>(&self, node: &str, openings: impl Iterator<Item = &'a Opening>) -> Result<(), NodeError> {
-        let places = openings.map(|opening| (place(&opening.record, &opening.name), Value::Null));
-        self.desk.put_all(&due(node), places)
+    fn enqueue<'a>(&self, node: &str, openings: impl Iterator<Item = &'a Opening>) -> Result<(), NodeError> {
+        let keys = openings.map(|opening| (queue_key(&opening.record, &opening.name), Value::Null));
+        self.local_store.put_all(&queue_space(node), keys)
     }
 
-    /// Puts openings, each with the author of its record, beside those that are kept of the same record.
+    /// Merges openings, each with its record's author, into those stored for the same record.
     fn add(&self, openings: impl Iterator<Item = (Party, Opening)>) -> Result<(), NodeError> {
-        let mut records: BTreeMap<Hash, Kept> = BTreeMap::new();
+        let mut records: BTreeMap<Hash, StoredOpenings> = BTreeMap::new();
         for (author, opening) in openings {
-            let kept = match records.entry(opening.record) {
+            let stored = match records.entry(opening.record) {
                 Entry::Occupied(known) => known.into_mut(),
-                Entry::Vacant(new) => new.insert(self.kept(&opening.record)?.unwrap_or(Kept {
+                Entry::Vacant(new) => new.insert(self.load(&opening.record)?.unwrap_or(StoredOpenings {
                     author,
                     openings: Vec::new(),
                 })),
             };
-            kept.openings.retain(|known| known.name != opening.name);
-            kept.openings.push(opening);
+            stored.openings.retain(|known| known.name != opening.name);
+            stored.openings.push(opening);
         }
         let records = records.into_iter();
-        self.desk
-            .put_all(SPACE, records.map(|(record, kept)| (record.to_string(), json!(kept))))
+        self.local_store.put_all(
+            OPENINGS_SPACE,
+            records.map(|(record, stored)| (record.to_string(), json!(stored))),
+        )
     }
 
-    /// Lets go what opens the fields of a record that was signed and refused.
+    /// Deletes the openings of a record that was signed and refused.
     ///
     /// # Errors
-    /// It cannot be saved.
+    /// If the write fails.
     pub fn withdraw(&self, record: &Hash) -> Result<(), NodeError> {
-        let _changing = self.change();
+        let _guard = self.lock_writes();
         let openings = self.openings(record)?.into_iter();
-        let places: Vec<String> = openings.map(|opening| place(record, &opening.name)).collect();
-        if places.is_empty() {
+        let keys: Vec<String> = openings.map(|opening| queue_key(record, &opening.name)).collect();
+        if keys.is_empty() {
             return Ok(());
         }
-        for (node, _) in self.desktops()? {
-            self.desk.delete_all(&due(&node), places.iter().cloned())?;
+        for (node, _) in self.peers()? {
+            self.local_store.delete_all(&queue_space(&node), keys.iter().cloned())?;
         }
-        self.desk.delete(SPACE, &record.to_string())
+        self.local_store.delete(OPENINGS_SPACE, &record.to_string())
     }
 
-    /// A desktop is spoken to no longer. Where it is introduced again it is shown all again.
+    /// Removes a peer. If it is added again, everything is disclosed to it again.
     ///
     /// # Errors
-    /// It cannot be saved.
-    pub fn forget(&self, node: &str) -> Result<(), NodeError> {
-        let _changing = self.change();
-        self.desk.delete(DESKTOPS, node)?;
-        self.desk.clear(&due(node))
+    /// If the write fails.
+    pub fn remove_peer(&self, node: &str) -> Result<(), NodeError> {
+        let _guard = self.lock_writes();
+        self.local_store.delete(PEERS_SPACE, node)?;
+        self.local_store.clear(&queue_space(node))
     }
 
-    /// A desktop is new to us, or was brought back from a backup: all that it may read is due, once. What its own firm wrote to us is among
-    /// it, since the author may have lost that with the desk.
-    pub(crate) fn show_again(&self, contact: &Contact, restored: Option<Time>) -> Result<(), NodeError> {
-        let _changing = self.change();
+    /// Queues, once, everything that a new or restored peer may read. This includes what its own firm disclosed to us,
+    /// which it may have lost with its local store.
+    pub(crate) fn requeue_all(&self, contact: &Contact, restored: Option<Time>) -> Result<(), NodeError> {
+        let _guard = self.lock_writes();
         let (node, party) = (contact.node.to_string(), contact.party);
-        let desktop = json!(Desktop { party, restored });
-        if self.desk.get(DESKTOPS, &node)?.as_ref() == Some(&desktop) {
+        let desktop = json!(DisclosurePeer { party, restored });
+        if self.local_store.get(PEERS_SPACE, &node)?.as_ref() == Some(&desktop) {
             return Ok(());
         }
         let mut last = String::new();
         loop {
-            let page = self.desk.page(SPACE, &last, PAGE)?;
+            let page = self.local_store.page(OPENINGS_SPACE, &last, PAGE_SIZE)?;
             let Some((end, _)) = page.last() else { break };
             last.clone_from(end);
-            let kept = page.into_iter().map(|(_, kept)| serde_json::from_value::<Kept>(kept));
-            let ours = kept.flatten().filter(|kept| [self.us, party].contains(&kept.author));
-            let openings: Vec<Opening> = ours.flat_map(|kept| kept.openings).collect();
-            self.make_due(&node, openings.iter().filter(|opening| is_for(opening, &party)))?;
+            let stored = page
+                .into_iter()
+                .map(|(_, stored)| serde_json::from_value::<StoredOpenings>(stored));
+            let shared = stored
+                .flatten()
+                .filter(|stored| [self.own_party, party].contains(&stored.author));
+            let openings: Vec<Opening> = shared.flat_map(|stored| stored.openings).collect();
+            self.enqueue(&node, openings.iter().filter(|opening| is_readable_by(opening, &party)))?;
         }
-        self.desk.put(DESKTOPS, &node, &desktop)
+        self.local_store.put(PEERS_SPACE, &node, &desktop)
     }
 
-    /// Adds what a firm's desktop is to be shown now, the newest first: openings of records that it can know, and has said nothing of.
-    pub(crate) fn to_show(&self, node: &Node, contact: &Contact, shown: &mut Shown) -> Result<(), NodeError> {
-        let known = self.desk.get(DESKTOPS, &contact.node.to_string())?;
-        let known = known.and_then(|known| serde_json::from_value::<Desktop>(known).ok());
+    /// Adds the openings due to a contact, newest first: unacknowledged ones whose records are confirmed or pending
+    /// here.
+    pub(crate) fn collect_due(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        batch: &mut OpeningBatch,
+    ) -> Result<(), NodeError> {
+        let known = self.local_store.get(PEERS_SPACE, &contact.node.to_string())?;
+        let known = known.and_then(|known| serde_json::from_value::<DisclosurePeer>(known).ok());
         if known.is_none_or(|known| known.party != contact.party) {
-            self.show_again(contact, None)?;
+            self.requeue_all(contact, None)?;
         }
-        for (record, name) in self.due_to(&contact.node)? {
-            if !is_here(node, &record)? {
+        for (record, name) in self.queued_for(&contact.node)? {
+            if !is_known_record(node, &record)? {
                 continue;
             }
-            // What was due to it as another firm's desktop is not for it.
-            let theirs = |one: &Opening| one.name == name && is_for(one, &contact.party);
-            let opening = self.openings(&record)?.into_iter().find(theirs);
-            if opening.is_some_and(|opening| !shown.add(opening)) {
+            // Skip openings that were queued while the node belonged to another firm.
+            let readable = |one: &Opening| one.name == name && is_readable_by(one, &contact.party);
+            let opening = self.openings(&record)?.into_iter().find(readable);
+            if opening.is_some_and(|opening| !batch.add(opening)) {
                 break;
             }
         }
         Ok(())
     }
 
-    /// Record and name of what a desktop has yet to say something of, the newest first.
-    fn due_to(&self, node: &PublicKey) -> Result<Vec<(Hash, String)>, NodeError> {
-        let places = self.desk.newest(&due(&node.to_string()), LOOKED)?;
-        let read = |place: String| {
-            let (record, name) = place.split_once(' ')?;
+    /// The record and name of each opening that a peer has not acknowledged, newest first.
+    fn queued_for(&self, node: &PublicKey) -> Result<Vec<(Hash, String)>, NodeError> {
+        let keys = self.local_store.newest(&queue_space(&node.to_string()), MAX_EXAMINED)?;
+        let read = |key: String| {
+            let (record, name) = key.split_once(' ')?;
             Some((record.parse().ok()?, name.to_owned()))
         };
-        Ok(places.into_iter().filter_map(read).collect())
+        Ok(keys.into_iter().filter_map(read).collect())
     }
 
-    /// A firm's desktop said what it makes of openings that we showed it, and is not shown them again.
-    pub(crate) fn heard(&self, contact: &Contact, said: Vec<Opened>) -> Result<(), NodeError> {
-        let places = said.into_iter().map(|opened| place(&opened.record, &opened.name));
-        self.desk.delete_all(&due(&contact.node.to_string()), places)
+    /// Dequeues the openings on which a contact has returned a verdict.
+    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<(), NodeError> {
+        let keys = verdicts
+            .into_iter()
+            .map(|opened| queue_key(&opened.record, &opened.name));
+        self.local_store
+            .delete_all(&queue_space(&contact.node.to_string()), keys)
     }
 
-    /// What is made of openings that a firm's desktop shows: of its own records, or of ours, where we lost them.
-    pub(crate) fn look_at(
+    /// Verifies and stores a contact's openings: of its own records, or of ours if we lost them.
+    pub(crate) fn receive_openings(
         &self,
         node: &Node,
         contact: &Contact,
-        shown: Vec<Opening>,
-    ) -> Result<Vec<Opened>, NodeError> {
-        if shown.is_empty() {
+        openings: Vec<Opening>,
+    ) -> Result<Vec<OpeningVerdict>, NodeError> {
+        if openings.is_empty() {
             return Ok(Vec::new());
         }
-        let _changing = self.change();
+        let _guard = self.lock_writes();
         let party = contact.party.to_string();
-        let mut laid = self.desk.get(LAID, &party)?.and_then(|laid| laid.as_u64()).unwrap_or(0);
-        let mut taken = Vec::new();
-        let opened = judge(node, &[contact.party, self.us], shown, |author, opening| {
+        let mut used_bytes = self
+            .local_store
+            .get(USAGE_SPACE, &party)?
+            .and_then(|used_bytes| used_bytes.as_u64())
+            .unwrap_or(0);
+        let mut accepted = Vec::new();
+        let opened = verify_openings(node, &[contact.party, self.own_party], openings, |author, opening| {
             if self.openings(&opening.record)?.contains(&opening) {
                 return Ok(Ok(()));
             }
-            let judged = self.admit(author, &opening, &mut laid);
-            if judged.is_ok() {
-                taken.push((*author, opening));
+            let verdict = self.admit(author, &opening, &mut used_bytes);
+            if verdict.is_ok() {
+                accepted.push((*author, opening));
             }
-            Ok(judged)
+            Ok(verdict)
         })?;
-        if !taken.is_empty() {
-            self.add(taken.into_iter())?;
-            self.desk.put(LAID, &party, &json!(laid))?;
+        if !accepted.is_empty() {
+            self.add(accepted.into_iter())?;
+            self.local_store.put(USAGE_SPACE, &party, &json!(used_bytes))?;
         }
         Ok(opened)
     }
 
-    /// The checks of what an opening confides; the first that fails names it.
-    fn admit(&self, author: &Party, opening: &Opening, laid: &mut u64) -> Judged {
-        let confided = Confided::of(opening).filter(|confided| confided.readers.contains(author));
-        let confided = confided.ok_or("documents.bad-opening")?;
-        if !confided.readers.contains(&self.us) {
+    /// Checks an opening's form, readers and quota; the error is the first failed rule.
+    fn admit(&self, author: &Party, opening: &Opening, used_bytes: &mut u64) -> OpeningCheck {
+        let private = PrivateValue::from_opening(opening).filter(|private| private.readers.contains(author));
+        let private = private.ok_or("documents.bad-opening")?;
+        if !private.readers.contains(&self.own_party) {
             return Err("documents.not-for-us");
         }
-        let bytes = laid.saturating_add(opening.value.to_string().len() as u64);
-        if bytes > FROM_ONE {
+        let bytes = used_bytes.saturating_add(opening.value.to_string().len() as u64);
+        if bytes > MAX_BYTES_PER_PARTY {
             return Err("documents.full");
         }
-        *laid = bytes;
+        *used_bytes = bytes;
         Ok(())
     }
 }
@@ -317,7 +340,7 @@ mod tests {
         Party::of(SecretKey::from_seed(&[number; 32]).public())
     }
 
-    /// The price of a record that two parties may read.
+    /// A price opening that two parties may read.
     fn price(record: u8, readers: [Party; 2]) -> Opening {
         let readers: Vec<Party> = BTreeSet::from(readers).into_iter().collect();
         let value = json!(10 * i64::from(record));
@@ -325,17 +348,17 @@ mod tests {
             name: "price".to_owned(),
             record: Hash([record; 32]),
             salt: Hash([9; 32]),
-            value: json!(Confided { readers, value }),
+            value: json!(PrivateValue { readers, value }),
         }
     }
 
     #[test]
-    fn what_is_confided_has_one_form() {
+    fn private_value_rejects_malformed_forms() {
         let [us, them] = [party(1), party(2)];
         let good = price(1, [us, them]);
         let readers = good.value["readers"].clone();
         let turned = json!([readers[1], readers[0]]);
-        let long = "x".repeat(VALUE);
+        let long = "x".repeat(MAX_VALUE_BYTES);
         for (value, is_good) in [
             (good.value.clone(), true),
             (json!({ "readers": [us], "value": { "en": "No capacity." } }), true),
@@ -349,56 +372,62 @@ mod tests {
             (json!(12), false),
         ] {
             let opening = Opening { value, ..good.clone() };
-            assert_eq!(Confided::of(&opening).is_some(), is_good, "{}", opening.value);
+            assert_eq!(
+                PrivateValue::from_opening(&opening).is_some(),
+                is_good,
+                "{}",
+                opening.value
+            );
         }
     }
 
     #[test]
-    fn every_desktop_of_a_reader_is_shown_a_field_until_it_has_judged_it() {
+    fn opening_stays_queued_per_peer_until_acknowledged() {
         let path = std::env::temp_dir().join(format!("sealroad-private-{}", std::process::id()));
-        let desk = Arc::new(Desk::open(&DataFolder::open(&path).unwrap()).unwrap());
+        let local_store = Arc::new(LocalStore::open(&DataFolder::open(&path).unwrap()).unwrap());
         let [us, buyer, other] = [1, 2, 3].map(party);
-        let fields = PrivateFields::new(us, desk);
+        let fields = PrivateFields::new(us, local_store);
         let desktop = |seed: u8, party: Party| Contact {
             addresses: Vec::new(),
             node: SecretKey::from_seed(&[seed; 32]).public(),
             party,
         };
         let due = |to: &Contact| -> BTreeSet<u8> {
-            let due = fields.due_to(&to.node).unwrap().into_iter();
+            let due = fields.queued_for(&to.node).unwrap().into_iter();
             due.map(|(record, _)| record.0[0]).collect()
         };
         let (first, second) = (desktop(11, buyer), desktop(12, buyer));
         fields
-            .keep(&us, vec![price(1, [us, buyer]), price(2, [us, other])])
+            .save_own(&us, vec![price(1, [us, buyer]), price(2, [us, other])])
             .unwrap();
-        // What the buyer wrote to us its own desktops may have lost; what others wrote is theirs to show.
-        let theirs = [(buyer, price(3, [us, buyer])), (other, price(4, [other, buyer]))];
-        fields.add(theirs.into_iter()).unwrap();
-        fields.show_again(&first, None).unwrap();
+        // The buyer's desktops may have lost what the buyer disclosed to us; other firms' fields are theirs to
+        // disclose.
+        let readable = [(buyer, price(3, [us, buyer])), (other, price(4, [other, buyer]))];
+        fields.add(readable.into_iter()).unwrap();
+        fields.requeue_all(&first, None).unwrap();
         assert_eq!(due(&first), BTreeSet::from([1, 3]));
-        let judged = [1, 3].map(|record| Opened {
+        let verdicts = [1, 3].map(|record| OpeningVerdict {
             name: "price".to_owned(),
             record: Hash([record; 32]),
             rule: None,
         });
-        fields.heard(&first, judged.to_vec()).unwrap();
-        fields.show_again(&first, None).unwrap();
+        fields.on_verdicts(&first, verdicts.to_vec()).unwrap();
+        fields.requeue_all(&first, None).unwrap();
         assert_eq!(due(&first), BTreeSet::new());
-        fields.keep(&us, vec![price(5, [us, buyer])]).unwrap();
+        fields.save_own(&us, vec![price(5, [us, buyer])]).unwrap();
         assert_eq!(due(&first), BTreeSet::from([5]));
-        // Introduced later, and brought back from a backup.
-        fields.show_again(&second, None).unwrap();
-        fields.show_again(&first, Some(Time::MIN)).unwrap();
+        // One peer is added later, and the other is restored from a backup.
+        fields.requeue_all(&second, None).unwrap();
+        fields.requeue_all(&first, Some(Time::MIN)).unwrap();
         for desktop in [&first, &second] {
             assert_eq!(due(desktop), BTreeSet::from([1, 3, 5]));
         }
-        // Refused, and no longer spoken to.
+        // A record is refused, and a peer is removed.
         fields.withdraw(&Hash([5; 32])).unwrap();
         assert!(fields.openings(&Hash([5; 32])).unwrap().is_empty());
-        fields.forget(&second.node.to_string()).unwrap();
+        fields.remove_peer(&second.node.to_string()).unwrap();
         assert_eq!((due(&first), due(&second)), (BTreeSet::from([1, 3]), BTreeSet::new()));
-        fields.show_again(&second, None).unwrap();
+        fields.requeue_all(&second, None).unwrap();
         assert_eq!(due(&second), BTreeSet::from([1, 3]));
         drop(fields);
         std::fs::remove_dir_all(&path).unwrap();

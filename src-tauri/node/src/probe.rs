@@ -1,8 +1,8 @@
-//! For the tests that stop a node at each of its saves.
+//! Failpoints that let crash tests stop a node at each of its writes.
 
 use std::sync::Arc;
 
-/// Moments before and after each save, for the tests that stop the process at each of them.
+/// The points before and after each write at which a test can stop the process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SavePoint {
     /// The block is built and not saved.
@@ -11,9 +11,9 @@ pub enum SavePoint {
     AfterBlock,
     /// The vote is saved, without a certificate.
     AfterVote,
-    /// All is saved, nobody has been told.
+    /// Everything is saved, and no caller has been notified.
     AfterCertificate,
 }
 
-/// Is told of each [`SavePoint`].
-pub type Probe = Arc<dyn Fn(SavePoint) + Send + Sync>;
+/// A hook that is called at each [`SavePoint`].
+pub type Failpoint = Arc<dyn Fn(SavePoint) + Send + Sync>;

@@ -1,136 +1,141 @@
-//! What can be read of a ledger while it is written.
+//! The read-only queries of [`Node`], which run concurrently with writes.
 
-use crate::chain::Awaited;
+use crate::chain::AwaitedConfirmation;
 use crate::error::NodeError;
 use crate::execute::Candidate;
 use crate::node::Node;
-use crate::store::{Store, Stored, StoredBlock};
+use crate::store::{Store, StoredBlock, StoredRecord};
 use crate::views::Tables;
 use ledger::{CommitCertificate, Hash, Header, InclusionProof, Opening, Record, Subject, Time, ValidatorSet};
 use std::collections::BTreeMap;
 use systems::{Entry, Violation};
 
 impl Node {
-    /// The rules over records as they would apply now, each on the state left by those before; nothing is kept.
+    /// Validates records in order as in the next block; nothing is stored.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn check(&self, records: &[Record]) -> Result<Vec<Result<(), Violation>>, NodeError> {
         let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
-        self.ask(move |driver| driver.check(&candidates))
+        self.with_driver(move |driver| driver.check(&candidates))
     }
 
-    /// Where a subject stands.
+    /// A subject's confirmed state.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
         self.read(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
     }
 
-    /// Whether a subject has moved on to a state which this program is too old to read: what [`Node::entry`] says of it is out of date.
+    /// Whether a subject has a newer state that this program cannot read, so that [`Node::entry`] is out of date.
     ///
     /// # Errors
-    /// Storage.
-    pub fn is_newer(&self, subject: &Subject) -> Result<bool, NodeError> {
-        self.read(|store| store.is_newer(subject))
+    /// On storage errors.
+    pub fn needs_newer_version(&self, subject: &Subject) -> Result<bool, NodeError> {
+        self.read(|store| store.needs_newer_version(subject))
     }
 
-    /// Where a subject stands once what was signed here and waits is confirmed.
+    /// A subject's state once the outbox is confirmed.
     ///
     /// # Errors
-    /// Storage.
-    pub fn expected(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+    /// On storage errors.
+    pub fn pending_entry(&self, subject: &Subject) -> Result<Option<Entry>, NodeError> {
         if self.outbox()?.is_empty() {
             return self.entry(subject);
         }
         let subject = subject.clone();
-        self.ask(move |driver| driver.expected(&subject))
+        self.with_driver(move |driver| driver.pending_entry(&subject))
     }
 
-    /// As [`Node::expected`], of everything at once that the outbox writes, and with it what evidence proved of others. Nothing where nothing
-    /// waits.
+    /// As [`Node::pending_entry`], for all subjects that the outbox writes, plus those proved by evidence. Empty if the
+    /// outbox is.
     ///
     /// # Errors
-    /// Storage.
-    pub fn ahead(&self) -> Result<BTreeMap<Subject, Entry>, NodeError> {
+    /// On storage errors.
+    pub fn pending_entries(&self) -> Result<BTreeMap<Subject, Entry>, NodeError> {
         if self.outbox()?.is_empty() {
             return Ok(BTreeMap::new());
         }
-        self.ask(|driver| {
+        self.with_driver(|driver| {
             let now = driver.time();
-            driver.chain.ahead(now)
+            driver.chain.pending_entries(now)
         })
     }
 
-    /// Asks the tables as they will be once the outbox is confirmed; the rows that it changes are marked `pending`.
+    /// Queries the views as they will be once the outbox is confirmed; the rows that it changes are marked `pending`.
     ///
     /// # Errors
-    /// Storage.
-    pub fn with_outbox<T>(&self, question: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>) -> Result<T, NodeError> {
+    /// On storage errors.
+    pub fn with_outbox<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>) -> Result<T, NodeError> {
         let outbox = self.outbox()?;
-        let after = match self.ahead() {
+        let after = match self.pending_entries() {
             Ok(after) => after,
             // A node that has stopped validates nothing, and still shows what is confirmed.
             Err(_) if self.halted().is_some() => BTreeMap::new(),
             Err(error) => return Err(error),
         };
-        self.read(|ledger| self.views.with_outbox(ledger, &outbox, &after, question))
+        self.read(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
     }
 
-    /// Which records of the outbox speak on behalf of somebody who can confirm them and has not.
+    /// Outbox records made on behalf of a party that can confirm them and has not yet.
     ///
     /// # Errors
-    /// Storage.
-    pub fn awaited(&self) -> Result<BTreeMap<Hash, Awaited>, NodeError> {
+    /// On storage errors.
+    pub fn awaited_confirmations(&self) -> Result<BTreeMap<Hash, AwaitedConfirmation>, NodeError> {
         if self.outbox()?.is_empty() {
             return Ok(BTreeMap::new());
         }
-        self.ask(|driver| {
+        self.with_driver(|driver| {
             let now = driver.time();
-            driver.chain.awaited(now)
+            driver.chain.awaited_confirmations(now)
         })
     }
 
     /// A confirmed record.
     ///
     /// # Errors
-    /// Storage.
-    pub fn record(&self, id: &Hash) -> Result<Option<Stored>, NodeError> {
-        self.read(|store| store.record_number(id)?.map(|number| store.stored(number)).transpose())
+    /// On storage errors.
+    pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>, NodeError> {
+        self.read(|store| {
+            store
+                .record_number(id)?
+                .map(|number| store.stored_record(number))
+                .transpose()
+        })
     }
 
-    /// Height and place in its block of a confirmed record.
+    /// The height and block index of a confirmed record.
     ///
     /// # Errors
-    /// Storage.
-    pub fn place(&self, id: &Hash) -> Result<Option<(u64, u32)>, NodeError> {
+    /// On storage errors.
+    pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>, NodeError> {
         self.read(|store| {
             let Some(number) = store.record_number(id)? else {
                 return Ok(None);
             };
-            let (block, index) = store.place_of(number)?;
+            let (block, index) = store.position_of(number)?;
             Ok(Some((block.height, index)))
         })
     }
 
-    /// The records of a subject from the `from`-th (0 is the oldest) on.
+    /// A subject's records, starting at position `from` (0 is the oldest).
     ///
     /// # Errors
-    /// Storage.
-    pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<Stored>, NodeError> {
+    /// On storage errors.
+    pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>, NodeError> {
         self.read(|store| {
             let Some(row) = store.subject(subject)? else {
                 return Ok(Vec::new());
             };
-            store.stored_each(&store.touches(row.number, from, limit)?)
+            store.stored_records(&store.record_numbers(row.number, from, limit)?)
         })
     }
 
-    /// A block.
+    /// The block at a height, without its records.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn block(&self, height: u64) -> Result<Option<StoredBlock>, NodeError> {
         self.read(|store| store.block(height))
     }
@@ -138,15 +143,15 @@ impl Node {
     /// Blocks below a height, newest first.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn blocks(&self, below: Option<u64>, limit: u32) -> Result<Vec<StoredBlock>, NodeError> {
         self.read(|store| store.blocks(below, limit))
     }
 
-    /// Records witnessed in `[from, to)`, or in one block, newest first; and how many there are.
+    /// Records witnessed in `[from, to)`, or in one block, newest first, with their total count.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn records_between(
         &self,
         from: Option<Time>,
@@ -154,78 +159,82 @@ impl Node {
         height: Option<u64>,
         offset: u64,
         limit: u32,
-    ) -> Result<(Vec<Stored>, u64), NodeError> {
+    ) -> Result<(Vec<StoredRecord>, u64), NodeError> {
         self.read(|store| {
             if store.light {
-                let (numbers, total) = store.placed_between(from, to, height, offset, limit)?;
-                return Ok((store.stored_each(&numbers)?, total));
+                let (numbers, total) = store.positioned_between(from, to, height, offset, limit)?;
+                return Ok((store.stored_records(&numbers)?, total));
             }
             let (first, end) = store.numbers_between(from, to, height)?;
             let total = end.saturating_sub(first);
             let top = end.saturating_sub(offset.min(total));
             let bottom = top.saturating_sub(u64::from(limit)).max(first);
-            let mut found = store.stored_each(&(bottom..top).collect::<Vec<_>>())?;
+            let mut found = store.stored_records(&(bottom..top).collect::<Vec<_>>())?;
             found.reverse();
             Ok((found, total))
         })
     }
 
-    /// Who certifies the block of a height, as far as the blocks here tell.
+    /// The validator set at a height, according to the stored blocks.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn validators_of(&self, height: u64) -> Result<ValidatorSet, NodeError> {
         let found = self.read(|store| store.validators_at(height))?;
         Ok(found.unwrap_or_else(|| self.genesis().validators().clone()))
     }
 
-    /// What was signed here and is not confirmed yet, oldest first.
+    /// The pending records, oldest first.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>, NodeError> {
         self.read(Store::pending)
     }
 
-    /// Evidence about a subject, canonical bytes; of a subject never written, that it is absent.
+    /// The evidence about a subject, as canonical bytes; for an unknown subject, a proof of absence.
     ///
     /// # Errors
-    /// Storage, or nothing has been confirmed yet.
+    /// On storage errors, or if nothing has been confirmed yet.
     pub fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
         if self.is_light()? {
-            // Proofs under the newest header are with those who keep whole blocks; without them what we carry says how old it is.
-            return match self.reach().map(|reach| reach.evidence(subject, openings.clone())) {
+            // Only full nodes have proofs against the newest header; offline, use cached evidence, which shows its own
+            // age.
+            return match self
+                .proof_provider()
+                .map(|provider| provider.evidence(subject, openings.clone()))
+            {
                 None | Some(Err(NodeError::Unreachable | NodeError::Unknown(_))) => {
-                    self.evidence_carried(subject, openings)
+                    self.current_cached_evidence(subject, openings)
                 }
                 Some(answered) => answered,
             };
         }
         let subject = subject.clone();
-        self.ask(move |driver| crate::evidence::build(driver, &subject, openings))
+        self.with_driver(move |driver| crate::evidence::build(driver, &subject, openings))
     }
 
-    /// What proves where a subject stands, without its records, where whole blocks are kept.
+    /// A proof of a subject's state without its records; full nodes only.
     ///
     /// # Errors
-    /// Storage, or nothing was ever recorded about it.
-    pub(crate) fn standing(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+    /// On storage errors, or if the subject has no records.
+    pub(crate) fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
         let subject = subject.clone();
-        self.ask(move |driver| crate::evidence::standing(driver, &subject))
+        self.with_driver(move |driver| crate::evidence::build_state_proof(driver, &subject))
     }
 
-    /// Where a record stands in its block, with header and certificate.
+    /// A record's inclusion proof, with its block's header and certificate.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn inclusion(&self, id: &Hash) -> Result<Option<(InclusionProof, Header, CommitCertificate)>, NodeError> {
         self.read(|store| {
             let Some(number) = store.record_number(id)? else {
                 return Ok(None);
             };
-            let (block, index) = store.place_of(number)?;
+            let (block, index) = store.position_of(number)?;
             let stored = store.block(block.height)?;
-            let proof = match store.place(number)? {
+            let proof = match store.position(number)? {
                 Some(place) => stored.as_ref().map(|stored| InclusionProof {
                     index: place.index,
                     count: stored.header.records_count,

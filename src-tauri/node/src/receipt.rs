@@ -1,4 +1,4 @@
-//! What a submitter is told.
+//! The receipts for submitted records, and the handles for awaiting them.
 
 use crate::error::NodeError;
 use ledger::Hash;
@@ -6,43 +6,43 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
 use systems::Violation;
 
-/// What became of a record.
+/// The outcome of submitting a record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// In a block with its certificate.
     Confirmed {
         /// Block.
         height: u64,
-        /// Place in the block, from 0.
+        /// Index in the block, from 0.
         index: u32,
     },
     /// In the outbox: this node may not confirm now.
     Signed,
-    /// It breaks a rule.
+    /// It violates a rule.
     Refused(Violation),
 }
 
-/// The answer to a submitted record.
+/// The result for one submitted record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receipt {
     /// RecordId.
     pub id: Hash,
-    /// What became of it.
+    /// Its outcome.
     pub outcome: Outcome,
 }
 
-/// What a submitter gets.
-pub type Answer = Result<Vec<Receipt>, NodeError>;
+/// The receipts of a submitted batch, or the error.
+pub type SubmitResult = Result<Vec<Receipt>, NodeError>;
 
-/// A submitted record that is being worked on.
+/// A handle for awaiting one submitted record.
 #[derive(Debug)]
-pub struct Ticket(pub(crate) Receiver<Answer>);
+pub struct Ticket(pub(crate) Receiver<SubmitResult>);
 
 impl Ticket {
-    /// Waits until the record is durable, refused, or cannot be kept.
+    /// Waits until the record is durable or refused, or storing it fails.
     ///
     /// # Errors
-    /// Storage failed, or the node was stopped.
+    /// On storage errors, or if the node has stopped.
     pub fn wait(self) -> Result<Receipt, NodeError> {
         self.0
             .recv()
@@ -52,25 +52,25 @@ impl Ticket {
     }
 }
 
-/// Submitted records that are being worked on.
+/// A handle for awaiting a submitted batch.
 #[derive(Debug)]
-pub struct Batch(pub(crate) Receiver<Answer>);
+pub struct BatchTicket(pub(crate) Receiver<SubmitResult>);
 
-impl Batch {
-    /// Waits until each record is durable, refused, or cannot be kept.
+impl BatchTicket {
+    /// Waits until each record is durable or refused, or storing fails.
     ///
     /// # Errors
-    /// Storage failed, or the node was stopped.
-    pub fn wait(self) -> Answer {
+    /// On storage errors, or if the node has stopped.
+    pub fn wait(self) -> SubmitResult {
         self.0.recv().map_err(|_| NodeError::Stopped)?
     }
 
-    /// As [`Batch::wait`], but not longer than this. None: not decided yet; it may be asked again.
+    /// As [`BatchTicket::wait`], with a timeout. `None` means not decided yet; it may be called again.
     ///
     /// # Errors
-    /// Storage failed, or the node was stopped.
-    pub fn wait_for(&self, most: Duration) -> Result<Option<Vec<Receipt>>, NodeError> {
-        match self.0.recv_timeout(most) {
+    /// On storage errors, or if the node has stopped.
+    pub fn wait_for(&self, timeout: Duration) -> Result<Option<Vec<Receipt>>, NodeError> {
+        match self.0.recv_timeout(timeout) {
             Ok(answer) => answer.map(Some),
             Err(RecvTimeoutError::Timeout) => Ok(None),
             Err(RecvTimeoutError::Disconnected) => Err(NodeError::Stopped),

@@ -1,14 +1,14 @@
-//! What a node's operator sees of rule sets, and how a new one is approved.
+//! Rule set upgrades: reports the current rule set to the node's operator and records approval of a new one.
 
 use crate::chain::RuleStatus;
-use crate::driver::{Course, Driver};
+use crate::driver::{Driver, Mode};
 use crate::error::{Halt, NodeError};
 use crate::node::Node;
 use std::sync::PoisonError;
 use systems::RuleSet;
 
 impl Driver {
-    /// The set under which records are validated now, and the one approved here.
+    /// The rule set that records are validated under now, and the one this node has approved.
     #[must_use]
     pub fn rule_status(&self) -> RuleStatus {
         RuleStatus {
@@ -17,13 +17,13 @@ impl Driver {
         }
     }
 
-    /// Saves the operator's approval of a set. It cannot be taken back: others may have counted it.
+    /// Saves the operator's approval of a rule set. It is irrevocable, because others may have counted it.
     ///
     /// # Errors
     /// Storage.
     pub fn approve_rules(&mut self, set: RuleSet) -> Result<(), NodeError> {
-        match (&self.course, self.halt) {
-            (Course::Light(_), _) => Err(NodeError::Halted(Halt::NoVoteKey)),
+        match (&self.mode, self.halt) {
+            (Mode::Light(_), _) => Err(NodeError::Halted(Halt::NoVoteKey)),
             (_, Some(Halt::Damaged)) => Err(NodeError::Halted(Halt::Damaged)),
             _ => self.chain.approve(set),
         }
@@ -40,23 +40,23 @@ impl Node {
     /// See [`Driver::approve_rules`].
     ///
     /// # Errors
-    /// Storage; a light node votes on nothing.
+    /// Storage failed, or this is a light node, which cannot vote.
     pub fn approve_rules(&self, set: RuleSet) -> Result<(), NodeError> {
-        self.ask(move |driver| driver.approve_rules(set))
+        self.with_driver(move |driver| driver.approve_rules(set))
     }
 
-    /// The weight of the validators known to have approved a set; none where no validators agree here.
+    /// The weight of the validators known to have approved a rule set; `None` unless the node runs BFT consensus.
     ///
     /// # Errors
     /// The node was stopped.
     pub fn approving_weight(&self, set: RuleSet) -> Result<Option<u64>, NodeError> {
-        self.ask(move |driver| {
-            let agreement = driver.agreement();
+        self.with_driver(move |driver| {
+            let agreement = driver.bft();
             Ok(agreement.map(|agreement| agreement.approvals.weight(&driver.chain, set)))
         })
     }
 
-    /// The set of the block of a height; the current one for a height that has no block here.
+    /// The rule set of the block at a height; the current one if that block is not stored.
     ///
     /// # Errors
     /// Storage.

@@ -1,4 +1,5 @@
-//! views.db: tables and search, derived from the ledger by a thread of its own, deletable at any time.
+//! Maintains `views.db`: tables and a search index that a background thread derives from the ledger. The file can be
+//! deleted at any time.
 
 mod folded;
 mod offers;
@@ -13,11 +14,11 @@ pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 
 use crate::error::NodeError;
-use crate::execute::Fresh;
-use crate::node::Committed;
+use crate::execute::BlockChanges;
+use crate::node::CommitEvent;
 use crate::store::{Store, open_database, open_reader, signed, unsigned};
 use ledger::{Hash, Record, Subject, Time};
-use rows::{Rows, TouchedSubjects};
+use rows::{RowWriter, TouchedSubjects};
 use rusqlite::{Connection, TransactionBehavior, params};
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
@@ -27,35 +28,35 @@ use systems::logistics::summary::counts_packages;
 use systems::view::Row;
 
 const FILE: &str = "views.db";
-/// Stands beside a views.db that could not be read.
-const DAMAGED: &str = "views.damaged";
+/// Marker file written next to a views.db that could not be read.
+const DAMAGED_MARKER: &str = "views.damaged";
 const SCHEMA: &str = include_str!("views.sql");
-/// Of blocks that must be read again about this many records are taken in one transaction.
-const RECORDS: u64 = 4096;
-/// After a step of more subjects than this many …
-const FLOOD: usize = 256;
-/// … the next is put off so long, unless somebody waits: many blocks taken together write each page of the tables once.
-const PAUSE: Duration = Duration::from_millis(250);
-/// Of at most this many blocks it is kept in memory what they changed; more are read again.
-const WAITING: usize = 16;
+/// Approximate number of records per transaction when blocks are re-read from the ledger.
+const RECORDS_PER_BATCH: u64 = 4096;
+/// A batch that changes more subjects than this counts as a burst.
+const BURST_SUBJECTS: usize = 256;
+/// Delay after a burst, unless a caller is waiting: batching many blocks writes each table page only once.
+const BURST_PAUSE: Duration = Duration::from_millis(250);
+/// The changes of at most this many blocks are queued in memory; further blocks are re-read from the ledger.
+const MAX_QUEUED_BLOCKS: usize = 16;
 
-/// So many subjects of a light node's answers are taken in one transaction; one answer brings fewer.
-const BROUGHT: u32 = 2_048;
+/// Subjects per transaction on a light node; one sync response has fewer.
+const LIGHT_SUBJECTS_PER_BATCH: u32 = 2_048;
 
-type Listener = Box<dyn Fn(&Committed) + Send + Sync>;
+type Listener = Box<dyn Fn(&CommitEvent) + Send + Sync>;
 
 #[derive(Default)]
 struct Progress {
     /// Newest height of the ledger.
-    wanted: u64,
-    /// What blocks above `shown` changed, in order, as far as it is known.
-    waiting: VecDeque<Fresh>,
-    /// Height that the views show.
-    shown: u64,
+    target_height: u64,
+    /// The known changes of blocks above `indexed_height`, in order.
+    queued: VecDeque<BlockChanges>,
+    /// Height that the views have reached.
+    indexed_height: u64,
     stopped: bool,
-    /// How many wait for a height.
+    /// Number of callers waiting for a height.
     waiters: usize,
-    /// The thread ended because the views cannot be kept; tables stay as they are and say so by their height.
+    /// The indexer thread failed and exited; the tables stay as they are, and their height shows that they are stale.
     failed: bool,
 }
 
@@ -63,15 +64,15 @@ struct Progress {
 pub struct Views {
     folder: PathBuf,
     progress: Mutex<Progress>,
-    moved: Condvar,
+    progress_changed: Condvar,
     listeners: RwLock<Vec<Listener>>,
     readers: Mutex<Vec<Connection>>,
-    /// Held while rows are written, so that following never times out behind a question about the outbox.
-    writing: Mutex<()>,
+    /// Held while rows are written, so that the indexer never times out behind an outbox query.
+    write_lock: Mutex<()>,
 }
 
-/// The hash of the code that makes views: of another code's views nothing is kept.
-pub fn code() -> String {
+/// The hash of the source code that builds the views. Views built by other code are discarded.
+pub fn code_hash() -> String {
     Hash::of(
         concat!(
             include_str!("../../../assets/reference/trade-places.tsv"),
@@ -90,36 +91,36 @@ pub fn code() -> String {
 }
 
 impl Views {
-    /// Opens the views, making them anew when they are missing, damaged, of another ledger or of another code.
+    /// Opens the views, rebuilding them if they are missing, damaged, or from another ledger or code version.
     pub fn open(folder: &Path) -> Result<Self, NodeError> {
         let ledger = Store::reader(folder)?;
         let network = ledger
             .genesis()?
             .ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?
             .network();
-        // A light node counts answers that brought records: blocks it has none.
+        // A light node has no blocks; it counts the sync responses that delivered records.
         let newest = match ledger.light {
             true => ledger.step()?,
             false => ledger.newest_block(true)?.map_or(0, |block| block.height),
         };
-        let shown = match shown(folder, &network) {
-            Some(shown) if shown <= newest => shown,
+        let indexed_height = match stored_height(folder, &network) {
+            Some(indexed_height) if indexed_height <= newest => indexed_height,
             _ => {
-                make(folder, &network)?;
+                recreate(folder, &network)?;
                 0
             }
         };
         Ok(Self {
             folder: folder.to_path_buf(),
             progress: Mutex::new(Progress {
-                wanted: newest,
-                shown,
+                target_height: newest,
+                indexed_height,
                 ..Progress::default()
             }),
-            moved: Condvar::new(),
+            progress_changed: Condvar::new(),
             listeners: RwLock::new(Vec::new()),
             readers: Mutex::new(Vec::new()),
-            writing: Mutex::new(()),
+            write_lock: Mutex::new(()),
         })
     }
 
@@ -127,37 +128,40 @@ impl Views {
         self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// There is a newer block; `fresh` says what the newest changed, in order, as far as it is known.
-    pub fn notice(&self, height: u64, fresh: impl Iterator<Item = Fresh>) {
+    /// Signals a new height; `fresh` holds the known changes of the newest blocks, in order.
+    pub fn notify_height(&self, height: u64, fresh: impl Iterator<Item = BlockChanges>) {
         let mut progress = self.progress();
         for block in fresh {
-            // What does not fit is read from the ledger: a gap is seen by the height.
-            if progress.waiting.len() < WAITING {
-                progress.waiting.push_back(block);
+            // Blocks that do not fit are re-read from the ledger; the heights reveal the gap.
+            if progress.queued.len() < MAX_QUEUED_BLOCKS {
+                progress.queued.push_back(block);
             }
         }
-        if height > progress.wanted {
-            progress.wanted = height;
-            self.moved.notify_all();
+        if height > progress.target_height {
+            progress.target_height = height;
+            self.progress_changed.notify_all();
         }
     }
 
     pub fn stop(&self) {
         self.progress().stopped = true;
-        self.moved.notify_all();
+        self.progress_changed.notify_all();
     }
 
     pub fn height(&self) -> u64 {
-        self.progress().shown
+        self.progress().indexed_height
     }
 
-    /// Waits until a height is shown, or never will be.
+    /// Waits until a height is indexed, or the indexer has stopped or failed.
     pub fn wait_for(&self, height: u64) {
         let mut progress = self.progress();
         progress.waiters += 1;
-        self.moved.notify_all();
-        while progress.shown < height && !progress.stopped && !progress.failed {
-            progress = self.moved.wait(progress).unwrap_or_else(PoisonError::into_inner);
+        self.progress_changed.notify_all();
+        while progress.indexed_height < height && !progress.stopped && !progress.failed {
+            progress = self
+                .progress_changed
+                .wait(progress)
+                .unwrap_or_else(PoisonError::into_inner);
         }
         progress.waiters -= 1;
     }
@@ -169,107 +173,118 @@ impl Views {
             .push(listener);
     }
 
-    /// Follows the ledger until stopped.
-    pub fn follow(&self) {
-        let mut files = None;
-        let mut flooded = false;
-        while let Some(step) = self.next(flooded) {
-            match self.take(&mut files, step) {
+    /// Runs the indexer loop until stopped.
+    pub fn run_indexer(&self) {
+        let mut connections = None;
+        let mut after_burst = false;
+        while let Some(batch) = self.next_batch(after_burst) {
+            match self.index_batch(&mut connections, batch) {
                 Ok(committed) => {
-                    flooded = committed.subjects.len() > FLOOD;
-                    self.progress().shown = committed.height;
-                    self.moved.notify_all();
+                    after_burst = committed.subjects.len() > BURST_SUBJECTS;
+                    self.progress().indexed_height = committed.height;
+                    self.progress_changed.notify_all();
                     for listener in self.listeners.read().unwrap_or_else(PoisonError::into_inner).iter() {
                         listener(&committed);
                     }
                 }
                 Err(_) => {
-                    self.distrust();
+                    self.mark_damaged();
                     self.progress().failed = true;
-                    self.moved.notify_all();
+                    self.progress_changed.notify_all();
                     return;
                 }
             }
         }
     }
 
-    /// Waits for something to do; after a flood, until there is more of it.
-    fn next(&self, flooded: bool) -> Option<Step> {
+    /// Waits for the next batch; after a burst, lets more blocks accumulate first.
+    fn next_batch(&self, after_burst: bool) -> Option<Batch> {
         let mut progress = self.progress();
-        if flooded {
+        if after_burst {
             let unhurried = |progress: &mut Progress| {
-                !(progress.stopped || progress.waiters > 0 || progress.waiting.len() >= WAITING / 2)
+                !(progress.stopped || progress.waiters > 0 || progress.queued.len() >= MAX_QUEUED_BLOCKS / 2)
             };
-            let paused = self.moved.wait_timeout_while(progress, PAUSE, unhurried);
+            let paused = self
+                .progress_changed
+                .wait_timeout_while(progress, BURST_PAUSE, unhurried);
             progress = paused.unwrap_or_else(PoisonError::into_inner).0;
         }
-        while progress.shown >= progress.wanted && !progress.stopped {
-            progress = self.moved.wait(progress).unwrap_or_else(PoisonError::into_inner);
+        while progress.indexed_height >= progress.target_height && !progress.stopped {
+            progress = self
+                .progress_changed
+                .wait(progress)
+                .unwrap_or_else(PoisonError::into_inner);
         }
-        let (shown, wanted) = (progress.shown, progress.wanted);
-        let mut next = shown + 1;
+        let (indexed_height, target_height) = (progress.indexed_height, progress.target_height);
+        let mut next = indexed_height + 1;
         let mut fresh = Vec::new();
-        while progress.waiting.front().is_some_and(|block| block.height <= next) {
-            let block = progress.waiting.pop_front().filter(|block| block.height == next);
+        while progress.queued.front().is_some_and(|block| block.height <= next) {
+            let block = progress.queued.pop_front().filter(|block| block.height == next);
             next += u64::from(block.is_some());
             fresh.extend(block);
         }
-        (!progress.stopped).then_some(Step { shown, wanted, fresh })
+        (!progress.stopped).then_some(Batch {
+            indexed_height,
+            target_height,
+            fresh,
+        })
     }
 
-    /// Takes some blocks: each subject they wrote gets its row anew.
-    fn take(&self, files: &mut Option<Files>, step: Step) -> Result<Committed, NodeError> {
-        let files = match files {
-            Some(files) => files,
-            None => files.insert(Files::open(&self.folder)?),
+    /// Indexes a batch of blocks, rewriting the row of each subject they wrote.
+    fn index_batch(&self, connections: &mut Option<Connections>, batch: Batch) -> Result<CommitEvent, NodeError> {
+        let connections = match connections {
+            Some(connections) => connections,
+            None => connections.insert(Connections::open(&self.folder)?),
         };
-        let Gathered {
+        let ChangeSet {
             height,
             time,
             touched,
-            marking,
-        } = match step.fresh.is_empty() {
-            false => gather(step.fresh, step.shown),
-            true if files.ledger.light => read_brought(&files.ledger, step.shown)?,
-            true => read_blocks(&files.ledger, step.shown, step.wanted)?,
+            packing_records: marking,
+        } = match batch.fresh.is_empty() {
+            false => merge_changes(batch.fresh, batch.indexed_height),
+            true if connections.ledger.light => read_synced(&connections.ledger, batch.indexed_height)?,
+            true => read_blocks(&connections.ledger, batch.indexed_height, batch.target_height)?,
         };
-        let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
-        // Others write what they have folded: had this one only read by then, it could not go on to write.
-        let transaction = files.views.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let rows = Rows::new(&transaction, &files.ledger);
-        // First what was packed: where lots are is told by it.
-        rows.pack(&marking)?;
+        let _writing = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
+        // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
+        let transaction = connections
+            .views
+            .transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let rows = RowWriter::new(&transaction, &connections.ledger);
+        // Packing comes first: the location of lots depends on it.
+        rows.index_packing(&marking)?;
         rows.write(&touched)?;
         transaction.execute("UPDATE progress SET height = ?1", [signed(height)])?;
         transaction.commit()?;
-        Ok(Committed {
+        Ok(CommitEvent {
             height,
             time,
             subjects: touched.into_keys().collect(),
         })
     }
 
-    /// Looking through all of the file at every start would take seconds; a file that once could not be read is made anew at the next.
-    fn distrust(&self) {
-        // Where not even this can be written, the next question says so again.
-        let _marked = std::fs::write(self.folder.join(DAMAGED), b"");
+    /// Marks the file for rebuilding at the next start. A full integrity check at every start would take seconds.
+    fn mark_damaged(&self) {
+        // If even the marker cannot be written, the next failing query tries again.
+        let _marked = std::fs::write(self.folder.join(DAMAGED_MARKER), b"");
     }
 
-    fn read<T>(&self, question: impl FnOnce(&Connection) -> Result<T, NodeError>) -> Result<T, NodeError> {
+    fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T, NodeError>) -> Result<T, NodeError> {
         let lock = || self.readers.lock().unwrap_or_else(PoisonError::into_inner);
         let reader = lock().pop();
         let reader = reader.map_or_else(|| open_reader(&self.folder.join(FILE), FILE, 1), Ok)?;
-        let answer = question(&reader);
-        if let Err(NodeError::Damaged { .. } | NodeError::Database(_)) = &answer {
-            self.distrust();
+        let result = run_query(&reader);
+        if let Err(NodeError::Damaged { .. } | NodeError::Database(_)) = &result {
+            self.mark_damaged();
         }
         lock().push(reader);
-        answer
+        result
     }
 
     /// The row of a subject.
     pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
-        self.read(|views| query::one(views, subject.as_str()))
+        self.read(|views| query::row_by_subject(views, subject.as_str()))
     }
 
     pub fn rows(&self, query: &RowQuery) -> Result<RowPage, NodeError> {
@@ -281,26 +296,26 @@ impl Views {
     }
 }
 
-/// What is to be done next.
-struct Step {
-    shown: u64,
-    wanted: u64,
-    /// The blocks right after `shown`, as far as they are known.
-    fresh: Vec<Fresh>,
+/// The next range of heights to index.
+struct Batch {
+    indexed_height: u64,
+    target_height: u64,
+    /// The known changes of the blocks right after `indexed_height`.
+    fresh: Vec<BlockChanges>,
 }
 
-/// What is read and written while following.
-struct Files {
+/// The indexer thread's database connections.
+struct Connections {
     ledger: Store,
     views: Connection,
 }
 
-impl Files {
+impl Connections {
     fn open(folder: &Path) -> Result<Self, NodeError> {
         let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
-        views.pragma_update(None, "synchronous", "NORMAL")?; // derived: losing the end of it costs only work
+        views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
         views.pragma_update(None, "cache_size", -16384)?;
-        // As many pieces of the index as may be before they are merged: each merge writes them anew.
+        // Allow the maximum number of index segments before a merge, because each merge rewrites them.
         views.execute("INSERT INTO search(search, rank) VALUES('automerge', 16)", [])?;
         Ok(Self {
             ledger: Store::reader(folder)?,
@@ -309,86 +324,88 @@ impl Files {
     }
 }
 
-/// What some blocks changed.
-struct Gathered {
+/// The merged changes of a run of blocks.
+struct ChangeSet {
     /// Height and time of the last of them.
     height: u64,
     time: Time,
     touched: TouchedSubjects,
     /// Records that pack or count packages.
-    marking: Vec<Record>,
+    packing_records: Vec<Record>,
 }
 
-/// Of blocks right after `shown`.
-fn gather(fresh: Vec<Fresh>, shown: u64) -> Gathered {
-    let mut gathered = Gathered {
-        height: shown,
+/// Merges the queued changes of the blocks right after `indexed_height`.
+fn merge_changes(fresh: Vec<BlockChanges>, indexed_height: u64) -> ChangeSet {
+    let mut changes = ChangeSet {
+        height: indexed_height,
         time: Time::MIN,
         touched: BTreeMap::new(),
-        marking: Vec::new(),
+        packing_records: Vec::new(),
     };
     for block in fresh {
-        (gathered.height, gathered.time) = (block.height, block.time);
+        (changes.height, changes.time) = (block.height, block.time);
         let touched = block.touched.into_iter();
-        let touched = touched.map(|touched| (touched.subject, (Some(touched.entry), touched.last)));
-        gathered.touched.extend(touched);
-        gathered.marking.extend(block.marking);
+        let touched = touched.map(|touched| (touched.subject, (Some(touched.entry), touched.last_record)));
+        changes.touched.extend(touched);
+        changes.packing_records.extend(block.marking);
     }
-    gathered
+    changes
 }
 
-/// Of some blocks above `shown`, read from the ledger.
-fn read_blocks(ledger: &Store, shown: u64, wanted: u64) -> Result<Gathered, NodeError> {
-    let mut gathered = gather(Vec::new(), shown);
+/// Reads the changes of some blocks above `indexed_height` from the ledger.
+fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Result<ChangeSet, NodeError> {
+    let mut changes = merge_changes(Vec::new(), indexed_height);
     let mut records = 0;
-    while gathered.height < wanted && records < RECORDS {
-        gathered.height += 1;
-        let height = gathered.height;
+    while changes.height < target_height && records < RECORDS_PER_BATCH {
+        changes.height += 1;
+        let height = changes.height;
         let block = ledger
             .block_row(height)?
             .ok_or_else(|| NodeError::Unknown(format!("block {height}")))?;
         for record in ledger.block_records(&block)? {
             for subject in record.subjects() {
-                gathered.touched.insert(subject.clone(), (None, record.clone()));
+                changes.touched.insert(subject.clone(), (None, record.clone()));
             }
-            gathered.marking.extend(counts_packages(&record).then_some(record));
+            changes
+                .packing_records
+                .extend(counts_packages(&record).then_some(record));
         }
         records += block.count;
-        gathered.time = block.time;
+        changes.time = block.time;
     }
-    Ok(gathered)
+    Ok(changes)
 }
 
-/// Of a light node's answers after `shown`, read from the ledger.
-fn read_brought(ledger: &Store, shown: u64) -> Result<Gathered, NodeError> {
-    let mut gathered = gather(Vec::new(), shown);
-    let brought = ledger.brought_after(shown, BROUGHT)?;
-    // The last answer may go on in the next page, unless there is no next.
-    let whole = u32::try_from(brought.len()).is_ok_and(|count| count < BROUGHT);
-    let last = brought.last().map_or(shown, |(_, step)| *step);
-    for (subject, step) in brought {
-        if step == last && !whole && gathered.height > shown {
+/// Reads the changes of a light node's sync responses after `indexed_height` from the ledger.
+fn read_synced(ledger: &Store, indexed_height: u64) -> Result<ChangeSet, NodeError> {
+    let mut changes = merge_changes(Vec::new(), indexed_height);
+    let synced = ledger.updated_after(indexed_height, LIGHT_SUBJECTS_PER_BATCH)?;
+    // Unless this is the last page, its last response may continue on the next.
+    let last_page = u32::try_from(synced.len()).is_ok_and(|count| count < LIGHT_SUBJECTS_PER_BATCH);
+    let last = synced.last().map_or(indexed_height, |(_, step)| *step);
+    for (subject, step) in synced {
+        if step == last && !last_page && changes.height > indexed_height {
             break;
         }
-        gathered.height = step;
+        changes.height = step;
         let Some(row) = ledger.subject(&subject)? else { continue };
         let mut newest = None;
-        for stored in ledger.stored_each(&ledger.touches(row.number, 0, u32::MAX)?)? {
-            gathered.time = gathered.time.max(stored.time);
-            gathered
-                .marking
+        for stored in ledger.stored_records(&ledger.record_numbers(row.number, 0, u32::MAX)?)? {
+            changes.time = changes.time.max(stored.time);
+            changes
+                .packing_records
                 .extend(counts_packages(&stored.record).then(|| stored.record.clone()));
             newest = Some(stored.record);
         }
         if let Some(record) = newest {
-            gathered.touched.insert(subject, (Some(row.entry), record));
+            changes.touched.insert(subject, (Some(row.entry), record));
         }
     }
-    Ok(gathered)
+    Ok(changes)
 }
 
-/// The height that the views on disk show, if they are ours to use.
-fn shown(folder: &Path, network: &Hash) -> Option<u64> {
+/// The height of the views on disk, if they are intact and match this network and code.
+fn stored_height(folder: &Path, network: &Hash) -> Option<u64> {
     let path = folder.join(FILE);
     if !path.exists() {
         return None;
@@ -399,15 +416,16 @@ fn shown(folder: &Path, network: &Hash) -> Option<u64> {
             Ok((row.get(0)?, row.get(1)?, row.get(2)?))
         })
         .ok()?;
-    (!folder.join(DAMAGED).exists() && found_code == code() && found == network.as_bytes()).then(|| unsigned(height))
+    (!folder.join(DAMAGED_MARKER).exists() && found_code == code_hash() && found == network.as_bytes())
+        .then(|| unsigned(height))
 }
 
-fn make(folder: &Path, network: &Hash) -> Result<(), NodeError> {
+fn recreate(folder: &Path, network: &Hash) -> Result<(), NodeError> {
     for name in [
         FILE.to_owned(),
         format!("{FILE}-wal"),
         format!("{FILE}-shm"),
-        DAMAGED.to_owned(),
+        DAMAGED_MARKER.to_owned(),
     ] {
         let path = folder.join(&name);
         if path.exists() {
@@ -417,7 +435,7 @@ fn make(folder: &Path, network: &Hash) -> Result<(), NodeError> {
     let views = open_database(&folder.join(FILE), FILE, 1, &[SCHEMA])?;
     views.execute(
         "INSERT INTO progress VALUES(0, ?1, ?2)",
-        params![code(), network.as_bytes()],
+        params![code_hash(), network.as_bytes()],
     )?;
     Ok(())
 }

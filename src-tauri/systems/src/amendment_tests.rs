@@ -1,9 +1,9 @@
-//! Amendments, cargo without lots, and their gates.
+//! Tests amendments of products, partners and shipments, cargo without lots, and their gating by rule set.
 
 use crate::logistics::state::Stage;
 use crate::shared::amendment::Lifecycle;
-use crate::supply_chain::tests::{but, goods, product};
-use crate::testing::{Step, Story, World, amount, day, place, profile, tell_in};
+use crate::supply_chain::tests::{goods_setup, product, with_field};
+use crate::testing::{Scenario, Step, World, amount, day, place, profile, run_scenario_in};
 use crate::{RuleSet, State};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -16,8 +16,8 @@ fn amendment(revision: u32, details: Value) -> Value {
     json!({"revision": revision, "details": details, "lifecycle": "active", "former_codes": []})
 }
 
-fn with(lifecycle: &str, amendment: Value) -> Value {
-    but(amendment, "lifecycle", json!(lifecycle))
+fn with_lifecycle(lifecycle: &str, amendment: Value) -> Value {
+    with_field(amendment, "lifecycle", json!(lifecycle))
 }
 
 fn plan() -> Value {
@@ -26,10 +26,10 @@ fn plan() -> Value {
 }
 
 fn cargo(packages: u32) -> Value {
-    but(plan(), "cargo", json!({"description": "Lamps", "packages": packages}))
+    with_field(plan(), "cargo", json!({"description": "Lamps", "packages": packages}))
 }
 
-fn moved(locode: &str, at: u32) -> Value {
+fn movement(locode: &str, at: u32) -> Value {
     json!({"shipment": SHIPMENT, "place": place(locode), "at": day(at), "mode": "rail"})
 }
 
@@ -37,33 +37,33 @@ fn step(kind: &'static str, body: Value, rule: &'static str) -> Step {
     Step("", "M", kind, body, rule)
 }
 
-fn play(rules: RuleSet, steps: Vec<Step>) -> World {
-    let mut world = World::with(&["M", "C", "B"]);
+fn run_scenario(rules: RuleSet, steps: Vec<Step>) -> World {
+    let mut world = World::with_parties(&["M", "C", "B"]);
     world.alliance.rules = rules;
-    tell_in(world, Story("amendments", steps))
+    run_scenario_in(world, Scenario("amendments", steps))
 }
 
-fn claims(world: &World, code: &str) -> usize {
+fn claim_count(world: &World, code: &str) -> usize {
     match world.state(code) {
         State::Code(code) => code.claims.len(),
         other => panic!("{other:?}"),
     }
 }
 
-fn products() -> World {
-    let first = but(product("P", "H87"), "gtin", json!("09521000000018"));
-    let second = but(
-        but(first.clone(), "gtin", json!("09521000000025")),
+fn amended_product_world() -> World {
+    let first = with_field(product("P", "H87"), "gtin", json!("09521000000018"));
+    let second = with_field(
+        with_field(first.clone(), "gtin", json!("09521000000025")),
         "hs",
         json!("940521"),
     );
-    let second = but(second, "name", json!({"en": "Desk lamp"}));
-    let corrected = but(
+    let second = with_field(second, "name", json!({"en": "Desk lamp"}));
+    let corrected = with_field(
         amendment(1, second.clone()),
         "former_codes",
         json!(["gs1:01/09521000000018"]),
     );
-    let tariff = |digits: &str| amendment(2, but(second.clone(), "tariff", json!(digits)));
+    let tariff = |digits: &str| amendment(2, with_field(second.clone(), "tariff", json!(digits)));
     let steps = vec![
         step(AMEND_PRODUCT, amendment(1, first.clone()), "shared.no-such-subject"),
         step("supply-chain.product-defined", first, ""),
@@ -71,15 +71,19 @@ fn products() -> World {
         step(AMEND_PRODUCT, corrected.clone(), ""),
         step(AMEND_PRODUCT, corrected, "shared.stale"),
         step(AMEND_PRODUCT, tariff("6302210010"), "supply-chain.tariff"),
-        step(AMEND_PRODUCT, with("cancelled", tariff("9405210090")), "shared.body"),
-        step(AMEND_PRODUCT, with("archived", tariff("9405210090")), ""),
+        step(
+            AMEND_PRODUCT,
+            with_lifecycle("cancelled", tariff("9405210090")),
+            "shared.body",
+        ),
+        step(AMEND_PRODUCT, with_lifecycle("archived", tariff("9405210090")), ""),
     ];
-    play(RuleSet::Two, steps)
+    run_scenario(RuleSet::Two, steps)
 }
 
 #[test]
-fn a_product_is_amended_by_its_owner_one_revision_after_the_other() {
-    let world = products();
+fn only_owner_amends_product_in_revision_order() {
+    let world = amended_product_world();
     let State::Product(state) = world.state("product:@M:P") else {
         panic!()
     };
@@ -90,11 +94,11 @@ fn a_product_is_amended_by_its_owner_one_revision_after_the_other() {
     assert_eq!(state.version.unwrap().lifecycle, Lifecycle::Archived);
     assert_eq!(state.links, [world.subject("gs1:01/09521000000025")]);
     let codes = ["gs1:01/09521000000018", "gs1:01/09521000000025"];
-    assert_eq!(codes.map(|code| claims(&world, code)), [0, 1]);
+    assert_eq!(codes.map(|code| claim_count(&world, code)), [0, 1]);
 }
 
 #[test]
-fn an_amendment_keeps_a_recall_and_a_link_to_a_party() {
+fn amendment_preserves_recall_and_party_link() {
     let partner = |name: &str| json!({"number": "Z", "profile": profile(name)});
     let recall = json!({"about": ["product:@M:P"], "hazard": "serious", "reason": {"en": "Fire"}, "instruction": {"en": "Return it"}});
     let steps = vec![
@@ -109,7 +113,7 @@ fn an_amendment_keeps_a_recall_and_a_link_to_a_party() {
         ),
         step("parties.partner-amended", amendment(1, partner("Right")), ""),
     ];
-    let world = play(RuleSet::Two, steps);
+    let world = run_scenario(RuleSet::Two, steps);
     assert!(world.state("product:@M:P").product().unwrap().recalled);
     let State::Partner(state) = world.state("partner:@M:Z") else {
         panic!()
@@ -120,29 +124,34 @@ fn an_amendment_keeps_a_recall_and_a_link_to_a_party() {
     );
 }
 
-fn forwarded() -> World {
+fn forwarded_cargo_world() -> World {
     let delivered = json!({"shipment": SHIPMENT, "place": place("DEDUI"), "at": day(21), "packages": 38});
-    let eta = |revision| amendment(revision, but(cargo(38), "eta", json!("2026-01-20T00:00:00.000Z")));
-    let other_consignee = amendment(4, but(cargo(38), "consignee", json!({"party": "@C"})));
+    let eta = |revision| {
+        amendment(
+            revision,
+            with_field(cargo(38), "eta", json!("2026-01-20T00:00:00.000Z")),
+        )
+    };
+    let other_consignee = amendment(4, with_field(cargo(38), "consignee", json!({"party": "@C"})));
     let steps = vec![
         step("logistics.shipment-planned", cargo(40), ""),
-        step(AMEND_SHIPMENT, with("cancelled", amendment(1, cargo(40))), ""),
-        step("logistics.departed", moved("CNXIA", 10), "logistics.stage"),
+        step(AMEND_SHIPMENT, with_lifecycle("cancelled", amendment(1, cargo(40))), ""),
+        step("logistics.departed", movement("CNXIA", 10), "logistics.stage"),
         step(AMEND_SHIPMENT, amendment(2, cargo(40)), ""),
-        step("logistics.departed", moved("CNXIA", 10), ""),
-        step(AMEND_SHIPMENT, with("cancelled", eta(3)), "logistics.cancel"),
+        step("logistics.departed", movement("CNXIA", 10), ""),
+        step(AMEND_SHIPMENT, with_lifecycle("cancelled", eta(3)), "logistics.cancel"),
         step(AMEND_SHIPMENT, amendment(3, plan()), "shared.amendment-fixed"),
         step(AMEND_SHIPMENT, eta(3), ""),
-        step("logistics.arrived", moved("DEDUI", 20), ""),
+        step("logistics.arrived", movement("DEDUI", 20), ""),
         step("logistics.delivered", delivered, ""),
         step(AMEND_SHIPMENT, other_consignee, "shared.amendment-fixed"),
     ];
-    play(RuleSet::Two, steps)
+    run_scenario(RuleSet::Two, steps)
 }
 
 #[test]
-fn cargo_without_lots_departs_and_a_new_eta_is_no_exception() {
-    let world = forwarded();
+fn cargo_without_lots_departs_and_eta_change_raises_no_exception() {
+    let world = forwarded_cargo_world();
     let State::Shipment(state) = world.state(SHIPMENT) else {
         panic!()
     };
@@ -154,36 +163,36 @@ fn cargo_without_lots_departs_and_a_new_eta_is_no_exception() {
 }
 
 #[test]
-fn a_shipment_with_lots_keeps_its_packages_and_is_not_cancelled() {
+fn packed_shipment_keeps_packages_and_cannot_be_cancelled() {
     let contents = json!([{"subject": "lot:@M:YARN", "quantity": amount(10, "KGM")}]);
     let packed = json!({"shipment": SHIPMENT, "packages": [{"mark": "1", "kind": "CT", "contents": contents}],
         "place": place("CNXIA"), "at": day(10)});
-    let mut steps = goods();
+    let mut steps = goods_setup();
     steps.extend([
         step("logistics.shipment-planned", plan(), ""),
         step("logistics.packed", packed, ""),
         step(
             AMEND_SHIPMENT,
-            with("cancelled", amendment(1, plan())),
+            with_lifecycle("cancelled", amendment(1, plan())),
             "logistics.cancel",
         ),
         step(
             AMEND_SHIPMENT,
-            amendment(1, but(plan(), "container", json!("TSTU1000019"))),
+            amendment(1, with_field(plan(), "container", json!("TSTU1000019"))),
             "",
         ),
     ]);
-    let world = play(RuleSet::Two, steps);
+    let world = run_scenario(RuleSet::Two, steps);
     let State::Shipment(state) = world.state(SHIPMENT) else {
         panic!()
     };
     assert_eq!((state.stage, state.packages), (Stage::Packed, 1));
-    assert_eq!(claims(&world, "container:TSTU1000019"), 1);
+    assert_eq!(claim_count(&world, "container:TSTU1000019"), 1);
 }
 
-fn under_set_1() -> World {
-    let national = but(
-        but(product("Q", "H87"), "hs", json!("940521")),
+fn rule_set_1_world() -> World {
+    let national = with_field(
+        with_field(product("Q", "H87"), "hs", json!("940521")),
         "tariff",
         json!("94052100"),
     );
@@ -203,17 +212,17 @@ fn under_set_1() -> World {
     for (name, value) in texts.into_iter().chain(others) {
         steps.push(step(
             "logistics.shipment-planned",
-            but(plan(), name, value),
+            with_field(plan(), name, value),
             "shared.rule-set",
         ));
     }
     steps.push(step("logistics.shipment-planned", plan(), ""));
-    play(RuleSet::One, steps)
+    run_scenario(RuleSet::One, steps)
 }
 
 #[test]
-fn rule_set_1_refuses_all_of_it_and_its_states_have_no_new_member() {
-    let world = under_set_1();
+fn rule_set_1_rejects_amendments_and_new_fields() {
+    let world = rule_set_1_world();
     for subject in [SHIPMENT, "product:@M:P"] {
         let state: Value = serde_json::from_slice(&world.state(subject).to_canonical()).unwrap();
         assert_eq!((state.get("version"), state.get("cargo")), (None, None));
@@ -221,7 +230,7 @@ fn rule_set_1_refuses_all_of_it_and_its_states_have_no_new_member() {
 }
 
 #[test]
-fn only_a_partner_may_lack_its_country_and_only_from_set_2_on() {
+fn only_partners_may_omit_country_from_rule_set_2() {
     let profile =
         |country: &str| json!({"name": {"en": "Mill"}, "country": country, "identifiers": [], "roles": ["buyer"]});
     let partner = |country: &str| json!({"number": "N", "profile": profile(country)});
@@ -231,13 +240,13 @@ fn only_a_partner_may_lack_its_country_and_only_from_set_2_on() {
             step("parties.partner-named", partner(""), rule),
             step("parties.updated", json!({"profile": profile("")}), "shared.country"),
         ];
-        play(rules, steps);
+        run_scenario(rules, steps);
     }
 }
 
 #[test]
-fn a_later_member_is_not_hidden_from_set_1_by_null() {
-    let world = World::with(&["M", "B"]);
+fn rejects_null_for_fields_added_in_rule_set_2() {
+    let world = World::with_parties(&["M", "B"]);
     let planned = world.payload("logistics.shipment-planned", &plan()).unwrap();
     let defined = world
         .payload("supply-chain.product-defined", &product("P", "H87"))
@@ -251,8 +260,8 @@ fn a_later_member_is_not_hidden_from_set_1_by_null() {
     }
 }
 
-/// The rules that refuse something here.
+/// The rule codes that these scenarios trigger.
 pub(crate) fn rules_seen() -> BTreeSet<&'static str> {
-    let worlds = [products(), forwarded(), under_set_1()];
+    let worlds = [amended_product_world(), forwarded_cargo_world(), rule_set_1_world()];
     worlds.into_iter().flat_map(|world| world.rules_seen).collect()
 }

@@ -1,8 +1,9 @@
-//! What may be said in trade, and what it means.
+//! The business systems of the ledger: record types, validation rules and state transitions.
 //!
-//! One signed record carries one [`Payload`]. [`check`] says whether it may stand in a block, [`apply`] what it makes of each
-//! subject it writes; both see nothing but what they are given, so every validator, light node and screen gets the same answer.
-//! Payloads come through [`Payload::parse`] or serde; [`Spoken`] is a payload whose form was checked, and [`check`] takes no other.
+//! One signed record carries one [`Payload`]. [`check`] decides whether it is valid in a block, and [`apply`] computes
+//! the next state of each subject it writes. Both are pure, so every validator, light node and view gets the same
+//! result. Payloads come from [`Payload::parse`] or serde; [`check`] accepts only a [`ValidatedPayload`], which has
+//! passed stateless validation.
 
 pub mod alliance;
 #[cfg(test)]
@@ -31,9 +32,11 @@ pub mod view;
 
 pub use payload::{KINDS, Payload};
 pub use rule_set::RuleSet;
-pub use rules::{Spoken, check, rules, standing};
-pub use shared::context::{Access, Alliance, At, Context, Entry, Lookup, Rule, Told, Touches, Violation, Write};
-pub use shared::hearing::{may_miss, only_hears};
-pub use state::{State, StateError, apply, foresee};
+pub use rules::{ValidatedPayload, authority_subjects, check, rules};
+pub use shared::context::{
+    Access, AccessSet, Alliance, BlockContext, CommittedRecord, Context, Entry, Lookup, Rule, Violation, Write,
+};
+pub use shared::hearing::{is_optional_subscriber, is_sink};
+pub use state::{State, StateError, apply, preview};
 
 pub(crate) use payload::covers_a_kind;

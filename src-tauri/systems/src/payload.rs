@@ -1,12 +1,12 @@
-//! All that can be said, one variant for each kind of record.
+//! The `Payload` enum: the typed body of a record, with one variant per record kind.
 
 use crate::shared::amendment::Amendment;
-use crate::shared::brought::Brought;
+use crate::shared::brought::Provenance;
 use crate::shared::confiding;
-use crate::shared::context::{Lookup, Touches, Violation};
-use crate::shared::goods::When;
-use crate::shared::hearing::{hearers, may_miss};
-use crate::shared::statement::Statement;
+use crate::shared::context::{AccessSet, Lookup, Violation};
+use crate::shared::goods::EventTime;
+use crate::shared::hearing::{is_optional_subscriber, transitive_subscribers};
+use crate::shared::statement::RecordBody;
 use crate::{alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
 use ledger::{Kind, Party, Subject};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ use ts_rs::TS;
 
 macro_rules! payloads {
     ($($variant:ident($type:ty) = $kind:literal),+ $(,)?) => {
-        /// What a record says: `{"kind":"logistics.departed.1","body":{…}}`.
+        /// A record's kind and body: `{"kind":"logistics.departed.1","body":{…}}`.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
         #[serde(tag = "kind", content = "body")]
         pub enum Payload {
@@ -26,11 +26,11 @@ macro_rules! payloads {
             )+
         }
 
-        /// Every kind there is, in the order of the rooms.
+        /// All record kinds, grouped by system.
         pub const KINDS: &[&str] = &[$($kind),+];
 
         impl Payload {
-            /// The kind's whole text.
+            /// The full kind name, including its version.
             #[must_use]
             pub const fn kind_text(&self) -> &'static str {
                 match self { $(Payload::$variant(_) => $kind),+ }
@@ -43,7 +43,7 @@ macro_rules! payloads {
                 match self { $(Payload::$variant(body) => serde_json::to_value(body).unwrap_or_default()),+ }
             }
 
-            fn statement(&self) -> &dyn Statement {
+            fn record_body(&self) -> &dyn RecordBody {
                 match self { $(Payload::$variant(body) => body),+ }
             }
 
@@ -117,31 +117,31 @@ payloads! {
     Reviewed(marketplace::records::Reviewed) = "marketplace.reviewed.1",
     ReviewAnswered(marketplace::records::ReviewAnswered) = "marketplace.review-answered.1",
     OrderConfirmed(marketplace::records::Confirmed) = "marketplace.confirmed.1",
-    ContractOffered(contracts::records::Offered) = "contracts.offered.1",
-    ContractAccepted(contracts::records::Accepted) = "contracts.accepted.1",
-    ContractDeclined(contracts::records::Declined) = "contracts.declined.1",
-    CertificateShown(contracts::records::Shown) = "contracts.shown.1",
-    ContractClaimed(contracts::records::Claimed) = "contracts.claimed.1",
-    ClaimDisputed(contracts::records::Disputed) = "contracts.disputed.1",
+    ContractOffered(contracts::records::ContractOffered) = "contracts.offered.1",
+    ContractAccepted(contracts::records::ContractAccepted) = "contracts.accepted.1",
+    ContractDeclined(contracts::records::ContractDeclined) = "contracts.declined.1",
+    CertificateShown(contracts::records::CertificateShown) = "contracts.shown.1",
+    ContractClaimed(contracts::records::ContractClaimed) = "contracts.claimed.1",
+    ClaimDisputed(contracts::records::ClaimDisputed) = "contracts.disputed.1",
     SettlementOffered(contracts::records::SettlementOffered) = "contracts.settlement-offered.1",
     SettlementAccepted(contracts::records::SettlementAccepted) = "contracts.settlement-accepted.1",
-    ObligationMet(contracts::records::Met) = "contracts.met.1",
-    FilingMade(customs::records::Filed) = "customs.filed.1",
-    FilingAmended(customs::records::Amended) = "customs.amended.1",
-    FilingWithdrawn(customs::records::Withdrawn) = "customs.withdrawn.1",
-    DocumentRequested(customs::records::Requested) = "customs.requested.1",
-    DocumentSupplied(customs::records::Supplied) = "customs.supplied.1",
-    CustomsDecided(customs::records::Decided) = "customs.decided.1",
-    DecisionAppealed(customs::records::Appealed) = "customs.appealed.1",
+    ObligationMet(contracts::records::ObligationMet) = "contracts.met.1",
+    FilingMade(customs::records::FilingMade) = "customs.filed.1",
+    FilingAmended(customs::records::FilingAmended) = "customs.amended.1",
+    FilingWithdrawn(customs::records::FilingWithdrawn) = "customs.withdrawn.1",
+    DocumentRequested(customs::records::DocumentRequested) = "customs.requested.1",
+    DocumentSupplied(customs::records::DocumentSupplied) = "customs.supplied.1",
+    CustomsDecided(customs::records::CustomsDecided) = "customs.decided.1",
+    DecisionAppealed(customs::records::DecisionAppealed) = "customs.appealed.1",
     AppealAnswered(customs::records::AppealAnswered) = "customs.appeal-answered.1",
-    CreditInquired(credit::records::Inquired) = "credit.inquired.1",
-    CreditAnswered(credit::records::Answered) = "credit.answered.1",
-    CreditRead(credit::records::Read) = "credit.read.1",
+    CreditInquired(credit::records::CreditInquired) = "credit.inquired.1",
+    CreditAnswered(credit::records::CreditAnswered) = "credit.answered.1",
+    CreditRead(credit::records::CreditRead) = "credit.read.1",
     GuaranteeOffered(credit::records::GuaranteeOffered) = "credit.guarantee-offered.1",
     GuaranteeAccepted(credit::records::GuaranteeAccepted) = "credit.guarantee-accepted.1",
     GuaranteeCalled(credit::records::GuaranteeCalled) = "credit.guarantee-called.1",
     GuaranteeReleased(credit::records::GuaranteeReleased) = "credit.guarantee-released.1",
-    FinanceAsked(credit::records::FinanceAsked) = "credit.finance-asked.1",
+    FinanceAsked(credit::records::FinanceRequested) = "credit.finance-asked.1",
     FinanceOffered(credit::records::FinanceOffered) = "credit.finance-offered.1",
     FinanceAccepted(credit::records::FinanceAccepted) = "credit.finance-accepted.1",
     FinanceDrawn(credit::records::FinanceDrawn) = "credit.finance-drawn.1",
@@ -154,17 +154,17 @@ payloads! {
 }
 
 impl Payload {
-    /// Reads the body of a record of this kind.
+    /// Parses and validates the body of a record of this kind.
     ///
     /// # Errors
-    /// `shared.kind-unknown`, `shared.body` (a member is missing, unknown or not of its type), or the rule of the first field
-    /// that has not the right form.
+    /// `shared.kind-unknown`, `shared.body` (a member is missing, unknown or of the wrong type), or the rule of the
+    /// first malformed field.
     pub fn parse(kind: &Kind, body_json: &str) -> Result<Self, Violation> {
         let unknown = || Violation::new("shared.kind-unknown", "kind").with("kind", kind);
         let payload = Self::read(kind.as_str(), body_json)
             .ok_or_else(unknown)?
             .map_err(|error| Violation::new("shared.body", "").with("error", error))?;
-        payload.statement().validate()?;
+        payload.record_body().validate()?;
         Ok(payload)
     }
 
@@ -175,54 +175,56 @@ impl Payload {
         self.kind_text().parse().expect("every kind of KINDS is a kind")
     }
 
-    /// What it writes, reads and refers to when `party` says it. The form of the body is checked too.
+    /// Validates the body and returns what it writes, reads and refers to when `party` signs it.
     ///
     /// # Errors
-    /// The rule of the first field that has not the right form.
-    pub fn touches(&self, party: &Party) -> Result<Touches, Violation> {
-        self.statement().validate()?;
-        self.touched(party)
+    /// The rule of the first malformed field.
+    pub fn access_set(&self, party: &Party) -> Result<AccessSet, Violation> {
+        self.record_body().validate()?;
+        self.access_set_unchecked(party)
     }
 
-    /// As [`Payload::touches`], of a body whose form was checked.
-    pub(crate) fn touched(&self, party: &Party) -> Result<Touches, Violation> {
-        let mut touches = Touches::default();
-        self.statement().touch(party, &mut touches)?;
-        touches.finish()
+    /// Like [`Payload::access_set`], for a body that is already validated.
+    pub(crate) fn access_set_unchecked(&self, party: &Party) -> Result<AccessSet, Violation> {
+        let mut access = AccessSet::default();
+        self.record_body().declare_access(party, &mut access)?;
+        access.normalise()
     }
 
-    /// Whether those hear of it whom the subjects it writes tell of what happens to them.
+    /// Whether the record propagates to the subscribers of the subjects it writes.
     #[must_use]
-    pub fn is_heard(&self) -> bool {
-        self.statement().is_heard()
+    pub fn propagates(&self) -> bool {
+        self.record_body().propagates()
     }
 
-    /// As [`Payload::touches`], with all who hear of it. `tells` gives whom a subject tells ([`State::tells`](crate::State::tells)), none of one
-    /// that is not known.
+    /// Like [`Payload::access_set`], including all subscribers. `subscribers_of` returns a subject's
+    /// [`State::subscribers`](crate::State::subscribers), or `None` for an unknown subject.
     ///
     /// # Errors
-    /// The rule of the first field that has not the right form; `shared.subjects-many`.
-    pub fn touches_all(
+    /// The rule of the first malformed field; `shared.subjects-many`.
+    pub fn access_set_with_subscribers(
         &self,
         party: &Party,
-        tells: impl Fn(&Subject) -> Option<Vec<Subject>>,
-    ) -> Result<Touches, Violation> {
-        let touches = self.touches(party)?;
-        match self.is_heard() {
+        subscribers_of: impl Fn(&Subject) -> Option<Vec<Subject>>,
+    ) -> Result<AccessSet, Violation> {
+        let access = self.access_set(party)?;
+        match self.propagates() {
             true => {
-                let mut heard = hearers(&touches.subjects(), &tells);
-                heard.retain(|subject| !may_miss(subject) || tells(subject).is_some());
-                touches.heard_by(heard.into_iter())
+                let mut notified = transitive_subscribers(&access.subjects(), &subscribers_of);
+                notified.retain(|subject| !is_optional_subscriber(subject) || subscribers_of(subject).is_some());
+                access.with_subscribers(notified.into_iter())
             }
-            false => Ok(touches),
+            false => Ok(access),
         }
     }
 
-    /// Who may read its private fields when `author` says it, the author among them. `look` gives the state of a subject.
+    /// The parties that may read the private fields, including `author`. `lookup` returns a subject's state.
     #[must_use]
-    pub fn confidants(&self, author: &Party, look: &Lookup<'_>) -> BTreeSet<Party> {
-        let meant = self.statement().confides_in(author, look);
-        let parties = meant.iter().filter_map(|who| confiding::party(who, look));
+    pub fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> BTreeSet<Party> {
+        let recipients = self.record_body().readers(author, lookup);
+        let parties = recipients
+            .iter()
+            .filter_map(|who| confiding::resolve_party(who, lookup));
         parties.chain([*author]).collect()
     }
 
@@ -244,15 +246,15 @@ impl Payload {
         }
     }
 
-    /// When it happened, for events.
-    pub(crate) fn at(&self) -> Option<&When> {
-        self.statement().at()
+    /// The event time, if the record is an event.
+    pub(crate) fn event_time(&self) -> Option<&EventTime> {
+        self.record_body().event_time()
     }
 
-    /// Where it was said first, if that was on another ledger.
+    /// Provenance, if the record was migrated from another ledger.
     #[must_use]
-    pub fn brought(&self) -> Option<&Brought> {
-        self.statement().brought()
+    pub fn provenance(&self) -> Option<&Provenance> {
+        self.record_body().provenance()
     }
 }
 

@@ -1,25 +1,25 @@
-//! What holds whatever anybody says: random sequences of statements, most of them nonsense, some of them allowed.
+//! Property tests: state invariants hold under random sequences of mostly invalid records.
 
 use crate::supply_chain::captured;
 use crate::testing::{World, amount, day, party, place, profile};
-use crate::{At, Payload, apply};
+use crate::{BlockContext, Payload, apply};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-/// One random statement: which kind, by whom, about which of the few things there are, how much, when.
+/// Random parameters of one record: kind, author, subjects, amount and day.
 #[derive(Clone, Debug)]
-struct Words {
+struct RandomAction {
     kind: usize,
     who: usize,
     a: usize,
     b: usize,
     value: i64,
     day: u32,
-    /// The owner of what it is about speaks, about its own.
+    /// Whether the author is the owner of the subject.
     own: bool,
 }
 
-fn words() -> impl Strategy<Value = Words> {
+fn random_action() -> impl Strategy<Value = RandomAction> {
     (
         0..31_usize,
         0..3_usize,
@@ -29,7 +29,7 @@ fn words() -> impl Strategy<Value = Words> {
         0..3_u32,
         prop::bool::weighted(0.8),
     )
-        .prop_map(|(kind, who, a, b, value, day, own)| Words {
+        .prop_map(|(kind, who, a, b, value, day, own)| RandomAction {
             kind,
             who,
             a,
@@ -42,10 +42,10 @@ fn words() -> impl Strategy<Value = Words> {
 
 const NAMES: [&str; 3] = ["M", "C", "B"];
 
-/// The statement, about lots, items and shipments that may or may not exist, and about the record told `back` steps ago.
+/// Builds the record for an action. The lots, items, shipments and earlier record that it names may or may not exist.
 #[expect(clippy::too_many_lines, reason = "one arm for each kind of record")]
-fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value) {
-    let Words {
+fn record_for(action: &RandomAction, world: &World) -> (&'static str, &'static str, Value) {
+    let RandomAction {
         kind,
         who,
         a,
@@ -53,10 +53,10 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
         value,
         day: on,
         own,
-    } = words.clone();
+    } = action.clone();
     let (who, other) = (if own { NAMES[a % 3] } else { NAMES[who] }, NAMES[b % 3]);
-    // Time goes on, with some statements out of order.
-    let on = u32::try_from(world.told.len() / 6).unwrap().min(24) + on + 2;
+    // Time advances, with some records out of order.
+    let on = u32::try_from(world.history.len() / 6).unwrap().min(24) + on + 2;
     let taken = if own { a } else { b };
     let lot = |n: usize| format!("lot:@{}:L{n}", NAMES[n % 3]);
     let kg = |value: i64| amount(value, "KGM");
@@ -64,7 +64,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
     let lot_name = lot(a);
     let about = world.subject(if kind < 23 { &shipment } else { &lot_name });
     let known = world
-        .told
+        .history
         .iter()
         .rev()
         .filter(|(record, ..)| record.subjects().contains(&about));
@@ -80,7 +80,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
             json!({"name": "on the way"})
         },
     );
-    let whom = if a == 3 {
+    let counterparty = if a == 3 {
         json!({"partner": "partner:@M:Y"})
     } else {
         json!({"party": format!("@{other}")})
@@ -92,7 +92,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
         body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         body
     };
-    let made = json!({"number": format!("L{a}"), "product": "product:@M:P", "quantity": kg(value), "place": spot, "at": at, "origin": "CN", "maker": whom});
+    let made = json!({"number": format!("L{a}"), "product": "product:@M:P", "quantity": kg(value), "place": spot, "at": at, "origin": "CN", "maker": counterparty});
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     let content = |received: bool| {
         let mut content = json!({"subject": lot(taken), "quantity": kg(value / 4)});
@@ -105,13 +105,16 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
         0..=4 => ("supply-chain.lot-made", made),
         5 | 6 => (
             "logistics.shipment-planned",
-            json!({"number": format!("S{}", a % 2), "consignor": {"party": format!("@{who}")}, "consignee": whom, "legs": [leg]}),
+            json!({"number": format!("S{}", a % 2), "consignor": {"party": format!("@{who}")}, "consignee": counterparty, "legs": [leg]}),
         ),
         7..=9 => ("logistics.packed", with(json!({"packages": content(value % 3 == 0)}))),
         10 | 11 => ("logistics.departed", event),
         12 | 13 => ("logistics.arrived", event),
         14 | 15 => ("logistics.delivered", with(json!({"packages": 1}))),
-        16 => ("logistics.handover-offered", with(json!({"to": whom, "packages": 1}))),
+        16 => (
+            "logistics.handover-offered",
+            with(json!({"to": counterparty, "packages": 1})),
+        ),
         17 => (
             "logistics.handover-accepted",
             json!({"shipment": shipment, "offer": record, "at": at, "packages": 1}),
@@ -122,7 +125,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
         ),
         19 => (
             "logistics.custody-stated",
-            with(json!({"from": {"party": format!("@{who}")}, "to": whom, "packages": 1})),
+            with(json!({"from": {"party": format!("@{who}")}, "to": counterparty, "packages": 1})),
         ),
         20 => (
             "logistics.exception-raised",
@@ -146,7 +149,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
         ),
         25 => (
             "supply-chain.inspected",
-            json!({"about": lot(a), "outcome": "passed", "inspector": whom, "at": at}),
+            json!({"about": lot(a), "outcome": "passed", "inspector": counterparty, "at": at}),
         ),
         26 => (
             "supply-chain.recalled",
@@ -154,7 +157,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
         ),
         30 => {
             let event = captured::tests::observed(a, value % 3);
-            let mut record = captured::read(&event.to_string()).unwrap();
+            let mut record = captured::record_from_text(&event.to_string()).unwrap();
             if value % 5 == 4 {
                 record.epcs.clear();
             }
@@ -166,7 +169,7 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
             if value % 3 == 0 {
                 input["received_in"] = json!(shipment);
             }
-            let output = json!({"number": format!("N{}", world.told.len()), "product": "product:@M:P", "quantity": kg(value / 3)});
+            let output = json!({"number": format!("N{}", world.history.len()), "product": "product:@M:P", "quantity": kg(value / 3)});
             (
                 "supply-chain.processed",
                 json!({"inputs": [input], "outputs": [output], "place": spot, "at": at}),
@@ -176,10 +179,10 @@ fn statement(words: &Words, world: &World) -> (&'static str, &'static str, Value
     (who, kind, body)
 }
 
-fn begin() -> World {
-    let mut world = World::with(&NAMES);
+fn initial_world() -> World {
+    let mut world = World::with_parties(&NAMES);
     world
-        .say(
+        .submit(
             "",
             "M",
             "parties.partner-named",
@@ -187,14 +190,14 @@ fn begin() -> World {
         )
         .unwrap();
     let product = json!({"number": "P", "name": {"en": "Yarn"}, "unit": "KGM"});
-    world.say("", "M", "supply-chain.product-defined", product).unwrap();
+    world.submit("", "M", "supply-chain.product-defined", product).unwrap();
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     for n in 0..3 {
         let (owner, other) = (NAMES[n], format!("@{}", NAMES[(n + 1) % 3]));
         let made = json!({"number": format!("L{n}"), "product": "product:@M:P", "quantity": amount(100, "KGM"), "place": place("CNXIA"), "at": day(1), "origin": "CN"});
-        world.say("", owner, "supply-chain.lot-made", made).unwrap();
+        world.submit("", owner, "supply-chain.lot-made", made).unwrap();
         let plan = json!({"number": format!("S{}", n % 2), "consignor": {"party": format!("@{owner}")}, "consignee": {"party": other}, "legs": [leg]});
-        world.say("", owner, "logistics.shipment-planned", plan).unwrap();
+        world.submit("", owner, "logistics.shipment-planned", plan).unwrap();
     }
     world
 }
@@ -202,30 +205,31 @@ fn begin() -> World {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 96, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// `World::say` checks after every accepted record: canonical state within 16 KiB and 128 links, links that exist, mass kept.
+    /// `World::submit` checks after every accepted record that states are canonical and within 16 KiB and 128 links,
+    /// that links exist and that mass is conserved.
     #[test]
-    fn whatever_is_accepted_keeps_the_promises(said in prop::collection::vec(words(), 1..120)) {
-        let mut world = begin();
-        for words in &said {
-            let (who, kind, body) = statement(words, &world);
-            drop(world.say("", who, kind, body));
+    fn accepted_records_preserve_invariants(actions in prop::collection::vec(random_action(), 1..120)) {
+        let mut world = initial_world();
+        for words in &actions {
+            let (who, kind, body) = record_for(words, &world);
+            drop(world.submit("", who, kind, body));
         }
     }
 
-    /// `apply` is total: any statement on any state, allowed or not, gives a state.
+    /// `apply` is total: any record on any state, valid or not, yields a state.
     #[test]
-    fn apply_never_fails(said in prop::collection::vec(words(), 1..40)) {
-        let mut world = begin();
-        for words in &said {
-            let (who, kind, body) = statement(words, &world);
-            drop(world.say("", who, kind, body.clone()));
+    fn apply_never_fails(actions in prop::collection::vec(random_action(), 1..40)) {
+        let mut world = initial_world();
+        for words in &actions {
+            let (who, kind, body) = record_for(words, &world);
+            drop(world.submit("", who, kind, body.clone()));
             let Ok(payload) = world.payload(kind, &body) else { continue };
             let read = Payload::parse(&payload.kind(), &payload.body().to_string()).unwrap();
             prop_assert_eq!(&read, &payload);
-            let Ok(touches) = payload.touches(&party(who)) else { continue };
+            let Ok(touches) = payload.access_set(&party(who)) else { continue };
             let record = world.sign(who, &payload, &touches);
             let alliance = world.alliance.clone();
-            let at = At { height: 9, time: World::now(), alliance: &alliance };
+            let at = BlockContext { height: 9, time: World::now(), alliance: &alliance };
             for (subject, entry) in &world.entries {
                 let after = apply(Some(&entry.state), subject, &record, &payload, &at);
                 prop_assert!(!after.to_canonical().is_empty());
@@ -235,18 +239,18 @@ proptest! {
     }
 }
 
-/// States at their fullest stay below 16 KiB (`World::say` measures each): the longest names, every list full.
+/// States with the longest names and every list full stay below 16 KiB (`World::submit` checks each).
 #[test]
 #[expect(clippy::too_many_lines, reason = "one state after the other is filled")]
-fn the_fullest_states_stay_within_the_limit() {
-    let mut world = begin();
+fn largest_states_fit_size_limit() {
+    let mut world = initial_world();
     let long = |n: usize| "货".repeat(13) + &format!("{n:02}");
     let name = "\u{1F600}".repeat(100);
     let spot = json!({"name": name, "locode": "CNXIA", "gln": "4012345000009"});
     for n in 0..32 {
         let profile = profile("Y");
         world
-            .say(
+            .submit(
                 "",
                 "M",
                 "parties.partner-named",
@@ -254,7 +258,7 @@ fn the_fullest_states_stay_within_the_limit() {
             )
             .unwrap();
         let made = json!({"number": long(n), "product": "product:@M:P", "quantity": amount(5, "KGM"), "place": spot, "at": day(1), "origin": "CN"});
-        world.say("", "M", "supply-chain.lot-made", made).unwrap();
+        world.submit("", "M", "supply-chain.lot-made", made).unwrap();
     }
     let number = |n: usize| {
         long(n)
@@ -274,7 +278,7 @@ fn the_fullest_states_stay_within_the_limit() {
         .collect();
     let output = json!([{"number": "ALL", "product": "product:@M:P", "quantity": amount(30, "KGM")}]);
     world
-        .say(
+        .submit(
             "",
             "M",
             "supply-chain.processed",
@@ -283,19 +287,22 @@ fn the_fullest_states_stay_within_the_limit() {
         .unwrap();
     for n in 0..16 {
         let inspected = json!({"about": "lot:@M:ALL", "outcome": "passed", "at": day(3), "inspector": partner(n)});
-        assert_eq!(world.say("", "M", "supply-chain.inspected", inspected).is_ok(), n < 8);
+        assert_eq!(
+            world.submit("", "M", "supply-chain.inspected", inspected).is_ok(),
+            n < 8
+        );
         let recalled =
             json!({"about": ["lot:@M:ALL"], "hazard": "serious", "reason": {"en": "r"}, "instruction": {"en": "i"}});
-        world.say("", "M", "supply-chain.recalled", recalled).unwrap();
+        world.submit("", "M", "supply-chain.recalled", recalled).unwrap();
     }
     assert!(world.state("lot:@M:ALL").to_canonical().len() > 12_000);
     let leg = json!({"from": spot, "to": spot, "mode": "rail"});
     let plan = json!({"number": "S", "consignor": partner(1), "consignee": partner(2), "legs": [leg], "container": "CSQU3054383", "tracking": "货".repeat(13)});
-    world.say("", "M", "logistics.shipment-planned", plan).unwrap();
+    world.submit("", "M", "logistics.shipment-planned", plan).unwrap();
     for n in 0..32 {
         let contents = json!([{"subject": format!("lot:@M:{}", number(n)), "quantity": amount(1, "KGM")}]);
         let packages = json!([{"mark": format!("{n}"), "kind": "CT", "contents": contents}]);
-        drop(world.say(
+        drop(world.submit(
             "",
             "M",
             "logistics.packed",
@@ -305,14 +312,14 @@ fn the_fullest_states_stay_within_the_limit() {
     let mut holder = json!({"party": "@M"});
     for n in 3..9 {
         let stated = json!({"shipment": "shipment:@M:S", "from": holder, "to": partner(n), "place": spot, "at": day(5), "packages": 1});
-        if world.say("", "M", "logistics.custody-stated", stated).is_ok() {
+        if world.submit("", "M", "logistics.custody-stated", stated).is_ok() {
             holder = partner(n);
         }
     }
     for n in 0..20 {
         let event = json!({"shipment": "shipment:@M:S", "place": spot, "at": day(6), "mode": "rail"});
         world
-            .say(
+            .submit(
                 "",
                 "M",
                 if n % 2 == 0 {
@@ -324,9 +331,9 @@ fn the_fullest_states_stay_within_the_limit() {
             )
             .unwrap();
         let raised = json!({"shipment": "shipment:@M:S", "code": "delay", "packages": [], "place": spot, "at": day(6), "note": "n", "expected": "2026-02-01T00:00:00.000Z"});
-        drop(world.say("", "M", "logistics.exception-raised", raised));
+        drop(world.submit("", "M", "logistics.exception-raised", raised));
     }
     let delivered = json!({"shipment": "shipment:@M:S", "place": spot, "at": day(7), "packages": 1});
-    world.say("", "M", "logistics.delivered", delivered).unwrap();
+    world.submit("", "M", "logistics.delivered", delivered).unwrap();
     assert!(world.state("shipment:@M:S").to_canonical().len() > 12_000);
 }

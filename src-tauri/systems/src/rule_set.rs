@@ -3,7 +3,7 @@
 //! There is one copy of the rules. Where a later set differs, the code asks [`Alliance::rules`](crate::Alliance::rules).
 
 use crate::Payload;
-use crate::shared::context::{Violation, demand};
+use crate::shared::context::{Violation, require};
 use ledger::{Hash, Kind};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ pub enum RuleSet {
 
 static HASHES: LazyLock<[Hash; 2]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
-static FIRST_KINDS: LazyLock<BTreeSet<String>> =
+static SET_1_KINDS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| serde_json::from_value(RuleSet::One.document()["kinds"].take()).unwrap_or_default());
 
 fn hash_of(document: &Value) -> Hash {
@@ -62,24 +62,26 @@ impl RuleSet {
         Self::ALL.into_iter().find(|set| set.hash() == *hash)
     }
 
-    /// Refuses what a program that has only this set could not read.
+    /// Rejects a payload that a node with only this rule set could not parse.
     pub(crate) fn admits(self, payload: &Payload) -> Result<(), Violation> {
         match self {
             Self::One => {
-                uses_only(&FIRST_KINDS, payload)?;
+                uses_only(&SET_1_KINDS, payload)?;
                 if let Payload::PartnerNamed(partner) = payload {
-                    demand(!partner.profile.country.is_empty(), "shared.country", "profile.country")?;
+                    require(!partner.profile.country.is_empty(), "shared.country", "profile.country")?;
                 }
-                demand(!has_later_members(payload), "shared.rule-set", "")
+                require(!has_later_members(payload), "shared.rule-set", "")
             }
             Self::Two => Ok(()),
         }
     }
 }
 
-/// Reads an optional member that came after set 1. It refuses `null`, which would hide the member from [`RuleSet::admits`] though a
-/// program of set 1 refuses the body.
-pub(crate) fn later_member<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<Option<T>, D::Error> {
+/// Deserialises an optional member added after set 1. It rejects `null`, which would hide the member from
+/// [`RuleSet::admits`] although a set 1 node rejects the body.
+pub(crate) fn deserialize_later_member<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    from: D,
+) -> Result<Option<T>, D::Error> {
     T::deserialize(from).map(Some)
 }
 
@@ -94,14 +96,14 @@ const fn has_later_members(payload: &Payload) -> bool {
 }
 
 fn uses_only(kinds: &BTreeSet<String>, payload: &Payload) -> Result<(), Violation> {
-    demand(kinds.contains(payload.kind_text()), "shared.rule-set", "")?;
+    require(kinds.contains(payload.kind_text()), "shared.rule-set", "")?;
     let Payload::MandateGranted(mandate) = payload else {
         return Ok(());
     };
     mandate.kinds.iter().enumerate().try_for_each(|(index, pattern)| {
         let covers = |kind: &String| kind.parse::<Kind>().is_ok_and(|kind| kind.matches(pattern));
         let field = format!("kinds.{index}");
-        demand(kinds.iter().any(covers), "parties.kinds-pattern", &field)
+        require(kinds.iter().any(covers), "parties.kinds-pattern", &field)
     })
 }
 
@@ -125,15 +127,15 @@ mod tests {
 
     #[test]
     fn every_kind_and_rule_of_set_1_still_exists() {
-        assert_eq!(FIRST_KINDS.len(), 90);
-        assert!(FIRST_KINDS.iter().all(|kind| crate::KINDS.contains(&kind.as_str())));
+        assert_eq!(SET_1_KINDS.len(), 90);
+        assert!(SET_1_KINDS.iter().all(|kind| crate::KINDS.contains(&kind.as_str())));
         for code in RuleSet::One.document()["rules"].as_array().unwrap() {
             assert!(crate::rules().any(|rule| code == rule.code), "{code}");
         }
     }
 
     #[test]
-    fn a_kind_outside_a_set_is_refused_as_a_record_and_in_a_mandate() {
+    fn rejects_kind_outside_set_in_record_and_mandate() {
         let payload = |kind: &str, body: Value| serde_json::from_value(json!({"kind": kind, "body": body})).unwrap();
         let revoked: Payload = payload(
             "parties.mandate-revoked.1",
@@ -143,7 +145,7 @@ mod tests {
             "parties.mandate-granted.1",
             json!({"key": party("K"), "label": "Clerk", "holder": "clerk", "kinds": ["parties.*", "parties.mandate-revoked"]}),
         );
-        let mut kinds = FIRST_KINDS.clone();
+        let mut kinds = SET_1_KINDS.clone();
         assert_eq!(
             (uses_only(&kinds, &revoked), uses_only(&kinds, &granted)),
             (Ok(()), Ok(()))

@@ -1,44 +1,44 @@
-//! What is allowed next: the order in which a record is judged, and the list of all rules.
+//! The validation pipeline that every record passes, and the catalogue of all rules.
 
-use crate::shared::context::{Access, Context, Rule, Said, Touches, Violation};
+use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Rule, Violation};
 use crate::shared::rules as common;
 use crate::shared::{amendment, brought, hearing};
 use crate::{Payload, alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
 use ledger::{Party, Record, Subject};
 
-/// A record's body, found to be in good form: what can be judged without knowing the ledger, judged once.
+/// A record's body that has passed stateless validation, so that this runs only once.
 #[derive(Clone, Debug)]
-pub struct Spoken {
+pub struct ValidatedPayload {
     payload: Payload,
-    /// How it writes each of the record's subjects, in their order.
+    /// The access mode of each of the record's subjects, in their order.
     accesses: Box<[Access]>,
 }
 
-impl Spoken {
-    /// Reads the body. In this order: kind and form of the body; `subjects`, `reads` and `refers` are what the body touches.
+impl ValidatedPayload {
+    /// Parses the body, then checks its kind and form and that `subjects`, `reads` and `refers` match its access set.
     ///
     /// # Errors
-    /// The first rule that is not kept; see [`Payload::parse`].
-    pub fn read(record: &Record) -> Result<Self, Violation> {
+    /// The first violated rule; see [`Payload::parse`].
+    pub fn parse(record: &Record) -> Result<Self, Violation> {
         let payload = Payload::parse(record.kind(), record.body_json())?;
-        let touches = payload.touched(record.party())?;
-        Self::listed(record, payload, &touches)
+        let access = payload.access_set_unchecked(record.party())?;
+        Self::with_access_modes(record, payload, &access)
     }
 
-    /// As [`Spoken::read`], with a body that came by another way.
+    /// Like [`ValidatedPayload::parse`], for a body that is already deserialised.
     ///
     /// # Errors
-    /// The first rule that is not kept.
-    pub fn of(record: &Record, payload: Payload) -> Result<Self, Violation> {
+    /// The first violated rule.
+    pub fn from_payload(record: &Record, payload: Payload) -> Result<Self, Violation> {
         if record.kind().as_str() != payload.kind_text() {
             return Err(Violation::new("shared.kind-differs", "kind"));
         }
-        let touches = payload.touches(record.party())?;
-        Self::listed(record, payload, &touches)
+        let access = payload.access_set(record.party())?;
+        Self::with_access_modes(record, payload, &access)
     }
 
-    fn listed(record: &Record, payload: Payload, touches: &Touches) -> Result<Self, Violation> {
-        let accesses = common::lists(record, touches, payload.is_heard())?;
+    fn with_access_modes(record: &Record, payload: Payload, access: &AccessSet) -> Result<Self, Violation> {
+        let accesses = common::check_access_lists(record, access, payload.propagates())?;
         Ok(Self { payload, accesses })
     }
 
@@ -48,52 +48,54 @@ impl Spoken {
         &self.payload
     }
 
-    /// Whether it moves the turn of each of the record's subjects: it decides the subject's course, so its author must have seen the newest.
-    pub fn moves_turns(&self) -> impl Iterator<Item = bool> {
+    /// For each of the record's subjects, whether the write is exclusive and so advances its turn. The author must then
+    /// have seen the newest turn.
+    pub fn advances_turns(&self) -> impl Iterator<Item = bool> {
         self.accesses.iter().map(|access| *access == Access::Exclusive)
     }
 }
 
-/// What decides whether an author may speak at all, and must be among the entries of the [`Context`] beside what its record writes and
-/// reads: the subject that holds its keys, its membership, and the validators.
+/// The subjects that authorise an author: its party (keys), its membership and the validators. The [`Context`] must
+/// hold them in addition to the record's access set.
 #[must_use]
-pub fn standing(author: &Party) -> [Subject; 3] {
+pub fn authority_subjects(author: &Party) -> [Subject; 3] {
     [Subject::party(author), Subject::member(author), Subject::validators()]
 }
 
-/// Whether `record`, whose body is `spoken`, may stand in the block of `ctx`.
+/// Checks whether `record`, with the body `validated`, is valid in the block of `ctx`.
 ///
-/// In this order: the rule set has its kind; the author belongs to the alliance, unless it takes a standing mandate from one of its keys, is registered and its key has a mandate; what is
-/// founded is new and its own; what is written and read exists; exclusive subjects have not moved on; all who are told of it hear it; the event is not in the future; what is
-/// brought comes from elsewhere; then the rules of the room.
+/// In order: the rule set has its kind; the author is an alliance member (unless it revokes one of its own keys), is
+/// registered and has a mandate; created subjects are new and its own; written and read subjects exist; exclusive
+/// subjects are not stale; all subscribers are listed; the event is not in the future; provenance names another ledger;
+/// then each system's rules.
 ///
 /// # Errors
-/// The first rule that is not kept. [`rules`] lists them all.
-pub fn check(record: &Record, spoken: &Spoken, ctx: &Context<'_>) -> Result<(), Violation> {
-    let Spoken { payload, accesses } = spoken;
+/// The first violated rule. [`rules`] lists them all.
+pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -> Result<(), Violation> {
+    let ValidatedPayload { payload, accesses } = validated;
     ctx.alliance.rules.admits(payload)?;
-    let [author, membership, validators] = standing(record.party());
-    let said = Said::of(record);
-    if !parties::rules::shuts_out(&author, payload, ctx) {
-        alliance::rules::may_speak(&said, &membership, &validators, ctx)?;
+    let [author, membership, validators] = authority_subjects(record.party());
+    let meta = RecordMeta::from_record(record);
+    if !parties::rules::revokes_own_key(&author, payload, ctx) {
+        alliance::rules::require_membership(&meta, &membership, &validators, ctx)?;
     }
-    parties::rules::may_speak(record, &author, payload, ctx)?;
-    common::existence(record, accesses, ctx)?;
-    common::fresh(record, accesses, ctx)?;
-    hearing::check(record, accesses, payload.is_heard(), ctx)?;
-    common::time(payload, ctx)?;
+    parties::rules::require_mandate(record, &author, payload, ctx)?;
+    common::check_existence(record, accesses, ctx)?;
+    common::check_turns(record, accesses, ctx)?;
+    hearing::check(record, accesses, payload.propagates(), ctx)?;
+    common::check_event_time(payload, ctx)?;
     brought::check(record, payload)?;
-    parties::rules::check(&said, payload, ctx)?;
-    supply_chain::rules::check(&said, payload, ctx)?;
-    logistics::rules::check(&said, payload, ctx)?;
-    marketplace::rules::check(&said, payload, ctx)?;
-    contracts::rules::check(&said, payload, ctx)?;
-    customs::rules::check(&said, payload, ctx)?;
-    credit::rules::check(&said, payload, ctx)?;
-    alliance::rules::check(&said, payload, ctx)
+    parties::rules::check(&meta, payload, ctx)?;
+    supply_chain::rules::check(&meta, payload, ctx)?;
+    logistics::rules::check(&meta, payload, ctx)?;
+    marketplace::rules::check(&meta, payload, ctx)?;
+    contracts::rules::check(&meta, payload, ctx)?;
+    customs::rules::check(&meta, payload, ctx)?;
+    credit::rules::check(&meta, payload, ctx)?;
+    alliance::rules::check(&meta, payload, ctx)
 }
 
-/// Every rule, room by room.
+/// Every rule, grouped by system.
 pub fn rules() -> impl Iterator<Item = &'static Rule> {
     [
         common::RULES,

@@ -1,4 +1,4 @@
-//! Where every subject stands: one state, one variant for each type of subject.
+//! The `State` enum, with one variant per subject type, and the state transition function.
 
 use crate::Payload;
 use crate::alliance::state::{MemberState, ValidatorState, ValidatorsState};
@@ -10,12 +10,12 @@ use crate::marketplace::state::{CertificateState, InvoiceState, ListingState, Or
 use crate::parties::state::{PartnerState, PartyState};
 use crate::shared::amendment::Version;
 use crate::shared::claims::CodeState;
-use crate::shared::context::{At, Said};
+use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::facts::{
     CertificateFacts, ContractFacts, FilingFacts, GoodsFacts, InvoiceFacts, OrderFacts, ProductFacts, ShipmentFacts,
 };
-use crate::shared::stand::Stand;
-use crate::shared::standing::Awaiting;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::PendingConfirmation;
 use crate::supply_chain::captured::EventState;
 use crate::supply_chain::state::{LotState, ProductState, SerialState};
 use ledger::{Hash, Party, Record, Subject, Time};
@@ -23,37 +23,38 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Borrow;
 
 macro_rules! states {
-    ($($variant:ident($type:ty, $kept:ty) = $form:literal $subject:literal),+ $(,)?) => {
-        /// What rules and strangers read of a subject (protocol section 7): at most 16 KiB and 128 links by construction.
+    ($($variant:ident($type:ty, $stored:ty) = $form:literal $subject:literal),+ $(,)?) => {
+        /// The state of a subject, as read by rules and third parties (protocol section 7): at most 16 KiB and 128
+        /// links by construction.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(tag = "form")]
         pub enum State {
             $(
                 #[doc = $subject]
                 #[serde(rename = $form)]
-                $variant($kept),
+                $variant($stored),
             )+
         }
 
         impl State {
-            fn stand(&self) -> &dyn Stand {
+            fn as_subject_state(&self) -> &dyn SubjectState {
                 match self { $(State::$variant(state) => { let state: &$type = state.borrow(); state })+ }
             }
 
-            fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self> {
+            fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
                 $(
-                    if let Some(state) = <$type as Stand>::begin(subject, said, payload, at) {
+                    if let Some(state) = <$type as SubjectState>::create(subject, meta, payload, at) {
                         return Some(State::$variant(state.into()));
                     }
                 )+
                 None
             }
 
-            fn hear(&self, subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
+            fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
                 match self {
                     $(State::$variant(state) => {
                         let state: &$type = state.borrow();
-                        State::$variant(<$type as Stand>::hear(state, subject, said, payload, at).into())
+                        State::$variant(<$type as SubjectState>::apply(state, subject, meta, payload, at).into())
                     })+
                 }
             }
@@ -86,19 +87,19 @@ states! {
     Validator(ValidatorState, ValidatorState) = "validator.1" "`alliance:validator/…`.",
 }
 
-/// Bytes that are not a state.
+/// An error in parsing a state.
 #[derive(Debug, thiserror::Error)]
 pub enum StateError {
     /// Not canonical JSON.
     #[error("state is not canonical: {0}")]
     Canonical(#[from] ledger::CanonicalError),
-    /// No form we know, or not of that form.
+    /// The form is unknown, or the members do not match it.
     #[error("state has no form we know: {0}")]
     Form(#[from] serde_json::Error),
 }
 
 impl State {
-    /// Reads a state.
+    /// Parses a state from its canonical bytes.
     ///
     /// # Errors
     /// When the bytes are not canonical or have no form this version knows.
@@ -114,134 +115,146 @@ impl State {
         ledger::canonical::to_bytes(self).unwrap_or_default()
     }
 
-    /// The subjects its truth depends on; sorted, at most 128.
+    /// The subjects that evidence for this one must include; sorted, at most 128.
     #[must_use]
     pub fn links(&self) -> Vec<Subject> {
-        self.stand().links().to_vec()
+        self.as_subject_state().links().to_vec()
     }
 
-    /// What was entered on behalf of others, who have not confirmed it.
+    /// Records entered on behalf of others that they have not confirmed.
     #[must_use]
-    pub fn awaiting(&self) -> &[Awaiting] {
-        self.stand().awaiting()
+    pub fn awaiting(&self) -> &[PendingConfirmation] {
+        self.as_subject_state().awaiting()
     }
 
-    /// The subjects that hear of what happens to this one; sorted.
+    /// The subjects to which this one's records propagate; sorted.
     #[must_use]
-    pub fn tells(&self) -> &[Subject] {
-        self.stand().tells()
+    pub fn subscribers(&self) -> &[Subject] {
+        self.as_subject_state().subscribers()
     }
 
-    /// How it stands at a time, in a phrase, where its line in tables does not say it: code for words, and the number that stands in it: of
-    /// days, of basis points, of things.
+    /// A short status at `now` beyond that of its row: a message key and its numeric argument (days, basis points or a
+    /// count).
     #[must_use]
-    pub fn gist(&self, now: Time) -> Option<(&'static str, i64)> {
-        self.stand().gist(now)
+    pub fn summary(&self, now: Time) -> Option<(&'static str, i64)> {
+        self.as_subject_state().summary(now)
     }
 
     /// The record that holds its current details, once it has been amended.
     #[must_use]
     pub fn version(&self) -> Option<Version> {
-        self.stand().version()
+        self.as_subject_state().version()
     }
 
     /// The party a named partner has been linked to.
     #[must_use]
-    pub fn linked(&self) -> Option<Party> {
-        self.stand().linked()
+    pub fn linked_party(&self) -> Option<Party> {
+        self.as_subject_state().linked_party()
     }
 
     /// Whether this member of the alliance decides as a public authority.
     #[must_use]
     pub fn is_authority(&self) -> bool {
-        self.stand().is_authority()
+        self.as_subject_state().is_authority()
     }
 
     /// Facts of a product.
     #[must_use]
     pub fn product(&self) -> Option<ProductFacts<'_>> {
-        self.stand().product()
+        self.as_subject_state().product()
     }
 
     /// Facts of a lot or item.
     #[must_use]
     pub fn goods(&self) -> Option<GoodsFacts<'_>> {
-        self.stand().goods()
+        self.as_subject_state().goods()
     }
 
     /// Facts of a shipment.
     #[must_use]
     pub fn shipment(&self) -> Option<ShipmentFacts<'_>> {
-        self.stand().shipment()
+        self.as_subject_state().shipment()
     }
 
     /// How much of a lot or item a shipment still holds, in millionths of the unit.
     #[must_use]
-    pub fn holds(&self, goods: &Subject) -> Option<i64> {
-        self.stand().holds(goods)
+    pub fn amount_held(&self, goods: &Subject) -> Option<i64> {
+        self.as_subject_state().amount_held(goods)
     }
 
     /// Facts of a certificate.
     #[must_use]
     pub fn certificate(&self) -> Option<CertificateFacts<'_>> {
-        self.stand().certificate()
+        self.as_subject_state().certificate()
     }
 
     /// Facts of an order.
     #[must_use]
     pub fn order(&self) -> Option<OrderFacts<'_>> {
-        self.stand().order()
+        self.as_subject_state().order()
     }
 
     /// Facts of an invoice.
     #[must_use]
     pub fn invoice(&self) -> Option<InvoiceFacts<'_>> {
-        self.stand().invoice()
+        self.as_subject_state().invoice()
     }
 
     /// Facts of a contract.
     #[must_use]
     pub fn contract(&self) -> Option<ContractFacts<'_>> {
-        self.stand().contract()
+        self.as_subject_state().contract()
     }
 
     /// Facts of a customs filing.
     #[must_use]
     pub fn filing(&self) -> Option<FilingFacts<'_>> {
-        self.stand().filing()
+        self.as_subject_state().filing()
     }
 }
 
-/// The state of `subject` after a record that passed [`check`](crate::check) against `state`. Total: what does not fit changes
-/// nothing, and where there is nothing to change the answer is the state of an unclaimed code, which claims nothing.
+/// The state of `subject` after a record that passed [`check`](crate::check) against `state`. Total: an unrelated
+/// record changes nothing, and one that cannot create a missing subject yields the state of an unclaimed code.
 #[must_use]
-pub fn apply(state: Option<&State>, subject: &Subject, record: &Record, payload: &Payload, at: &At<'_>) -> State {
-    after(state, subject, &Said::of(record), payload, at)
+pub fn apply(
+    state: Option<&State>,
+    subject: &Subject,
+    record: &Record,
+    payload: &Payload,
+    at: &BlockContext<'_>,
+) -> State {
+    transition(state, subject, &RecordMeta::from_record(record), payload, at)
 }
 
-/// The state of `subject` once `party` has said this, as far as that is known before it is signed: who composes several records that stand
-/// on each other needs to know whom their subjects will tell.
+/// The state of `subject` after a record that `party` has not signed yet, as far as it can be known. Callers that
+/// compose dependent records use it to find their subscribers.
 #[must_use]
-pub fn foresee(state: Option<&State>, subject: &Subject, party: &Party, payload: &Payload, at: &At<'_>) -> State {
-    let unsigned = Said {
+pub fn preview(
+    state: Option<&State>,
+    subject: &Subject,
+    party: &Party,
+    payload: &Payload,
+    at: &BlockContext<'_>,
+) -> State {
+    let unsigned = RecordMeta {
         commits: &[],
         id: Hash::of(b""),
         party,
         key: party.root_key(),
         network: Hash::of(b""),
     };
-    after(state, subject, &unsigned, payload, at)
+    transition(state, subject, &unsigned, payload, at)
 }
 
-pub(crate) fn after(
+pub(crate) fn transition(
     state: Option<&State>,
     subject: &Subject,
-    said: &Said<'_>,
+    meta: &RecordMeta<'_>,
     payload: &Payload,
-    at: &At<'_>,
+    at: &BlockContext<'_>,
 ) -> State {
     match state {
-        None => State::begin(subject, said, payload, at).unwrap_or_else(|| State::Code(CodeState::default())),
-        Some(state) => state.hear(subject, said, payload, at),
+        None => State::create(subject, meta, payload, at).unwrap_or_else(|| State::Code(CodeState::default())),
+        Some(state) => state.apply(subject, meta, payload, at),
     }
 }

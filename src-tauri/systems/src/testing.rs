@@ -1,9 +1,11 @@
-//! A small world for stories: parties with keys, the states as a node would keep them, and steps told one after the other.
+//! Test harness: an in-memory ledger that signs, validates and applies the steps of a scenario.
 
 pub(crate) mod trade;
 
 use crate::shared::claims::CodeState;
-use crate::{Alliance, At, Context, Entry, Payload, Spoken, State, Touches, Violation, apply, check};
+use crate::{
+    AccessSet, Alliance, BlockContext, Context, Entry, Payload, State, ValidatedPayload, Violation, apply, check,
+};
 use ledger::{
     Commitment, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time, Validator, ValidatorSet,
 };
@@ -11,7 +13,8 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// One step of a story: label of the record, author, kind without form, body, and the rule expected to refuse it (empty: none).
+/// One scenario step: record label, author, kind without version, body, and the rule expected to reject it (empty for
+/// none).
 pub(crate) struct Step(
     pub &'static str,
     pub &'static str,
@@ -20,8 +23,8 @@ pub(crate) struct Step(
     pub &'static str,
 );
 
-/// A story: what is promised, and its steps. It begins with M, C and B registered.
-pub(crate) struct Story(pub &'static str, pub Vec<Step>);
+/// A titled sequence of steps. It starts with M, C and B registered.
+pub(crate) struct Scenario(pub &'static str, pub Vec<Step>);
 
 pub(crate) fn key(name: &str) -> SecretKey {
     let mut seed = [7; 32];
@@ -54,17 +57,17 @@ pub(crate) struct World {
     pub(crate) alliance: Alliance,
     pub(crate) entries: BTreeMap<Subject, Entry>,
     pub(crate) labels: BTreeMap<String, String>,
-    /// Hashes by which records committed to private fields, by `label.name`.
-    committed: BTreeMap<String, String>,
-    pub(crate) told: Vec<(Record, Payload, u64)>,
+    /// Commitments to private fields, keyed by `label.name`.
+    commitments: BTreeMap<String, String>,
+    pub(crate) history: Vec<(Record, Payload, u64)>,
     pub(crate) rules_seen: BTreeSet<&'static str>,
     height: u64,
     time: Time,
-    /// The next record stands in the block of the last one, if it stands.
+    /// Whether the next record, if accepted, joins the last one's block.
     same_block: bool,
 }
 
-/// A ledger of one firm, whose validator M runs.
+/// A solo ledger whose validator M runs.
 impl Default for World {
     fn default() -> Self {
         let validator = Validator {
@@ -80,8 +83,8 @@ impl Default for World {
             },
             entries: BTreeMap::new(),
             labels: BTreeMap::new(),
-            committed: BTreeMap::new(),
-            told: Vec::new(),
+            commitments: BTreeMap::new(),
+            history: Vec::new(),
             rules_seen: BTreeSet::new(),
             height: 0,
             time: Self::now(),
@@ -91,26 +94,27 @@ impl Default for World {
 }
 
 impl World {
-    /// A world in which these have registered.
-    pub(crate) fn with(names: &[&str]) -> Self {
+    /// A world in which these parties have registered.
+    pub(crate) fn with_parties(names: &[&str]) -> Self {
         let mut world = Self::default();
         for name in names {
             world
-                .say("", name, "parties.registered", json!({"profile": profile(name)}))
+                .submit("", name, "parties.registered", json!({"profile": profile(name)}))
                 .unwrap();
         }
         world
     }
 
-    /// The world in which stories begin, under this rule set.
-    pub(crate) fn under(rules: crate::RuleSet) -> Self {
-        let mut world = Self::with(&["M", "C", "B"]);
+    /// The default scenario world under this rule set.
+    pub(crate) fn with_rule_set(rules: crate::RuleSet) -> Self {
+        let mut world = Self::with_parties(&["M", "C", "B"]);
         world.alliance.rules = rules;
         world
     }
 
-    /// An alliance in which these parties run a validator each, of this weight; who is named twice runs two. All have registered.
-    pub(crate) fn governed(operators: &[(&str, u64)]) -> Self {
+    /// An alliance in which each of these registered parties runs a validator of the given weight; a party named twice
+    /// runs two.
+    pub(crate) fn with_validators(operators: &[(&str, u64)]) -> Self {
         let mut world = Self::default();
         let mut validators: Vec<Validator> = Vec::new();
         for (name, weight) in operators {
@@ -129,7 +133,7 @@ impl World {
         };
         for name in operators.iter().map(|(name, _)| name).collect::<BTreeSet<_>>() {
             world
-                .say("", name, "parties.registered", json!({"profile": profile(name)}))
+                .submit("", name, "parties.registered", json!({"profile": profile(name)}))
                 .unwrap();
         }
         world
@@ -145,9 +149,9 @@ impl World {
         self.time
     }
 
-    /// `@M` stands for the did:key of M, `^M` for the part after `did:key:`, `#label` for the id of a record told before, `%label.prices` for
-    /// what that one committed to its private field `prices` with.
-    pub(crate) fn fill(&self, body: &Value) -> Value {
+    /// Expands placeholders: `@M` to M's did:key, `^M` to the part after `did:key:`, `#label` to an earlier record's
+    /// id, and `%label.prices` to its commitment to the private field `prices`.
+    pub(crate) fn expand(&self, body: &Value) -> Value {
         let mut text = body.to_string();
         let vote_keys = ["VM", "VC", "VB", "VD", "VE", "WM"];
         for name in vote_keys
@@ -161,31 +165,31 @@ impl World {
         for (label, id) in &self.labels {
             text = text.replace(&format!("#{label}\""), &format!("{id}\""));
         }
-        for (field, hash) in &self.committed {
+        for (field, hash) in &self.commitments {
             text = text.replace(&format!("%{field}\""), &format!("{hash}\""));
         }
         serde_json::from_str(&text).unwrap()
     }
 
     pub(crate) fn payload(&self, kind: &str, body: &Value) -> Result<Payload, Violation> {
-        Payload::parse(&format!("{kind}.1").parse().unwrap(), &self.fill(body).to_string())
+        Payload::parse(&format!("{kind}.1").parse().unwrap(), &self.expand(body).to_string())
     }
 
-    /// All that a record about this writes, with those who hear of it.
-    pub(crate) fn touches(&self, payload: &Payload, author: &Party) -> Result<Touches, Violation> {
-        let tells = |subject: &Subject| Some(self.entries.get(subject)?.state.tells().to_vec());
-        payload.touches_all(author, tells)
+    /// The payload's access set, including subscribers.
+    pub(crate) fn access_set(&self, payload: &Payload, author: &Party) -> Result<AccessSet, Violation> {
+        let subscribers_of = |subject: &Subject| Some(self.entries.get(subject)?.state.subscribers().to_vec());
+        payload.access_set_with_subscribers(author, subscribers_of)
     }
 
-    /// `M` speaks with its root key, `M/K` with the key of K.
-    pub(crate) fn sign(&self, who: &str, payload: &Payload, touches: &Touches) -> Record {
-        self.sign_with(who, payload, touches, &Value::Null)
+    /// Signs a record: `M` with its root key, `M/K` as M with the key of K.
+    pub(crate) fn sign(&self, who: &str, payload: &Payload, access: &AccessSet) -> Record {
+        self.sign_with(who, payload, access, &Value::Null)
     }
 
-    /// As [`World::sign`], committed to private fields: an object, name to value.
-    fn sign_with(&self, who: &str, payload: &Payload, touches: &Touches, private: &Value) -> Record {
+    /// Like [`World::sign`], with commitments to the members of the `private` object.
+    fn sign_with(&self, who: &str, payload: &Payload, access: &AccessSet, private: &Value) -> Record {
         let (author, signer) = who.split_once('/').unwrap_or((who, who));
-        let exclusive = touches
+        let exclusive = access
             .writes
             .iter()
             .filter(|write| write.access == crate::Access::Exclusive);
@@ -194,12 +198,12 @@ impl World {
             network: Hash::of(b"world"),
             kind: payload.kind(),
             party: party(author),
-            subjects: touches.subjects(),
-            reads: touches.reads.clone(),
+            subjects: access.subjects(),
+            reads: access.reads.clone(),
             seen: exclusive
                 .map(|write| (write.subject.clone(), turn(&write.subject)))
                 .collect(),
-            refers: touches.refers.clone(),
+            refers: access.refers.clone(),
             claimed: self.time,
             until: self.time.plus_millis(1000),
             nonce: u128::from(self.height).to_be_bytes(),
@@ -214,12 +218,12 @@ impl World {
         draft.sign(&key(signer)).unwrap()
     }
 
-    /// Judges a record by exactly what the rules may see.
-    pub(crate) fn judge(&self, record: &Record, payload: &Payload, touches: &Touches) -> Result<(), Violation> {
-        let mut seen = touches.subjects();
-        seen.extend(touches.reads.clone());
-        let spoken = Spoken::of(record, payload.clone())?;
-        seen.extend(crate::standing(record.party()));
+    /// Validates a record against exactly the entries that the rules may read.
+    pub(crate) fn validate(&self, record: &Record, payload: &Payload, access: &AccessSet) -> Result<(), Violation> {
+        let mut seen = access.subjects();
+        seen.extend(access.reads.clone());
+        let validated = ValidatedPayload::from_payload(record, payload.clone())?;
+        seen.extend(crate::authority_subjects(record.party()));
         let known = |subject: Subject| self.entries.get(&subject).map(|entry| (subject.clone(), entry.clone()));
         let entries: BTreeMap<Subject, Entry> = seen.into_iter().filter_map(known).collect();
         let context = Context {
@@ -228,20 +232,20 @@ impl World {
             alliance: &self.alliance,
             entries: &entries,
         };
-        check(record, &spoken, &context)
+        check(record, &validated, &context)
     }
 
-    /// What happens in a story without anybody saying anything:
-    /// - `in-force`: the set decided on is in force;
-    /// - `days-pass`: so many days pass;
-    /// - `there-is`: a subject is there that another room has made, nothing more is known of it;
-    /// - `same-block`: the next record stands in the block of the last one;
-    /// - `is`: the state of `of` has at the pointer `at` this value.
-    pub(crate) fn happens(&mut self, kind: &str, body: &Value) -> bool {
+    /// Runs a step that is a directive rather than a record, and returns whether it was one:
+    /// - `in-force`: activates the decided validator set;
+    /// - `days-pass`: advances the clock by this many days;
+    /// - `there-is`: inserts a placeholder for another system's subject;
+    /// - `same-block`: puts the next record in the last one's block;
+    /// - `is`: asserts the value at the pointer `at` in the state of `of`.
+    pub(crate) fn run_directive(&mut self, kind: &str, body: &Value) -> bool {
         match kind {
             "in-force" => {
                 let state = self.state("alliance:validators");
-                self.alliance.validators = crate::alliance::state::decided(state).unwrap();
+                self.alliance.validators = crate::alliance::state::decided_validator_set(state).unwrap();
             }
             "days-pass" => self.time = self.time.plus_millis(body.as_i64().unwrap() * 24 * 60 * 60 * 1000),
             "same-block" => self.same_block = true,
@@ -255,7 +259,7 @@ impl World {
                 self.entries.insert(self.subject(body.as_str().unwrap()), entry);
             }
             "is" => {
-                let body = self.fill(body);
+                let body = self.expand(body);
                 let subject: Subject = serde_json::from_value(body["of"].clone()).unwrap();
                 let state = self.entries.get(&subject);
                 let state = serde_json::to_value(state.map(|entry| entry.state.as_ref())).unwrap();
@@ -267,11 +271,11 @@ impl World {
         true
     }
 
-    /// Says something; if no rule refuses it, it stands.
-    pub(crate) fn say(&mut self, label: &str, who: &str, kind: &str, body: Value) -> Result<(), Violation> {
+    /// Signs and validates a record, and commits it if it is valid.
+    pub(crate) fn submit(&mut self, label: &str, who: &str, kind: &str, body: Value) -> Result<(), Violation> {
         let back = u64::from(std::mem::take(&mut self.same_block));
         self.height -= back;
-        let outcome = self.try_say(label, who, kind, &body);
+        let outcome = self.try_submit(label, who, kind, &body);
         if outcome.is_err() {
             self.height += back;
         }
@@ -282,31 +286,31 @@ impl World {
     }
 
     /// A member `~` of the body holds private fields.
-    fn try_say(&mut self, label: &str, who: &str, kind: &str, body: &Value) -> Result<(), Violation> {
+    fn try_submit(&mut self, label: &str, who: &str, kind: &str, body: &Value) -> Result<(), Violation> {
         let mut body = body.clone();
         let private = body.as_object_mut().and_then(|members| members.remove("~"));
         let payload = self.payload(kind, &body)?;
         let author = party(who.split('/').next().unwrap());
-        let touches = self.touches(&payload, &author)?;
-        let record = self.sign_with(who, &payload, &touches, &private.unwrap_or_default());
-        self.judge(&record, &payload, &touches)?;
+        let access = self.access_set(&payload, &author)?;
+        let record = self.sign_with(who, &payload, &access, &private.unwrap_or_default());
+        self.validate(&record, &payload, &access)?;
         self.labels.insert(label.to_owned(), record.id().to_string());
         for commitment in record.commits() {
             let field = format!("{label}.{}", commitment.name);
-            self.committed.insert(field, commitment.hash.to_string());
+            self.commitments.insert(field, commitment.hash.to_string());
         }
-        self.commit(record, payload, &touches);
+        self.commit(record, payload, &access);
         Ok(())
     }
 
-    fn commit(&mut self, record: Record, payload: Payload, touches: &Touches) {
+    fn commit(&mut self, record: Record, payload: Payload, access: &AccessSet) {
         self.height += 1;
-        let at = At {
+        let at = BlockContext {
             height: self.height,
             time: self.time,
             alliance: &self.alliance,
         };
-        for write in &touches.writes {
+        for write in &access.writes {
             let before = self.entries.get(&write.subject);
             let state = apply(
                 before.map(|entry| entry.state.as_ref()),
@@ -324,13 +328,14 @@ impl World {
             };
             self.entries.insert(write.subject.clone(), entry);
         }
-        self.told.push((record, payload, self.height));
-        self.promises();
+        self.history.push((record, payload, self.height));
+        self.assert_invariants();
     }
 
-    /// What holds after every record: canonical states within the limits, links to what exists, and no mass made or lost.
-    pub(crate) fn promises(&self) {
-        let (record, ..) = self.told.last().unwrap();
+    /// Asserts the invariants after a record: states are canonical and within limits, links exist, and mass is
+    /// conserved.
+    pub(crate) fn assert_invariants(&self) {
+        let (record, ..) = self.history.last().unwrap();
         for (subject, entry) in record
             .subjects()
             .iter()
@@ -366,7 +371,7 @@ impl World {
     }
 
     pub(crate) fn subject(&self, text: &str) -> Subject {
-        serde_json::from_value(self.fill(&json!(text))).unwrap()
+        serde_json::from_value(self.expand(&json!(text))).unwrap()
     }
 
     pub(crate) fn state(&self, text: &str) -> &State {
@@ -374,20 +379,20 @@ impl World {
     }
 }
 
-/// Tells a story and gives the rules that refused something in it.
-pub(crate) fn tell(story: Story) -> BTreeSet<&'static str> {
-    tell_in(World::with(&["M", "C", "B"]), story).rules_seen
+/// Runs a scenario and returns the rules that it triggered.
+pub(crate) fn run_scenario(scenario: Scenario) -> BTreeSet<&'static str> {
+    run_scenario_in(World::with_parties(&["M", "C", "B"]), scenario).rules_seen
 }
 
-/// Tells a story in a world and gives what has become of it.
-pub(crate) fn tell_in(mut world: World, story: Story) -> World {
-    for (i, Step(label, who, kind, body, expected)) in story.1.into_iter().enumerate() {
-        if world.happens(kind, &body) {
+/// Runs a scenario in `world` and returns the resulting world.
+pub(crate) fn run_scenario_in(mut world: World, scenario: Scenario) -> World {
+    for (i, Step(label, who, kind, body, expected)) in scenario.1.into_iter().enumerate() {
+        if world.run_directive(kind, &body) {
             continue;
         }
-        let outcome = world.say(label, who, kind, body);
+        let outcome = world.submit(label, who, kind, body);
         let rule = outcome.as_ref().map_or_else(|violation| violation.rule, |()| "");
-        assert_eq!(rule, expected, "{}, step {i} ({kind} {label}): {outcome:?}", story.0);
+        assert_eq!(rule, expected, "{}, step {i} ({kind} {label}): {outcome:?}", scenario.0);
     }
     world
 }

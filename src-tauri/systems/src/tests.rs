@@ -1,14 +1,14 @@
-//! What is promised of all rooms together.
+//! Tests that span all systems: kinds, rule coverage and the shared rules.
 
-use crate::supply_chain::tests::{but, product};
-use crate::testing::{Step, World, party, tell, tell_in};
+use crate::supply_chain::tests::{product, with_field};
+use crate::testing::{Step, World, party, run_scenario, run_scenario_in};
 use crate::{Payload, rules};
 use ledger::{Kind, Record};
 use serde_json::json;
 use std::collections::BTreeSet;
 
 #[test]
-fn every_kind_is_a_kind_and_payloads_are_written_as_the_protocol_says() {
+fn kinds_parse_and_payloads_round_trip() {
     let parsed: BTreeSet<Kind> = crate::KINDS.iter().map(|kind| kind.parse().unwrap()).collect();
     assert_eq!(parsed.len(), 93);
     let text = json!({"kind": "parties.mandate-revoked.1", "body": {"key": party("K"), "reason": "lost"}});
@@ -22,7 +22,7 @@ fn every_kind_is_a_kind_and_payloads_are_written_as_the_protocol_says() {
 }
 
 #[test]
-fn rule_codes_are_said_once_and_fully() {
+fn rule_codes_are_unique_and_documented() {
     let codes: Vec<&str> = rules().map(|rule| rule.code).collect();
     let unique: BTreeSet<&str> = codes.iter().copied().collect();
     assert_eq!(codes.len(), unique.len());
@@ -35,87 +35,91 @@ fn rule_codes_are_said_once_and_fully() {
     }
 }
 
-/// What a record says about itself must be what its body touches.
-fn tampered() -> BTreeSet<&'static str> {
-    let mut world = World::with(&["M", "C"]);
+/// A record's kind, subject lists and turns must match its body and the current state.
+fn rules_for_tampered_records() -> BTreeSet<&'static str> {
+    let mut world = World::with_parties(&["M", "C"]);
     let body = json!({"profile": crate::testing::profile("M")});
     let payload = world.payload("parties.updated", &body).unwrap();
-    let touches = payload.touches(&party("M")).unwrap();
-    let good = world.sign("M", &payload, &touches);
+    let access = payload.access_set(&party("M")).unwrap();
+    let good = world.sign("M", &payload, &access);
     let mut refused = BTreeSet::new();
-    let mut judge = |world: &World, record: &Record, payload: &Payload, expected| {
-        assert_eq!(world.judge(record, payload, &touches).unwrap_err().rule, expected);
+    let mut assert_rejected = |world: &World, record: &Record, payload: &Payload, expected| {
+        assert_eq!(world.validate(record, payload, &access).unwrap_err().rule, expected);
         refused.insert(expected);
     };
-    let mut more = touches.clone();
+    let mut more = access.clone();
     more.reads.push(ledger::Subject::party(&party("C")));
-    let untrue = world.sign("M", &payload, &more);
-    judge(&world, &untrue, &payload, "shared.subjects-differ");
+    let forged = world.sign("M", &payload, &more);
+    assert_rejected(&world, &forged, &payload, "shared.subjects-differ");
     let other = world.payload("parties.registered", &body).unwrap();
-    judge(&world, &good, &other, "shared.kind-differs");
-    assert!(world.judge(&good, &payload, &touches).is_ok());
-    world.say("", "M", "parties.updated", body).unwrap();
-    judge(&world, &good, &payload, "shared.stale");
+    assert_rejected(&world, &good, &other, "shared.kind-differs");
+    assert!(world.validate(&good, &payload, &access).is_ok());
+    world.submit("", "M", "parties.updated", body).unwrap();
+    assert_rejected(&world, &good, &payload, "shared.stale");
     refused
 }
 
-/// What is brought comes from another ledger, and was there before it is said here.
-fn brought() -> BTreeSet<&'static str> {
-    let world = World::with(&["M"]);
-    let judged = |network: &str, time: &str| {
-        let brought = json!({"evidence": "a".repeat(64), "network": network, "record": "b".repeat(64), "time": time});
-        let body = but(product("P", "H87"), "brought", brought);
+/// Provenance must name another ledger and not postdate the record.
+fn rules_for_invalid_provenance() -> BTreeSet<&'static str> {
+    let world = World::with_parties(&["M"]);
+    let verdict_for = |network: &str, time: &str| {
+        let provenance =
+            json!({"evidence": "a".repeat(64), "network": network, "record": "b".repeat(64), "time": time});
+        let body = with_field(product("P", "H87"), "brought", provenance);
         let payload = world.payload("supply-chain.product-defined", &body).unwrap();
-        let touches = payload.touches(&party("M")).unwrap();
-        let record = world.sign("M", &payload, &touches);
-        let verdict = world.judge(&record, &payload, &touches);
+        let access = payload.access_set(&party("M")).unwrap();
+        let record = world.sign("M", &payload, &access);
+        let verdict = world.validate(&record, &payload, &access);
         (
             record.network().to_string(),
             verdict.map_err(|violation| violation.rule),
         )
     };
     let (elsewhere, before) = ("c".repeat(64), "2020-01-01T00:00:00.000Z");
-    let (here, good) = judged(&elsewhere, before);
+    let (here, good) = verdict_for(&elsewhere, before);
     assert_eq!(good, Ok(()));
-    let bad = [judged(&here, before), judged(&elsewhere, "2999-01-01T00:00:00.000Z")];
+    let bad = [
+        verdict_for(&here, before),
+        verdict_for(&elsewhere, "2999-01-01T00:00:00.000Z"),
+    ];
     bad.into_iter().filter_map(|(_, verdict)| verdict.err()).collect()
 }
 
-/// The order whose goods a shipment carries hears when they leave: who keeps it from that is refused.
-fn unheard() -> &'static str {
+/// A departure that omits the shipment's order from its subjects is rejected.
+fn rule_for_omitted_subscriber() -> &'static str {
     let steps = crate::testing::trade::packed();
-    let world = tell_in(
-        World::with(&["M", "C", "B"]),
-        crate::testing::Story("goods are packed", steps),
+    let world = run_scenario_in(
+        World::with_parties(&["M", "C", "B"]),
+        crate::testing::Scenario("goods are packed", steps),
     );
-    let departed = crate::testing::trade::moved("", "logistics.departed", "CNXIA", 10).3;
+    let departed = crate::testing::trade::movement("", "logistics.departed", "CNXIA", 10).3;
     let payload = world.payload("logistics.departed", &departed).unwrap();
-    let touches = payload.touches(&party("M")).unwrap();
-    let record = world.sign("M", &payload, &touches);
-    world.judge(&record, &payload, &touches).unwrap_err().rule
+    let access = payload.access_set(&party("M")).unwrap();
+    let record = world.sign("M", &payload, &access);
+    world.validate(&record, &payload, &access).unwrap_err().rule
 }
 
 #[test]
-fn every_rule_refuses_something_in_a_story() {
-    let mut seen = tampered();
-    seen.insert(unheard());
+fn every_rule_is_triggered_by_a_scenario() {
+    let mut seen = rules_for_tampered_records();
+    seen.insert(rule_for_omitted_subscriber());
     seen.extend(crate::amendment_tests::rules_seen());
-    seen.extend(brought());
-    let rooms = [
-        crate::parties::tests::stories(),
-        crate::supply_chain::tests::stories(),
-        crate::logistics::tests::stories(),
-        crate::marketplace::tests::stories(),
-        crate::customs::tests::stories(),
-        crate::credit::tests::stories(),
-        crate::credit::tests::later_stories(),
-        crate::contracts::tests::stories(),
+    seen.extend(rules_for_invalid_provenance());
+    let systems = [
+        crate::parties::tests::scenarios(),
+        crate::supply_chain::tests::scenarios(),
+        crate::logistics::tests::scenarios(),
+        crate::marketplace::tests::scenarios(),
+        crate::customs::tests::scenarios(),
+        crate::credit::tests::scenarios(),
+        crate::credit::tests::cross_system_scenarios(),
+        crate::contracts::tests::scenarios(),
     ];
-    for story in rooms.into_iter().flatten() {
-        seen.extend(tell(story));
+    for scenario in systems.into_iter().flatten() {
+        seen.extend(run_scenario(scenario));
     }
-    for (world, story) in crate::alliance::tests::stories() {
-        seen.extend(tell_in(world, story).rules_seen);
+    for (world, scenario) in crate::alliance::tests::scenarios() {
+        seen.extend(run_scenario_in(world, scenario).rules_seen);
     }
     let all: BTreeSet<&str> = rules().map(|rule| rule.code).collect();
     let never: Vec<&&str> = all.difference(&seen).collect();
@@ -127,31 +131,31 @@ fn every_rule_refuses_something_in_a_story() {
 }
 
 #[test]
-fn two_edits_offline_do_not_overwrite_each_other() {
-    let mut world = World::with(&["M"]);
-    let steps: Vec<Step> = crate::supply_chain::tests::goods();
+fn concurrent_offline_edit_is_stale() {
+    let mut world = World::with_parties(&["M"]);
+    let steps: Vec<Step> = crate::supply_chain::tests::goods_setup();
     for Step(label, who, kind, body, _) in steps {
-        world.say(label, who, kind, body).unwrap();
+        world.submit(label, who, kind, body).unwrap();
     }
     let correct = |value: i64| {
         json!({"about": "lot:@M:YARN", "record": "#yarn", "reason": "remeasured", "note": "weighed again",
             "quantity": crate::testing::amount(value, "KGM")})
     };
     let payload = world.payload("supply-chain.corrected", &correct(90)).unwrap();
-    let touches = payload.touches(&party("M")).unwrap();
-    let offline = world.sign("M", &payload, &touches);
-    world.say("", "M", "supply-chain.corrected", correct(95)).unwrap();
+    let access = payload.access_set(&party("M")).unwrap();
+    let offline = world.sign("M", &payload, &access);
+    world.submit("", "M", "supply-chain.corrected", correct(95)).unwrap();
     assert_eq!(
-        world.judge(&offline, &payload, &touches).unwrap_err().rule,
+        world.validate(&offline, &payload, &access).unwrap_err().rule,
         "shared.stale"
     );
 }
 
 #[test]
-fn the_view_of_a_shipment_tells_its_whole_way() {
-    let mut world = World::with(&["M", "C", "B"]);
+fn shipment_view_lists_movements_and_custody() {
+    let mut world = World::with_parties(&["M", "C", "B"]);
     world
-        .say(
+        .submit(
             "",
             "M",
             "parties.partner-named",
@@ -159,27 +163,27 @@ fn the_view_of_a_shipment_tells_its_whole_way() {
         )
         .unwrap();
     for Step(label, who, kind, body, rule) in crate::logistics::tests::handover().1 {
-        let outcome = world.say(label, who, kind, body);
+        let outcome = world.submit(label, who, kind, body);
         assert_eq!(outcome.is_ok(), rule.is_empty());
     }
-    let subject = world.subject(crate::logistics::tests::S);
-    let told: Vec<crate::Told<'_>> = world
-        .told
+    let subject = world.subject(crate::logistics::tests::SHIPMENT);
+    let history: Vec<crate::CommittedRecord<'_>> = world
+        .history
         .iter()
         .filter(|(record, ..)| record.subjects().contains(&subject))
-        .map(|(record, payload, height)| crate::Told {
+        .map(|(record, payload, height)| crate::CommittedRecord {
             record,
             payload,
             height: *height,
             time: World::now(),
         })
         .collect();
-    let view = crate::view::shipment(&subject, &world.entries[&subject], &told).unwrap();
+    let view = crate::view::shipment(&subject, &world.entries[&subject], &history).unwrap();
     assert_eq!(
         (view.stage, view.holder),
         (
             crate::view::Stage::UnderWay,
-            crate::shared::goods::Who::Party(party("C"))
+            crate::shared::goods::PartyRef::Party(party("C"))
         )
     );
     let events: Vec<&str> = view.movements.iter().map(|movement| movement.event.as_str()).collect();
@@ -188,7 +192,12 @@ fn the_view_of_a_shipment_tells_its_whole_way() {
     assert_eq!(view.custody[1].remark.as_deref(), Some("carton crushed"));
     assert_eq!(view.packages.len(), 1);
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-    let row = crate::view::row(&subject, &world.entries[&subject], told.last().unwrap().record, &lookup);
+    let row = crate::view::row(
+        &subject,
+        &world.entries[&subject],
+        history.last().unwrap().record,
+        &lookup,
+    );
     assert_eq!(
         (row.status.as_str(), row.owner.en.as_deref(), row.number.as_str()),
         ("under-way", Some("M"), "S")
@@ -199,7 +208,7 @@ fn the_view_of_a_shipment_tells_its_whole_way() {
     };
     assert_eq!((state.left, state.packed), (90_000_000, 10_000_000));
     assert_eq!(
-        crate::view::row(&lot, &world.entries[&lot], told[0].record, &lookup).status,
+        crate::view::row(&lot, &world.entries[&lot], history[0].record, &lookup).status,
         "ok"
     );
 }

@@ -1,4 +1,5 @@
-//! The line that stands for a subject in tables and searches; the rooms' own views are in their folders.
+//! Builds the `Row` that represents a subject in tables and search results. Each system's detail views are in its own
+//! module.
 
 use crate::alliance::view as alliance;
 use crate::credit::view as credit;
@@ -7,8 +8,8 @@ use crate::shared::amendment::Lifecycle;
 use crate::shared::context::{Entry, Lookup, owned_by, type_of};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::places;
-use crate::shared::standing::{Spot, number, subject_of};
-use crate::supply_chain::state::{Standing, linked};
+use crate::shared::standing::{StoredPlace, number, subject_of};
+use crate::supply_chain::state::{GoodsStatus, first_link};
 use crate::{Payload, State};
 use ledger::{Hash, Party, Record, Subject};
 use serde::{Deserialize, Serialize};
@@ -26,11 +27,11 @@ pub use crate::marketplace::view::{
     CertificateView, InvoiceView, ListingView, OrderView, ReviewView, certificate, invoice, listing, order, reviews,
 };
 pub use crate::parties::view::{PartyView, party};
-pub use crate::shared::context::Told;
+pub use crate::shared::context::CommittedRecord;
 pub use crate::supply_chain::captured::{EventView, event};
 pub use crate::supply_chain::view::{LotView, ProductView, SerialView, lot, product, serial};
 
-/// A line of a table or a search: enough to recognise a subject.
+/// A row of a table or search result: enough to recognise a subject.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct Row {
     /// Subject.
@@ -41,42 +42,42 @@ pub struct Row {
     pub number: String,
     /// Name in the languages we have (of the product, the firm, from–to for a shipment, the type of an event).
     pub name: LocalText,
-    /// Between two firms: the other one. Tables keep whom its founder deals with; [`Row::read_by`] makes it whom the reader deals with, and names
-    /// by it what has no name of its own. Of a certificate its holder, whoever reads it.
+    /// The counterparty. Stored rows hold the creator's counterparty; [`Row::for_reader`] replaces it with the reader's
+    /// and uses it as the name of an unnamed subject. For a certificate it is always the holder.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub other: Option<LocalText>,
     /// Public code (GTIN, container, tracking), if any.
     pub code: Option<String>,
-    /// Quantity left (lots) or packages (shipments), as the cell shows it; of a product none, in the unit that it is counted in.
+    /// Remaining quantity (lots) or packages (shipments); for a product, zero in its unit.
     pub quantity: Option<Quantity>,
-    /// Stage of a shipment; `recalled`, `single-sourced` or `ok` of goods; `claimed-twice` or `ok` of a code;
-    /// `proposed`, `admitted`, `suspended` or `authority` of a member; `double-voted` of a validator caught; stage of an order, `received` once all
-    /// has come; where an invoice, contract or customs filing stands; `ok` of others.
+    /// The status code: a shipment's stage; `recalled`, `single-sourced` or `ok` for goods; `claimed-twice` or `ok` for
+    /// a code; `proposed`, `admitted`, `suspended` or `authority` for a member; `double-voted` for an equivocating
+    /// validator; an order's stage, or `received` once complete; the status of an invoice, contract or customs filing;
+    /// otherwise `ok`.
     pub status: String,
-    /// Where it is, or of goods that have not left it where they were made: by its UN/LOCODE's names where we know them, else as
-    /// it was said. Of goods that travelled it is filled in when the row is read: their shipment moves, and they are not written.
+    /// The current place, or for unshipped goods where they were made; localised if its UN/LOCODE is known. For shipped
+    /// goods it is filled in at read time, because movements write only the shipment.
     pub place: Option<LocalText>,
-    /// Seat of a party or partner, ISO 3166-1 alpha-2.
+    /// Country of a party or partner, ISO 3166-1 alpha-2.
     pub country: Option<String>,
     /// When it last changed: claimed time of the newest record.
     pub at: String,
-    /// Promised, for shipments; of a customs filing the next answer that is due.
+    /// A shipment's agreed delivery date, or a customs filing's next answer deadline.
     pub due: Option<String>,
-    /// Latest expected arrival that anybody gave, for shipments, until they are there.
+    /// A shipment's most recently reported ETA, until arrival.
     pub expected: Option<String>,
-    /// Exceptions that stand open and customs filings by which the goods are held, for shipments; after delivery, those
-    /// that concern the goods.
+    /// A shipment's open exceptions and customs holds; after delivery, only exceptions that concern the goods.
     pub exceptions: u32,
-    /// Goods: entered on behalf of somebody who has not confirmed it.
+    /// Goods: entered on behalf of a party that has not confirmed it.
     pub single_sourced: bool,
-    /// A recall stands on it, on anything it is made of, or on goods that were packed in it.
+    /// It is under recall, directly or through its inputs or contents.
     pub recalled: bool,
-    /// Goods: the shipment that all of it went with, the latest.
+    /// Goods: the latest shipment that carried all of it.
     pub shipment: Option<String>,
-    /// Who founded it: name.
+    /// The name of the party that created it.
     pub owner: LocalText,
-    /// Products and listings that are not recalled as a whole: in how many of their lots goods are recalled.
+    /// Products and listings that are not recalled as a whole: the number of lots with recalled goods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalled_lots: Option<u32>,
@@ -96,18 +97,18 @@ pub struct Row {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub hs: Option<String>,
-    /// Partners: true if an import made the number up, so that it means nothing to people.
+    /// Partners: true if an import generated the number, so it is meaningless to users.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub generated_number: Option<bool>,
-    /// True if it is shown with records of the outbox, which are not confirmed yet.
+    /// True if it includes unconfirmed outbox records.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub pending: Option<bool>,
 }
 
 impl Row {
-    /// The line of `subject` before anything is known of it but its name.
+    /// A row with only the fields derived from the subject's name.
     #[must_use]
     pub fn bare(subject: &Subject) -> Self {
         let number = match subject.owner().filter(|_| type_of(subject) == "party") {
@@ -151,20 +152,20 @@ impl Row {
         }
     }
 
-    /// It stands between its founder and the first of these that is another.
-    pub(crate) fn between(&mut self, sides: impl IntoIterator<Item = Subject>, lookup: &Lookup<'_>) {
-        let founder = self.subject.parse::<Subject>().ok().and_then(|subject| subject.owner());
-        let founder = founder.map(|party| Subject::party(&party));
-        let other = sides.into_iter().find(|side| Some(side) != founder.as_ref());
+    /// Sets the counterparty to the first of `sides` that is not the creator.
+    pub(crate) fn set_counterparty(&mut self, sides: impl IntoIterator<Item = Subject>, lookup: &Lookup<'_>) {
+        let creator = self.subject.parse::<Subject>().ok().and_then(|subject| subject.owner());
+        let creator = creator.map(|party| Subject::party(&party));
+        let other = sides.into_iter().find(|side| Some(side) != creator.as_ref());
         self.other = Some(other.map(|other| name_of(&other, lookup)).unwrap_or_default());
     }
 
-    /// As this party reads it: nobody needs its own name to tell one line from another.
+    /// Adapts the row to a reader, so that it shows the counterparty rather than the reader's own name.
     #[must_use]
-    pub fn read_by(mut self, party: &Party) -> Self {
-        let ours = self.subject.parse().is_ok_and(|subject| owned_by(&subject, party));
+    pub fn for_reader(mut self, party: &Party) -> Self {
+        let is_owner = self.subject.parse().is_ok_and(|subject| owned_by(&subject, party));
         if let Some(other) = &mut self.other {
-            if !ours && self.r#type != "certificate" {
+            if !is_owner && self.r#type != "certificate" {
                 other.clone_from(&self.owner);
             }
             if self.name.texts().next().is_none() {
@@ -175,7 +176,7 @@ impl Row {
     }
 }
 
-/// The line of `subject`, whose newest record is `last`.
+/// Builds the row of `subject`, whose newest record is `last`.
 #[must_use]
 pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>) -> Row {
     let mut row = Row {
@@ -200,25 +201,25 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
             row.name = product.name.clone();
             row.code.clone_from(&product.gtin);
             row.hs.clone_from(&product.hs);
-            row.quantity = Some(Quantity::of_millionths(0, product.unit));
-            stands(&mut row, &product.standing, false);
+            row.quantity = Some(Quantity::from_millionths(0, product.unit));
+            set_goods_status(&mut row, &product.standing, false);
         }
         State::Lot(lot) => {
-            row.quantity = Some(Quantity::of_millionths(lot.left, lot.unit));
-            row.place = Some(places::named(&lot.place));
-            goods(&mut row, &lot.links, &lot.standing, lookup);
+            row.quantity = Some(Quantity::from_millionths(lot.left, lot.unit));
+            row.place = Some(places::localised_name(&lot.place));
+            goods_row(&mut row, &lot.links, &lot.standing, lookup);
         }
         State::Serial(serial) => {
-            row.code = linked(&serial.links, "gs1").map(number);
-            row.place = Some(places::named(&serial.place));
+            row.code = first_link(&serial.links, "gs1").map(number);
+            row.place = Some(places::localised_name(&serial.place));
             row.shipment = serial.shipment().map(ToString::to_string);
-            goods(&mut row, &serial.links, &serial.standing, lookup);
+            goods_row(&mut row, &serial.links, &serial.standing, lookup);
         }
         State::Event(event) => event.row(&mut row),
         State::Code(code) => {
             row.r#type = "code".to_owned();
             row.code = Some(row.number.clone());
-            let twice = code.parties() > 1;
+            let twice = code.claimant_count() > 1;
             row.status = if twice { "claimed-twice" } else { "ok" }.to_owned();
             row.name = code
                 .claims
@@ -245,7 +246,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
     row
 }
 
-/// A recall weighs more than that the product is no longer made.
+/// A recall takes precedence over the archived status.
 fn mark_archived(row: &mut Row, state: &State) {
     let lifecycle = state.version().map(|version| version.lifecycle);
     if lifecycle == Some(Lifecycle::Archived) && !row.recalled {
@@ -253,9 +254,9 @@ fn mark_archived(row: &mut Row, state: &State) {
     }
 }
 
-/// The places a subject's state speaks of, as they were said, and their UN/LOCODEs: by these words too it is found.
-pub fn places_said(state: &State) -> impl Iterator<Item = &str> {
-    let spots: [Option<&Spot>; 3] = match state {
+/// The names and UN/LOCODEs of the places in a state, as search terms.
+pub fn place_search_terms(state: &State) -> impl Iterator<Item = &str> {
+    let spots: [Option<&StoredPlace>; 3] = match state {
         State::Lot(lot) => [Some(&lot.place), None, None],
         State::Serial(serial) => [Some(&serial.place), None, None],
         State::Shipment(shipment) => [
@@ -269,7 +270,8 @@ pub fn places_said(state: &State) -> impl Iterator<Item = &str> {
     spots.flat_map(|spot| std::iter::once(spot.name.as_str()).chain(spot.locode.as_deref()))
 }
 
-/// Whether the record that founded a partner numbers it as an import does: with the first digits of its name's hash.
+/// Whether a partner's original record has an import-generated number, which ends in the first digits of its name's
+/// hash.
 #[must_use]
 pub fn has_generated_number(founding: &Payload) -> bool {
     founding.partner().is_some_and(|partner| {
@@ -279,24 +281,24 @@ pub fn has_generated_number(founding: &Payload) -> bool {
     })
 }
 
-/// What a record packs.
+/// The contents of a packing record.
 pub struct Packing {
-    /// Into this shipment.
+    /// The target shipment.
     pub shipment: Subject,
     /// The marks of its packages.
     pub marks: Vec<String>,
     /// Lots and items.
-    pub goods: BTreeSet<Subject>,
+    pub goods_row: BTreeSet<Subject>,
 }
 
-/// What a record packs, if it does.
+/// Extracts the contents of a packing record; `None` for other kinds.
 #[must_use]
 pub fn packing(payload: Payload) -> Option<Packing> {
     match payload {
         Payload::Packed(packed) => {
             let contents = packed.packages.iter().flat_map(|package| &package.contents);
             Some(Packing {
-                goods: contents.map(|content| content.subject.clone()).collect(),
+                goods_row: contents.map(|content| content.subject.clone()).collect(),
                 marks: packed.packages.into_iter().map(|package| package.mark).collect(),
                 shipment: packed.shipment,
             })
@@ -305,13 +307,13 @@ pub fn packing(payload: Payload) -> Option<Packing> {
     }
 }
 
-/// Whether all of a lot is packed into shipments: nothing of it is left, was used or singled out.
+/// Whether the whole lot is packed into shipments.
 #[must_use]
 pub fn all_packed(state: &State) -> bool {
     matches!(state, State::Lot(lot) if lot.packed > 0 && lot.packed == lot.made)
 }
 
-/// Name and status of what the validators govern together: a member is named as the party is, once that has registered.
+/// Fills in name and status of an alliance subject. A member has its party's name once that is registered.
 fn alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
     let key = alliance::key_of(&row.subject);
     row.number = key.clone().unwrap_or_else(|| row.number.clone());
@@ -321,7 +323,7 @@ fn alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
             row.name = party
                 .map(|party| name_of(&Subject::party(&party), lookup))
                 .unwrap_or_default();
-            row.status = alliance::standing_text(member.standing).to_owned();
+            row.status = alliance::status_name(member.standing).to_owned();
         }
         State::Validator(validator) if !validator.offences.is_empty() => row.status = "double-voted".to_owned(),
         _ => {}
@@ -329,8 +331,8 @@ fn alliance_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
 }
 
 /// From–to, in every language.
-fn route(from: &Spot, to: &Spot) -> LocalText {
-    let (from, to) = (places::named(from), places::named(to));
+fn route(from: &StoredPlace, to: &StoredPlace) -> LocalText {
+    let (from, to) = (places::localised_name(from), places::localised_name(to));
     let between = |from: Option<String>, to: Option<String>| Some(format!("{} → {}", from?, to?));
     LocalText {
         en: between(from.en, to.en),
@@ -341,7 +343,7 @@ fn route(from: &Spot, to: &Spot) -> LocalText {
 
 fn shipment_row(row: &mut Row, shipment: &crate::logistics::state::ShipmentState, lookup: &Lookup<'_>) {
     row.name = route(&shipment.origin, &shipment.destination);
-    row.between([&shipment.consignee, &shipment.consignor].map(subject_of), lookup);
+    row.set_counterparty([&shipment.consignee, &shipment.consignor].map(subject_of), lookup);
     row.code = shipment.container.clone().or_else(|| shipment.tracking.clone());
     row.quantity = Some(Quantity {
         value: i64::from(shipment.packages),
@@ -350,10 +352,12 @@ fn shipment_row(row: &mut Row, shipment: &crate::logistics::state::ShipmentState
     });
     let stage = serde_json::to_value(shipment.stage).unwrap_or_default();
     row.status = stage.as_str().unwrap_or_default().to_owned();
-    row.place = Some(places::named(shipment.place.as_ref().unwrap_or(&shipment.origin)));
+    row.place = Some(places::localised_name(
+        shipment.place.as_ref().unwrap_or(&shipment.origin),
+    ));
     row.due = shipment.due.map(|due| due.to_string());
-    row.expected = shipment.still_expected().map(|expected| expected.to_string());
-    // Which exceptions outlast a delivery only their records say: see `logistics::summary`.
+    row.expected = shipment.current_eta().map(|expected| expected.to_string());
+    // The exceptions that outlast a delivery are known only from their records; see `logistics::summary`.
     let open = match shipment.stage {
         Stage::Delivered | Stage::Cancelled => 0,
         _ => shipment.exceptions.len() + shipment.held.iter().flatten().count(),
@@ -361,21 +365,21 @@ fn shipment_row(row: &mut Row, shipment: &crate::logistics::state::ShipmentState
     row.exceptions = u32::try_from(open).unwrap_or(u32::MAX);
 }
 
-/// Name and status of a lot or item: the name is its product's, and a recall of the product is one of the goods.
-fn goods(row: &mut Row, links: &[Subject], standing: &Standing, lookup: &Lookup<'_>) {
-    let product = linked(links, "product").and_then(lookup);
-    let mut called_back = false;
+/// Fills in name and status of a lot or item, which inherits its product's name and recalls.
+fn goods_row(row: &mut Row, links: &[Subject], goods_status: &GoodsStatus, lookup: &Lookup<'_>) {
+    let product = first_link(links, "product").and_then(lookup);
+    let mut product_recalled = false;
     if let Some(State::Product(product)) = product.as_deref() {
         row.name = product.name.clone();
-        called_back = !product.standing.recalls.is_empty();
+        product_recalled = !product.standing.recalls.is_empty();
     }
-    stands(row, standing, called_back);
+    set_goods_status(row, goods_status, product_recalled);
 }
 
-/// Goods that are recalled may be single-sourced too: the status is the gravest, and each is kept by itself.
-fn stands(row: &mut Row, standing: &Standing, product_recalled: bool) {
-    row.recalled = product_recalled || !standing.recalls.is_empty();
-    row.single_sourced = !standing.awaiting.is_empty();
+/// Sets the recalled and single-sourced flags independently; the status is the more severe one.
+fn set_goods_status(row: &mut Row, goods_status: &GoodsStatus, product_recalled: bool) {
+    row.recalled = product_recalled || !goods_status.recalls.is_empty();
+    row.single_sourced = !goods_status.awaiting.is_empty();
     let status = match (row.recalled, row.single_sourced) {
         (true, _) => "recalled",
         (false, true) => "single-sourced",

@@ -1,4 +1,4 @@
-//! China's own sample messages, and the schemas they are judged by.
+//! Tests the CEB customs message reader and writer against China's official samples and schemas.
 #![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use systems::customs::checks::{Finding, check};
 use systems::customs::formats::ceb::{Message, write};
-use systems::customs::formats::{Reading, read};
+use systems::customs::formats::{ParsedFiles, read};
 
 fn corpus() -> Option<PathBuf> {
     let folder = std::env::var_os("SEALROAD_CORPUS").map(PathBuf::from);
@@ -34,7 +34,7 @@ fn samples(corpus: &Path, side: &str) -> BTreeMap<String, Vec<u8>> {
     named.collect()
 }
 
-/// Whether a message is valid under the published schema.
+/// A validator for the published schema.
 struct Schema(uppsala::XsdValidator);
 
 impl Schema {
@@ -51,19 +51,19 @@ impl Schema {
     }
 }
 
-fn one(message: &[u8]) -> Reading {
+fn read_message(message: &[u8]) -> ParsedFiles {
     read(&[("sample.xml", message)]).unwrap()
 }
 
-/// Messages with a mistake in them: one element after another is left out, doubled or made longer.
-fn mistaken(message: &[u8]) -> Vec<String> {
+/// Mutations of a message: each omits, duplicates or lengthens one element.
+fn mutations(message: &[u8]) -> Vec<String> {
     let text = String::from_utf8(message.to_vec()).unwrap();
     let lines: Vec<&str> = text.trim_start_matches('\u{feff}').lines().collect();
     let closes = |line: &&str| line.trim_start().starts_with("</");
-    // Whether a signature holds is not for us to say.
+    // Signature elements are not validated, so skip them.
     let leaf = |line: &&str| line.trim_start().starts_with('<') && line.contains("</") && !line.contains("ds:");
     let leaves = (0..lines.len()).filter(|at| leaf(&lines[*at]) && !closes(&lines[*at]));
-    // One paper of each message is enough: the others repeat it.
+    // The first document of each message is enough; the others repeat it.
     let mistake = |(kind, at): (usize, usize)| {
         let (start, end) = lines[at].split_at(lines[at].rfind("</").unwrap());
         let new = [
@@ -79,28 +79,34 @@ fn mistaken(message: &[u8]) -> Vec<String> {
 }
 
 #[test]
-fn every_sample_is_read_and_judged_as_by_its_schema() {
+fn sample_validation_agrees_with_schema() {
     let Some(corpus) = corpus() else { return };
     let (mut read, mut valid, mut mistakes) = (0, 0, 0);
     for (side, name) in [("export", "出口"), ("import", "进口")] {
         let schema = Schema::read(&corpus, name);
         for (number, message) in samples(&corpus, side) {
-            let deviations = one(&message).deviations;
-            // That there is nothing to check in a reply is no fault of its form.
-            let ours: Vec<_> = deviations.iter().filter(|it| it.rule != "format.reply").collect();
+            let deviations = read_message(&message).deviations;
+            // A reply has nothing to check, which is not a format error.
+            let reported: Vec<_> = deviations.iter().filter(|it| it.rule != "format.reply").collect();
             let errors = schema.errors(&message);
-            assert_eq!(ours.is_empty(), errors.is_empty(), "{number}: {ours:#?} {errors:#?}");
-            ours.iter().for_each(|it| println!("{number}: {it} {:?}", it.values));
+            assert_eq!(
+                reported.is_empty(),
+                errors.is_empty(),
+                "{number}: {reported:#?} {errors:#?}"
+            );
+            reported
+                .iter()
+                .for_each(|it| println!("{number}: {it} {:?}", it.values));
             (read, valid) = (read + 1, valid + usize::from(errors.is_empty()));
             if errors.is_empty() {
-                for text in mistaken(&message) {
-                    let ours: Vec<_> = one(text.as_bytes()).deviations;
-                    let ours: Vec<_> = ours.iter().filter(|it| it.rule != "format.reply").collect();
+                for text in mutations(&message) {
+                    let reported: Vec<_> = read_message(text.as_bytes()).deviations;
+                    let reported: Vec<_> = reported.iter().filter(|it| it.rule != "format.reply").collect();
                     let errors = schema.errors(text.as_bytes());
                     assert_eq!(
-                        ours.is_empty(),
+                        reported.is_empty(),
                         errors.is_empty(),
-                        "{number}: {ours:#?} {errors:#?}\n{text}"
+                        "{number}: {reported:#?} {errors:#?}\n{text}"
                     );
                     mistakes += 1;
                 }
@@ -111,27 +117,27 @@ fn every_sample_is_read_and_judged_as_by_its_schema() {
     assert!(mistakes > 800, "{mistakes}");
 }
 
-/// What stands in elements of a name, one after another; no reader of ours has a hand in it.
+/// The contents of all elements of this name, extracted independently of the parser under test.
 fn texts<'a>(message: &'a str, name: &str) -> Vec<&'a str> {
     let (start, end) = (format!("<ceb:{name}>"), format!("</ceb:{name}>"));
     let parts = message.split(&start).skip(1);
     parts.map(|part| part.split(&end).next().unwrap()).collect()
 }
 
-/// Hundred-thousandths.
+/// The first such element's value in hundred-thousandths.
 fn number(message: &str, name: &str) -> i128 {
     let text = texts(message, name)[0];
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     format!("{whole}{part:0<5}").parse().unwrap()
 }
 
-fn found(reading: &Reading, wanted: impl Fn(&Finding) -> bool) -> usize {
+fn count_findings(reading: &ParsedFiles, wanted: impl Fn(&Finding) -> bool) -> usize {
     let findings = reading.consignments.iter().flat_map(check);
     findings.filter(wanted).count()
 }
 
 #[test]
-fn every_line_that_does_not_multiply_is_found() {
+fn finds_every_line_with_wrong_total() {
     let Some(corpus) = corpus() else { return };
     let messages: BTreeMap<_, _> = ["export", "import"]
         .iter()
@@ -150,16 +156,20 @@ fn every_line_that_does_not_multiply_is_found() {
         let wrong = lines.iter().filter(wrong).count();
         let multiplied =
             |it: &Finding| it.check == "arithmetic" && it.against.as_ref().is_some_and(|cell| cell.ends_with(".price"));
-        assert_eq!(found(&one(&messages[kind]), multiplied), wrong, "{kind}");
+        assert_eq!(
+            count_findings(&read_message(&messages[kind]), multiplied),
+            wrong,
+            "{kind}"
+        );
         counts.insert(kind, (wrong, lines.len()));
     }
     let wanted = [("303", (0, 10)), ("311", (6, 12)), ("603", (10, 10)), ("621", (20, 20))];
     assert_eq!(counts, BTreeMap::from(wanted));
 }
 
-/// A number that lists have twice: in them, and in another message about the same order or parcel.
-/// Message, its papers, what joins them; the number's name there and in the list; the cell of the finding.
-type Twice = (
+/// A number that appears both in a declaration list and in another message about the same order or parcel: that
+/// message, its document element, the join key, the number's name there and in the list, and the field of the finding.
+type CrossCheck = (
     &'static str,
     &'static str,
     &'static str,
@@ -168,7 +178,7 @@ type Twice = (
     &'static str,
 );
 
-const EXPORTS: &[Twice] = &[
+const EXPORTS: &[CrossCheck] = &[
     (
         "303",
         "Order",
@@ -211,7 +221,7 @@ const EXPORTS: &[Twice] = &[
         "declaration.packages",
     ),
 ];
-const IMPORTS: &[Twice] = &[
+const IMPORTS: &[CrossCheck] = &[
     (
         "511",
         "Logistics",
@@ -247,25 +257,25 @@ const IMPORTS: &[Twice] = &[
 ];
 
 #[test]
-fn every_number_that_two_messages_tell_differently_is_found() {
+fn finds_every_mismatch_between_messages() {
     let Some(corpus) = corpus() else { return };
     let mut counts = Vec::new();
     for (side, list, all) in [("export", "603", EXPORTS), ("import", "621", IMPORTS)] {
         let messages = samples(&corpus, side);
         let text = |kind: &str| std::str::from_utf8(&messages[kind]).unwrap();
-        let papers = ["303", "403", "505", "603", "311", "411", "511", "621"];
-        let files = papers
+        let documents = ["303", "403", "505", "603", "311", "411", "511", "621"];
+        let files = documents
             .iter()
             .filter_map(|kind| Some((*kind, messages.get(*kind)?.as_slice())));
         let reading = read(&files.collect::<Vec<_>>()).unwrap();
         for (other, part, key, there, here, cell) in all {
             let others = texts(text(other), part);
-            let differ = |paper: &&&str| {
-                let same = |other: &&&str| texts(other, key)[0] == texts(paper, key)[0];
+            let differ = |declaration: &&&str| {
+                let same = |other: &&&str| texts(other, key)[0] == texts(declaration, key)[0];
                 others
                     .iter()
                     .rfind(same)
-                    .is_some_and(|other| number(other, there) != number(paper, here))
+                    .is_some_and(|other| number(other, there) != number(declaration, here))
             };
             let lists = texts(text(list), "Inventory");
             let wanted = lists.iter().filter(differ).count();
@@ -273,24 +283,25 @@ fn every_number_that_two_messages_tell_differently_is_found() {
                 let other = it.against.as_deref().unwrap_or_default();
                 it.field == *cell && (other.starts_with("orders.") || other.starts_with("waybill."))
             };
-            assert_eq!(found(&reading, between), wanted, "{other} {cell}");
+            assert_eq!(count_findings(&reading, between), wanted, "{other} {cell}");
             counts.push(wanted);
         }
-        // An order of twelve billion, of which 200.50 were paid; imports that are sent to somebody else than who ordered.
+        // The samples have an order of twelve billion of which 200.50 was paid, and imports whose consignee is not the
+        // buyer.
         let others: &[(&str, usize)] = match side {
             "export" => &[("payments.0.amount", 10), ("orders.0.goods", 10)],
             _ => &[("waybill.consignee", 6)],
         };
         for (cell, wanted) in others {
-            assert_eq!(found(&reading, |it| it.field == *cell), *wanted, "{cell}");
+            assert_eq!(count_findings(&reading, |it| it.field == *cell), *wanted, "{cell}");
         }
     }
     assert_eq!(counts, [10, 0, 10, 10, 10, 0, 5, 0, 0, 0]);
 }
 
-/// The samples, without the placeholders that they have for codes, written anew.
+/// Writes the samples again, with their placeholder codes replaced.
 #[test]
-fn what_we_write_is_valid_under_the_schema() {
+fn written_messages_are_schema_valid() {
     let Some(corpus) = corpus() else { return };
     let messages = samples(&corpus, "export");
     let files = ["303", "505", "603"].map(|kind| {
@@ -302,23 +313,23 @@ fn what_we_write_is_valid_under_the_schema() {
         )
     });
     let files = files.each_ref().map(|(kind, text)| (*kind, text.as_bytes()));
-    let papers = &read(&files).unwrap().consignments[0];
-    let firm = serde_json::json!({"name": "东方物通科技(北京)有限公司", "number": "1105910159"});
+    let documents = &read(&files).unwrap().consignments[0];
+    let company = serde_json::json!({"name": "东方物通科技(北京)有限公司", "number": "1105910159"});
     let particulars = serde_json::json!({
-        "at": "2026-12-01T23:30:00.000Z", "sender": firm, "exchange": "DXPENT0000012345", "platform": {"name": "Plate-forme & Cie"}, "carrier": firm,
-        "agent": firm, "producer": {"name": "小米"}, "office": "1500", "border": "1501", "leaves": "2026-12-03", "transport": "rail", "port": "2314",
+        "at": "2026-12-01T23:30:00.000Z", "sender": company, "exchange": "DXPENT0000012345", "platform": {"name": "Plate-forme & Cie"}, "carrier": company,
+        "agent": company, "producer": {"name": "小米"}, "office": "1500", "border": "1501", "leaves": "2026-12-03", "transport": "rail", "port": "2314",
         "simplified": true, "models": ["小米|44mm"]
     });
     let particulars = serde_json::from_value(particulars).unwrap();
     let schema = Schema::read(&corpus, "出口");
     for message in [Message::Order, Message::Waybill, Message::Declaration] {
-        let document = write(message, papers, &particulars).unwrap();
+        let document = write(message, documents, &particulars).unwrap();
         assert_eq!(
             schema.errors(document.text.as_bytes()),
             Vec::<String>::new(),
             "{}",
             document.text
         );
-        assert_eq!(one(document.text.as_bytes()).deviations, []);
+        assert_eq!(read_message(document.text.as_bytes()).deviations, []);
     }
 }

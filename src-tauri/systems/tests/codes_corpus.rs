@@ -1,4 +1,5 @@
-//! Identifiers of others: GS1's linter cases, VAT numbers, company codes, postal numbers.
+//! Tests the identifier parsers against external corpora: GS1's linter cases, VAT numbers, company codes and postal
+//! numbers.
 #![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -15,7 +16,7 @@ fn corpus() -> Option<PathBuf> {
     folder
 }
 
-/// The rows of a CSV file without its head; quotation marks as in RFC 4180.
+/// The rows of a CSV file without its header; quoting as in RFC 4180.
 fn rows(text: &str) -> Vec<Vec<String>> {
     let (mut rows, mut row, mut field, mut quoted) = (Vec::new(), Vec::new(), String::new(), false);
     let mut chars = text.chars().peekable();
@@ -58,7 +59,7 @@ fn literal(text: &str) -> String {
 }
 
 #[test]
-fn the_linters_we_use_pass_all_their_cases() {
+fn linters_pass_gs1_cases() {
     let Some(corpus) = corpus() else { return };
     let text = std::fs::read_to_string(corpus.join("gs1/linter-cases.csv")).unwrap();
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
@@ -92,7 +93,7 @@ fn the_linters_we_use_pass_all_their_cases() {
 const BELGIAN_SINCE_2023: [&str; 3] = ["BE1602602623", "BE1400521335", "BE1400004463"];
 
 #[test]
-fn vat_numbers_of_the_union() {
+fn eu_vat_numbers_match_corpus() {
     let Some(corpus) = corpus() else { return };
     let text = std::fs::read_to_string(corpus.join("identifiers/vat.csv")).unwrap();
     let outside = ["andorra", "brazil", "norway", "russia", "serbia", "switzerland"];
@@ -128,7 +129,7 @@ fn vat_numbers_of_the_union() {
 }
 
 #[test]
-fn company_codes() {
+fn company_codes_accept_only_correct_check_digit() {
     let Some(corpus) = corpus() else { return };
     let text = std::fs::read_to_string(corpus.join("identifiers/other.csv")).unwrap();
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
@@ -156,7 +157,7 @@ fn company_codes() {
 }
 
 #[test]
-fn postal_numbers() {
+fn postal_numbers_match_corpus() {
     let Some(corpus) = corpus() else { return };
     let text = std::fs::read_to_string(corpus.join("tracking/s10.json")).unwrap();
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();

@@ -1,4 +1,4 @@
-//! EPCIS documents of others: openEPCIS's valid and invalid ones, and the published event-hash vectors.
+//! Tests the EPCIS parser against openEPCIS's valid and invalid documents and the published event-hash vectors.
 #![allow(clippy::disallowed_methods, reason = "tests read files; the crate does not")]
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -9,9 +9,9 @@ use systems::supply_chain::formats::epcis::{
     EpcisDocument, EpcisError, check_query, event_hash, parse, prehash, summary, write,
 };
 
-const LIMIT: usize = 64 << 20;
+const MAX_DOCUMENT_BYTES: usize = 64 << 20;
 
-/// Valid documents we refuse all the same, each with the reason; the issue allows three.
+/// Valid documents that the parser rejects, each with the reason; at most three are tolerated.
 const DEVIATIONS: [(&str, &str); 0] = [];
 
 fn corpus() -> Option<PathBuf> {
@@ -40,7 +40,7 @@ fn name(path: &Path) -> String {
 }
 
 fn read(path: &Path) -> Result<EpcisDocument, Vec<EpcisError>> {
-    parse(&std::fs::read(path).unwrap(), LIMIT)
+    parse(&std::fs::read(path).unwrap(), MAX_DOCUMENT_BYTES)
 }
 
 fn hashes(document: &EpcisDocument) -> Vec<String> {
@@ -66,7 +66,7 @@ fn valid_documents_are_imported_and_survive_export() {
         }
         let document = read(path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));
         let text = write(&document);
-        let again = parse(text.as_bytes(), LIMIT).unwrap();
+        let again = parse(text.as_bytes(), MAX_DOCUMENT_BYTES).unwrap();
         assert_eq!(again, document, "{}", path.display());
         assert_eq!(write(&again), text);
         assert_eq!(hashes(&again), hashes(&document), "{}", path.display());
@@ -78,7 +78,7 @@ fn valid_documents_are_imported_and_survive_export() {
         events += document.events().len();
     }
     let query = std::fs::read(open.join("Query/Queries/SimpleEventQuery.json")).unwrap();
-    check_query(&query, LIMIT).unwrap();
+    check_query(&query, MAX_DOCUMENT_BYTES).unwrap();
     println!(
         "valid documents imported {imported} of {}, {events} events; valid queries 1 of 1",
         valid.len()
@@ -88,7 +88,7 @@ fn valid_documents_are_imported_and_survive_export() {
     assert_eq!(valid.len(), 52);
 }
 
-/// The invalid files and one place each that must be named.
+/// The invalid files, each with one error location that must be reported.
 const INVALID: [(&str, Option<usize>, &str); 17] = [
     (
         "Capture/Invalid/Combination_of_events_with_missing_mandatory_fields.json",
@@ -174,7 +174,7 @@ const INVALID: [(&str, Option<usize>, &str); 17] = [
 ];
 
 #[test]
-fn invalid_documents_are_refused_at_their_place() {
+fn rejects_invalid_documents_with_location() {
     let Some(corpus) = corpus() else { return };
     let open = corpus.join("openepcis");
     let on_disk =
@@ -196,7 +196,7 @@ fn invalid_documents_are_refused_at_their_place() {
     for (file, places) in &queries {
         let errors = check_query(
             &std::fs::read(open.join("Query/Queries/Invalid").join(file)).unwrap(),
-            LIMIT,
+            MAX_DOCUMENT_BYTES,
         );
         let errors = errors.expect_err(file);
         assert_eq!(errors.iter().map(|e| e.path.as_str()).collect::<Vec<_>>(), *places);
@@ -210,7 +210,7 @@ fn invalid_documents_are_refused_at_their_place() {
 }
 
 #[test]
-fn each_fault_of_a_document_with_many_is_named() {
+fn reports_every_error_in_a_document() {
     let Some(corpus) = corpus() else { return };
     let errors =
         read(&corpus.join("openepcis/Capture/Invalid/Combination_of_multiple_invalid_fields.json")).unwrap_err();
@@ -248,7 +248,7 @@ fn published_hashes_are_reproduced() {
                 wrong.push(format!("{}: {}", name(&path), prehash(event, document.context())));
             }
         }
-        let again = parse(write(&document).as_bytes(), LIMIT).unwrap();
+        let again = parse(write(&document).as_bytes(), MAX_DOCUMENT_BYTES).unwrap();
         assert_eq!(hashes(&again), hashes(&document));
     }
     println!("event-hash vectors passed {passed} of {total}");
@@ -257,7 +257,7 @@ fn published_hashes_are_reproduced() {
 }
 
 #[test]
-fn files_declared_equal_hash_alike() {
+fn equivalent_events_have_equal_hashes() {
     let Some(corpus) = corpus() else { return };
     let sets = files(&corpus.join("event-hash/expected_equal"), &["json", "jsonld"]);
     for path in &sets {

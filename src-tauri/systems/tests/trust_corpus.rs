@@ -1,4 +1,5 @@
-//! Who trusts whom on Bitcoin OTC: whether the ranking foretells what people say later, and what rings get out of it.
+//! Tests the trust ranking on the Bitcoin OTC data set: how well it predicts later ratings and how it resists Sybil
+//! rings.
 #![allow(
     clippy::disallowed_methods,
     clippy::disallowed_types,
@@ -21,13 +22,14 @@ fn corpus() -> Option<String> {
     Some(std::fs::read_to_string(file).unwrap())
 }
 
-/// How often, in thousandths, a good word fell on a party with a higher score than a bad one did; half for equal scores.
-fn foretold(scores: &BTreeMap<&str, i64>, later: &[Rating<'_>]) -> u64 {
+/// The AUC in thousandths: how often a positive rating went to a higher-scored party than a negative one, with ties
+/// counting half.
+fn auc_permille(scores: &BTreeMap<&str, i64>, later: &[Rating<'_>]) -> u64 {
     let mut by_score: BTreeMap<i64, (u64, u64)> = BTreeMap::new();
-    for said in later {
-        if let Some(score) = scores.get(said.target) {
+    for rating in later {
+        if let Some(score) = scores.get(rating.target) {
             let (good, bad) = by_score.entry(*score).or_default();
-            *if said.rating > 0 { good } else { bad } += 1;
+            *if rating.rating > 0 { good } else { bad } += 1;
         }
     }
     let (mut bad_below, mut won, mut good_all) = (0, 0, 0);
@@ -39,26 +41,29 @@ fn foretold(scores: &BTreeMap<&str, i64>, later: &[Rating<'_>]) -> u64 {
     won * 500 / (good_all * bad_below)
 }
 
-/// The plain mean of what was said of each.
+/// The mean rating of each party.
 fn mean<'a>(ratings: &[Rating<'a>]) -> Vec<(&'a str, i64)> {
     let mut sums: BTreeMap<&str, (i64, i64)> = BTreeMap::new();
-    for said in ratings {
-        let (sum, count) = sums.entry(said.target).or_default();
-        (*sum, *count) = (*sum + said.rating, *count + 1);
+    for rating in ratings {
+        let (sum, count) = sums.entry(rating.target).or_default();
+        (*sum, *count) = (*sum + rating.rating, *count + 1);
     }
     sums.into_iter()
         .map(|(name, (sum, count))| (name, sum / count))
         .collect()
 }
 
-/// EigenTrust as published: trust flows along good ratings from one who is trusted beforehand, or from all.
+/// EigenTrust as published: trust flows along positive ratings from one pre-trusted party, or from all.
 fn eigentrust<'a>(ratings: &[Rating<'a>], before: Option<&str>) -> Vec<(&'a str, i64)> {
-    let names: BTreeSet<&str> = ratings.iter().flat_map(|said| [said.source, said.target]).collect();
+    let names: BTreeSet<&str> = ratings
+        .iter()
+        .flat_map(|rating| [rating.source, rating.target])
+        .collect();
     let places: BTreeMap<&str, usize> = names.iter().enumerate().map(|(place, name)| (*name, place)).collect();
-    let good: Vec<_> = ratings.iter().filter(|said| said.rating > 0).collect();
-    let mut given = vec![0.0; names.len()];
+    let good: Vec<_> = ratings.iter().filter(|rating| rating.rating > 0).collect();
+    let mut out_weight = vec![0.0; names.len()];
     good.iter()
-        .for_each(|said| given[places[said.source]] += said.rating as f64);
+        .for_each(|rating| out_weight[places[rating.source]] += rating.rating as f64);
     let trusted = before.and_then(|name| places.get(name));
     let start: Vec<f64> = match trusted {
         Some(place) => (0..names.len())
@@ -66,40 +71,40 @@ fn eigentrust<'a>(ratings: &[Rating<'a>], before: Option<&str>) -> Vec<(&'a str,
             .collect(),
         None => vec![1.0 / names.len() as f64; names.len()],
     };
-    let mut has = start.clone();
+    let mut trust = start.clone();
     for _ in 0..30 {
         let mut next = vec![0.0; names.len()];
-        for said in &good {
-            let from = places[said.source];
-            next[places[said.target]] += 0.85 * has[from] * said.rating as f64 / given[from];
+        for rating in &good {
+            let from = places[rating.source];
+            next[places[rating.target]] += 0.85 * trust[from] * rating.rating as f64 / out_weight[from];
         }
         let rest = 1.0 - next.iter().sum::<f64>();
         next.iter_mut()
             .zip(&start)
             .for_each(|(next, start)| *next += rest * start);
-        has = next;
+        trust = next;
     }
     names
         .into_iter()
-        .zip(has)
-        .map(|(name, has)| (name, (has * 1e15) as i64))
+        .zip(trust)
+        .map(|(name, trust)| (name, (trust * 1e15) as i64))
         .collect()
 }
 
 #[test]
-fn the_ranking_foretells_later_ratings_better_than_a_mean_and_than_eigentrust() {
+fn ranking_predicts_better_than_mean_and_eigentrust() {
     let Some(text) = corpus() else { return };
     let mut all = read(&text).unwrap();
-    all.sort_by_key(|said| said.time);
+    all.sort_by_key(|ratings| ratings.time);
     for without in [None, Some(FOUNDER)] {
-        let said: Vec<Rating<'_>> = all
+        let ratings: Vec<Rating<'_>> = all
             .iter()
-            .filter(|said| Some(said.source) != without)
+            .filter(|ratings| Some(ratings.source) != without)
             .copied()
             .collect();
         for percent in [50, 80] {
-            let (past, later) = said.split_at(said.len() * percent / 100);
-            let figure = |scores: Vec<(&str, i64)>| foretold(&scores.into_iter().collect(), later);
+            let (past, later) = ratings.split_at(ratings.len() * percent / 100);
+            let figure = |scores: Vec<(&str, i64)>| auc_permille(&scores.into_iter().collect(), later);
             let ours = figure(rank(past));
             let others = [mean(past), eigentrust(past, Some(FOUNDER)), eigentrust(past, None)].map(figure);
             println!(
@@ -110,10 +115,11 @@ fn the_ranking_foretells_later_ratings_better_than_a_mean_and_than_eigentrust() 
     }
 }
 
-/// A ring of new parties, some of whom were made friends of by bribed ones. Numbers come from a plain generator, so each run is the same.
+/// A Sybil ring of new parties, some of them rated by bribed honest ones. The generator has a fixed seed, so runs are
+/// reproducible.
 struct Ring {
     members: usize,
-    /// Ratings that each gives inside, at any times.
+    /// Ratings that each member gives within the ring, at random times.
     inside: usize,
     bribed: usize,
 }
@@ -128,17 +134,17 @@ impl Ring {
             usize::try_from(seed >> 33).unwrap() % below
         };
         let member = |number: usize| format!("ring{number}");
-        let mut said = Vec::new();
+        let mut ratings = Vec::new();
         for from in 0..self.members {
             for _ in 0..self.inside {
-                said.push((
+                ratings.push((
                     member(from),
                     member(draw(self.members)),
                     honest[draw(honest.len())].time,
                 ));
             }
-            // They also praise the honest, to look like them.
-            said.push((
+            // Members also rate honest parties, to blend in.
+            ratings.push((
                 member(from),
                 honest[draw(honest.len())].target.to_owned(),
                 honest[draw(honest.len())].time,
@@ -147,19 +153,19 @@ impl Ring {
         for _ in 0..self.bribed {
             let (friend, new) = (honest[draw(honest.len())].source.to_owned(), member(draw(self.members)));
             let time = honest[draw(honest.len())].time;
-            said.extend([(friend.clone(), new.clone(), time), (new, friend, time)]);
+            ratings.extend([(friend.clone(), new.clone(), time), (new, friend, time)]);
         }
-        said
+        ratings
     }
 }
 
 #[test]
-fn rings_get_next_to_nothing_and_leave_the_honest_in_their_order() {
+fn sybil_rings_gain_negligible_trust() {
     let Some(text) = corpus() else { return };
     let honest = read(&text).unwrap();
     let before: BTreeMap<&str, i64> = rank(&honest).into_iter().collect();
-    // Most of all good scores together that the ring may hold, in millionths.
-    for (members, inside, bribed, most) in [
+    // The last column is the ring's maximum share of all positive scores, in millionths.
+    for (members, inside, bribed, max_share) in [
         (100, 100, 5, 1_000),
         (300, 300, 10, 1_500),
         (300, 8, 10, 5_000),
@@ -193,24 +199,24 @@ fn rings_get_next_to_nothing_and_leave_the_honest_in_their_order() {
         println!(
             "{members} members, {bribed} bribed: {held} millionths, the honest moved by {moved} at most, {took:?}"
         );
-        assert!(held <= most, "{members} {bribed}: {held}");
+        assert!(held <= max_share, "{members} {bribed}: {held}");
     }
 }
 
 #[test]
-fn new_accounts_slander_in_vain() {
+fn negative_ratings_from_new_accounts_have_no_effect() {
     let Some(text) = corpus() else { return };
-    let mut said = read(&text).unwrap();
-    let before = rank(&said);
+    let mut ratings = read(&text).unwrap();
+    let before = rank(&ratings);
     let best = before[0].0;
     let names: Vec<String> = (0..300).map(|number| format!("new{number}")).collect();
-    said.extend(names.iter().map(|source| Rating {
+    ratings.extend(names.iter().map(|source| Rating {
         source,
         target: best,
         rating: -10_000_000,
         time: i64::MAX,
     }));
-    let after = rank(&said);
+    let after = rank(&ratings);
     assert_eq!(
         after
             .iter()

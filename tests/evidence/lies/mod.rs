@@ -1,22 +1,22 @@
-//! Lies told from the files of a fresh demo, each with the check that docs/protocol.md, 10 gives the answer to. Three verifiers must
-//! refuse each and name that check.
+//! Tests forged variants of a fresh demo's evidence. All three verifiers must refuse each one at the check that
+//! docs/protocol.md, section 10, specifies.
 
 mod story;
 mod told;
 
 use serde_json::{Value, json};
 
-use crate::{Case, python, rust, typescript, unlisted};
-use story::Story;
+use crate::{VerifyCase, verify_in_python, verify_in_rust, verify_in_typescript, without_checks};
+use story::EvidenceFixtures;
 
-/// A lie in the making: a file, and changes to it.
-struct Lie {
+/// Builder of a forged evidence file, with the check that must fail first.
+struct Forgery {
     name: &'static str,
     first_failed: &'static str,
     file: Value,
 }
 
-impl Lie {
+impl Forgery {
     fn new(name: &'static str, first_failed: &'static str, file: &Value) -> Self {
         Self {
             name,
@@ -25,42 +25,42 @@ impl Lie {
         }
     }
 
-    /// Another value at a JSON pointer.
+    /// Replaces the value at a JSON pointer.
     fn set(mut self, pointer: &str, value: impl Into<Value>) -> Self {
         *self.file.pointer_mut(pointer).unwrap() = value.into();
         self
     }
 
-    /// Entries of an array that stay. A lie that takes nothing away would be none.
-    fn keep(mut self, array: &str, stays: impl Fn(&Value) -> bool) -> Self {
+    /// Retains the matching entries of an array. Panics if none is removed.
+    fn retain(mut self, array: &str, predicate: impl Fn(&Value) -> bool) -> Self {
         let entries = self.file[array].as_array_mut().unwrap();
         let before = entries.len();
-        entries.retain(|entry| stays(entry));
+        entries.retain(|entry| predicate(entry));
         assert!(entries.len() < before, "{}: nothing taken from {array}", self.name);
         self
     }
 
-    /// Without the records, and without the blocks that then hold none.
-    fn without(self, gone: impl Fn(&Value) -> bool) -> Self {
-        self.keep("records", |shown| !gone(shown)).without_empty_blocks()
+    /// Removes the matching records, and the blocks that become empty.
+    fn without_records(self, is_removed: impl Fn(&Value) -> bool) -> Self {
+        self.retain("records", |item| !is_removed(item)).without_empty_blocks()
     }
 
     fn without_empty_blocks(mut self) -> Self {
-        let heights: Vec<Value> = list(&self.file, "records")
+        let heights: Vec<Value> = array_of(&self.file, "records")
             .iter()
-            .map(|shown| shown["height"].clone())
+            .map(|item| item["height"].clone())
             .collect();
         let blocks = self.file["blocks"].as_array_mut().unwrap();
         blocks.retain(|block| heights.contains(&block["header"]["height"]));
         self
     }
 
-    /// With all entries of another file, each once and in order.
-    fn joined(mut self, array: &str, other: &Value, order: impl Fn(&Value) -> (u64, u64, String)) -> Self {
+    /// Merges in the entries of another file's array, deduplicated and sorted.
+    fn merge(mut self, array: &str, other: &Value, order: impl Fn(&Value) -> (u64, u64, String)) -> Self {
         let entries = self.file[array].as_array_mut().unwrap();
         let before = entries.len();
-        for entry in list(other, array) {
-            if !entries.iter().any(|ours| order(ours) == order(entry)) {
+        for entry in array_of(other, array) {
+            if !entries.iter().any(|existing| order(existing) == order(entry)) {
                 entries.push(entry.clone());
             }
         }
@@ -70,97 +70,101 @@ impl Lie {
     }
 }
 
-fn list<'a>(file: &'a Value, array: &str) -> &'a Vec<Value> {
+fn array_of<'a>(file: &'a Value, array: &str) -> &'a Vec<Value> {
     file[array].as_array().unwrap()
 }
 
-/// The place of the one entry that fits.
-fn place(file: &Value, array: &str, fits: impl Fn(&Value) -> bool) -> usize {
-    list(file, array).iter().position(fits).unwrap()
+/// Index of the first matching entry.
+fn index_of(file: &Value, array: &str, predicate: impl Fn(&Value) -> bool) -> usize {
+    array_of(file, array).iter().position(predicate).unwrap()
 }
 
-fn writes(shown: &Value, subject: &str) -> bool {
-    shown["record"]["subjects"]
-        .as_array()
-        .unwrap()
-        .contains(&json!(subject))
+fn writes(item: &Value, subject: &str) -> bool {
+    item["record"]["subjects"].as_array().unwrap().contains(&json!(subject))
 }
 
-fn is_kind(shown: &Value, kind: &str) -> bool {
-    shown["record"]["kind"] == kind
+fn is_kind(item: &Value, kind: &str) -> bool {
+    item["record"]["kind"] == kind
 }
 
 #[test]
-fn lies_about_the_demo_are_refused_by_three_verifiers_for_one_reason() {
-    let story = Story::tell();
-    let honest = serde_json::to_vec(&story.good).unwrap();
-    let anchor = story.demo.anchor.as_slice();
-    let found = rust(&honest, Some(anchor), None);
+fn three_verifiers_refuse_each_forgery_at_same_check() {
+    let fixtures = EvidenceFixtures::build();
+    let honest = serde_json::to_vec(&fixtures.good).unwrap();
+    let anchor = fixtures.demo.anchor.as_slice();
+    let found = verify_in_rust(&honest, Some(anchor), None);
     assert_eq!(found["verdict"], "accepted", "the file they start from: {found}");
-    let mut lies = told::of_recalls(&story);
-    lies.extend(told::of_records(&story));
-    lies.extend(told::of_places(&story));
-    lies.extend(told::of_heads(&story));
-    lies.extend(told::of_networks(&story));
-    lies.extend(told::of_mandates(&story));
-    lies.extend(told::of_closure(&story));
-    lies.extend(told::of_states(&story));
-    lies.extend(told::of_form(&story));
-    let files: Vec<Vec<u8>> = lies.iter().map(|lie| serde_json::to_vec(&lie.file).unwrap()).collect();
-    let cases: Vec<Case> = files
+    let mut forgeries = told::recall_forgeries(&fixtures);
+    forgeries.extend(told::record_forgeries(&fixtures));
+    forgeries.extend(told::inclusion_forgeries(&fixtures));
+    forgeries.extend(told::head_forgeries(&fixtures));
+    forgeries.extend(told::network_forgeries(&fixtures));
+    forgeries.extend(told::mandate_forgeries(&fixtures));
+    forgeries.extend(told::closure_forgeries(&fixtures));
+    forgeries.extend(told::state_forgeries(&fixtures));
+    forgeries.extend(told::encoding_forgeries(&fixtures));
+    let files: Vec<Vec<u8>> = forgeries
+        .iter()
+        .map(|forgery| serde_json::to_vec(&forgery.file).unwrap())
+        .collect();
+    let cases: Vec<VerifyCase> = files
         .iter()
         .enumerate()
-        .map(|(number, file)| Case {
-            file: story.demo.keep(&format!("lie-{number}.json"), file),
-            anchor: Some(story.anchor().to_path_buf()),
+        .map(|(number, file)| VerifyCase {
+            file: fixtures.demo.write_file(&format!("lie-{number}.json"), file),
+            anchor: Some(fixtures.anchor().to_path_buf()),
             not_before: None,
         })
         .collect();
-    let (theirs, thirds) = (typescript(&cases), python(&cases));
-    assert_eq!((theirs.len(), thirds.len()), (lies.len(), lies.len()));
-    let mut wrong = Vec::new();
-    for (number, (lie, file)) in lies.iter().zip(&files).enumerate() {
-        let ours = rust(file, Some(anchor), None);
-        let asked = json!(["refused", lie.first_failed]);
-        let said = [&ours, &theirs[number], &thirds[number]];
-        if said
+    let (typescript_reports, python_reports) = (verify_in_typescript(&cases), verify_in_python(&cases));
+    assert_eq!(
+        (typescript_reports.len(), python_reports.len()),
+        (forgeries.len(), forgeries.len())
+    );
+    let mut failures = Vec::new();
+    for (number, (forgery, file)) in forgeries.iter().zip(&files).enumerate() {
+        let rust_result = verify_in_rust(file, Some(anchor), None);
+        let expected = json!(["refused", forgery.first_failed]);
+        let reports = [&rust_result, &typescript_reports[number], &python_reports[number]];
+        if reports
             .iter()
-            .any(|said| json!([said["verdict"], said["first_failed"]]) != asked)
-            || ours != theirs[number]
+            .any(|reports| json!([reports["verdict"], reports["first_failed"]]) != expected)
+            || rust_result != typescript_reports[number]
         {
-            wrong.push(format!("{}: asked {asked}, said {said:?}", lie.name));
+            failures.push(format!("{}: asked {expected}, said {reports:?}", forgery.name));
         }
     }
-    assert!(wrong.is_empty(), "{} lies:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} lies:\n{}", failures.len(), failures.join("\n"));
     println!(
         "{} lies about the demo refused, by Rust, TypeScript and Python for the same reason",
-        lies.len()
+        forgeries.len()
     );
 }
 
 #[test]
-fn an_older_file_is_accepted_with_its_age_unless_a_height_is_demanded() {
-    let story = Story::tell();
-    let (then, now) = (&story.older["head"], &story.good["head"]);
+fn older_evidence_is_accepted_unless_minimum_height_is_set() {
+    let fixtures = EvidenceFixtures::build();
+    let (then, now) = (&fixtures.older["head"], &fixtures.good["head"]);
     let heights = [then, now].map(|head| head["height"].as_u64().unwrap());
     assert!(heights[0] + 2 < heights[1], "{heights:?}");
-    let case = |not_before| Case {
-        file: story.demo.evidence_file(),
-        anchor: Some(story.anchor().to_path_buf()),
+    let case = |not_before| VerifyCase {
+        file: fixtures.demo.evidence_file(),
+        anchor: Some(fixtures.anchor().to_path_buf()),
         not_before,
     };
     let cases = [case(None), case(Some(heights[0])), case(Some(heights[1]))];
-    let said = |case: &Case| rust(&story.demo.evidence, Some(&story.demo.anchor), case.not_before);
-    let ours: Vec<Value> = cases.iter().map(said).collect();
-    for accepted in &ours[..2] {
+    let verify_case =
+        |case: &VerifyCase| verify_in_rust(&fixtures.demo.evidence, Some(&fixtures.demo.anchor), case.not_before);
+    let rust_result: Vec<Value> = cases.iter().map(verify_case).collect();
+    for accepted in &rust_result[..2] {
         assert_eq!(accepted["verdict"], "accepted");
         assert_eq!(
             accepted["as_of"],
             json!({"height": then["height"], "time": then["time"]})
         );
     }
-    assert_eq!(ours[2]["verdict"], "refused");
-    assert_eq!(ours[2]["first_failed"], "freshness");
-    assert_eq!(typescript(&cases), ours);
-    assert_eq!(python(&cases), unlisted(&ours));
+    assert_eq!(rust_result[2]["verdict"], "refused");
+    assert_eq!(rust_result[2]["first_failed"], "freshness");
+    assert_eq!(verify_in_typescript(&cases), rust_result);
+    assert_eq!(verify_in_python(&cases), without_checks(&rust_result));
 }

@@ -1,5 +1,5 @@
-//! Files of real networks from which lies are made: the demo goes on with three recalls, and a second demo plays beside it under the
-//! same names.
+//! Builds the genuine evidence files that forgeries start from: a demo extended by three recalls, and a second demo
+//! network with the same names.
 
 use std::path::Path;
 
@@ -10,60 +10,60 @@ use serde_json::{Value, json};
 
 use crate::demo::Demo;
 
-/// Reasons a recall names.
+/// The reasons of the three recalls.
 const REASONS: [&str; 3] = ["Seam opens", "Dye batch", "Yarn count"];
 
-/// The files, as JSON.
-pub struct Story {
+/// The genuine evidence files, as JSON.
+pub struct EvidenceFixtures {
     pub demo: Demo,
-    /// Evidence about the piece after the recalls.
+    /// Evidence about the item after the recalls.
     pub good: Value,
     /// The demo's own evidence, from before the recalls.
     pub older: Value,
-    /// Evidence at the same height as the good one, about a shipment that the piece has nothing to do with.
+    /// Evidence at the same height as `good`, about a shipment unrelated to the item.
     pub other: Value,
-    /// Evidence of another network with the same names and the same story.
-    pub alike: Value,
-    /// The piece, its lot, and the lot that its lot was sewn from.
+    /// Evidence from another network with the same names and history.
+    pub lookalike: Value,
+    /// The item, its lot, and the cloth lot that its lot was made from.
     pub recalled: [String; 3],
 }
 
-impl Story {
-    pub fn tell() -> Self {
-        let demo = Demo::play_in("lies", true);
+impl EvidenceFixtures {
+    pub fn build() -> Self {
+        let demo = Demo::run_with("lies", true);
         let app = App::open(Options {
-            data: Some(demo.data()),
+            data: Some(demo.data_dir()),
         })
         .unwrap();
         let older: Value = serde_json::from_slice(&demo.evidence).unwrap();
-        let piece = older["about"].as_str().unwrap().to_owned();
-        let lot = linked(&older, &piece, "lot:");
-        let cloth = linked(&older, &lot, "lot:");
-        let shipment = linked(&older, &piece, "shipment:").replace("JL-0117", "JL-0118");
-        let recalled = [piece, lot, cloth];
-        step_in(&app, &recalled[0]);
+        let item = older["about"].as_str().unwrap().to_owned();
+        let lot = linked_subject(&older, &item, "lot:");
+        let cloth = linked_subject(&older, &lot, "lot:");
+        let shipment = linked_subject(&older, &item, "shipment:").replace("JL-0117", "JL-0118");
+        let recalled = [item, lot, cloth];
+        act_as_maker(&app, &recalled[0]);
         for (about, reason) in recalled.iter().zip(REASONS) {
             recall(&app, about, reason);
         }
-        let alike = Demo::play("alike");
+        let lookalike = Demo::run("alike");
         Self {
             good: export(&app, &recalled[0]),
             other: export(&app, &shipment),
             older,
-            alike: serde_json::from_slice(&alike.evidence).unwrap(),
+            lookalike: serde_json::from_slice(&lookalike.evidence).unwrap(),
             demo,
             recalled,
         }
     }
 
-    /// The anchor of the look-alike is in nobody's hands; ours is in this file.
+    /// Path of the genuine network's anchor. The look-alike's anchor is never trusted.
     pub fn anchor(&self) -> &Path {
         &self.demo.anchor_path
     }
 }
 
-/// The first subject of a type that a state names.
-fn linked(file: &Value, subject: &str, kind: &str) -> String {
+/// The first subject of the given type that a subject's state links to.
+fn linked_subject(file: &Value, subject: &str, kind: &str) -> String {
     let shown = file["subjects"].as_array().unwrap();
     let shown = shown.iter().find(|shown| shown["subject"] == subject).unwrap();
     let links = shown["state"]["links"].as_array().unwrap();
@@ -71,28 +71,28 @@ fn linked(file: &Value, subject: &str, kind: &str) -> String {
     links.find(|link| link.starts_with(kind)).unwrap().to_owned()
 }
 
-fn ask(app: &App, request: Value) -> Value {
+fn call_app(app: &App, request: Value) -> Value {
     app.call(request).unwrap()
 }
 
-/// Acts as the firm that made a piece.
-fn step_in(app: &App, piece: &str) {
-    let party = piece.trim_start_matches("item:").rsplit_once(':').unwrap().0;
-    ask(app, json!({"call": "step-into", "party": party}));
+/// Switches to the identity of the firm that made an item.
+fn act_as_maker(app: &App, item: &str) {
+    let party = item.trim_start_matches("item:").rsplit_once(':').unwrap().0;
+    call_app(app, json!({"call": "step-into", "party": party}));
 }
 
 fn recall(app: &App, about: &str, reason: &str) {
-    let words = json!({"en": reason});
-    let body = json!({"about": [about], "hazard": "quality", "reason": words, "instruction": words});
+    let text = json!({"en": reason});
+    let body = json!({"about": [about], "hazard": "quality", "reason": text, "instruction": text});
     let payload = json!({"kind": "supply-chain.recalled.1", "body": body});
-    let review = ask(app, json!({"call": "review", "payloads": [payload]}));
+    let review = call_app(app, json!({"call": "review", "payloads": [payload]}));
     assert_eq!(review["problems"], json!([]));
-    let signed = ask(app, json!({"call": "sign", "review": review["review"], "draft": null}));
+    let signed = call_app(app, json!({"call": "sign", "review": review["review"], "draft": null}));
     assert_eq!(signed["records"][0][1], "confirmed");
 }
 
 fn export(app: &App, subject: &str) -> Value {
-    let file = ask(
+    let file = call_app(
         app,
         json!({"call": "export", "subject": subject, "record": null, "as": "evidence"}),
     );

@@ -1,42 +1,43 @@
-//! What the first release stored opens and goes on, and programs written against it keep working.
+//! Backward compatibility tests: data stored by the first release still opens and can be extended, and scripts written
+//! against it still work.
 
 mod interface;
 mod upgrade;
 
-use crate::processes::sealroad_by;
-use crate::support::Scratch;
+use crate::processes::sealroad_command;
+use crate::support::ScratchDir;
 use serde_json::Value;
 use std::process::Output;
 
 const PASSPHRASE: &str = "only to try it out";
 
-/// A fresh copy of the fixtures.
-fn fixtures(name: &str) -> Scratch {
-    let scratch = Scratch::new(name);
+/// Extracts a fresh copy of the fixtures.
+fn extract_fixtures(name: &str) -> ScratchDir {
+    let scratch = ScratchDir::new(name);
     let archive = std::io::Cursor::new(include_bytes!("../../fixtures/released/302a253.zip"));
     zip::ZipArchive::new(archive).unwrap().extract(scratch.path()).unwrap();
     scratch
 }
 
-fn read(scratch: &Scratch, file: &str) -> Value {
+fn read_json(scratch: &ScratchDir, file: &str) -> Value {
     serde_json::from_slice(&std::fs::read(scratch.join(file)).unwrap()).unwrap()
 }
 
-/// Runs the program in the folder of the fixtures.
-fn run(scratch: &Scratch, line: &str) -> Output {
+/// Runs the CLI in the fixture folder.
+fn run(scratch: &ScratchDir, line: &str) -> Output {
     let arguments: Vec<&str> = line.split_whitespace().collect();
-    let mut command = sealroad_by(&[], &arguments);
+    let mut command = sealroad_command(&[], &arguments);
     command.current_dir(scratch.path()).output().unwrap()
 }
 
-/// The JSON of a command that must succeed.
-fn json(scratch: &Scratch, line: &str) -> Value {
+/// Runs a command that must succeed and parses its JSON output.
+fn run_json(scratch: &ScratchDir, line: &str) -> Value {
     let output = run(scratch, line);
     assert!(output.status.success(), "{line}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-fn open_firm(scratch: &Scratch, folder: &str) -> app::App {
+fn open_workspace(scratch: &ScratchDir, folder: &str) -> app::App {
     let data = Some(scratch.join(folder));
     let app = app::App::open(app::Options { data }).unwrap();
     let unlock = serde_json::json!({ "call": "unlock", "passphrase": PASSPHRASE });

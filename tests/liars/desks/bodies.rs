@@ -1,43 +1,51 @@
-//! Bodies that are no message: not of the form, too much, half, slow, with a length that is not theirs.
+//! Tests request bodies that are malformed, oversized, truncated, slow or of the wrong declared length.
 
-use super::raw::{Voice, head};
-use super::{Author, Desktop, LIAR, MOST_GROWN, Message, Teller, US};
-use crate::flood::resident;
-use crate::proxy::{Fate, Proxy};
+use super::raw::{RawClient, request_head};
+use super::{BYZANTINE, Desktop, ExchangeClient, ExchangeRequest, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner};
+use crate::flood::resident_kib;
+use crate::proxy::{LinkMode, Proxy};
 use crate::world::wait;
 use ledger::{Hash, Record};
-use node::net::{Address, AskError};
+use node::net::{Address, RequestError};
 
-fn code(answer: Result<bytes::Bytes, AskError>) -> String {
+fn error_code(answer: Result<bytes::Bytes, RequestError>) -> String {
     answer.map_or_else(|error| error.code().to_owned(), |_| "answered".to_owned())
 }
 
-/// Each is refused by name and counted, and four of them do not shut out who tells them; an honest firm is served.
-fn unreadable(name: &str, bodies: Vec<Vec<u8>>) {
+/// Asserts that each body is refused as `net.unreadable` and counted, and that an honest peer is still served.
+fn assert_unreadable(name: &str, bodies: Vec<Vec<u8>>) {
     let desktop = Desktop::new(name);
-    let before = desktop.state();
-    let memory = resident();
+    let before = desktop.snapshot();
+    let memory = resident_kib();
     for body in bodies {
-        let begins = String::from_utf8_lossy(&body[..body.len().min(80)]).into_owned();
-        // Each by a node of its own: after some of them nobody is listened to.
-        let liar = desktop.meet(LIAR);
-        assert_eq!(code(liar.tell_bytes(body)), "net.unreadable", "{name}: {begins}");
-        assert_eq!(desktop.refused(&liar.key, "net.unreadable"), 1, "{name}: {begins}");
-        assert_eq!(desktop.state(), before, "{name}: {begins}");
-        desktop.forget(&liar.key);
+        let prefix = String::from_utf8_lossy(&body[..body.len().min(80)]).into_owned();
+        // Use a new node key for each body, since repeated offences get a peer ignored.
+        let byzantine = desktop.new_contact(BYZANTINE);
+        assert_eq!(
+            error_code(byzantine.send_bytes(body)),
+            "net.unreadable",
+            "{name}: {prefix}"
+        );
+        assert_eq!(
+            desktop.refusal_count(&byzantine.key, "net.unreadable"),
+            1,
+            "{name}: {prefix}"
+        );
+        assert_eq!(desktop.snapshot(), before, "{name}: {prefix}");
+        desktop.remove_contact(&byzantine.key);
     }
-    let grown = resident().saturating_sub(memory);
-    assert!(grown < MOST_GROWN, "{name}: {grown} KiB more are held");
-    desktop.goes_on();
+    let grown = resident_kib().saturating_sub(memory);
+    assert!(grown < MAX_MEMORY_GROWTH_KIB, "{name}: {grown} KiB more are held");
+    desktop.assert_still_syncs();
 }
 
-fn good() -> String {
-    Message::default().text()
+fn valid_message() -> String {
+    ExchangeRequest::default().to_json()
 }
 
 #[test]
-fn not_of_the_form() {
-    let good = good();
+fn refuses_malformed_messages() {
+    let good = valid_message();
     let one = r#""form":"sealroad-exchange.1""#;
     let texts = [
         String::new(),
@@ -69,23 +77,25 @@ fn not_of_the_form() {
     bodies.push(vec![0xff; 1_000]);
     bodies.push([good.as_bytes(), &[0xff]].concat());
     bodies.push(good.as_bytes()[..good.len() - 1].to_vec());
-    unreadable("desk-form", bodies);
+    assert_unreadable("desk-form", bodies);
 }
 
 #[test]
-fn records_that_are_none() {
-    let world = crate::world::World::shared();
-    let record = Author::new(&world).packed(LIAR, US, "1").remove(0);
+fn refuses_malformed_records() {
+    let world = crate::world::Testnet::shared();
+    let record = RecordSigner::new(&world)
+        .pack_shipment(BYZANTINE, OWN_FIRM, "1")
+        .remove(0);
     let deep = |open: &str, close: &str, times: usize| format!("{}1{}", open.repeat(times), close.repeat(times));
     let with = |record: String| {
-        Message {
+        ExchangeRequest {
             records: vec![record],
-            ..Message::default()
+            ..ExchangeRequest::default()
         }
-        .text()
+        .to_json()
         .into_bytes()
     };
-    unreadable(
+    assert_unreadable(
         "desk-no-records",
         vec![
             with(record.text().replace("\"kind\"", " \"kind\"")),
@@ -112,17 +122,17 @@ fn records_that_are_none() {
     );
 }
 
-/// Nesting without end, where nothing is nested.
+/// Extreme nesting in members that are flat.
 #[test]
-fn nested_to_the_bottom() {
-    let good = good();
+fn refuses_deeply_nested_json() {
+    let good = valid_message();
     let deep = |name: &str, open: &str, close: &str| {
         let times = 400_000;
         let nested = format!("{}{}", open.repeat(times), close.repeat(times));
         good.replace(&format!("\"{name}\":[]"), &format!("\"{name}\":{nested}"))
             .into_bytes()
     };
-    unreadable(
+    assert_unreadable(
         "desk-nested",
         vec![
             deep("have", "[", "]"),
@@ -139,212 +149,220 @@ fn nested_to_the_bottom() {
     );
 }
 
-/// More of everything than a message may hold.
+/// Each list exceeds its limit per message.
 #[test]
-fn huge_counts() {
+fn refuses_oversized_lists() {
     let ids: Vec<Hash> = (0..60_000_u32).map(|number| Hash::of(&number.to_be_bytes())).collect();
-    let world = crate::world::World::shared();
-    let record = Author::new(&world).packed(LIAR, US, "1").remove(0);
+    let world = crate::world::Testnet::shared();
+    let record = RecordSigner::new(&world)
+        .pack_shipment(BYZANTINE, OWN_FIRM, "1")
+        .remove(0);
     let complaint = |id: &Hash| serde_json::json!({"against": [], "field": "", "id": id, "rule": "", "values": {}});
     let subject = world.lot.to_string();
     let messages = [
-        Message {
+        ExchangeRequest {
             have: ids[..1_025].to_vec(),
-            ..Message::default()
+            ..ExchangeRequest::default()
         },
-        Message {
+        ExchangeRequest {
             have: ids.clone(),
-            ..Message::default()
+            ..ExchangeRequest::default()
         },
-        Message {
-            not_kept: ids[..1_025].iter().map(complaint).collect(),
-            ..Message::default()
+        ExchangeRequest {
+            rejected: ids[..1_025].iter().map(complaint).collect(),
+            ..ExchangeRequest::default()
         },
-        Message {
+        ExchangeRequest {
             wanted: vec![subject.clone(); 1_025],
-            ..Message::default()
+            ..ExchangeRequest::default()
         },
-        Message {
+        ExchangeRequest {
             wanted: vec![subject; 40_000],
-            ..Message::default()
+            ..ExchangeRequest::default()
         },
-        Message {
+        ExchangeRequest {
             evidence: vec!["{}".to_owned(); 9],
-            ..Message::default()
+            ..ExchangeRequest::default()
         },
-        Message {
+        ExchangeRequest {
             evidence: vec!["{}".to_owned(); 1_000_000],
-            ..Message::default()
+            ..ExchangeRequest::default()
         },
-        Message::of(&vec![record.clone(); 257]),
-        Message::of(&vec![record; 3_000]),
+        ExchangeRequest::from_records(&vec![record.clone(); 257]),
+        ExchangeRequest::from_records(&vec![record; 3_000]),
     ];
-    let bodies = messages.iter().map(|message| message.text().into_bytes());
-    unreadable("desk-counts", bodies.collect());
+    let bodies = messages.iter().map(|message| message.to_json().into_bytes());
+    assert_unreadable("desk-counts", bodies.collect());
 }
 
-/// More bytes than a message may have: said before, or found while they come.
+/// The body exceeds the size limit, either by its declared length or while streaming.
 #[test]
-fn oversized() {
-    const MOST: usize = 4_259_840;
+fn refuses_oversized_body() {
+    const MAX_MESSAGE_BYTES: usize = 4_259_840;
     let desktop = Desktop::new("desk-oversized");
-    let before = (desktop.state(), resident());
+    let before = (desktop.snapshot(), resident_kib());
     let address = desktop.running().network.address().unwrap();
-    let voice = Voice::new();
-    desktop.introduce(voice.key, LIAR, Vec::new());
-    for length in [MOST as u64 + 1, 1 << 40, u64::MAX - 1] {
-        let mut line = voice.call(address);
-        line.say(head(&desktop, &format!("content-length: {length}\r\n\r\n")).as_bytes());
-        let heard = line.hear();
-        // What is no length at all is not even heard as a head.
-        assert!(heard.starts_with("HTTP/1.1 4"), "{length}: {heard}");
+    let raw_client = RawClient::new();
+    desktop.add_contact(raw_client.key, BYZANTINE, Vec::new());
+    for length in [MAX_MESSAGE_BYTES as u64 + 1, 1 << 40, u64::MAX - 1] {
+        let mut connection = raw_client.connect(address);
+        connection.send(request_head(&desktop, &format!("content-length: {length}\r\n\r\n")).as_bytes());
+        let response = connection.read_response();
+        // An invalid length already fails header parsing.
+        assert!(response.starts_with("HTTP/1.1 4"), "{length}: {response}");
         assert_eq!(
-            heard.contains("net.too-large"),
+            response.contains("net.too-large"),
             length < u64::MAX - 1,
-            "{length}: {heard}"
+            "{length}: {response}"
         );
     }
-    let mut line = voice.call(address);
-    line.say(head(&desktop, "transfer-encoding: chunked\r\n\r\n").as_bytes());
+    let mut connection = raw_client.connect(address);
+    connection.send(request_head(&desktop, "transfer-encoding: chunked\r\n\r\n").as_bytes());
     let chunk = format!("100000\r\n{}\r\n", "x".repeat(1 << 20));
-    // Sixty times as much as it may be, if it were taken.
-    let taken = (0..240).take_while(|_| line.say(chunk.as_bytes())).count();
+    // Sixty times the size limit, if all of it were read.
+    let taken = (0..240).take_while(|_| connection.send(chunk.as_bytes())).count();
     assert!(taken < 240, "all of it is taken");
     wait(
-        || desktop.refused(&voice.key, "net.too-large") == 3,
-        || desktop.noted(&voice.key),
+        || desktop.refusal_count(&raw_client.key, "net.too-large") == 3,
+        || desktop.describe_peer(&raw_client.key),
     );
-    assert_eq!(desktop.state(), before.0);
-    let grown = resident().saturating_sub(before.1);
-    assert!(grown < MOST_GROWN, "{grown} KiB more are held");
-    desktop.goes_on();
+    assert_eq!(desktop.snapshot(), before.0);
+    let grown = resident_kib().saturating_sub(before.1);
+    assert!(grown < MAX_MEMORY_GROWTH_KIB, "{grown} KiB more are held");
+    desktop.assert_still_syncs();
 }
 
-/// The length is not that of the body: what is missing is not made up, what is too much is no message.
+/// The declared length differs from the body's: missing bytes are not invented, and a cut body is not a message.
 #[test]
-fn a_length_that_is_not_its_own() {
+fn refuses_wrong_content_length() {
     let desktop = Desktop::new("desk-length");
-    let records = Author::new(&desktop.world).offered(LIAR, US, "1");
-    let body = Message::of(&records).text();
-    let before = desktop.state();
+    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let body = ExchangeRequest::from_records(&records).to_json();
+    let before = desktop.snapshot();
     let address = desktop.running().network.address().unwrap();
-    let say = |more: &str, body: &str| {
-        let voice = Voice::new();
-        desktop.introduce(voice.key, LIAR, Vec::new());
-        let mut line = voice.call(address);
-        line.say(format!("{}{body}", head(&desktop, more)).as_bytes());
-        (voice.key, line.hear())
+    let send = |headers: &str, body: &str| {
+        let raw_client = RawClient::new();
+        desktop.add_contact(raw_client.key, BYZANTINE, Vec::new());
+        let mut connection = raw_client.connect(address);
+        connection.send(format!("{}{body}", request_head(&desktop, headers)).as_bytes());
+        (raw_client.key, connection.read_response())
     };
-    let (key, _) = say(&format!("content-length: {}\r\n\r\n", body.len() + 100), &body);
-    wait(|| desktop.refused(&key, "net.broken-off") == 1, || desktop.noted(&key));
-    assert_eq!(desktop.state(), before);
-    let (key, heard) = say(&format!("content-length: {}\r\n\r\n", body.len() - 100), &body);
-    assert!(
-        heard.starts_with("HTTP/1.1 400") && heard.contains("net.unreadable"),
-        "{heard}"
+    let (key, _) = send(&format!("content-length: {}\r\n\r\n", body.len() + 100), &body);
+    wait(
+        || desktop.refusal_count(&key, "net.broken-off") == 1,
+        || desktop.describe_peer(&key),
     );
-    assert_eq!(desktop.refused(&key, "net.unreadable"), 1);
-    assert_eq!(desktop.state(), before);
-    // Two lengths, or a length beside chunks: it is not guessed which counts.
+    assert_eq!(desktop.snapshot(), before);
+    let (key, response) = send(&format!("content-length: {}\r\n\r\n", body.len() - 100), &body);
+    assert!(
+        response.starts_with("HTTP/1.1 400") && response.contains("net.unreadable"),
+        "{response}"
+    );
+    assert_eq!(desktop.refusal_count(&key, "net.unreadable"), 1);
+    assert_eq!(desktop.snapshot(), before);
+    // Ambiguous lengths are refused rather than guessed.
     let length = format!("content-length: {}\r\n", body.len());
     let other = format!("content-length: {}\r\n", body.len() - 1);
-    for more in [
+    for headers in [
         format!("{length}{other}\r\n"),
         "content-length: -1\r\n\r\n".to_owned(),
         "content-length: 1 1\r\n\r\n".to_owned(),
     ] {
-        let (_, heard) = say(&more, &body);
-        assert!(!heard.starts_with("HTTP/1.1 2"), "{more}: {heard}");
-        assert_eq!(desktop.state(), before);
+        let (_, response) = send(&headers, &body);
+        assert!(!response.starts_with("HTTP/1.1 2"), "{headers}: {response}");
+        assert_eq!(desktop.snapshot(), before);
     }
-    // A message hidden behind another: each is judged by itself, and hidden is nothing.
-    let hidden = format!("{}{body}", head(&desktop, &format!("{length}\r\n")));
-    let (key, heard) = say(
+    // Request smuggling: a message hidden behind another is validated on its own.
+    let hidden = format!("{}{body}", request_head(&desktop, &format!("{length}\r\n")));
+    let (key, response) = send(
         "content-length: 2\r\ntransfer-encoding: chunked\r\n\r\n",
         &format!("0\r\n\r\n{hidden}"),
     );
-    println!("{heard}; {}", desktop.noted(&key));
-    desktop.goes_on();
+    println!("{response}; {}", desktop.describe_peer(&key));
+    desktop.assert_still_syncs();
 }
 
-/// A message breaks off at many places: nothing of it is kept, and told whole afterwards all of it is.
+/// A message is cut at several offsets: nothing is stored, and a complete resend stores everything.
 #[test]
-fn half_messages() {
+fn truncated_message_stores_nothing() {
     let desktop = Desktop::new("desk-half");
-    let mut author = Author::new(&desktop.world);
+    let mut author = RecordSigner::new(&desktop.world);
     let records: Vec<Record> = (0..12)
-        .flat_map(|number| author.offered(LIAR, US, &format!("half-{number}")))
+        .flat_map(|number| author.pack_and_offer(BYZANTINE, OWN_FIRM, &format!("half-{number}")))
         .collect();
-    let message = Message::of(&records);
-    let before = desktop.state();
-    let proxy = Proxy::to(desktop.running().network.address().unwrap());
+    let message = ExchangeRequest::from_records(&records);
+    let before = desktop.snapshot();
+    let proxy = Proxy::start(desktop.running().network.address().unwrap());
     let mut broken = 0;
     for place in [0, 1, 100, 1_500, 4_000, 9_000, 20_000, 40_000] {
-        proxy.set(Fate::CutAfter(place), Fate::Pass);
-        let teller = Teller::by(&desktop, Address::from(proxy.address));
-        desktop.introduce(teller.key, LIAR, Vec::new());
-        let told = teller.tell_bytes(message.text().into_bytes());
-        assert!(told.is_err(), "{place}: {told:?}");
-        assert_eq!(desktop.state(), before, "{place}");
-        broken += desktop.refused(&teller.key, "net.broken-off");
-        desktop.forget(&teller.key);
+        proxy.set_modes(LinkMode::CutAfter(place), LinkMode::Pass);
+        let peer = ExchangeClient::via(&desktop, Address::from(proxy.address));
+        desktop.add_contact(peer.key, BYZANTINE, Vec::new());
+        let result = peer.send_bytes(message.to_json().into_bytes());
+        assert!(result.is_err(), "{place}: {result:?}");
+        assert_eq!(desktop.snapshot(), before, "{place}");
+        broken += desktop.refusal_count(&peer.key, "net.broken-off");
+        desktop.remove_contact(&peer.key);
     }
     println!("{broken} of them broke off in the body");
-    // The answer breaks off: it is kept, the liar does not know, and tells it again.
-    proxy.set(Fate::Pass, Fate::CutAfter(2_200));
-    let teller = Teller::by(&desktop, Address::from(proxy.address));
-    desktop.introduce(teller.key, LIAR, Vec::new());
-    let told = teller.tell_bytes(message.text().into_bytes());
-    assert!(told.is_err(), "{told:?}");
+    // The reply is cut: the records are stored, but the sender does not know and resends them.
+    proxy.set_modes(LinkMode::Pass, LinkMode::CutAfter(2_200));
+    let peer = ExchangeClient::via(&desktop, Address::from(proxy.address));
+    desktop.add_contact(peer.key, BYZANTINE, Vec::new());
+    let result = peer.send_bytes(message.to_json().into_bytes());
+    assert!(result.is_err(), "{result:?}");
     let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-    wait(|| desktop.state().outbox == ids, || format!("{:?}", desktop.state()));
-    proxy.set(Fate::Pass, Fate::Pass);
-    let liar = desktop.meet(LIAR);
-    assert_eq!(liar.tell(&message).unwrap().have, ids);
-    assert_eq!(desktop.state().outbox, ids);
-    desktop.goes_on();
+    wait(
+        || desktop.snapshot().outbox == ids,
+        || format!("{:?}", desktop.snapshot()),
+    );
+    proxy.set_modes(LinkMode::Pass, LinkMode::Pass);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    assert_eq!(byzantine.send(&message).unwrap().have, ids);
+    assert_eq!(desktop.snapshot().outbox, ids);
+    desktop.assert_still_syncs();
 }
 
-/// Bodies of which a byte comes now and then: they are cut by name, and the honest are served meanwhile.
+/// Bodies that trickle in are cut off as `net.too-slow`, while honest peers are served.
 #[test]
-fn slow_bodies() {
+fn cuts_off_slow_bodies() {
     let desktop = Desktop::new("desk-slow");
-    let mut author = Author::new(&desktop.world);
-    // More than fits into what TLS decrypts at once.
+    let mut author = RecordSigner::new(&desktop.world);
+    // More than TLS decrypts at once.
     let records: Vec<Record> = (0..40)
-        .flat_map(|number| author.offered(LIAR, US, &format!("slow-{number}")))
+        .flat_map(|number| author.pack_and_offer(BYZANTINE, OWN_FIRM, &format!("slow-{number}")))
         .collect();
-    let before = desktop.state();
-    let proxy = Proxy::to(desktop.running().network.address().unwrap());
-    proxy.set(Fate::DripAfter(60_000), Fate::Pass);
-    let body = Message::of(&records).text().into_bytes();
-    let slow: Vec<Teller> = (0..8)
-        .map(|_| Teller::by(&desktop, Address::from(proxy.address)))
+    let before = desktop.snapshot();
+    let proxy = Proxy::start(desktop.running().network.address().unwrap());
+    proxy.set_modes(LinkMode::DripAfter(60_000), LinkMode::Pass);
+    let body = ExchangeRequest::from_records(&records).to_json().into_bytes();
+    let slow: Vec<ExchangeClient> = (0..8)
+        .map(|_| ExchangeClient::via(&desktop, Address::from(proxy.address)))
         .collect();
-    for teller in &slow {
-        desktop.introduce(teller.key, LIAR, Vec::new());
+    for peer in &slow {
+        desktop.add_contact(peer.key, BYZANTINE, Vec::new());
     }
     std::thread::scope(|scope| {
-        let told: Vec<_> = slow
+        let senders: Vec<_> = slow
             .iter()
-            .map(|teller| scope.spawn(|| teller.tell_bytes(body.clone())))
+            .map(|peer| scope.spawn(|| peer.send_bytes(body.clone())))
             .collect();
-        desktop.goes_on();
-        for one in told {
+        desktop.assert_still_syncs();
+        for one in senders {
             assert!(one.join().unwrap().is_err());
         }
     });
     let cut = || {
         slow.iter()
-            .filter(|one| desktop.refused(&one.key, "net.too-slow") == 1)
+            .filter(|one| desktop.refusal_count(&one.key, "net.too-slow") == 1)
             .count()
     };
     wait(
         || cut() == slow.len(),
-        || format!("{} are cut; {}", cut(), desktop.noted(&slow[0].key)),
+        || format!("{} are cut; {}", cut(), desktop.describe_peer(&slow[0].key)),
     );
-    let outbox = desktop.state().outbox;
+    let outbox = desktop.snapshot().outbox;
     assert!(records.iter().all(|record| !outbox.contains(&record.id())));
     assert_ne!(before.outbox, outbox, "the honest were served");
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }

@@ -1,121 +1,129 @@
-//! Floods: of messages, of connections, by whom a person introduced and by whom nobody did.
+//! Tests floods of messages and connections, from contacts and from unknown peers.
 
-use super::raw::{Voice, head};
-use super::{Author, Desktop, HONEST, LIAR, MOST_GROWN, Message, Teller, US};
-use crate::flood::resident;
-use node::net::{Limits, Path, Standing};
+use super::raw::{RawClient, request_head};
+use super::{
+    BYZANTINE, Desktop, ExchangeClient, ExchangeRequest, HONEST, MAX_MEMORY_GROWTH_KIB, OWN_FIRM, RecordSigner,
+};
+use crate::flood::resident_kib;
+use node::net::{BanStatus, Limits, Path};
 use std::collections::BTreeMap;
 
-fn standing(desktop: &Desktop, teller: &Teller) -> Option<Standing> {
-    let view = desktop.running().network.view();
-    let peer = view.peers.iter().find(|peer| peer.key == teller.key);
-    peer.map(|peer| peer.standing)
+fn peer_status(desktop: &Desktop, sender: &ExchangeClient) -> Option<BanStatus> {
+    let view = desktop.running().network.status();
+    let peer = view.peers.iter().find(|peer| peer.key == sender.key);
+    peer.map(|peer| peer.ban_status)
 }
 
-/// More messages than the table allows: the rest is refused by name, the node is slowed, and another is served all the while.
+/// Messages above the rate limit are refused as `net.rate` and the peer is throttled, while another peer is served.
 #[test]
-fn messages_without_end() {
+fn rate_limits_message_flood() {
     let desktop = Desktop::new("desk-messages");
-    let (liar, honest) = (desktop.meet(LIAR), desktop.meet(HONEST));
-    let before = desktop.state();
-    // It asks as a client that heeds nothing.
+    let (byzantine, honest) = (desktop.new_contact(BYZANTINE), desktop.new_contact(HONEST));
+    let before = desktop.snapshot();
+    // The client ignores all refusals.
     let codes = std::sync::Mutex::new(BTreeMap::<String, u64>::new());
     std::thread::scope(|scope| {
         for _ in 0..4 {
             scope.spawn(|| {
                 for _ in 0..60 {
-                    let code = liar
-                        .tell(&Message::default())
+                    let code = byzantine
+                        .send(&ExchangeRequest::default())
                         .map_or_else(|error| error.code().to_owned(), |_| "answered".to_owned());
                     *codes.lock().unwrap().entry(code).or_default() += 1;
                 }
             });
         }
-        assert_eq!(honest.tell(&Message::default()).unwrap().have, []);
+        assert_eq!(honest.send(&ExchangeRequest::default()).unwrap().have, []);
     });
     let codes = codes.into_inner().unwrap();
-    println!("{codes:?}; {}", desktop.noted(&liar.key));
+    println!("{codes:?}; {}", desktop.describe_peer(&byzantine.key));
     assert!(codes.contains_key("net.rate"), "{codes:?}");
     assert!(
-        desktop.refused(&liar.key, "net.rate") > 0,
+        desktop.refusal_count(&byzantine.key, "net.rate") > 0,
         "{}",
-        desktop.noted(&liar.key)
+        desktop.describe_peer(&byzantine.key)
     );
-    assert_eq!(desktop.state(), before);
-    desktop.goes_on_with(&honest);
+    assert_eq!(desktop.snapshot(), before);
+    desktop.assert_still_syncs_with(&honest);
 }
 
-/// A raw client that heeds no word of the answers, on as many connections as it gets: it is dropped.
+/// A raw client that ignores responses and opens as many connections as it can is dropped.
 #[test]
-fn connections_without_end_by_whom_we_know() {
+fn limits_connections_of_a_contact() {
     let desktop = Desktop::new("desk-connections");
-    let memory = resident();
+    let memory = resident_kib();
     let address = desktop.running().network.address().unwrap();
-    let voice = Voice::new();
-    desktop.introduce(voice.key, LIAR, Vec::new());
-    let body = Message::default().text();
+    let raw_client = RawClient::new();
+    desktop.add_contact(raw_client.key, BYZANTINE, Vec::new());
+    let body = ExchangeRequest::default().to_json();
     let whole = format!(
         "{}{body}",
-        head(&desktop, &format!("content-length: {}\r\n\r\n", body.len()))
+        request_head(&desktop, &format!("content-length: {}\r\n\r\n", body.len()))
     );
-    let half = head(&desktop, "content-length: 1000\r\n\r\n{");
-    let mut lines = Vec::new();
-    let mut said = 0;
+    let half = request_head(&desktop, "content-length: 1000\r\n\r\n{");
+    let mut connections = Vec::new();
+    let mut sent = 0;
     for number in 0..300 {
-        let mut line = voice.call(address);
+        let mut connection = raw_client.connect(address);
         let text = if number % 2 == 0 { &whole } else { &half };
-        said += usize::from(line.say(text.as_bytes()));
-        lines.push(line);
+        sent += usize::from(connection.send(text.as_bytes()));
+        connections.push(connection);
     }
-    let crowd = desktop.running().network.view().crowd;
-    println!("{said} said something; {crowd:?}; {}", desktop.noted(&voice.key));
-    // Sixteen of one key, and a few that hang up just now.
-    assert!(crowd.connections <= 2 * Limits::default().of_key, "{crowd:?}");
-    desktop.goes_on();
-    drop(lines);
-    let grown = resident().saturating_sub(memory);
-    assert!(grown < MOST_GROWN, "{grown} KiB more are held");
+    let crowd = desktop.running().network.status().slots;
+    println!(
+        "{sent} said something; {crowd:?}; {}",
+        desktop.describe_peer(&raw_client.key)
+    );
+    // Sixteen connections per key, plus a few that are closing.
+    assert!(
+        crowd.connections <= 2 * Limits::default().connections_per_key,
+        "{crowd:?}"
+    );
+    desktop.assert_still_syncs();
+    drop(connections);
+    let grown = resident_kib().saturating_sub(memory);
+    assert!(grown < MAX_MEMORY_GROWTH_KIB, "{grown} KiB more are held");
 }
 
-/// Strangers, many of them and again and again: by name they are not served, they fill no book, and whom we know is served.
+/// Many unknown peers that retry are refused as `net.not-allowed` and use bounded memory, while contacts are served.
 #[test]
-fn strangers_without_end() {
+fn refuses_flood_of_unknown_peers() {
     let desktop = Desktop::new("desk-strangers");
-    let (memory, before) = (resident(), desktop.state());
-    let honest = desktop.meet(HONEST);
-    let records = Author::new(&desktop.world).offered(LIAR, US, "1");
-    let message = Message::of(&records);
+    let (memory, before) = (resident_kib(), desktop.snapshot());
+    let honest = desktop.new_contact(HONEST);
+    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    let message = ExchangeRequest::from_records(&records);
     let mut codes = BTreeMap::<String, u64>::new();
-    let strangers: Vec<Teller> = (0..40).map(|_| desktop.stranger()).collect();
+    let unknown_peers: Vec<ExchangeClient> = (0..40).map(|_| desktop.unknown_peer()).collect();
     for _ in 0..6 {
-        for stranger in &strangers {
-            let code = stranger
-                .tell(&message)
+        for unknown_peer in &unknown_peers {
+            let code = unknown_peer
+                .send(&message)
                 .map_or_else(|error| error.code().to_owned(), |_| "answered".to_owned());
             *codes.entry(code).or_default() += 1;
         }
     }
-    println!("{codes:?}; {:?}", standing(&desktop, &strangers[0]));
+    println!("{codes:?}; {:?}", peer_status(&desktop, &unknown_peers[0]));
     assert!(codes.contains_key("net.not-allowed"), "{codes:?}");
     assert!(codes.keys().all(|code| code.starts_with("net.")), "{codes:?}");
-    assert_eq!(desktop.state(), before);
+    assert_eq!(desktop.snapshot(), before);
     assert!(
-        desktop.refused(&strangers[0].key, "net.not-allowed") > 0,
+        desktop.refusal_count(&unknown_peers[0].key, "net.not-allowed") > 0,
         "{}",
-        desktop.noted(&strangers[0].key)
+        desktop.describe_peer(&unknown_peers[0].key)
     );
-    let grown = resident().saturating_sub(memory);
-    assert!(grown < MOST_GROWN, "{grown} KiB more are held");
-    desktop.goes_on_with(&honest);
+    let grown = resident_kib().saturating_sub(memory);
+    assert!(grown < MAX_MEMORY_GROWTH_KIB, "{grown} KiB more are held");
+    desktop.assert_still_syncs_with(&honest);
 }
 
-/// A stranger asks a desktop for what validators answer: it serves nobody.
+/// A desktop serves no validator endpoint, to unknown peers or to contacts.
 #[test]
-fn strangers_who_ask_as_of_a_validator() {
+fn does_not_serve_validator_endpoints() {
     let desktop = Desktop::new("desk-asked");
-    let stranger = desktop.stranger();
-    let known = desktop.meet(LIAR);
-    for teller in [&stranger, &known] {
+    let unknown_peer = desktop.unknown_peer();
+    let known = desktop.new_contact(BYZANTINE);
+    for sender in [&unknown_peer, &known] {
         for path in [
             Path::Head,
             Path::Light,
@@ -125,35 +133,39 @@ fn strangers_who_ask_as_of_a_validator() {
             Path::Follow,
             Path::RecordStatus,
         ] {
-            let asked = teller.ask(path, "from=1&subject=alliance:validators", "{}".into());
-            let code = asked.map_or_else(|error| error.code().to_owned(), |_| "answered".to_owned());
+            let response = sender.request(path, "from=1&subject=alliance:validators", "{}".into());
+            let code = response.map_or_else(|error| error.code().to_owned(), |_| "answered".to_owned());
             assert!(
                 ["net.not-served", "net.not-allowed", "net.too-large", "net.slowed"].contains(&code.as_str()),
                 "{path:?}: {code}"
             );
         }
     }
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-/// Whoever is no longer known is not heard any more, on the connection that is open too.
+/// A removed contact is refused, even on a connection that is already open.
 #[test]
-fn forgotten_by_the_person() {
+fn refuses_removed_contact() {
     let desktop = Desktop::new("desk-forgotten");
-    let liar = desktop.meet(LIAR);
-    let records = Author::new(&desktop.world).offered(LIAR, US, "1");
-    liar.tell(&Message::default()).unwrap();
-    desktop.forget(&liar.key);
-    let before = desktop.state();
-    let told = liar.tell(&Message::of(&records)).unwrap_err();
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let records = RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1");
+    byzantine.send(&ExchangeRequest::default()).unwrap();
+    desktop.remove_contact(&byzantine.key);
+    let before = desktop.snapshot();
+    let error = byzantine.send(&ExchangeRequest::from_records(&records)).unwrap_err();
     assert!(
-        ["net.not-allowed", "exchange.stranger"].contains(&told.code()),
-        "{told:?}"
+        ["net.not-allowed", "exchange.stranger"].contains(&error.code()),
+        "{error:?}"
     );
-    assert_eq!(desktop.state(), before);
+    assert_eq!(desktop.snapshot(), before);
     assert!(
-        !desktop.running().network.talks().contains_key(&liar.key),
-        "what it said is still shown"
+        !desktop
+            .running()
+            .network
+            .contact_statuses()
+            .contains_key(&byzantine.key),
+        "its sync status is still shown"
     );
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }

@@ -1,73 +1,79 @@
-//! A desktop that no validator is in reach of, and the firms that a person introduced to it.
+//! Test fixture: a desktop node that cannot reach any validator, with its contacts.
 
-use super::author::Author;
-use super::told::{Message, Teller};
-use crate::world::{Folder, Running, World, wait};
+use super::author::RecordSigner;
+use super::told::{ExchangeClient, ExchangeRequest};
+use crate::world::{Folder, RunningNode, Testnet, wait};
 use ledger::{Hash, PublicKey, Record, SecretKey, Subject};
 use node::net::{Address, Limits};
-use node::{Contact, DataFolder, Head, Membership, Node, Options, Seat, SystemClock};
+use node::{Contact, DataFolder, Head, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
 use std::net::Ipv4Addr;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
-/// The desktop's firm, by its number in the traffic.
-pub const US: usize = 1;
-/// The firm of the liar …
-pub const LIAR: usize = 0;
-/// … an honest one …
+/// The desktop's own firm, by its index in the generated traffic.
+pub const OWN_FIRM: usize = 1;
+/// The Byzantine peer's firm.
+pub const BYZANTINE: usize = 0;
+/// An honest peer's firm.
 pub const HONEST: usize = 2;
-/// … and one that was not introduced.
-pub const THIRD: usize = 3;
+/// A firm that is not a contact.
+pub const THIRD_PARTY: usize = 3;
 
-/// All that a lie could change.
+/// A snapshot of everything that an attack could change.
 #[derive(Debug, PartialEq)]
-pub struct State {
+pub struct DesktopSnapshot {
     pub outbox: Vec<Hash>,
-    /// Which record whose node keeps too.
-    pub held: Vec<(Hash, PublicKey)>,
-    pub rivals: Vec<Hash>,
-    pub aside: Vec<Hash>,
+    /// Pairs of a record and a peer node that also stores it.
+    pub held_by_peers: Vec<(Hash, PublicKey)>,
+    pub conflicts: Vec<Hash>,
+    pub rejected: Vec<Hash>,
     pub head: Option<Head>,
 }
 
-/// The desktop.
+/// The desktop under test.
 pub struct Desktop {
-    pub world: Arc<World>,
+    pub world: Arc<Testnet>,
     folder: Folder,
     key: [u8; 32],
-    running: Option<Running>,
+    running: Option<RunningNode>,
     contacts: Mutex<Vec<Contact>>,
     numbers: AtomicU64,
     limits: Limits,
 }
 
-/// A desktop's node in a folder, listening on loopback; it asks these seats.
-fn open(world: &World, folder: &Path, key: [u8; 32], seats: Vec<Seat>, limits: Limits) -> Running {
+/// Starts a desktop's node on loopback, syncing from the given validators.
+fn start_node(
+    world: &Testnet,
+    folder: &Path,
+    key: [u8; 32],
+    validators: Vec<ValidatorDescriptor>,
+    limits: Limits,
+) -> RunningNode {
     let folder = DataFolder::open(folder).unwrap();
-    let membership = Membership {
+    let membership = NetworkConfig {
         key: SecretKey::from_seed(&key),
         listen: Some((Ipv4Addr::LOCALHOST, 0).into()),
-        seats,
-        party: Some(world.parties[US]),
+        validators,
+        party: Some(world.parties[OWN_FIRM]),
         workers: 1,
         limits,
     };
-    Running::start(folder, Options::new(None, Arc::new(SystemClock)), membership)
+    RunningNode::start(folder, Options::new(None, Arc::new(SystemClock)), membership)
 }
 
 impl Desktop {
-    /// In the alliance that others share.
+    /// Creates a desktop in the alliance that the tests share.
     pub fn new(name: &str) -> Self {
-        Self::in_world(&World::shared(), name)
+        Self::in_world(&Testnet::shared(), name)
     }
 
-    /// It has looked around, knows the firms and their goods, and is out of reach now.
-    pub fn in_world(world: &Arc<World>, name: &str) -> Self {
+    /// Creates a desktop that has synced the firms and their products and is now offline.
+    pub fn in_world(world: &Arc<Testnet>, name: &str) -> Self {
         let folder = Folder::new(name);
-        let whole = DataFolder::open(&folder.0).unwrap();
-        Node::prepare_light(&whole, &world.anchor()).unwrap();
-        drop(whole);
+        let data_folder = DataFolder::open(&folder.0).unwrap();
+        Node::prepare_light(&data_folder, &world.anchor()).unwrap();
+        drop(data_folder);
         let mut desktop = Self {
             world: Arc::clone(world),
             folder,
@@ -77,48 +83,48 @@ impl Desktop {
             numbers: AtomicU64::new(0),
             limits: Limits::default(),
         };
-        desktop.open_in_reach();
-        desktop.looks_around();
+        desktop.open_online();
+        desktop.sync_firms();
         desktop.close();
-        desktop.open();
+        desktop.open_offline();
         desktop
     }
 
-    /// A validator is in reach for as long as it takes to know of these subjects what the validators know.
-    pub fn learns(&mut self, subjects: &[Subject]) {
+    /// Goes online until these subjects are synced, then offline again.
+    pub fn sync_subjects(&mut self, subjects: &[Subject]) {
         self.close();
-        self.open_in_reach();
+        self.open_online();
         self.node().follow(subjects.to_vec()).unwrap();
         let count = |node: &Node, subject: &Subject| node.entry(subject).unwrap().map(|entry| entry.count);
         let honest = self.world.validator(1);
-        let level = || {
-            self.running().network.nudge();
+        let is_synced = || {
+            self.running().network.notify_outbox();
             subjects
                 .iter()
                 .all(|one| count(self.node(), one) == count(&honest.node, one))
         };
-        wait(level, || format!("{:?}", self.node().head()));
+        wait(is_synced, || format!("{:?}", self.node().head()));
         self.close();
-        self.open();
+        self.open_offline();
     }
 
-    /// It has the newest head, and what must be known to judge the goods of these firms.
-    pub fn looks_around(&self) {
-        let known: Vec<Subject> = [LIAR, US, HONEST, THIRD]
+    /// Syncs the latest header and the subjects needed to validate the test firms' goods.
+    pub fn sync_firms(&self) {
+        let known: Vec<Subject> = [BYZANTINE, OWN_FIRM, HONEST, THIRD_PARTY]
             .into_iter()
-            .flat_map(|firm| self.of(firm))
+            .flat_map(|firm| self.firm_subjects(firm))
             .collect();
         self.node().follow(known.clone()).unwrap();
         let honest = self.world.validator(1);
-        let level = || {
-            self.running().network.nudge();
+        let is_synced = || {
+            self.running().network.notify_outbox();
             self.node().head() == honest.node.head()
                 && known.iter().all(|one| self.node().entry(one).unwrap().is_some())
         };
-        wait(level, || format!("{:?}", self.node().head()));
+        wait(is_synced, || format!("{:?}", self.node().head()));
     }
 
-    fn of(&self, firm: usize) -> [Subject; 2] {
+    fn firm_subjects(&self, firm: usize) -> [Subject; 2] {
         let party = self.world.parties[firm];
         let product = format!("product:{party}:DUVET-220").parse().unwrap();
         [Subject::party(&party), product]
@@ -132,19 +138,22 @@ impl Desktop {
         &self.key
     }
 
-    /// Starts it out of reach.
-    pub fn open(&mut self) {
+    /// Starts the node without a reachable validator.
+    pub fn open_offline(&mut self) {
         self.start(Vec::new());
     }
 
-    /// Starts it where a validator is in reach.
-    pub fn open_in_reach(&mut self) {
-        self.start(vec![self.world.seats[1].clone()]);
+    /// Starts the node with a reachable validator.
+    pub fn open_online(&mut self) {
+        self.start(vec![self.world.descriptors[1].clone()]);
     }
 
-    fn start(&mut self, seats: Vec<Seat>) {
-        let running = open(&self.world, &self.folder.0, self.key, seats, self.limits.clone());
-        running.network.meet(self.contacts.lock().unwrap().clone()).unwrap();
+    fn start(&mut self, validators: Vec<ValidatorDescriptor>) {
+        let running = start_node(&self.world, &self.folder.0, self.key, validators, self.limits.clone());
+        running
+            .network
+            .set_contacts(self.contacts.lock().unwrap().clone())
+            .unwrap();
         self.running = Some(running);
     }
 
@@ -154,18 +163,18 @@ impl Desktop {
         }
     }
 
-    /// Grants, and expects, something else from now on.
-    pub fn grants(&mut self, limits: Limits) {
+    /// Restarts the node with other limits.
+    pub fn set_limits(&mut self, limits: Limits) {
         self.limits = limits;
         self.restart();
     }
 
     pub fn restart(&mut self) {
         self.close();
-        self.open();
+        self.open_offline();
     }
 
-    pub fn running(&self) -> &Running {
+    pub fn running(&self) -> &RunningNode {
         self.running.as_ref().unwrap()
     }
 
@@ -173,27 +182,33 @@ impl Desktop {
         &self.running().node
     }
 
-    /// Where it listens, as whom.
-    pub fn seat(&self) -> Seat {
+    /// The desktop's key and listening address.
+    pub fn descriptor(&self) -> ValidatorDescriptor {
         let address = self.running().network.address().unwrap();
-        self.seat_at(Address::from(address))
+        self.descriptor_at(Address::from(address))
     }
 
-    /// The same reached by another address.
-    pub fn seat_at(&self, address: Address) -> Seat {
+    /// Like `descriptor`, with another address.
+    pub fn descriptor_at(&self, address: Address) -> ValidatorDescriptor {
         let key = SecretKey::from_seed(&self.key).public();
-        Seat::new("Desktop".to_owned(), self.world.parties[US], key, key, vec![address])
+        ValidatorDescriptor::new(
+            "Desktop".to_owned(),
+            self.world.parties[OWN_FIRM],
+            key,
+            key,
+            vec![address],
+        )
     }
 
-    /// A node of that firm, introduced by its card; it only asks.
-    pub fn meet(&self, firm: usize) -> Teller {
-        let teller = Teller::new(self);
-        self.introduce(teller.key, firm, Vec::new());
-        teller
+    /// Creates a client-only peer of a firm and adds it as a contact.
+    pub fn new_contact(&self, firm: usize) -> ExchangeClient {
+        let peer = ExchangeClient::new(self);
+        self.add_contact(peer.key, firm, Vec::new());
+        peer
     }
 
-    /// From now on this node key is that firm's.
-    pub fn introduce(&self, node: PublicKey, firm: usize, addresses: Vec<Address>) {
+    /// Adds a node key as a contact of a firm.
+    pub fn add_contact(&self, node: PublicKey, firm: usize, addresses: Vec<Address>) {
         let mut contacts = self.contacts.lock().unwrap();
         contacts.retain(|one| one.node != node);
         contacts.push(Contact {
@@ -201,91 +216,102 @@ impl Desktop {
             node,
             party: self.world.parties[firm],
         });
-        self.running().network.meet(contacts.clone()).unwrap();
+        self.running().network.set_contacts(contacts.clone()).unwrap();
     }
 
-    /// Forgets a node.
-    pub fn forget(&self, node: &PublicKey) {
+    /// Removes a contact.
+    pub fn remove_contact(&self, node: &PublicKey) {
         let mut contacts = self.contacts.lock().unwrap();
         contacts.retain(|one| one.node != *node);
-        self.running().network.meet(contacts.clone()).unwrap();
+        self.running().network.set_contacts(contacts.clone()).unwrap();
     }
 
-    /// Somebody whom nobody introduced.
-    pub fn stranger(&self) -> Teller {
-        Teller::new(self)
+    /// Creates a peer that is not a contact.
+    pub fn unknown_peer(&self) -> ExchangeClient {
+        ExchangeClient::new(self)
     }
 
-    /// What the person at this desktop signs.
-    pub fn signs(&self, records: &[Record]) {
-        // Whether it is confirmed soon is not waited for: nobody is in reach.
-        drop(self.node().submit_together(records.to_vec()).unwrap());
+    /// Submits records as the desktop's user and waits until they are in the outbox.
+    pub fn submit(&self, records: &[Record]) {
+        // Do not wait for receipts: no validator is reachable.
+        drop(self.node().submit_batch(records.to_vec()).unwrap());
         let waits = || {
-            let outbox = self.state().outbox;
+            let outbox = self.snapshot().outbox;
             records.iter().all(|record| outbox.contains(&record.id()))
         };
-        wait(waits, || format!("it is not signed: {:?}", self.state()));
+        wait(waits, || format!("it is not signed: {:?}", self.snapshot()));
     }
 
-    pub fn state(&self) -> State {
+    pub fn snapshot(&self) -> DesktopSnapshot {
         let node = self.node();
         let ids = |records: Vec<Record>| records.iter().map(Record::id).collect();
-        State {
+        DesktopSnapshot {
             outbox: ids(node.outbox().unwrap()),
-            held: node
-                .held()
+            held_by_peers: node
+                .peer_copies()
                 .unwrap()
                 .into_iter()
                 .map(|held| (held.id, held.node))
                 .collect(),
-            rivals: node.rivals().unwrap().iter().map(|rival| rival.record.id()).collect(),
-            aside: node.aside().unwrap().iter().map(|aside| aside.record.id()).collect(),
+            conflicts: node
+                .conflicting_records()
+                .unwrap()
+                .iter()
+                .map(|conflict| conflict.record.id())
+                .collect(),
+            rejected: node
+                .rejected_records()
+                .unwrap()
+                .iter()
+                .map(|rejected| rejected.record.id())
+                .collect(),
             head: node.head(),
         }
     }
 
-    /// How often something of this node was refused, by code.
-    pub fn refused(&self, node: &PublicKey, code: &str) -> u64 {
-        let view = self.running().network.view();
+    /// Number of refusals of a peer under an error code.
+    pub fn refusal_count(&self, node: &PublicKey, code: &str) -> u64 {
+        let view = self.running().network.status();
         let peer = view.peers.iter().find(|peer| peer.key == *node);
         peer.and_then(|peer| peer.refused_by_us.get(code).copied()).unwrap_or(0)
     }
 
-    /// What is noted of a node.
-    pub fn noted(&self, node: &PublicKey) -> String {
-        let view = self.running().network.view();
+    /// Describes a peer's status and the network faults, for failure messages.
+    pub fn describe_peer(&self, node: &PublicKey) -> String {
+        let view = self.running().network.status();
         let peer = view.peers.iter().find(|peer| peer.key == *node);
         format!("{peer:?}; {:?}", view.faults)
     }
 
-    /// A number for a shipment that nobody used yet.
-    pub fn number(&self) -> String {
+    /// Returns an unused shipment number.
+    pub fn next_shipment_number(&self) -> String {
         format!("{}", self.numbers.fetch_add(1, Ordering::SeqCst) + 100)
     }
 
-    /// An honest firm hands over an offer, ours accepts it, and both have both.
-    pub fn goes_on(&self) {
-        self.goes_on_with(&self.meet(HONEST));
+    /// Asserts that direct sync still works: an honest peer sends an offer, the desktop accepts it, and both end up
+    /// with both records.
+    pub fn assert_still_syncs(&self) {
+        self.assert_still_syncs_with(&self.new_contact(HONEST));
     }
 
-    pub fn goes_on_with(&self, honest: &Teller) {
-        let mut author = Author::new(&self.world);
-        let records = author.offered(HONEST, US, &self.number());
+    pub fn assert_still_syncs_with(&self, honest: &ExchangeClient) {
+        let mut author = RecordSigner::new(&self.world);
+        let records = author.pack_and_offer(HONEST, OWN_FIRM, &self.next_shipment_number());
         let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-        let answer = honest.tell(&Message::of(&records)).unwrap();
+        let answer = honest.send(&ExchangeRequest::from_records(&records)).unwrap();
         assert_eq!((&answer.have, &answer.not_kept.len()), (&ids, &0), "{answer:?}");
-        let accepted = author.accepted(US, &records[3]);
-        self.signs(std::slice::from_ref(&accepted));
-        let answer = honest.tell(&Message::default()).unwrap();
-        assert!(answer.handed().contains(&accepted.id()), "{answer:?}");
-        let have = Message {
+        let accepted = author.accept_offer(OWN_FIRM, &records[3]);
+        self.submit(std::slice::from_ref(&accepted));
+        let answer = honest.send(&ExchangeRequest::default()).unwrap();
+        assert!(answer.record_ids().contains(&accepted.id()), "{answer:?}");
+        let have = ExchangeRequest {
             have: vec![accepted.id()],
-            ..Message::default()
+            ..ExchangeRequest::default()
         };
-        honest.tell(&have).unwrap();
-        let state = self.state();
+        honest.send(&have).unwrap();
+        let state = self.snapshot();
         assert!(ids.iter().chain([&accepted.id()]).all(|id| state.outbox.contains(id)));
-        assert!(state.held.contains(&(accepted.id(), honest.key)), "{state:?}");
+        assert!(state.held_by_peers.contains(&(accepted.id(), honest.key)), "{state:?}");
     }
 }
 

@@ -1,57 +1,61 @@
-//! Lies in the evidence on which handed-over records stand.
+//! Tests forged and outdated evidence attached to the records that a peer sends.
 
-use super::{Author, Desktop, HONEST, LIAR, Message, THIRD, US};
+use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY};
 use crate::liar::certified_by;
-use crate::world::{World, vote_key};
+use crate::world::{Testnet, vote_key};
 use ledger::{Evidence, Record, Subject};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
-/// Goods that the desktop never heard of, and what was true of them when.
-struct Stage {
-    world: Arc<World>,
-    /// Packed by the liar, and still the liar's.
+/// Shipments unknown to the desktop, with genuine evidence from different times.
+struct EvidenceFixture {
+    world: Arc<Testnet>,
+    /// A shipment that the Byzantine firm packed and still holds.
     held: Subject,
     held_now: String,
-    /// Sold to a third firm.
+    /// A shipment that was sold to a third firm.
     sold: Subject,
     sold_before: String,
     sold_now: String,
-    /// Signs on top of `held`, and of `sold` as it was before.
-    author: Author,
-    /// Of the lot that was called back, before and after.
+    /// Signs on top of `held`, and of `sold` as it was before the sale.
+    author: RecordSigner,
+    /// Evidence about the recalled lot from before the recall.
     lot_before: String,
 }
 
-fn evidence(world: &World, subject: &Subject) -> String {
+fn export_evidence(world: &Testnet, subject: &Subject) -> String {
     String::from_utf8(world.validator(1).node.evidence(subject, Vec::new()).unwrap()).unwrap()
 }
 
-impl Stage {
-    /// The one that these tests share.
+impl EvidenceFixture {
+    /// The fixture that these tests share.
     fn shared() -> Arc<Self> {
-        static SHARED: Mutex<Weak<Stage>> = Mutex::new(Weak::new());
+        static SHARED: Mutex<Weak<EvidenceFixture>> = Mutex::new(Weak::new());
         let mut shared = SHARED.lock().unwrap_or_else(PoisonError::into_inner);
         shared.upgrade().unwrap_or_else(|| {
-            let stage = Arc::new(Self::set());
-            *shared = Arc::downgrade(&stage);
-            stage
+            let fixture = Arc::new(Self::build());
+            *shared = Arc::downgrade(&fixture);
+            fixture
         })
     }
 
-    fn set() -> Self {
-        let world = Arc::new(World::found("desk-evidence"));
-        let mut author = Author::new(&world);
+    fn build() -> Self {
+        let world = Arc::new(Testnet::create("desk-evidence"));
+        let mut author = RecordSigner::new(&world);
         let confirm = |records: Vec<Record>| records.into_iter().for_each(|one| world.confirm(1, vec![one]));
-        confirm(author.packed(LIAR, THIRD, "held"));
-        confirm(author.packed(LIAR, THIRD, "sold"));
-        let (held, sold) = (author.shipment(LIAR, "held"), author.shipment(LIAR, "sold"));
-        let (sold_before, lot_before) = (evidence(&world, &sold), evidence(&world, &world.lot));
+        confirm(author.pack_shipment(BYZANTINE, THIRD_PARTY, "held"));
+        confirm(author.pack_shipment(BYZANTINE, THIRD_PARTY, "sold"));
+        let (held, sold) = (author.shipment(BYZANTINE, "held"), author.shipment(BYZANTINE, "sold"));
+        let (sold_before, lot_before) = (export_evidence(&world, &sold), export_evidence(&world, &world.lot));
         let mut selling = author.clone();
-        let offer = selling.say(LIAR, "logistics.handover-offered.1", &author.offer(&sold, THIRD));
-        let accepted = selling.accepted(THIRD, &offer);
+        let offer = selling.sign_body(
+            BYZANTINE,
+            "logistics.handover-offered.1",
+            &author.offer_body(&sold, THIRD_PARTY),
+        );
+        let accepted = selling.accept_offer(THIRD_PARTY, &offer);
         confirm(vec![offer, accepted]);
         world.recall("moths");
-        let (held_now, sold_now) = (evidence(&world, &held), evidence(&world, &sold));
+        let (held_now, sold_now) = (export_evidence(&world, &held), export_evidence(&world, &sold));
         Self {
             held,
             held_now,
@@ -64,10 +68,12 @@ impl Stage {
         }
     }
 
-    /// The liar offers goods to us.
+    /// Signs the Byzantine firm's offer of a shipment to the desktop's firm.
     fn offer(&self, shipment: &Subject) -> Record {
-        let body = self.author.offer(shipment, US);
-        self.author.clone().say(LIAR, "logistics.handover-offered.1", &body)
+        let body = self.author.offer_body(shipment, OWN_FIRM);
+        self.author
+            .clone()
+            .sign_body(BYZANTINE, "logistics.handover-offered.1", &body)
     }
 
     fn desktop(&self, name: &str) -> Desktop {
@@ -75,61 +81,61 @@ impl Stage {
     }
 }
 
-fn with(record: &Record, evidence: &[&String]) -> Message {
-    Message {
+fn message_with(record: &Record, evidence: &[&String]) -> ExchangeRequest {
+    ExchangeRequest {
         evidence: evidence.iter().map(|file| (*file).clone()).collect(),
-        ..Message::of(std::slice::from_ref(record))
+        ..ExchangeRequest::from_records(std::slice::from_ref(record))
     }
 }
 
-/// With true evidence, and only with it, the offer stands.
+/// The offer is accepted only together with genuine evidence.
 #[test]
-fn an_offer_stands_on_true_evidence() {
-    let stage = Stage::shared();
-    let mut desktop = stage.desktop("desk-true");
-    let liar = desktop.meet(LIAR);
-    let offer = stage.offer(&stage.held);
-    let answer = liar.tell(&with(&offer, &[])).unwrap();
-    assert_eq!((answer.have.len(), answer.wanted), (0, vec![stage.held.to_string()]));
-    let answer = liar.tell(&with(&offer, &[&stage.held_now])).unwrap();
+fn accepts_offer_with_genuine_evidence() {
+    let fixture = EvidenceFixture::shared();
+    let mut desktop = fixture.desktop("desk-true");
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let offer = fixture.offer(&fixture.held);
+    let answer = byzantine.send(&message_with(&offer, &[])).unwrap();
+    assert_eq!((answer.have.len(), answer.wanted), (0, vec![fixture.held.to_string()]));
+    let answer = byzantine.send(&message_with(&offer, &[&fixture.held_now])).unwrap();
     assert_eq!(answer.have, [offer.id()], "{answer:?}");
     desktop.restart();
-    assert_eq!(desktop.state().outbox, [offer.id()]);
-    desktop.goes_on();
+    assert_eq!(desktop.snapshot().outbox, [offer.id()]);
+    desktop.assert_still_syncs();
 }
 
-/// Evidence that is not true: nothing stands on it, nothing of it is carried about.
-fn nothing_stands_on(name: &str, lie: impl Fn(&Stage) -> String) {
-    let stage = Stage::shared();
-    let desktop = stage.desktop(name);
-    let liar = desktop.meet(LIAR);
-    let before = desktop.state();
-    let (offer, lie) = (stage.offer(&stage.held), lie(&stage));
-    assert_ne!(lie, stage.held_now, "{name}: that is no lie");
+/// Asserts that forged evidence supports no record and is not cached.
+fn assert_forgery_refused(name: &str, forgery: impl Fn(&EvidenceFixture) -> String) {
+    let fixture = EvidenceFixture::shared();
+    let desktop = fixture.desktop(name);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let before = desktop.snapshot();
+    let (offer, forgery) = (fixture.offer(&fixture.held), forgery(&fixture));
+    assert_ne!(forgery, fixture.held_now, "{name}: the evidence was not altered");
     for _ in 0..2 {
-        let answer = liar.tell(&with(&offer, &[&lie])).unwrap();
+        let answer = byzantine.send(&message_with(&offer, &[&forgery])).unwrap();
         assert!(answer.have.is_empty(), "{name}: {answer:?}");
-        assert_eq!(desktop.state(), before, "{name}");
-        assert_eq!(desktop.node().evidence_is_carried(&stage.held), None, "{name}");
+        assert_eq!(desktop.snapshot(), before, "{name}");
+        assert_eq!(desktop.node().cached_evidence(&fixture.held), None, "{name}");
     }
-    let counted = desktop.refused(&liar.key, "exchange.false-evidence");
-    assert!(counted > 0, "{name}: {}", desktop.noted(&liar.key));
-    // What is true is still heard of it.
-    let answer = liar.tell(&with(&offer, &[&stage.held_now])).unwrap();
+    let counted = desktop.refusal_count(&byzantine.key, "exchange.false-evidence");
+    assert!(counted > 0, "{name}: {}", desktop.describe_peer(&byzantine.key));
+    // Genuine evidence from the same peer is still accepted.
+    let answer = byzantine.send(&message_with(&offer, &[&fixture.held_now])).unwrap();
     assert_eq!(answer.have, [offer.id()], "{answer:?}");
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-fn altered(stage: &Stage, alter: impl Fn(&mut Evidence)) -> String {
-    let mut evidence = Evidence::parse(stage.held_now.as_bytes()).unwrap();
+fn alter_evidence(fixture: &EvidenceFixture, alter: impl Fn(&mut Evidence)) -> String {
+    let mut evidence = Evidence::parse(fixture.held_now.as_bytes()).unwrap();
     alter(&mut evidence);
     String::from_utf8(evidence.to_bytes().unwrap()).unwrap()
 }
 
 #[test]
-fn too_few_signers() {
-    nothing_stands_on("desk-signers", |stage| {
-        altered(stage, |evidence| {
+fn refuses_too_few_signers() {
+    assert_forgery_refused("desk-signers", |fixture| {
+        alter_evidence(fixture, |evidence| {
             let keys = [vote_key(0), vote_key(1)];
             evidence.commit = certified_by(&evidence.head, &keys);
         })
@@ -137,9 +143,9 @@ fn too_few_signers() {
 }
 
 #[test]
-fn one_signer_four_times() {
-    nothing_stands_on("desk-signer", |stage| {
-        altered(stage, |evidence| {
+fn refuses_repeated_signer() {
+    assert_forgery_refused("desk-signer", |fixture| {
+        alter_evidence(fixture, |evidence| {
             let one = evidence.commit.signatures[0].clone();
             evidence.commit.signatures = vec![one.clone(), one.clone(), one];
         })
@@ -147,9 +153,9 @@ fn one_signer_four_times() {
 }
 
 #[test]
-fn signers_whom_nobody_knows() {
-    nothing_stands_on("desk-unknown", |stage| {
-        altered(stage, |evidence| {
+fn refuses_unknown_signers() {
+    assert_forgery_refused("desk-unknown", |fixture| {
+        alter_evidence(fixture, |evidence| {
             let keys: Vec<_> = (20..24).map(vote_key).collect();
             evidence.commit = certified_by(&evidence.head, &keys);
         })
@@ -157,141 +163,145 @@ fn signers_whom_nobody_knows() {
 }
 
 #[test]
-fn a_state_that_was_altered() {
-    nothing_stands_on("desk-state", |stage| {
-        stage.held_now.replacen("\"packages\":1", "\"packages\":7", 1)
+fn refuses_altered_state() {
+    assert_forgery_refused("desk-state", |fixture| {
+        fixture.held_now.replacen("\"packages\":1", "\"packages\":7", 1)
     });
 }
 
 #[test]
-fn a_record_left_out() {
-    nothing_stands_on("desk-left-out", |stage| {
-        altered(stage, |evidence| {
+fn refuses_omitted_record() {
+    assert_forgery_refused("desk-left-out", |fixture| {
+        alter_evidence(fixture, |evidence| {
             evidence.records.pop();
         })
     });
 }
 
 #[test]
-fn about_something_else() {
-    nothing_stands_on("desk-about", |stage| {
-        stage.held_now.replacen(
-            &format!("\"about\":\"{}\"", stage.held),
-            &format!("\"about\":\"{}\"", stage.sold),
+fn refuses_evidence_about_another_subject() {
+    assert_forgery_refused("desk-about", |fixture| {
+        fixture.held_now.replacen(
+            &format!("\"about\":\"{}\"", fixture.held),
+            &format!("\"about\":\"{}\"", fixture.sold),
             1,
         )
     });
 }
 
 #[test]
-fn of_another_network() {
-    let other = Arc::new(World::found("desk-evidence-elsewhere"));
-    let mut author = Author::new(&other);
-    for record in author.packed(LIAR, THIRD, "held") {
+fn refuses_evidence_of_another_network() {
+    let other = Arc::new(Testnet::create("desk-evidence-elsewhere"));
+    let mut author = RecordSigner::new(&other);
+    for record in author.pack_shipment(BYZANTINE, THIRD_PARTY, "held") {
         other.confirm(1, vec![record]);
     }
-    let file = evidence(&other, &author.shipment(LIAR, "held"));
-    nothing_stands_on("desk-evidence-network", move |_| file.clone());
+    let file = export_evidence(&other, &author.shipment(BYZANTINE, "held"));
+    assert_forgery_refused("desk-evidence-network", move |_| file.clone());
 }
 
 #[test]
-fn no_evidence_but_noise() {
-    nothing_stands_on("desk-noise", |_| {
+fn refuses_garbage_as_evidence() {
+    assert_forgery_refused("desk-noise", |_| {
         format!("{}1{}", "[".repeat(200_000), "]".repeat(200_000))
     });
-    nothing_stands_on("desk-noise-flat", |_| format!("\"{}\"", "x".repeat(3 << 20)));
+    assert_forgery_refused("desk-noise-flat", |_| format!("\"{}\"", "x".repeat(3 << 20)));
 }
 
-/// True once, and not any more: where the newer is known, the older takes nothing back, and nothing stands on it.
+/// Once newer evidence is known, outdated evidence neither replaces it nor supports a record.
 #[test]
-fn older_evidence_after_newer() {
-    let stage = Stage::shared();
-    let mut desktop = stage.desktop("desk-older");
-    let offer = stage.offer(&stage.sold);
-    // An honest firm has shown the newest.
-    let honest = desktop.meet(HONEST);
+fn older_evidence_does_not_replace_newer() {
+    let fixture = EvidenceFixture::shared();
+    let mut desktop = fixture.desktop("desk-older");
+    let offer = fixture.offer(&fixture.sold);
+    // An honest peer has sent the latest evidence.
+    let honest = desktop.new_contact(HONEST);
     honest
-        .tell(&Message {
-            evidence: vec![stage.sold_now.clone()],
-            ..Message::default()
+        .send(&ExchangeRequest {
+            evidence: vec![fixture.sold_now.clone()],
+            ..ExchangeRequest::default()
         })
         .unwrap();
-    let carried = desktop.node().evidence_is_carried(&stage.sold);
-    assert_eq!(carried.as_deref(), Some(stage.sold_now.as_bytes()));
-    let before = desktop.state();
+    let cached = desktop.node().cached_evidence(&fixture.sold);
+    assert_eq!(cached.as_deref(), Some(fixture.sold_now.as_bytes()));
+    let before = desktop.snapshot();
     for _ in 0..2 {
-        let liar = desktop.meet(LIAR);
-        let answer = liar.tell(&with(&offer, &[&stage.sold_before])).unwrap();
+        let byzantine = desktop.new_contact(BYZANTINE);
+        let answer = byzantine.send(&message_with(&offer, &[&fixture.sold_before])).unwrap();
         assert!(answer.have.is_empty(), "sold goods are taken: {answer:?}");
-        assert_eq!(desktop.state(), before);
-        let carried = desktop.node().evidence_is_carried(&stage.sold);
+        assert_eq!(desktop.snapshot(), before);
+        let cached = desktop.node().cached_evidence(&fixture.sold);
         assert_eq!(
-            carried.as_deref(),
-            Some(stage.sold_now.as_bytes()),
+            cached.as_deref(),
+            Some(fixture.sold_now.as_bytes()),
             "the older has replaced the newer"
         );
         desktop.restart();
     }
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-/// Both in one message, the older last, and the older first.
+/// Both files in one message, in either order.
 #[test]
-fn older_and_newer_evidence_together() {
-    let stage = Stage::shared();
+fn newer_evidence_wins_within_one_message() {
+    let fixture = EvidenceFixture::shared();
     for (name, files) in [
-        ("desk-together", [&stage.sold_now, &stage.sold_before]),
-        ("desk-together-too", [&stage.sold_before, &stage.sold_now]),
+        ("desk-together", [&fixture.sold_now, &fixture.sold_before]),
+        ("desk-together-too", [&fixture.sold_before, &fixture.sold_now]),
     ] {
-        let desktop = stage.desktop(name);
-        let liar = desktop.meet(LIAR);
-        let answer = liar.tell(&with(&stage.offer(&stage.sold), &files)).unwrap();
+        let desktop = fixture.desktop(name);
+        let byzantine = desktop.new_contact(BYZANTINE);
+        let answer = byzantine
+            .send(&message_with(&fixture.offer(&fixture.sold), &files))
+            .unwrap();
         assert!(answer.have.is_empty(), "{name}: sold goods are taken: {answer:?}");
-        let carried = desktop.node().evidence_is_carried(&stage.sold);
-        assert_eq!(carried.as_deref(), Some(stage.sold_now.as_bytes()), "{name}");
-        desktop.goes_on();
+        let cached = desktop.node().cached_evidence(&fixture.sold);
+        assert_eq!(cached.as_deref(), Some(fixture.sold_now.as_bytes()), "{name}");
+        desktop.assert_still_syncs();
     }
 }
 
-/// Of a lot that we follow, and know to be called back: older evidence, from before, does not make us hand on that it was not.
+/// For a followed lot with a known recall, older evidence must not make the desktop pass on a history without the
+/// recall.
 #[test]
-fn evidence_from_before_a_recall_that_we_know() {
-    let stage = Stage::shared();
-    let mut desktop = stage.desktop("desk-recall");
-    let lot = stage.world.lot.clone();
-    desktop.learns(std::slice::from_ref(&lot));
+fn older_evidence_does_not_hide_known_recall() {
+    let fixture = EvidenceFixture::shared();
+    let mut desktop = fixture.desktop("desk-recall");
+    let lot = fixture.world.lot.clone();
+    desktop.sync_subjects(std::slice::from_ref(&lot));
     let known = desktop.node().entry(&lot).unwrap();
     assert!(known.is_some());
-    let liar = desktop.meet(LIAR);
-    liar.tell(&Message {
-        evidence: vec![stage.lot_before.clone()],
-        ..Message::default()
-    })
-    .unwrap();
-    assert_eq!(desktop.node().expected(&lot).unwrap(), known);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    byzantine
+        .send(&ExchangeRequest {
+            evidence: vec![fixture.lot_before.clone()],
+            ..ExchangeRequest::default()
+        })
+        .unwrap();
+    assert_eq!(desktop.node().pending_entry(&lot).unwrap(), known);
     let handed_on = desktop.node().evidence(&lot, Vec::new());
     let hides = handed_on.is_ok_and(|file| !String::from_utf8_lossy(&file).contains("moths"));
     assert!(!hides, "evidence without the recall that we know of is handed on");
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-/// Eight files of evidence again and again: what is carried about does not grow by it, nor does memory.
+/// Repeatedly sending eight evidence files grows neither the cache nor memory.
 #[test]
-fn the_same_evidence_again_and_again() {
-    let stage = Stage::shared();
-    let desktop = stage.desktop("desk-again");
-    let liar = desktop.meet(LIAR);
-    let memory = crate::flood::resident();
-    let told = Message {
-        evidence: vec![stage.held_now.clone(); 8],
-        ..Message::default()
+fn repeated_evidence_is_cached_once() {
+    let fixture = EvidenceFixture::shared();
+    let desktop = fixture.desktop("desk-again");
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let memory = crate::flood::resident_kib();
+    let message = ExchangeRequest {
+        evidence: vec![fixture.held_now.clone(); 8],
+        ..ExchangeRequest::default()
     };
     for _ in 0..25 {
-        liar.tell(&told).unwrap();
+        byzantine.send(&message).unwrap();
     }
     let files = std::fs::read_dir(desktop.folder().join("carried")).unwrap().count();
     assert_eq!(files, 1);
-    let grown = crate::flood::resident().saturating_sub(memory);
-    assert!(grown < super::MOST_GROWN, "{grown} KiB more are held");
-    desktop.goes_on();
+    let grown = crate::flood::resident_kib().saturating_sub(memory);
+    assert!(grown < super::MAX_MEMORY_GROWTH_KIB, "{grown} KiB more are held");
+    desktop.assert_still_syncs();
 }

@@ -1,31 +1,31 @@
-//! The process of a desktop is killed in the middle of what it is told, at one of its writes or syncs; then it is told again.
+//! Tests killing a desktop process at a write or sync while it handles a message, then resending the message.
 
-use super::desktop::State;
-use super::{Author, Desktop, LIAR, Message, Teller, US};
+use super::desktop::DesktopSnapshot;
+use super::{BYZANTINE, Desktop, ExchangeClient, ExchangeRequest, OWN_FIRM, RecordSigner};
 use ledger::{Hash, Record, SecretKey};
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
 
-/// The liar's node, which the process knows.
-const TELLER: [u8; 32] = [99; 32];
+/// Key seed of the sending peer, which is a contact of the process.
+const SENDER_SEED: [u8; 32] = [99; 32];
 
-/// The desktop as a process.
-struct Process {
+/// A desktop running as a child process.
+struct DesktopProcess {
     child: Child,
     address: SocketAddr,
 }
 
-impl Process {
+impl DesktopProcess {
     fn start(desktop: &Desktop) -> Self {
         let key = desktop.secret().map(|byte| byte.to_string()).join(",");
         let parties = &desktop.world.parties;
         let mut child = Command::new(env!("CARGO_BIN_EXE_sealroad-desk-child"))
             .arg(desktop.folder())
             .arg(key)
-            .arg(SecretKey::from_seed(&TELLER).public().to_string())
-            .args([parties[US].to_string(), parties[LIAR].to_string()])
+            .arg(SecretKey::from_seed(&SENDER_SEED).public().to_string())
+            .args([parties[OWN_FIRM].to_string(), parties[BYZANTINE].to_string()])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::inherit())
@@ -41,7 +41,7 @@ impl Process {
         }
     }
 
-    /// From now on each of its threads is killed, and with it all, at its n-th such call.
+    /// Attaches `strace` to kill the process when any of its threads makes its n-th such system call.
     fn kill_at(&self, calls: &str, nth: usize) -> Child {
         let mut strace = Command::new("strace")
             .args(["-f", "-o", "/dev/null", "-p", &self.child.id().to_string()])
@@ -54,44 +54,44 @@ impl Process {
             .stderr(Stdio::piped())
             .spawn()
             .expect("strace does not run here: please install Debian's package strace");
-        // It says so when it holds the process.
-        let mut said = strace.stderr.take().unwrap();
+        // `strace` reports on stderr when it has attached.
+        let mut stderr = strace.stderr.take().unwrap();
         let mut text = String::new();
         let mut byte = [0];
         while !text.contains("attached") {
-            let read = said.read(&mut byte).unwrap();
+            let read = stderr.read(&mut byte).unwrap();
             assert!(read > 0, "strace cannot hold a process here: {text}");
             text.push(char::from(byte[0]));
         }
-        std::thread::spawn(move || std::io::copy(&mut said, &mut std::io::sink()));
+        std::thread::spawn(move || std::io::copy(&mut stderr, &mut std::io::sink()));
         strace
     }
 }
 
-impl Drop for Process {
+impl Drop for DesktopProcess {
     fn drop(&mut self) {
-        // It may be dead already: that is what these tests are for.
+        // The process may already be dead, as these tests intend.
         let _dead = self.child.kill();
         let _ended = self.child.wait();
     }
 }
 
-/// Kept is a beginning of what was told, whole records in their order, and all that was said to be kept.
-fn judge(state: &State, ids: &[Hash], had: &[Hash], what: &str) {
+/// Asserts that the outbox is a prefix of the sent records and contains every acknowledged one.
+fn assert_stored_prefix(state: &DesktopSnapshot, ids: &[Hash], acknowledged: &[Hash], label: &str) {
     let known = state.outbox.len();
     assert_eq!(
         state.outbox,
         ids[..known.min(ids.len())],
-        "{what}: kept is no beginning of what was told"
+        "{label}: kept is no beginning of what was told"
     );
     assert!(
-        had.iter().all(|id| state.outbox.contains(id)),
-        "{what}: what it said it had is gone"
+        acknowledged.iter().all(|id| state.outbox.contains(id)),
+        "{label}: what it said it had is gone"
     );
 }
 
 #[test]
-fn killed_in_the_middle_of_a_message() {
+fn kill_during_message_loses_no_acknowledged_record() {
     let mut ends = BTreeMap::<String, u64>::new();
     for (calls, nth) in [
         ("pwrite64", 1),
@@ -102,39 +102,39 @@ fn killed_in_the_middle_of_a_message() {
         ("pwrite64", 24),
         ("fsync,fdatasync", 1),
         ("fsync,fdatasync", 2),
-        // Of what it says: the second is the first after its part of the handshake.
+        // Network writes: the second is the first after the handshake.
         ("sendto,writev", 2),
         ("sendto,writev", 3),
     ] {
-        let what = format!("{calls} {nth}");
+        let label = format!("{calls} {nth}");
         let mut desktop = Desktop::new("desk-killed");
-        let mut author = Author::new(&desktop.world);
+        let mut author = RecordSigner::new(&desktop.world);
         let records: Vec<Record> = (0..8)
-            .flat_map(|number| author.offered(LIAR, US, &format!("killed-{number}")))
+            .flat_map(|number| author.pack_and_offer(BYZANTINE, OWN_FIRM, &format!("killed-{number}")))
             .collect();
         let ids: Vec<Hash> = records.iter().map(Record::id).collect();
-        let message = Message::of(&records);
-        let mut seat = desktop.seat();
+        let message = ExchangeRequest::from_records(&records);
+        let mut descriptor = desktop.descriptor();
         desktop.close();
-        let mut process = Process::start(&desktop);
-        seat.addresses = vec![process.address.into()];
+        let mut process = DesktopProcess::start(&desktop);
+        descriptor.addresses = vec![process.address.into()];
         let network = desktop.world.genesis.network();
         let mut strace = process.kill_at(calls, nth);
-        let told = Teller::at(network, &TELLER, &seat).tell(&message);
-        let had = match &told {
+        let result = ExchangeClient::connect(network, &SENDER_SEED, &descriptor).send(&message);
+        let acknowledged = match &result {
             Ok(answer) => answer.have.clone(),
             Err(_) => Vec::new(),
         };
-        let died = told.is_err();
+        let died = result.is_err();
         if died {
-            // It is dead before its folder is opened again.
+            // Wait for the process to exit before reopening its folder.
             let _ended = process.child.wait();
         }
         drop(process);
         let _ended = strace.wait();
-        desktop.open();
-        let state = desktop.state();
-        judge(&state, &ids, &had, &what);
+        desktop.open_offline();
+        let state = desktop.snapshot();
+        assert_stored_prefix(&state, &ids, &acknowledged, &label);
         *ends
             .entry(format!(
                 "{} after {} of 32",
@@ -142,13 +142,13 @@ fn killed_in_the_middle_of_a_message() {
                 state.outbox.len()
             ))
             .or_default() += 1;
-        // Told again, all of it stands, once.
-        desktop.introduce(SecretKey::from_seed(&TELLER).public(), LIAR, Vec::new());
-        let again = Teller::with_key(&desktop, &TELLER).tell(&message).unwrap();
-        assert_eq!(again.have, ids, "{what}");
-        assert_eq!(desktop.state().outbox, ids, "{what}");
-        assert!(desktop.node().fsck().unwrap().clean, "{what}");
-        desktop.goes_on();
+        // After a resend, every record is stored exactly once.
+        desktop.add_contact(SecretKey::from_seed(&SENDER_SEED).public(), BYZANTINE, Vec::new());
+        let again = ExchangeClient::with_key(&desktop, &SENDER_SEED).send(&message).unwrap();
+        assert_eq!(again.have, ids, "{label}");
+        assert_eq!(desktop.snapshot().outbox, ids, "{label}");
+        assert!(desktop.node().fsck().unwrap().clean, "{label}");
+        desktop.assert_still_syncs();
     }
     println!("{ends:?}");
     assert!(

@@ -1,47 +1,48 @@
-//! More than one message holds.
+//! Tests direct exchanges that exceed the size of one message.
 
-use super::{Author, Desktop, HONEST, LIAR, Message, US};
+use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner};
 use ledger::{Hash, Record};
 use serde_json::json;
 
-/// More waits for a firm than fits: once it has the first of it, it is handed the rest.
+/// More records wait for a peer than fit in one response: it gets the rest once it acknowledges the first batch.
 #[test]
-fn the_rest_comes_after_the_first() {
+fn remaining_records_follow_the_first_batch() {
     let desktop = Desktop::new("desk-rest");
-    let honest = desktop.meet(HONEST);
-    let mut author = Author::new(&desktop.world);
-    let ours: Vec<Record> = (0..70)
-        .flat_map(|_| author.offered(US, HONEST, &desktop.number()))
+    let honest = desktop.new_contact(HONEST);
+    let mut author = RecordSigner::new(&desktop.world);
+    let own_records: Vec<Record> = (0..70)
+        .flat_map(|_| author.pack_and_offer(OWN_FIRM, HONEST, &desktop.next_shipment_number()))
         .collect();
-    desktop.signs(&ours);
-    let first = honest.tell(&Message::default()).unwrap().handed();
+    desktop.submit(&own_records);
+    let first = honest.send(&ExchangeRequest::default()).unwrap().record_ids();
     assert_eq!(first.len(), 256);
-    let have = Message {
+    let have = ExchangeRequest {
         have: first.clone(),
-        ..Message::default()
+        ..ExchangeRequest::default()
     };
-    let rest = honest.tell(&have).unwrap().handed();
-    let all: Vec<Hash> = ours.iter().map(Record::id).collect();
+    let rest = honest.send(&have).unwrap().record_ids();
+    let all: Vec<Hash> = own_records.iter().map(Record::id).collect();
     assert_eq!([first, rest].concat(), all);
-    desktop.goes_on_with(&honest);
+    desktop.assert_still_syncs_with(&honest);
 }
 
-/// More is unknown of what is told than an answer may ask for: it asks for as much as its reader takes.
+/// A message depends on more unknown subjects than a response may request: the request list is capped at the reader's
+/// limit.
 #[test]
-fn an_answer_asks_for_no_more_than_it_may() {
+fn response_caps_the_wanted_subjects() {
     let desktop = Desktop::new("desk-unknown-lots");
-    let liar = desktop.meet(LIAR);
-    let mut author = Author::new(&desktop.world);
-    let party = desktop.world.parties[LIAR];
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let mut author = RecordSigner::new(&desktop.world);
+    let party = desktop.world.parties[BYZANTINE];
     let text = json!({"en": "Moths."});
     let recalls: Vec<Record> = (10..50)
         .map(|recall| {
             let about: Vec<String> = (10..42).map(|lot| format!("lot:{party}:L-{recall}-{lot}")).collect();
             let body = json!({"about": about, "hazard": "serious", "reason": text, "instruction": text});
-            author.say(LIAR, "supply-chain.recalled.1", &body)
+            author.sign_body(BYZANTINE, "supply-chain.recalled.1", &body)
         })
         .collect();
-    let answer = liar.tell(&Message::of(&recalls)).unwrap();
-    assert_eq!(answer.wanted.len(), 1_024);
-    desktop.goes_on();
+    let response = byzantine.send(&ExchangeRequest::from_records(&recalls)).unwrap();
+    assert_eq!(response.wanted.len(), 1_024);
+    desktop.assert_still_syncs();
 }

@@ -1,5 +1,5 @@
-//! A desktop, and what another firm's desktop tells it over real HTTPS (section 16 of `docs/protocol.md`): a person introduced the liar,
-//! so it is heard; nothing it says is believed because of that.
+//! Tests direct sync with a Byzantine peer over real HTTPS (section 16 of `docs/protocol.md`). The peer is a contact,
+//! so its messages are processed, but their content is never trusted.
 
 mod author;
 mod bodies;
@@ -17,36 +17,36 @@ mod slow;
 mod told;
 mod words;
 
-pub use author::Author;
-pub use desktop::{Desktop, HONEST, LIAR, THIRD, US};
-pub use told::{Answer, Message, Teller};
+pub use author::RecordSigner;
+pub use desktop::{BYZANTINE, Desktop, HONEST, OWN_FIRM, THIRD_PARTY};
+pub use told::{ExchangeClient, ExchangeRequest, ExchangeResponse};
 
-/// What the desktop may hold more after an attack, in KiB.
-const MOST_GROWN: u64 = 192 * 1024;
+/// Maximum growth of resident memory during an attack, in KiB.
+const MAX_MEMORY_GROWTH_KIB: u64 = 192 * 1024;
 
-/// What the liar said is counted, under a code that a person can read.
-fn counted(desktop: &Desktop, liar: &Teller, code: &str) {
-    let noted = || desktop.noted(&liar.key);
-    crate::world::wait(|| desktop.refused(&liar.key, code) > 0, noted);
+/// Waits until the desktop has counted a refusal of the peer under this code.
+fn wait_for_refusal(desktop: &Desktop, byzantine: &ExchangeClient, code: &str) {
+    let describe = || desktop.describe_peer(&byzantine.key);
+    crate::world::wait(|| desktop.refusal_count(&byzantine.key, code) > 0, describe);
 }
 
-/// The liar tells something; whatever of it is refused is refused under `rule`, nothing is other on the desktop than before, and an
-/// honest firm is served. Gives what the liar was told.
-fn refused(name: &str, rule: &str, lie: impl FnOnce(&Desktop) -> Message) -> Answer {
+/// Sends a message as the Byzantine peer. Asserts that its records are refused under `rule`, that the desktop's state
+/// is unchanged, and that an honest peer is still served. Returns the reply.
+fn assert_refused(name: &str, rule: &str, build_message: impl FnOnce(&Desktop) -> ExchangeRequest) -> ExchangeResponse {
     let desktop = Desktop::new(name);
-    let message = lie(&desktop);
-    let liar = desktop.meet(LIAR);
-    let before = desktop.state();
-    let answer = liar.tell(&message).unwrap();
-    assert_eq!(answer.rules(), vec![rule; answer.not_kept.len()], "{name}");
+    let message = build_message(&desktop);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let before = desktop.snapshot();
+    let answer = byzantine.send(&message).unwrap();
+    assert_eq!(answer.rejection_rules(), vec![rule; answer.not_kept.len()], "{name}");
     assert!(
         !answer.not_kept.is_empty() && answer.have.is_empty(),
         "{name}: {answer:?}"
     );
-    assert_eq!(desktop.state(), before, "{name}");
+    assert_eq!(desktop.snapshot(), before, "{name}");
     if rule == "node.bad-signature" {
-        counted(&desktop, &liar, "exchange.forged");
+        wait_for_refusal(&desktop, &byzantine, "exchange.forged");
     }
-    desktop.goes_on();
+    desktop.assert_still_syncs();
     answer
 }

@@ -1,51 +1,55 @@
-//! Goods of an order change hands where no validator is in reach.
+//! Tests the handover of an order's goods while no validator is reachable.
 
-use super::{Author, Desktop, HONEST, Message, THIRD, US};
-use crate::world::World;
+use super::{Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY};
+use crate::world::Testnet;
 use ledger::Subject;
 use serde_json::json;
 use std::sync::Arc;
 
-/// The order hears of what happens to them: who takes them over asks for it, and for nobody's credit file.
+/// Shipment records propagate to the order, so the receiver requests the order's evidence, but no party's credit file.
 #[test]
-fn who_takes_goods_over_can_move_them_on() {
-    let world = Arc::new(World::found("desk-order"));
-    let mut desktop = Desktop::in_world(&world, "desk-order-desktop");
-    let honest = desktop.meet(HONEST);
-    let mut author = Author::new(&world);
-    let order = author.ordered(THIRD, HONEST);
-    for record in author.packed_for(std::slice::from_ref(&order), HONEST, THIRD, "1") {
-        world.confirm(1, vec![record]);
+fn receiver_can_move_goods_on_after_offline_handover() {
+    let testnet = Arc::new(Testnet::create("desk-order"));
+    let mut desktop = Desktop::in_world(&testnet, "desk-order-desktop");
+    let honest = desktop.new_contact(HONEST);
+    let mut author = RecordSigner::new(&testnet);
+    let order = author.confirm_order(THIRD_PARTY, HONEST);
+    for record in author.pack_for_orders(std::slice::from_ref(&order), HONEST, THIRD_PARTY, "1") {
+        testnet.confirm(1, vec![record]);
     }
-    world.level(1);
+    testnet.wait_for_equal_heights(1);
     let shipment = author.shipment(HONEST, "1");
-    let offer = author.say(HONEST, "logistics.handover-offered.1", &author.offer(&shipment, US));
-    let shows = |subject: &Subject| {
-        let evidence = world.validator(1).node.evidence(subject, Vec::new()).unwrap();
+    let offer = author.sign_body(
+        HONEST,
+        "logistics.handover-offered.1",
+        &author.offer_body(&shipment, OWN_FIRM),
+    );
+    let evidence_of = |subject: &Subject| {
+        let evidence = testnet.validator(1).node.evidence(subject, Vec::new()).unwrap();
         vec![String::from_utf8(evidence).unwrap()]
     };
-    let told = Message {
-        evidence: shows(&shipment),
-        ..Message::of(std::slice::from_ref(&offer))
+    let message = ExchangeRequest {
+        evidence: evidence_of(&shipment),
+        ..ExchangeRequest::from_records(std::slice::from_ref(&offer))
     };
-    let answer = honest.tell(&told).unwrap();
+    let response = honest.send(&message).unwrap();
     assert_eq!(
-        (answer.have, answer.wanted),
+        (response.have, response.wanted),
         (vec![offer.id()], vec![order.to_string()])
     );
-    let told = Message {
-        evidence: shows(&order),
-        ..Message::default()
+    let message = ExchangeRequest {
+        evidence: evidence_of(&order),
+        ..ExchangeRequest::default()
     };
-    assert!(honest.tell(&told).unwrap().wanted.is_empty());
-    // After a start too.
+    assert!(honest.send(&message).unwrap().wanted.is_empty());
+    // It also works after a restart.
     desktop.restart();
-    desktop.signs(&[author.accepted(US, &offer)]);
-    let mut departs = author.offer(&shipment, US);
+    desktop.submit(&[author.accept_offer(OWN_FIRM, &offer)]);
+    let mut departs = author.offer_body(&shipment, OWN_FIRM);
     let members = departs.as_object_mut().unwrap();
     members.retain(|name, _| name != "to" && name != "packages");
     members.insert("mode".to_owned(), json!("rail"));
-    let departed = author.say(US, "logistics.departed.1", &departs);
+    let departed = author.sign_body(OWN_FIRM, "logistics.departed.1", &departs);
     assert_eq!(
         departed.subjects().len(),
         4,

@@ -1,4 +1,4 @@
-//! Bytes of one's own over TLS 1.3 with a node key, where a client of ours would not say them.
+//! A raw TLS 1.3 client with a node key, for sending bytes that the real client never would.
 
 use super::Desktop;
 use ledger::PublicKey;
@@ -11,11 +11,11 @@ use std::io::{Read as _, Write as _};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::Arc;
 
-/// Takes every certificate: who is reached is not the question here.
+/// Accepts every server certificate; server identity is not under test.
 #[derive(Debug)]
-struct Anybody;
+struct AcceptAnyCertificate;
 
-impl ServerCertVerifier for Anybody {
+impl ServerCertVerifier for AcceptAnyCertificate {
     fn verify_server_cert(
         &self,
         _: &CertificateDer<'_>,
@@ -50,16 +50,16 @@ impl ServerCertVerifier for Anybody {
     }
 }
 
-/// A node key that says what it likes.
-pub struct Voice {
+/// A client with its own node key that sends arbitrary bytes.
+pub struct RawClient {
     pub key: PublicKey,
     config: Arc<ClientConfig>,
 }
 
-/// One connection of it.
-pub struct Line(StreamOwned<ClientConnection, TcpStream>);
+/// One connection of a [`RawClient`].
+pub struct RawConnection(StreamOwned<ClientConnection, TcpStream>);
 
-impl Voice {
+impl RawClient {
     pub fn new() -> Self {
         let pair = KeyPair::generate_for(&PKCS_ED25519).unwrap();
         let certificate = CertificateParams::default().self_signed(&pair).unwrap();
@@ -68,7 +68,7 @@ impl Voice {
             .with_protocol_versions(&[&rustls::version::TLS13])
             .unwrap()
             .dangerous()
-            .with_custom_certificate_verifier(Arc::new(Anybody))
+            .with_custom_certificate_verifier(Arc::new(AcceptAnyCertificate))
             .with_client_auth_cert(vec![certificate.der().clone()], secret)
             .unwrap();
         Self {
@@ -77,36 +77,36 @@ impl Voice {
         }
     }
 
-    pub fn call(&self, address: SocketAddr) -> Line {
+    pub fn connect(&self, address: SocketAddr) -> RawConnection {
         let stream = TcpStream::connect(address).unwrap();
         let name = ServerName::try_from("localhost").unwrap();
-        Line(StreamOwned::new(
+        RawConnection(StreamOwned::new(
             ClientConnection::new(Arc::clone(&self.config), name).unwrap(),
             stream,
         ))
     }
 }
 
-impl Line {
-    /// Says it, as far as it is taken.
-    pub fn say(&mut self, bytes: &[u8]) -> bool {
+impl RawConnection {
+    /// Writes the bytes and returns whether all were accepted.
+    pub fn send(&mut self, bytes: &[u8]) -> bool {
         self.0.write_all(bytes).and_then(|()| self.0.flush()).is_ok()
     }
 
-    /// Ends what is said, and gives all that is answered.
-    pub fn hear(mut self) -> String {
+    /// Closes the write side and returns the whole response.
+    pub fn read_response(mut self) -> String {
         self.0.conn.send_close_notify();
-        let _gone = self.0.flush();
-        let _gone = self.0.sock.shutdown(Shutdown::Write);
+        let _closed = self.0.flush();
+        let _closed = self.0.sock.shutdown(Shutdown::Write);
         let mut text = Vec::new();
-        // However it ends, what came before counts.
+        // Bytes received before an error still count.
         let _end = self.0.read_to_end(&mut text);
         String::from_utf8_lossy(&text).into_owned()
     }
 }
 
-/// The head of a message, whole but for what `more` says.
-pub fn head(desktop: &Desktop, more: &str) -> String {
+/// Builds the head of an exchange request; `more` supplies the remaining headers.
+pub fn request_head(desktop: &Desktop, more: &str) -> String {
     let network = desktop.world.genesis.network();
     format!(
         "POST /v1/exchange HTTP/1.1\r\nhost: localhost\r\nsealroad-network: {network}\r\nsealroad-version: 1\r\n{more}"

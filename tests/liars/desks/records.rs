@@ -1,20 +1,20 @@
-//! Lies in records.
+//! Tests that a desktop rejects forged, foreign, replayed or irrelevant records from a Byzantine peer.
 
-use super::{Author, Desktop, HONEST, LIAR, Message, THIRD, US, refused};
-use crate::world::{World, firm_key};
+use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST, OWN_FIRM, RecordSigner, THIRD_PARTY, assert_refused};
+use crate::world::{Testnet, company_key};
 use ledger::{Record, SecretKey};
 use node::Clock as _;
 use serde_json::json;
 
-fn offered(desktop: &Desktop) -> Vec<Record> {
-    Author::new(&desktop.world).offered(LIAR, US, "1")
+fn handover_records(desktop: &Desktop) -> Vec<Record> {
+    RecordSigner::new(&desktop.world).pack_and_offer(BYZANTINE, OWN_FIRM, "1")
 }
 
-/// One bit of each signature is another.
+/// One character of each signature is changed.
 #[test]
-fn forged_signatures() {
-    refused("desk-forged", "node.bad-signature", |desktop| {
-        let mut message = Message::of(&offered(desktop));
+fn rejects_forged_signatures() {
+    assert_refused("desk-forged", "node.bad-signature", |desktop| {
+        let mut message = ExchangeRequest::from_records(&handover_records(desktop));
         for record in &mut message.records {
             let from = record.find("\"proofValue\":\"z").unwrap() + 40;
             let other = if &record[from..=from] == "2" { "3" } else { "2" };
@@ -24,11 +24,11 @@ fn forged_signatures() {
     });
 }
 
-/// What was signed says another number of packages now.
+/// The records' contents are changed after signing.
 #[test]
-fn altered_after_signing() {
-    refused("desk-altered", "node.bad-signature", |desktop| {
-        let mut message = Message::of(&offered(desktop));
+fn rejects_records_altered_after_signing() {
+    assert_refused("desk-altered", "node.bad-signature", |desktop| {
+        let mut message = ExchangeRequest::from_records(&handover_records(desktop));
         for record in &mut message.records {
             *record = record
                 .replace("\"value\":480", "\"value\":481")
@@ -39,143 +39,158 @@ fn altered_after_signing() {
     });
 }
 
-/// A key of somebody else signs for the firm.
+/// A key without a mandate signs for the company.
 #[test]
-fn signed_by_a_foreign_key() {
-    for key in [firm_key(THIRD), SecretKey::from_seed(&[77; 32])] {
-        refused("desk-foreign-key", "shared.mandate", |desktop| {
-            let mut author = Author::new(&desktop.world);
-            let records = author.clone().offered(LIAR, US, "1");
+fn rejects_records_signed_by_foreign_key() {
+    for key in [company_key(THIRD_PARTY), SecretKey::from_seed(&[77; 32])] {
+        assert_refused("desk-foreign-key", "shared.mandate", |desktop| {
+            let mut author = RecordSigner::new(&desktop.world);
+            let records = author.clone().pack_and_offer(BYZANTINE, OWN_FIRM, "1");
             let body = serde_json::from_str(records[0].body_json()).unwrap();
-            let draft = author.draft(LIAR, "supply-chain.lot-made.1", &body);
-            Message::of(&[author.sign(draft, &key)])
+            let draft = author.draft(BYZANTINE, "supply-chain.lot-made.1", &body);
+            ExchangeRequest::from_records(&[author.sign(draft, &key)])
         });
     }
 }
 
-/// True records of firms that are not the liar's: nothing of them is taken from it.
+/// Valid records of other companies are not accepted from this peer.
 #[test]
-fn of_a_third_party() {
-    refused("desk-third", "exchange.not-theirs", |desktop| {
-        let mut author = Author::new(&desktop.world);
-        Message::of(&[author.offered(THIRD, US, "1"), author.offered(HONEST, US, "1")].concat())
+fn rejects_records_of_third_parties() {
+    assert_refused("desk-third", "exchange.not-theirs", |desktop| {
+        let mut author = RecordSigner::new(&desktop.world);
+        ExchangeRequest::from_records(
+            &[
+                author.pack_and_offer(THIRD_PARTY, OWN_FIRM, "1"),
+                author.pack_and_offer(HONEST, OWN_FIRM, "1"),
+            ]
+            .concat(),
+        )
     });
 }
 
-/// The liar made its node known as another firm's: it has no record of that firm, and its own are not taken.
+/// The peer registered under another company's contact card: it cannot sign for that company, and its own records are
+/// not accepted.
 #[test]
-fn by_a_card_of_somebody_else() {
+fn rejects_peer_using_another_companys_card() {
     let desktop = Desktop::new("desk-card");
-    let liar = desktop.meet(THIRD);
-    let before = desktop.state();
-    let mut author = Author::new(&desktop.world);
-    let own = author.offered(LIAR, US, "1");
+    let byzantine = desktop.new_contact(THIRD_PARTY);
+    let before = desktop.snapshot();
+    let mut author = RecordSigner::new(&desktop.world);
+    let own = author.pack_and_offer(BYZANTINE, OWN_FIRM, "1");
     let mut claimed = Vec::new();
-    for record in author.clone().offered(THIRD, US, "1").iter().take(1) {
+    for record in author.clone().pack_and_offer(THIRD_PARTY, OWN_FIRM, "1").iter().take(1) {
         let body = serde_json::from_str(record.body_json()).unwrap();
-        let draft = author.draft(THIRD, "supply-chain.lot-made.1", &body);
-        claimed.push(author.sign(draft, &firm_key(LIAR)));
+        let draft = author.draft(THIRD_PARTY, "supply-chain.lot-made.1", &body);
+        claimed.push(author.sign(draft, &company_key(BYZANTINE)));
     }
-    let answer = liar.tell(&Message::of(&[own, claimed].concat())).unwrap();
-    assert!(answer.have.is_empty() && answer.not_kept.len() == 5, "{answer:?}");
-    assert_eq!(desktop.state(), before);
-    // The firm's own desktop is not shut out by that.
-    let true_one = desktop.meet(THIRD);
-    let answer = true_one.tell(&Message::of(&author.offered(THIRD, US, "2"))).unwrap();
-    assert_eq!(answer.have.len(), 4, "{answer:?}");
-    desktop.goes_on();
+    let response = byzantine
+        .send(&ExchangeRequest::from_records(&[own, claimed].concat()))
+        .unwrap();
+    assert!(response.have.is_empty() && response.not_kept.len() == 5, "{response:?}");
+    assert_eq!(desktop.snapshot(), before);
+    // That company's real desktop is not locked out.
+    let genuine = desktop.new_contact(THIRD_PARTY);
+    let response = genuine
+        .send(&ExchangeRequest::from_records(&author.pack_and_offer(
+            THIRD_PARTY,
+            OWN_FIRM,
+            "2",
+        )))
+        .unwrap();
+    assert_eq!(response.have.len(), 4, "{response:?}");
+    desktop.assert_still_syncs();
 }
 
-/// What our own firm signed comes back from the liar: it takes no place in our outbox.
+/// The peer sends back our own records; they must not enter our outbox.
 #[test]
-fn our_own_records_brought_back() {
+fn own_records_sent_back_do_not_enter_outbox() {
     let desktop = Desktop::new("desk-own");
-    let mut author = Author::new(&desktop.world);
-    let ours = author.offered(US, LIAR, "1");
-    desktop.signs(&ours[..3]);
-    let liar = desktop.meet(LIAR);
-    let before = desktop.state();
-    // The last of them was never handed over: somebody copied it from the disk of a clerk.
-    let answer = liar.tell(&Message::of(&ours)).unwrap();
+    let mut author = RecordSigner::new(&desktop.world);
+    let own_records = author.pack_and_offer(OWN_FIRM, BYZANTINE, "1");
+    desktop.submit(&own_records[..3]);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let before = desktop.snapshot();
+    // The last record was never handed over; it was copied from a clerk's disk.
+    let response = byzantine.send(&ExchangeRequest::from_records(&own_records)).unwrap();
     assert_eq!(
-        (answer.have.len(), answer.rules()),
+        (response.have.len(), response.rejection_rules()),
         (3, vec!["exchange.not-theirs"]),
-        "{answer:?}"
+        "{response:?}"
     );
-    assert_eq!(desktop.state(), before);
-    desktop.goes_on();
+    assert_eq!(desktop.snapshot(), before);
+    desktop.assert_still_syncs();
 }
 
-/// Records of the same firms in another network.
+/// Records of the same companies in another network.
 #[test]
-fn of_another_network() {
-    let other = std::sync::Arc::new(World::found("desk-elsewhere"));
-    refused("desk-network", "node.wrong-network", |_| {
-        Message::of(&Author::new(&other).offered(LIAR, US, "1"))
+fn rejects_records_of_another_network() {
+    let other = std::sync::Arc::new(Testnet::create("desk-elsewhere"));
+    assert_refused("desk-network", "node.wrong-network", |_| {
+        ExchangeRequest::from_records(&RecordSigner::new(&other).pack_and_offer(BYZANTINE, OWN_FIRM, "1"))
     });
 }
 
-/// The time in which they could be confirmed is over.
+/// The records have expired.
 #[test]
-fn out_of_date() {
-    refused("desk-late", "node.too-late", |desktop| {
-        let mut author = Author::new(&desktop.world);
-        let body = serde_json::from_str(offered(desktop)[0].body_json()).unwrap();
-        let mut draft = author.draft(LIAR, "supply-chain.lot-made.1", &body);
+fn rejects_expired_records() {
+    assert_refused("desk-late", "node.too-late", |desktop| {
+        let mut author = RecordSigner::new(&desktop.world);
+        let body = serde_json::from_str(handover_records(desktop)[0].body_json()).unwrap();
+        let mut draft = author.draft(BYZANTINE, "supply-chain.lot-made.1", &body);
         draft.claimed = draft.claimed.plus_millis(-3_600_000);
         draft.until = draft.claimed.plus_millis(1);
-        Message::of(&[author.sign(draft, &firm_key(LIAR))])
+        ExchangeRequest::from_records(&[author.sign(draft, &company_key(BYZANTINE))])
     });
 }
 
-/// Old messages: everything in them was confirmed long ago.
+/// Replayed messages whose records were all confirmed long ago.
 #[test]
-fn old_messages_again() {
+fn ignores_replayed_confirmed_records() {
     let mut desktop = Desktop::new("desk-old");
     let shipment = desktop.world.shipment.clone();
-    desktop.learns(&[shipment.clone(), desktop.world.lot.clone()]);
-    let liar = desktop.meet(LIAR);
-    let before = desktop.state();
+    desktop.sync_subjects(&[shipment.clone(), desktop.world.lot.clone()]);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let before = desktop.snapshot();
     let old = |subject| {
         let history = desktop.world.validator(1).node.history(subject, 0, 100).unwrap();
         history.into_iter().map(|stored| stored.record).collect::<Vec<_>>()
     };
     let old = [old(&desktop.world.lot), old(&shipment)].concat();
     for _ in 0..3 {
-        liar.tell(&Message::of(&old)).unwrap();
-        assert_eq!(desktop.state(), before);
+        byzantine.send(&ExchangeRequest::from_records(&old)).unwrap();
+        assert_eq!(desktop.snapshot(), before);
     }
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-/// One record two hundred times in a message, and the message again and again.
+/// One record appears two hundred times in a message, and the message is repeated.
 #[test]
-fn the_same_two_hundred_times() {
+fn deduplicates_repeated_records() {
     let desktop = Desktop::new("desk-same");
-    let liar = desktop.meet(LIAR);
-    let records = offered(&desktop);
-    let mut told = records.clone();
-    told.extend(std::iter::repeat_n(records[0].clone(), 200));
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let records = handover_records(&desktop);
+    let mut batch = records.clone();
+    batch.extend(std::iter::repeat_n(records[0].clone(), 200));
     for _ in 0..3 {
-        let answer = liar.tell(&Message::of(&told)).unwrap();
-        assert!(answer.not_kept.is_empty(), "{answer:?}");
+        let response = byzantine.send(&ExchangeRequest::from_records(&batch)).unwrap();
+        assert!(response.not_kept.is_empty(), "{response:?}");
         assert_eq!(
-            desktop.state().outbox,
+            desktop.snapshot().outbox,
             records.iter().map(Record::id).collect::<Vec<_>>()
         );
     }
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-/// The same statement under two signatures is one record, whatever the second signature is.
+/// The same content under a second signature is the same record, whatever that signature is.
 #[test]
-fn a_second_signature_under_what_is_kept() {
+fn second_signature_does_not_replace_stored_record() {
     let desktop = Desktop::new("desk-second");
-    let liar = desktop.meet(LIAR);
-    let records = offered(&desktop);
-    liar.tell(&Message::of(&records)).unwrap();
-    let before = desktop.state();
-    let mut message = Message::of(&records[..1]);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let records = handover_records(&desktop);
+    byzantine.send(&ExchangeRequest::from_records(&records)).unwrap();
+    let before = desktop.snapshot();
+    let mut message = ExchangeRequest::from_records(&records[..1]);
     let from = message.records[0].find("\"proofValue\":\"z").unwrap() + 40;
     let other = if &message.records[0][from..=from] == "2" {
         "3"
@@ -183,80 +198,91 @@ fn a_second_signature_under_what_is_kept() {
         "2"
     };
     message.records[0].replace_range(from..=from, other);
-    let answer = liar.tell(&message).unwrap();
+    let response = byzantine.send(&message).unwrap();
     assert!(
-        answer.have.is_empty() && answer.rules() == ["node.bad-signature"],
-        "{answer:?}"
+        response.have.is_empty() && response.rejection_rules() == ["node.bad-signature"],
+        "{response:?}"
     );
-    assert_eq!(desktop.state(), before);
-    let kept = desktop.node().outbox().unwrap();
-    assert!(kept.iter().all(|record| record.verify_signature().is_ok()));
-    desktop.goes_on();
+    assert_eq!(desktop.snapshot(), before);
+    let stored = desktop.node().outbox().unwrap();
+    assert!(stored.iter().all(|record| record.verify_signature().is_ok()));
+    desktop.assert_still_syncs();
 }
 
-/// The order is turned round: what stands on nothing is not kept, and nothing is kept of it that could not stand.
+/// The records arrive in reverse order: those with missing dependencies are not stored, and everything stored is valid.
 #[test]
-fn the_wrong_way_round() {
+fn stores_only_valid_records_of_reversed_batch() {
     let desktop = Desktop::new("desk-order");
-    let liar = desktop.meet(LIAR);
-    let mut records = offered(&desktop);
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let mut records = handover_records(&desktop);
     records.reverse();
-    let answer = liar.tell(&Message::of(&records)).unwrap();
-    assert!(!answer.not_kept.is_empty() || !answer.wanted.is_empty(), "{answer:?}");
+    let response = byzantine.send(&ExchangeRequest::from_records(&records)).unwrap();
+    assert!(
+        !response.not_kept.is_empty() || !response.wanted.is_empty(),
+        "{response:?}"
+    );
     let outbox = desktop.node().outbox().unwrap();
     for checked in desktop.node().check(&[]).unwrap() {
         assert!(checked.is_ok());
     }
     assert!(outbox.len() <= 2, "{outbox:?}");
-    // In their order they stand.
+    // In the right order they are accepted.
     records.reverse();
-    let answer = liar.tell(&Message::of(&records)).unwrap();
-    assert_eq!(answer.have.len(), 4, "{answer:?}");
-    desktop.goes_on();
+    let response = byzantine.send(&ExchangeRequest::from_records(&records)).unwrap();
+    assert_eq!(response.have.len(), 4, "{response:?}");
+    desktop.assert_still_syncs();
 }
 
-/// Turns, far from where the subject is: there may be more to know of it, and until it is known nothing is kept.
+/// Turns far beyond the subject's: the desktop may be behind, so it requests the subject and stores nothing yet.
 #[test]
-fn turns_that_never_were() {
+fn defers_records_with_future_turns() {
     let desktop = Desktop::new("desk-turns");
-    let liar = desktop.meet(LIAR);
-    let before = desktop.state();
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let before = desktop.snapshot();
     for turn in [1_000, (1 << 53) - 2] {
-        let mut author = Author::new(&desktop.world);
+        let mut author = RecordSigner::new(&desktop.world);
         let profile =
             json!({"profile": {"country": "CN", "identifiers": [], "name": {"en": "Other"}, "roles": ["exporter"]}});
-        let mut draft = author.draft(LIAR, "parties.updated.1", &profile);
+        let mut draft = author.draft(BYZANTINE, "parties.updated.1", &profile);
         assert!(!draft.seen.is_empty());
         draft.seen.values_mut().for_each(|seen| *seen = turn);
-        let answer = liar.tell(&Message::of(&[author.sign(draft, &firm_key(LIAR))])).unwrap();
-        assert!(answer.have.is_empty() && answer.wanted.len() == 1, "{answer:?}");
-        assert_eq!(desktop.state(), before);
+        let response = byzantine
+            .send(&ExchangeRequest::from_records(&[
+                author.sign(draft, &company_key(BYZANTINE))
+            ]))
+            .unwrap();
+        assert!(response.have.is_empty() && response.wanted.len() == 1, "{response:?}");
+        assert_eq!(desktop.snapshot(), before);
     }
-    desktop.goes_on();
+    desktop.assert_still_syncs();
 }
 
-/// As many good records as the liar can sign, none of which concerns us: the outbox does not fill up with them.
+/// A flood of valid records that do not involve us must not fill the outbox.
 #[test]
-fn thousands_that_do_not_concern_us() {
+fn irrelevant_records_do_not_fill_outbox() {
     const MESSAGES: usize = 24;
     let desktop = Desktop::new("desk-thousands");
-    let liar = desktop.meet(LIAR);
-    let mut author = Author::new(&desktop.world);
-    let mut kept = 0;
+    let byzantine = desktop.new_contact(BYZANTINE);
+    let mut author = RecordSigner::new(&desktop.world);
+    let mut stored = 0;
     for message in 0..MESSAGES {
         let product = |at: usize| {
             let number = format!("N-{message}-{at}");
             json!({"number": number, "name": {"en": "x".repeat(100)}, "unit": "H87", "net_grams": 1, "hs": "630221"})
         };
         let records: Vec<Record> = (0..256)
-            .map(|at| author.say(LIAR, "supply-chain.product-defined.1", &product(at)))
+            .map(|at| author.sign_body(BYZANTINE, "supply-chain.product-defined.1", &product(at)))
             .collect();
-        kept += liar.tell(&Message::of(&records)).unwrap().have.len();
+        stored += byzantine
+            .send(&ExchangeRequest::from_records(&records))
+            .unwrap()
+            .have
+            .len();
     }
-    println!("{kept} of {} are kept", MESSAGES * 256);
-    assert!(kept <= 4_096, "{kept} records that do not concern us are kept");
-    desktop.goes_on();
-    assert!(desktop.node().outbox().unwrap().len() <= kept + 5);
+    println!("{stored} of {} are kept", MESSAGES * 256);
+    assert!(stored <= 4_096, "{stored} irrelevant records are stored");
+    desktop.assert_still_syncs();
+    assert!(desktop.node().outbox().unwrap().len() <= stored + 5);
     let now = node::SystemClock.now();
     assert!(
         desktop

@@ -1,121 +1,133 @@
-//! Desktops that take their time within their limits: nobody else waits for them.
+//! Tests that peers which respond slowly, but within their limits, delay no other peer.
 
-use super::listening::{Listener, Say, hands_over};
-use super::{Desktop, HONEST, LIAR, Message};
+use super::listening::{MockPeer, Responder, sync_offer_to_honest_peer};
+use super::{BYZANTINE, Desktop, ExchangeRequest, HONEST};
 use crate::world::wait;
-use node::Talk;
+use node::ContactStatus;
 use node::net::{Limits, Path, Reply};
 use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 
-/// How long somebody stands before a gate that is never opened; by then the test has failed.
-const AT_MOST: Duration = Duration::from_secs(120);
+/// Maximum wait at a gate that never opens; by then the test has failed.
+const GATE_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// What an answer waits behind.
+/// Holds back responses until the test releases them.
 #[derive(Default)]
 struct Gate {
-    standing: Mutex<Standing>,
-    moved: Condvar,
+    state: Mutex<GateState>,
+    changed: Condvar,
 }
 
 #[derive(Default)]
-struct Standing {
-    /// Who came, in this order.
-    came: Vec<&'static str>,
-    /// How many may go through.
-    may: usize,
-    /// How many stand before it, and stood before it at once at most.
+struct GateState {
+    /// The names of the peers that arrived, in order.
+    arrivals: Vec<&'static str>,
+    /// How many more may pass.
+    permits: usize,
+    /// The current and the peak number of waiters.
     waiting: usize,
-    most: usize,
+    peak_waiting: usize,
 }
 
 impl Gate {
-    /// Answers like this one's, once they are let through.
-    fn answers(self: &Arc<Self>, name: &'static str) -> Say {
+    /// Returns a responder that answers with an empty message once it passes the gate.
+    fn responder(self: &Arc<Self>, name: &'static str) -> Responder {
         let gate = Arc::clone(self);
         Box::new(move |_| {
             gate.pass(name);
-            Reply::whole(Message::default().text().into_bytes())
+            Reply::whole(ExchangeRequest::default().to_json().into_bytes())
         })
     }
 
     fn pass(&self, name: &'static str) {
-        let mut standing = self.standing.lock().unwrap();
-        standing.came.push(name);
-        standing.waiting += 1;
-        standing.most = standing.most.max(standing.waiting);
-        let shut = |standing: &mut Standing| standing.may == 0;
-        let (mut standing, _) = self.moved.wait_timeout_while(standing, AT_MOST, shut).unwrap();
-        standing.may = standing.may.saturating_sub(1);
-        standing.waiting -= 1;
+        let mut state = self.state.lock().unwrap();
+        state.arrivals.push(name);
+        state.waiting += 1;
+        state.peak_waiting = state.peak_waiting.max(state.waiting);
+        let closed = |state: &mut GateState| state.permits == 0;
+        let (mut state, _) = self.changed.wait_timeout_while(state, GATE_TIMEOUT, closed).unwrap();
+        state.permits = state.permits.saturating_sub(1);
+        state.waiting -= 1;
     }
 
-    fn open_for(&self, many: usize) {
-        self.standing.lock().unwrap().may = many;
-        self.moved.notify_all();
+    fn open_for(&self, permits: usize) {
+        self.state.lock().unwrap().permits = permits;
+        self.changed.notify_all();
     }
 
-    fn came(&self) -> Vec<&'static str> {
-        self.standing.lock().unwrap().came.clone()
+    fn arrivals(&self) -> Vec<&'static str> {
+        self.state.lock().unwrap().arrivals.clone()
     }
 }
 
-/// All the time there is: what is slow here is slow within its limits.
-fn patient() -> Limits {
+/// Limits with a timeout so long that the slow peers stay within it.
+fn long_timeout_limits() -> Limits {
     let mut limits = Limits::default();
-    limits.table[Path::Exchange as usize].within = 2 * AT_MOST;
+    limits.routes[Path::Exchange as usize].timeout = 2 * GATE_TIMEOUT;
     limits
 }
 
-fn talk(desktop: &Desktop, listener: &Listener) -> Talk {
-    let mut talks = desktop.running().network.talks();
+fn exchange_status(desktop: &Desktop, listener: &MockPeer) -> ContactStatus {
+    let mut talks = desktop.running().network.contact_statuses();
     talks.remove(&listener.key).unwrap_or_default()
 }
 
 #[test]
-fn those_that_take_their_time_delay_nobody_else() {
+fn slow_peers_delay_no_other_peer() {
     let mut desktop = Desktop::new("desk-slow");
-    desktop.grants(patient());
+    desktop.set_limits(long_timeout_limits());
     let gate = Arc::<Gate>::default();
-    let slow: Vec<Listener> = (0..4)
-        .map(|_| Listener::start(&desktop, LIAR, gate.answers("slow")))
+    let slow: Vec<MockPeer> = (0..4)
+        .map(|_| MockPeer::start(&desktop, BYZANTINE, gate.responder("slow")))
         .collect();
-    wait(|| gate.came().len() == slow.len(), || format!("{:?} came", gate.came()));
-    let _handed = hands_over(&desktop);
-    // All the while they were about to answer: no one of them had been given up, or asked twice.
-    assert_eq!(gate.came().len(), slow.len());
+    wait(
+        || gate.arrivals().len() == slow.len(),
+        || format!("{:?} came", gate.arrivals()),
+    );
+    let _handed = sync_offer_to_honest_peer(&desktop);
+    // Their responses were pending throughout: none timed out or was asked twice.
+    assert_eq!(gate.arrivals().len(), slow.len());
     for one in &slow {
-        let talk = talk(&desktop, one);
-        assert!(talk.failed.is_none() && talk.heard.is_none(), "{talk:?}");
+        let status = exchange_status(&desktop, one);
+        assert!(status.last_error.is_none() && status.last_seen.is_none(), "{status:?}");
     }
     gate.open_for(usize::MAX);
     wait(
-        || slow.iter().all(|one| talk(&desktop, one).heard.is_some()),
-        || format!("{:?}", desktop.running().network.talks()),
+        || {
+            slow.iter()
+                .all(|one| exchange_status(&desktop, one).last_seen.is_some())
+        },
+        || format!("{:?}", desktop.running().network.contact_statuses()),
     );
 }
 
-/// As many as the table grants, and then whoever was not spoken to for longest.
+/// Concurrent exchanges are capped by the limits; the peer that has waited longest goes next.
 #[test]
-fn whoever_waits_for_a_conversation_comes_before_whoever_had_one() {
+fn waiting_peer_goes_before_recently_served_peer() {
     let mut desktop = Desktop::new("desk-turns");
-    desktop.grants(Limits { talks: 1, ..patient() });
+    desktop.set_limits(Limits {
+        max_exchanges: 1,
+        ..long_timeout_limits()
+    });
     let gate = Arc::<Gate>::default();
-    let first = Listener::start(&desktop, LIAR, gate.answers("first"));
-    wait(|| gate.came() == ["first"], || format!("{:?} came", gate.came()));
-    let second = Listener::start(&desktop, HONEST, gate.answers("second"));
-    // There is something new for both; with the first a conversation goes on.
-    desktop.running().network.nudge();
-    gate.open_for(1);
-    wait(|| gate.came().len() == 2, || format!("{:?} came", gate.came()));
-    assert_eq!(gate.came(), ["first", "second"]);
-    gate.open_for(usize::MAX);
-    let heard = |one: &Listener| talk(&desktop, one).heard.is_some();
-    // The first is told once more: it may not have heard of what was new.
-    let again = || gate.came().iter().filter(|name| **name == "first").count() > 1;
+    let first = MockPeer::start(&desktop, BYZANTINE, gate.responder("first"));
     wait(
-        || heard(&first) && heard(&second) && again(),
-        || format!("{:?} came", gate.came()),
+        || gate.arrivals() == ["first"],
+        || format!("{:?} came", gate.arrivals()),
     );
-    assert_eq!(gate.standing.lock().unwrap().most, 1, "{:?}", gate.came());
+    let second = MockPeer::start(&desktop, HONEST, gate.responder("second"));
+    // Both have new data pending, while the exchange with the first is still running.
+    desktop.running().network.notify_outbox();
+    gate.open_for(1);
+    wait(|| gate.arrivals().len() == 2, || format!("{:?} came", gate.arrivals()));
+    assert_eq!(gate.arrivals(), ["first", "second"]);
+    gate.open_for(usize::MAX);
+    let has_responded = |one: &MockPeer| exchange_status(&desktop, one).last_seen.is_some();
+    // The first is contacted again, because it may have missed the new data.
+    let again = || gate.arrivals().iter().filter(|name| **name == "first").count() > 1;
+    wait(
+        || has_responded(&first) && has_responded(&second) && again(),
+        || format!("{:?} came", gate.arrivals()),
+    );
+    assert_eq!(gate.state.lock().unwrap().peak_waiting, 1, "{:?}", gate.arrivals());
 }

@@ -1,109 +1,109 @@
-//! What a desktop is told, and what it answers.
+//! A test client for a desktop's direct exchange, with its request and response types.
 
 use super::desktop::Desktop;
-use crate::liar::Honest;
+use crate::liar::PeerClient;
 use bytes::Bytes;
 use ledger::{Hash, PublicKey, Record, SecretKey};
-use node::net::{Address, AskError, Path};
-use node::{NotKept, Seat};
+use node::net::{Address, Path, RequestError};
+use node::{PeerRefusal, ValidatorDescriptor};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// A message, each of whose parts can be anything.
+/// An exchange request whose parts can hold arbitrary content.
 #[derive(Clone, Default)]
-pub struct Message {
+pub struct ExchangeRequest {
     pub evidence: Vec<String>,
     pub have: Vec<Hash>,
-    pub not_kept: Vec<Value>,
+    pub rejected: Vec<Value>,
     pub records: Vec<String>,
     pub wanted: Vec<String>,
 }
 
-impl Message {
-    pub fn of(records: &[Record]) -> Self {
+impl ExchangeRequest {
+    pub fn from_records(records: &[Record]) -> Self {
         Self {
             records: records.iter().map(|record| record.text().to_owned()).collect(),
             ..Self::default()
         }
     }
 
-    pub fn text(&self) -> String {
+    pub fn to_json(&self) -> String {
         format!(
             r#"{{"evidence":[{}],"form":"sealroad-exchange.1","have":{},"not_kept":{},"records":[{}],"wanted":{}}}"#,
             self.evidence.join(","),
             json!(self.have),
-            json!(self.not_kept),
+            json!(self.rejected),
             self.records.join(","),
             json!(self.wanted),
         )
     }
 }
 
-/// A desktop's answer.
+/// A desktop's response.
 #[derive(Debug, Default, Deserialize)]
-pub struct Answer {
+pub struct ExchangeResponse {
     pub evidence: Vec<Value>,
     pub have: Vec<Hash>,
-    pub not_kept: Vec<NotKept>,
+    pub not_kept: Vec<PeerRefusal>,
     pub records: Vec<Value>,
     pub wanted: Vec<String>,
 }
 
-impl Answer {
-    /// Why what was told is not kept.
-    pub fn rules(&self) -> Vec<&str> {
+impl ExchangeResponse {
+    /// The rule codes for which sent records were rejected.
+    pub fn rejection_rules(&self) -> Vec<&str> {
         self.not_kept.iter().map(|one| one.rule.as_str()).collect()
     }
 
-    /// The records that the desktop hands over.
-    pub fn handed(&self) -> Vec<Hash> {
+    /// The ids of the records that the desktop hands over.
+    pub fn record_ids(&self) -> Vec<Hash> {
         let parse = |record: &Value| Record::parse(record.to_string().as_bytes()).unwrap().id();
         self.records.iter().map(parse).collect()
     }
 }
 
-/// Whoever tells a desktop something.
-pub struct Teller {
+/// A client that sends exchange requests to a desktop.
+pub struct ExchangeClient {
     pub key: PublicKey,
-    honest: Honest,
+    client: PeerClient,
 }
 
-impl Teller {
-    /// With a key of its own.
+impl ExchangeClient {
+    /// Connects with a fresh random key.
     pub fn new(desktop: &Desktop) -> Self {
         Self::with_key(desktop, &node::random().unwrap())
     }
 
-    /// With this one.
+    /// Connects with the key of this seed.
     pub fn with_key(desktop: &Desktop, seed: &[u8; 32]) -> Self {
-        Self::at(desktop.world.genesis.network(), seed, &desktop.seat())
+        Self::connect(desktop.world.genesis.network(), seed, &desktop.descriptor())
     }
 
-    /// Over another address.
-    pub fn by(desktop: &Desktop, address: Address) -> Self {
+    /// Connects through another address.
+    pub fn via(desktop: &Desktop, address: Address) -> Self {
         let network = desktop.world.genesis.network();
-        Self::at(network, &node::random().unwrap(), &desktop.seat_at(address))
+        Self::connect(network, &node::random().unwrap(), &desktop.descriptor_at(address))
     }
 
-    /// Tells it to whoever is in that seat.
-    pub fn at(network: Hash, seed: &[u8; 32], seat: &Seat) -> Self {
+    /// Connects to the node that the descriptor names.
+    pub fn connect(network: Hash, seed: &[u8; 32], descriptor: &ValidatorDescriptor) -> Self {
         let secret = SecretKey::from_seed(seed);
         Self {
             key: secret.public(),
-            honest: Honest::with_key(secret, network, seat),
+            client: PeerClient::with_key(secret, network, descriptor),
         }
     }
 
-    pub fn tell(&self, message: &Message) -> Result<Answer, AskError> {
-        let told = self.tell_bytes(message.text().into_bytes())?;
-        Ok(serde_json::from_slice(&told).unwrap())
+    pub fn send(&self, message: &ExchangeRequest) -> Result<ExchangeResponse, RequestError> {
+        let response = self.send_bytes(message.to_json().into_bytes())?;
+        Ok(serde_json::from_slice(&response).unwrap())
     }
 
-    pub fn tell_bytes(&self, body: impl Into<Bytes>) -> Result<Bytes, AskError> {
-        self.ask(Path::Exchange, "", body.into())
+    pub fn send_bytes(&self, body: impl Into<Bytes>) -> Result<Bytes, RequestError> {
+        self.request(Path::Exchange, "", body.into())
     }
 
-    pub fn ask(&self, path: Path, query: &str, body: Bytes) -> Result<Bytes, AskError> {
-        self.honest.ask(path, query, body)
+    pub fn request(&self, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
+        self.client.request(path, query, body)
     }
 }

@@ -1,8 +1,9 @@
-//! What a firm among others says without being asked: that it is there, once it may, and which double votes it saw.
+//! Background thread of an alliance member: registers the firm once it is admitted, reports double votes, tracks the
+//! validator set and refreshes offline evidence.
 
-use super::{PROFILE, Part, SPACE, newcomers};
+use super::{NAMESPACE, NodeOptions, PROFILE, newcomers};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::{carrying, sign};
 use ledger::{DoubleVote, Subject};
 use serde_json::json;
@@ -14,146 +15,147 @@ use systems::Payload;
 use systems::alliance::records::DoubleVoted;
 use systems::parties::records::{Profile, Registered};
 
-/// How often it looks around.
-const LOOK: Duration = Duration::from_millis(250);
-/// So many looks (two seconds) each validator leaves to those before it in the set, so that a double vote is shown by one of them
-/// and not by all.
-const TURN: usize = 8;
-/// Every so many looks (five seconds) it is seen what evidence is to be carried of.
-const CARRY: usize = 20;
-/// Double votes that wait here until they can be put on record.
-const OFFENCES: usize = 64;
+/// Interval between ticks.
+const TICK: Duration = Duration::from_millis(250);
+/// Ticks (two seconds) that each validator waits per predecessor in the set, so that only one of them reports a double
+/// vote.
+const REPORT_STAGGER_TICKS: usize = 8;
+/// Ticks (five seconds) between refreshes of the offline evidence.
+const EVIDENCE_REFRESH_TICKS: usize = 20;
+/// Maximum number of double votes queued for reporting.
+const MAX_QUEUED_OFFENCES: usize = 64;
 
-/// A thread that looks around for a firm.
-pub(crate) struct Attendant {
-    bell: SyncSender<()>,
+/// Handle of the background thread.
+pub(crate) struct BackgroundTask {
+    shutdown: SyncSender<()>,
     thread: JoinHandle<()>,
 }
 
-impl Attendant {
-    /// Starts it.
-    pub(crate) fn start(firm: Weak<Firm>, part: Part) -> Result<Self, UserError> {
-        let (bell, rung) = sync_channel(0);
+impl BackgroundTask {
+    /// Spawns the thread.
+    pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<Self, UserError> {
+        let (shutdown, shutdown_rx) = sync_channel(0);
         let thread = std::thread::Builder::new()
             .name("attendant".to_owned())
-            .spawn(move || attend(&firm, part, &rung))
+            .spawn(move || run(&workspace, node_options, &shutdown_rx))
             .map_err(|error| UserError::new("no-thread").with("what", error))?;
-        Ok(Self { bell, thread })
+        Ok(Self { shutdown, thread })
     }
 
-    /// Ends it.
+    /// Stops the thread and joins it.
     pub(crate) fn stop(self) {
-        drop(self.bell);
+        drop(self.shutdown);
         if self.thread.thread().id() != std::thread::current().id() {
-            // A thread that panicked has said so already.
+            // A panic has already been reported by the thread itself.
             let _ended = self.thread.join();
         }
     }
 }
 
-fn attend(firm: &Weak<Firm>, part: Part, bell: &Receiver<()>) {
+fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiver<()>) {
     let mut registered = false;
     let mut offences: Vec<(DoubleVote, usize)> = Vec::new();
-    let (mut looks, mut talked, mut carried, mut agreeing) = (0_usize, 0, None, None);
-    while bell.recv_timeout(LOOK) == Err(RecvTimeoutError::Timeout) {
-        let Some(firm) = firm.upgrade() else { return };
+    let (mut ticks, mut last_exchange, mut evidence_height, mut reachable) = (0_usize, 0, None, None);
+    while shutdown.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
+        let Some(workspace) = workspace.upgrade() else { return };
         if !registered {
-            // What cannot be said now is said at a later look.
-            registered = register(&firm).unwrap_or(false);
+            // A failure is retried on a later tick.
+            registered = register(&workspace).unwrap_or(false);
         }
-        let shown = firm.node.views_progress().0;
-        if looks.is_multiple_of(CARRY) && carried != Some(shown) {
-            // What is not carried now is at a later look.
-            carried = carrying::carry(&firm).is_ok().then_some(shown);
+        let indexed_height = workspace.node.views_progress().0;
+        if ticks.is_multiple_of(EVIDENCE_REFRESH_TICKS) && evidence_height != Some(indexed_height) {
+            // A failure is retried on a later tick.
+            evidence_height = carrying::refresh(&workspace).is_ok().then_some(indexed_height);
         }
-        if looks.is_multiple_of(TURN) {
-            // Who cannot be found now is looked for again.
-            let _later = newcomers::learn(&firm, part);
-            // When too few can be reached there is no new block that would tell.
-            let now = super::agreeing(&firm).ok();
-            if std::mem::replace(&mut agreeing, now) != now {
-                firm.listeners.tell(&json!({ "event": "session" }));
+        if ticks.is_multiple_of(REPORT_STAGGER_TICKS) {
+            // A failure is retried on a later tick.
+            let _later = newcomers::refresh(&workspace, node_options);
+            // Without a quorum no new block arrives to trigger a UI update.
+            let now = super::reachable_validators(&workspace).ok();
+            if std::mem::replace(&mut reachable, now) != now {
+                workspace.listeners.emit(&json!({ "event": "session" }));
             }
         }
-        looks = looks.wrapping_add(1);
-        if let Some(network) = firm.network() {
-            if network.talked() != talked {
-                talked = network.talked();
-                firm.listeners.tell(&json!({ "event": "session" }));
+        ticks = ticks.wrapping_add(1);
+        if let Some(network) = workspace.network() {
+            if network.exchange_version() != last_exchange {
+                last_exchange = network.exchange_version();
+                workspace.listeners.emit(&json!({ "event": "session" }));
             }
-            let turn = turn(&firm).unwrap_or_default();
-            offences.extend(network.take_offences().into_iter().map(|proof| (proof, turn)));
-            offences.truncate(OFFENCES);
+            let delay = report_delay_ticks(&workspace).unwrap_or_default();
+            offences.extend(network.take_offences().into_iter().map(|proof| (proof, delay)));
+            offences.truncate(MAX_QUEUED_OFFENCES);
         }
-        offences.retain_mut(|(proof, looks)| match looks.checked_sub(1) {
+        offences.retain_mut(|(proof, ticks)| match ticks.checked_sub(1) {
             Some(left) => {
-                *looks = left;
+                *ticks = left;
                 true
             }
-            None => !show(&firm, proof).unwrap_or(false),
+            None => !report_double_vote(&workspace, proof).unwrap_or(false),
         });
     }
 }
 
-/// How many looks we leave to others.
-fn turn(firm: &Firm) -> Result<usize, UserError> {
-    let party = firm.acting().party;
-    let set = super::in_force(&firm.node)?;
+/// Ticks to wait before reporting a double vote, by our position in the validator set.
+fn report_delay_ticks(workspace: &Workspace) -> Result<usize, UserError> {
+    let party = workspace.identity().party;
+    let set = super::current_validators(&workspace.node)?;
     let validators = set.validators();
-    let place = validators.iter().position(|validator| validator.party == party);
-    Ok(place.unwrap_or(validators.len()) * TURN)
+    let position = validators.iter().position(|validator| validator.party == party);
+    Ok(position.unwrap_or(validators.len()) * REPORT_STAGGER_TICKS)
 }
 
-/// Registers the firm under the profile it was given when it joined, as soon as it may speak. True when that is done.
-fn register(firm: &Firm) -> Result<bool, UserError> {
-    let Some(profile) = firm.desk.get(SPACE, PROFILE)? else {
+/// Registers the firm with the profile given when it joined, as soon as it is admitted. Returns true once it is
+/// registered.
+fn register(workspace: &Workspace) -> Result<bool, UserError> {
+    let Some(profile) = workspace.local_store.get(NAMESPACE, PROFILE)? else {
         return Ok(true);
     };
-    let party = firm.acting().party;
-    if firm.node.entry(&Subject::party(&party))?.is_some() {
-        firm.desk.delete(SPACE, PROFILE)?;
-        firm.listeners.tell(&json!({ "event": "session" }));
+    let party = workspace.identity().party;
+    if workspace.node.entry(&Subject::party(&party))?.is_some() {
+        workspace.local_store.delete(NAMESPACE, PROFILE)?;
+        workspace.listeners.emit(&json!({ "event": "session" }));
         return Ok(true);
     }
-    // While blocks are still coming it may turn out that we are there.
-    if !super::is_level(firm)? {
+    // Blocks that are still being synced may contain our registration.
+    if !super::is_synced(workspace)? {
         return Ok(false);
     }
     let profile: Profile =
         serde_json::from_value(profile).map_err(|error| UserError::new("bad-reply").with("what", error))?;
-    say(firm, Payload::Registered(Registered { profile }))?;
-    // Done only when it is confirmed.
+    submit_once(workspace, Payload::Registered(Registered { profile }))?;
+    // Done only once the record is confirmed.
     Ok(false)
 }
 
-/// Puts a double vote on record. True when it is there, or nobody wants it.
-fn show(firm: &Firm, proof: &DoubleVote) -> Result<bool, UserError> {
-    let listed = firm.node.entry(&Subject::validator(proof.key()))?.is_some();
-    match say(firm, Payload::DoubleVoted(DoubleVoted { proof: proof.clone() })) {
+/// Reports a double vote. Returns true once it is recorded or can no longer be recorded.
+fn report_double_vote(workspace: &Workspace, proof: &DoubleVote) -> Result<bool, UserError> {
+    let listed = workspace.node.entry(&Subject::validator(proof.key()))?.is_some();
+    match submit_once(workspace, Payload::DoubleVoted(DoubleVoted { proof: proof.clone() })) {
         Err(error) if error.code == "alliance.offence-known" || error.code == "alliance.offences-full" => Ok(true),
         Err(error) if error.code == "alliance.not-a-validator" && !listed => Ok(true),
         other => other.map(|()| false),
     }
 }
 
-/// Says it, unless it has been said and waits for its block.
-fn say(firm: &Firm, payload: Payload) -> Result<(), UserError> {
+/// Submits the payload unless a record of the same kind is already pending.
+fn submit_once(workspace: &Workspace, payload: Payload) -> Result<(), UserError> {
     let kind = payload.kind();
-    let waits = firm.node.outbox()?.iter().any(|record| *record.kind() == kind);
-    if waits {
+    let is_pending = workspace.node.outbox()?.iter().any(|record| *record.kind() == kind);
+    if is_pending {
         return Ok(());
     }
-    let records = sign::signed(firm, &[payload])?;
-    match sign::problems(firm, &records)?.into_iter().next() {
+    let records = sign::sign_payloads(workspace, &[payload])?;
+    match sign::problems(workspace, &records)?.into_iter().next() {
         Some(problem) => Err(problem),
-        None => sign::submit_soon(firm, records).map(drop),
+        None => sign::submit_with_timeout(workspace, records).map(drop),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::calls::{Folder, LOOK, ask, profile};
+    use crate::tests::calls::{POLL_INTERVAL, TestFolder, call_ok, profile};
     use crate::{App, Options, alliance::founding};
     use ledger::{Hash, SecretKey, SignedVote, VoteKind};
     use node::{DataFolder, KeyLock, Keystore};
@@ -173,44 +175,51 @@ mod tests {
     }
 
     #[test]
-    fn a_validator_registers_itself_and_puts_a_double_vote_on_record_once() {
-        let folder = Folder::new();
+    fn validator_registers_itself_and_reports_double_vote_once() {
+        let folder = TestFolder::new();
         let lock = KeyLock::Passphrase("correct horse".to_owned());
-        let own = DataFolder::open(&folder.0).unwrap();
-        let seat = founding::seat(&own, &lock, "Alone", "127.0.0.1:1").unwrap();
-        let invitation = founding::found("Alone", vec![seat]).unwrap();
-        let desk = node::Desk::open(&own).unwrap();
+        let data_folder = DataFolder::open(&folder.0).unwrap();
+        let descriptor = founding::create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
+        let invitation = founding::create_network("Alone", vec![descriptor]).unwrap();
+        let local_store = node::LocalStore::open(&data_folder).unwrap();
         let profile = serde_json::from_value(profile()).unwrap();
-        founding::join(&own, &desk, &lock, &invitation, founding::As::New(&profile)).unwrap();
-        let keys = Keystore::open(&own, &lock).unwrap();
+        founding::join(
+            &data_folder,
+            &local_store,
+            &lock,
+            &invitation,
+            founding::JoinAs::New(&profile),
+        )
+        .unwrap();
+        let keys = Keystore::open(&data_folder, &lock).unwrap();
         let network = invitation.genesis.network();
-        let key = keys.get(crate::firm::VOTE).unwrap();
+        let key = keys.get(crate::firm::VOTE_KEY).unwrap();
         let proof = DoubleVote::of_votes(vote(key, &network, 1), vote(key, &network, 2));
-        drop((own, desk, keys));
-        let part = crate::alliance::Part {
+        drop((data_folder, local_store, keys));
+        let node_options = crate::alliance::NodeOptions {
             port: Some(0),
             views: true,
         };
-        let app = App::open_as(
+        let app = App::open_with(
             Options {
                 data: Some(folder.0.clone()),
             },
-            part,
+            node_options,
         )
         .unwrap();
-        ask(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
-        let firm = app.firm().unwrap();
-        let party = Subject::party(&firm.acting().party);
-        let begun = Instant::now();
-        while firm.node.entry(&party).unwrap().is_none() {
-            assert!(begun.elapsed().as_secs() < 60, "it registers by itself");
-            std::thread::park_timeout(LOOK);
+        call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+        let workspace = app.workspace().unwrap();
+        let party = Subject::party(&workspace.identity().party);
+        let started = Instant::now();
+        while workspace.node.entry(&party).unwrap().is_none() {
+            assert!(started.elapsed().as_secs() < 60, "it registers by itself");
+            std::thread::park_timeout(POLL_INTERVAL);
         }
-        while !show(&firm, &proof).unwrap() {
-            assert!(begun.elapsed().as_secs() < 60, "it is put on record");
-            std::thread::park_timeout(LOOK);
+        while !report_double_vote(&workspace, &proof).unwrap() {
+            assert!(started.elapsed().as_secs() < 60, "the double vote is recorded");
+            std::thread::park_timeout(POLL_INTERVAL);
         }
-        let page = ask(&app, json!({ "call": "network" }));
+        let page = call_ok(&app, json!({ "call": "network" }));
         let offences = page["validators"][0]["offences"].as_array().unwrap();
         assert_eq!((offences.len(), &offences[0]["kind"]), (1, &json!("prevote")));
     }

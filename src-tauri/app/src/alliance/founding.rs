@@ -1,23 +1,25 @@
-//! Founding a ledger of several, and joining one.
+//! Creates an alliance ledger or joins an existing one.
 
-use super::{FRESH, NODE, PARTY, PROFILE, SEAT, SPACE, WHOLE, address};
+use super::{FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, NODE_KEY, PARTY, PROFILE, VALIDATOR_FILE, parse_address};
 use crate::compose;
 use crate::error::UserError;
-use crate::firm::VOTE;
+use crate::firm::VOTE_KEY;
 use crate::session::ROOT;
 use ledger::validators::{Clock as GenesisClock, Profile as Kept};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
 use node::net::Address;
-use node::{Clock as _, DataFolder, Desk, Invitation, KeyLock, KeyState, Keystore, Node, Seat, SystemClock};
+use node::{
+    Clock as _, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node, SystemClock, ValidatorDescriptor,
+};
 use serde_json::json;
 use std::path::Path;
 use systems::parties::records::{Profile, Role};
 use systems::shared::goods::LocalText;
 
-/// A profile with the least that can be said.
-pub(crate) fn profile(name: &str, country: &str, role: Role) -> Profile {
+/// A profile with only the required fields.
+pub(crate) fn minimal_profile(name: &str, country: &str, role: Role) -> Profile {
     Profile {
-        name: LocalText::everywhere(name),
+        name: LocalText::in_all_languages(name),
         country: country.to_owned(),
         address: None,
         identifiers: Vec::new(),
@@ -25,118 +27,127 @@ pub(crate) fn profile(name: &str, country: &str, role: Role) -> Profile {
     }
 }
 
-fn keys(folder: &DataFolder, lock: &KeyLock) -> Result<Keystore, UserError> {
+fn open_or_create_keystore(folder: &DataFolder, lock: &KeyLock) -> Result<Keystore, UserError> {
     Ok(match Keystore::state(folder) {
         KeyState::None => Keystore::create(folder, lock)?,
         KeyState::Locked | KeyState::Keychain => Keystore::open(folder, lock)?,
     })
 }
 
-/// Makes a validator's keys, where they are missing, and says where it sits; kept in the folder too.
-pub(crate) fn seat(folder: &DataFolder, lock: &KeyLock, name: &str, at: &str) -> Result<Seat, UserError> {
-    let at = address(at)?;
-    let mut keys = keys(folder, lock)?;
-    sit(folder.path(), &Desk::open(folder)?, &mut keys, name, vec![at])
+/// Generates any missing validator keys, and writes and returns the validator's descriptor.
+pub(crate) fn create_validator(
+    folder: &DataFolder,
+    lock: &KeyLock,
+    name: &str,
+    at: &str,
+) -> Result<ValidatorDescriptor, UserError> {
+    let at = parse_address(at)?;
+    let mut keys = open_or_create_keystore(folder, lock)?;
+    create_validator_with(folder.path(), &LocalStore::open(folder)?, &mut keys, name, vec![at])
 }
 
-/// As [`seat`], with keys and a desk that are open already.
-pub(crate) fn sit(
+/// Like [`create_validator`], with the keystore and local store already open.
+pub(crate) fn create_validator_with(
     folder: &Path,
-    desk: &Desk,
+    local_store: &LocalStore,
     keys: &mut Keystore,
     name: &str,
     addresses: Vec<Address>,
-) -> Result<Seat, UserError> {
-    let made = !keys.has(VOTE);
-    let (root, vote, node) = (keys.make(ROOT)?, keys.make(VOTE)?, keys.make(NODE)?);
-    if made {
-        // Noted only now: a vote key without the note is taken for one that may have signed.
-        desk.put(SPACE, FRESH, &json!(vote.to_string()))?;
+) -> Result<ValidatorDescriptor, UserError> {
+    let is_new_key = !keys.has(VOTE_KEY);
+    let (root, vote, node) = (
+        keys.get_or_create(ROOT)?,
+        keys.get_or_create(VOTE_KEY)?,
+        keys.get_or_create(NODE_KEY)?,
+    );
+    if is_new_key {
+        // Marked only after the key exists: an unmarked vote key is assumed to have signed before.
+        local_store.put(NAMESPACE, FRESH_VOTE_KEY, &json!(vote.to_string()))?;
     }
-    // A firm that came back with other keys is still named by its first.
-    let party = super::party(desk)?.unwrap_or_else(|| keys.party(root));
-    let seat = Seat::new(name.to_owned(), party, vote, node, addresses);
-    crate::terminal::write(&folder.join(SEAT), paper(&seat)?.as_bytes())?;
-    Ok(seat)
+    // A firm that recovered with new keys keeps the identifier of its first key.
+    let party = super::stored_party(local_store)?.unwrap_or_else(|| keys.party(root));
+    let descriptor = ValidatorDescriptor::new(name.to_owned(), party, vote, node, addresses);
+    crate::terminal::write_file(&folder.join(VALIDATOR_FILE), descriptor_json(&descriptor)?.as_bytes())?;
+    Ok(descriptor)
 }
 
-/// A seat as it is handed on.
-pub(crate) fn paper(seat: &Seat) -> Result<String, UserError> {
-    serde_json::to_string_pretty(seat).map_err(|error| UserError::new("bad-reply").with("what", error))
+/// Serialises a descriptor as a validator file.
+pub(crate) fn descriptor_json(descriptor: &ValidatorDescriptor) -> Result<String, UserError> {
+    serde_json::to_string_pretty(descriptor).map_err(|error| UserError::new("bad-reply").with("what", error))
 }
 
-/// The network that these found, each with the same weight.
-pub(crate) fn found(name: &str, seats: Vec<Seat>) -> Result<Invitation, UserError> {
+/// Creates the genesis and invitation of a network whose validators have equal weight.
+pub(crate) fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Result<Invitation, UserError> {
     let bad = |what: String| UserError::new("bad-founding").with("what", what);
-    let validator = |seat: &Seat| Validator {
-        key: seat.vote,
-        party: seat.party,
+    let validator = |descriptor: &ValidatorDescriptor| Validator {
+        key: descriptor.vote,
+        party: descriptor.party,
         weight: 1,
     };
-    let set = ValidatorSet::new(seats.iter().map(validator).collect()).map_err(|error| bad(error.to_string()))?;
+    let set = ValidatorSet::new(descriptors.iter().map(validator).collect()).map_err(|error| bad(error.to_string()))?;
     let nonce = node::random()?;
     let now = SystemClock.now();
     let genesis = Genesis::new(name, Kept::Alliance, GenesisClock::System, now, nonce, set)
         .map_err(|error| bad(error.to_string()))?;
-    Ok(Invitation::new(genesis, seats))
+    Ok(Invitation::new(genesis, descriptors))
 }
 
-/// As whom a network is joined.
+/// The identity under which a network is joined.
 #[derive(Clone, Copy)]
-pub(crate) enum As<'a> {
-    /// As the firm that the key file names, or else the root key in it; where it is new, it registers under this profile as soon as it may
-    /// speak.
+pub(crate) enum JoinAs<'a> {
+    /// The firm named by the keystore, or else by its root key. A new firm registers with this profile once it is
+    /// admitted.
     New(&'a Profile),
-    /// As a firm that is there already; the key made here gets its mandate from the firm's root key or its recovery kit.
-    Known(Party),
+    /// An existing firm. The key generated here gets its mandate from the firm's root key or recovery kit.
+    Existing(Party),
 }
 
-/// Joins a network: makes what keys are missing, prepares the ledger and keeps the invitation. Whoever made a seat here, and may be voted
-/// in, keeps whole blocks, and so does who has a vote key; everybody else is a light node. With a vote key that came from elsewhere, as from
-/// the copy of a key file after a disk was lost, nothing is signed before the others have shown how far the ledger is, since it may have
-/// signed before. → its party.
+/// Joins a network and returns our party: generates missing keys, prepares the ledger and saves the invitation. A
+/// folder with a validator file or a vote key becomes a full node, any other a light node. A vote key from elsewhere,
+/// such as a keystore copy after a disk failure, may have signed before, so it signs nothing until peers have reported
+/// the ledger's height.
 pub(crate) fn join(
     folder: &DataFolder,
-    desk: &Desk,
+    local_store: &LocalStore,
     lock: &KeyLock,
     invitation: &Invitation,
-    who: As<'_>,
+    join_as: JoinAs<'_>,
 ) -> Result<Party, UserError> {
     if folder.has_ledger() {
         return Err(UserError::new("already-founded"));
     }
-    if let As::New(profile) = who {
+    if let JoinAs::New(profile) = join_as {
         compose::check_profile(profile)?;
     }
     invitation.trusted()?;
-    let mut keys = keys(folder, lock)?;
-    let vote = keys.get(VOTE).map(SecretKey::public);
-    let fresh = desk.get(SPACE, FRESH)?;
+    let mut keys = open_or_create_keystore(folder, lock)?;
+    let vote = keys.get(VOTE_KEY).map(SecretKey::public);
+    let fresh = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
     let may_have_signed = vote.is_some_and(|vote| fresh != Some(json!(vote.to_string())));
-    if may_have_signed && invitation.seats.iter().all(|seat| Some(seat.vote) == vote) {
-        // Nobody else has its blocks, and what was founded in their place would bar the way to the backup.
+    if may_have_signed && invitation.seats.iter().all(|descriptor| Some(descriptor.vote) == vote) {
+        // No other node has its blocks, and a newly created ledger would block restoring the backup.
         return Err(UserError::new("only-a-backup"));
     }
-    if keys.get(NODE).is_some() {
-        // Partners may know this key from a ledger that was lost.
-        desk.note_emptied()?;
+    if keys.get(NODE_KEY).is_some() {
+        // Peers may know this key from a ledger that was lost.
+        local_store.note_ledger_lost()?;
     }
-    let (root, _node) = (keys.make(ROOT)?, keys.make(NODE)?);
-    desk.delete(SPACE, FRESH)?;
-    let party = match who {
-        As::New(_) => keys.party(root),
-        As::Known(party) => party,
+    let (root, _node) = (keys.get_or_create(ROOT)?, keys.get_or_create(NODE_KEY)?);
+    local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
+    let party = match join_as {
+        JoinAs::New(_) => keys.party(root),
+        JoinAs::Existing(party) => party,
     };
-    invitation.keep(folder.path())?;
-    desk.put(SPACE, PARTY, &json!(party.to_string()))?;
-    if let As::New(profile) = who {
-        desk.put(SPACE, PROFILE, &json!(profile))?;
+    invitation.save(folder.path())?;
+    local_store.put(NAMESPACE, PARTY, &json!(party.to_string()))?;
+    if let JoinAs::New(profile) = join_as {
+        local_store.put(NAMESPACE, PROFILE, &json!(profile))?;
     }
-    // Last: from now on there is a ledger here.
+    // Last step: from here on the folder has a ledger.
     if may_have_signed {
-        desk.put(SPACE, WHOLE, &json!(true))?;
-        node::refound(folder)?;
-    } else if folder.path().join(SEAT).exists() {
+        local_store.put(NAMESPACE, FULL_NODE, &json!(true))?;
+        node::recreate_missing_ledger(folder)?;
+    } else if folder.path().join(VALIDATOR_FILE).exists() {
         Node::prepare(folder, &invitation.genesis)?;
     } else {
         Node::prepare_light(folder, &invitation.trusted()?)?;
@@ -147,119 +158,130 @@ pub(crate) fn join(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::alliance::{keeps_whole, refound};
-    use crate::tests::calls::Folder;
+    use crate::alliance::{is_full_node, recreate_lost_ledger};
+    use crate::tests::calls::TestFolder;
 
-    fn joined(folder: &Folder, lock: &KeyLock, invitation: &Invitation) -> (DataFolder, Desk) {
-        let own = DataFolder::open(&folder.0).unwrap();
-        let desk = Desk::open(&own).unwrap();
-        let profile = profile("Alone", "DE", Role::Warehouse);
-        join(&own, &desk, lock, invitation, As::New(&profile)).unwrap();
-        (own, desk)
+    fn join_network(folder: &TestFolder, lock: &KeyLock, invitation: &Invitation) -> (DataFolder, LocalStore) {
+        let data_folder = DataFolder::open(&folder.0).unwrap();
+        let local_store = LocalStore::open(&data_folder).unwrap();
+        let profile = minimal_profile("Alone", "DE", Role::Warehouse);
+        join(&data_folder, &local_store, lock, invitation, JoinAs::New(&profile)).unwrap();
+        (data_folder, local_store)
     }
 
-    /// An invitation to a ledger that this validator keeps with another one.
-    fn pair(seat: Seat, lock: &KeyLock) -> Invitation {
-        let folder = Folder::new();
+    /// An invitation to a ledger with this validator and a second one.
+    fn two_validator_invitation(descriptor: ValidatorDescriptor, lock: &KeyLock) -> Invitation {
+        let folder = TestFolder::new();
         let other = DataFolder::open(&folder.0).unwrap();
-        let other = super::seat(&other, lock, "Other", "127.0.0.1:2").unwrap();
-        found("Pair", vec![seat, other]).unwrap()
+        let other = super::create_validator(&other, lock, "Other", "127.0.0.1:2").unwrap();
+        create_network("Pair", vec![descriptor, other]).unwrap()
     }
 
     #[test]
-    fn a_vote_key_from_elsewhere_is_taken_for_one_that_may_have_signed() {
-        let (first, second) = (Folder::new(), Folder::new());
+    fn imported_vote_key_is_assumed_to_have_signed() {
+        let (first, second) = (TestFolder::new(), TestFolder::new());
         let lock = KeyLock::Passphrase("correct horse".to_owned());
-        let own = DataFolder::open(&first.0).unwrap();
-        let seat = seat(&own, &lock, "Alone", "127.0.0.1:1").unwrap();
-        drop(own);
-        let invitation = pair(seat, &lock);
-        let (own, desk) = joined(&first, &lock, &invitation);
-        assert!(keeps_whole(&own, &desk).unwrap());
+        let data_folder = DataFolder::open(&first.0).unwrap();
+        let descriptor = create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
+        drop(data_folder);
+        let invitation = two_validator_invitation(descriptor, &lock);
+        let (data_folder, local_store) = join_network(&first, &lock, &invitation);
+        assert!(is_full_node(&data_folder, &local_store).unwrap());
         assert!(
             first.0.join("votes.db").exists(),
-            "what was made here has signed nothing"
+            "a locally generated key has not signed yet"
         );
-        // Joined once more, nobody knows what it has signed meanwhile.
+        // After joining again it is unknown what the key has signed.
         std::fs::remove_file(first.0.join("ledger.db")).unwrap();
         std::fs::remove_file(first.0.join("votes.db")).unwrap();
-        drop((own, desk));
-        joined(&first, &lock, &invitation);
+        drop((data_folder, local_store));
+        join_network(&first, &lock, &invitation);
         assert!(!first.0.join("votes.db").exists());
-        // And a copy of the key file is no better.
+        // The same holds for a copy of the keystore.
         std::fs::create_dir_all(&second.0).unwrap();
         std::fs::copy(first.0.join("keys.sealed"), second.0.join("keys.sealed")).unwrap();
-        let (other, desk) = joined(&second, &lock, &invitation);
+        let (other, local_store) = join_network(&second, &lock, &invitation);
         assert!(other.has_ledger() && !second.0.join("votes.db").exists());
-        assert!(keeps_whole(&other, &desk).unwrap());
+        assert!(is_full_node(&other, &local_store).unwrap());
     }
 
     #[test]
-    fn what_nobody_else_has_is_not_founded_again() {
-        let folder = Folder::new();
+    fn sole_validator_ledger_is_not_recreated() {
+        let folder = TestFolder::new();
         let lock = KeyLock::Passphrase("correct horse".to_owned());
-        let own = DataFolder::open(&folder.0).unwrap();
-        let seat = seat(&own, &lock, "Alone", "127.0.0.1:1").unwrap();
-        drop(own);
-        let invitation = found("Alone", vec![seat]).unwrap();
-        let (own, desk) = joined(&folder, &lock, &invitation);
+        let data_folder = DataFolder::open(&folder.0).unwrap();
+        let descriptor = create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
+        drop(data_folder);
+        let invitation = create_network("Alone", vec![descriptor]).unwrap();
+        let (data_folder, local_store) = join_network(&folder, &lock, &invitation);
         std::fs::remove_file(folder.0.join("ledger.db")).unwrap();
-        assert!(!refound(&own, &desk, Some(&lock)).unwrap());
-        let profile = profile("Alone", "DE", Role::Warehouse);
-        let again = join(&own, &desk, &lock, &invitation, As::New(&profile));
+        assert!(!recreate_lost_ledger(&data_folder, &local_store, Some(&lock)).unwrap());
+        let profile = minimal_profile("Alone", "DE", Role::Warehouse);
+        let again = join(&data_folder, &local_store, &lock, &invitation, JoinAs::New(&profile));
         assert_eq!(again.unwrap_err().code, "only-a-backup");
-        assert!(!own.has_ledger());
+        assert!(!data_folder.has_ledger());
     }
 
     #[test]
-    fn a_seat_is_the_firms_whatever_keys_it_has_now() {
-        let (first, second) = (Folder::new(), Folder::new());
+    fn descriptor_names_the_firm_regardless_of_current_keys() {
+        let (first, second) = (TestFolder::new(), TestFolder::new());
         let lock = KeyLock::Passphrase("correct horse".to_owned());
-        let made = seat(&DataFolder::open(&first.0).unwrap(), &lock, "Alone", "127.0.0.1:1").unwrap();
-        let firm = made.party;
-        let invitation = found("Alone", vec![made]).unwrap();
-        let own = DataFolder::open(&second.0).unwrap();
-        let desk = Desk::open(&own).unwrap();
-        join(&own, &desk, &lock, &invitation, As::Known(firm)).unwrap();
-        drop(desk);
-        assert_eq!(seat(&own, &lock, "Alone", "127.0.0.1:2").unwrap().party, firm);
+        let descriptor = create_validator(&DataFolder::open(&first.0).unwrap(), &lock, "Alone", "127.0.0.1:1").unwrap();
+        let party = descriptor.party;
+        let invitation = create_network("Alone", vec![descriptor]).unwrap();
+        let data_folder = DataFolder::open(&second.0).unwrap();
+        let local_store = LocalStore::open(&data_folder).unwrap();
+        join(&data_folder, &local_store, &lock, &invitation, JoinAs::Existing(party)).unwrap();
+        drop(local_store);
+        assert_eq!(
+            create_validator(&data_folder, &lock, "Alone", "127.0.0.1:2")
+                .unwrap()
+                .party,
+            party
+        );
     }
 
     #[test]
-    fn a_lost_ledger_is_founded_again_by_what_the_folder_keeps() {
-        let (validator, folder) = (Folder::new(), Folder::new());
+    fn lost_ledger_is_recreated_from_remaining_files() {
+        let (validator, folder) = (TestFolder::new(), TestFolder::new());
         let lock = KeyLock::Passphrase("correct horse".to_owned());
-        let own = DataFolder::open(&validator.0).unwrap();
-        let seat = seat(&own, &lock, "Alone", "127.0.0.1:1").unwrap();
-        drop(own);
-        let invitation = pair(seat, &lock);
-        for (folder, whole) in [(&validator, true), (&folder, false)] {
-            let (own, desk) = joined(folder, &lock, &invitation);
-            assert!(!refound(&own, &desk, None).unwrap(), "nothing was lost");
-            assert_eq!(keeps_whole(&own, &desk).unwrap(), whole);
-            drop(desk);
+        let data_folder = DataFolder::open(&validator.0).unwrap();
+        let descriptor = create_validator(&data_folder, &lock, "Alone", "127.0.0.1:1").unwrap();
+        drop(data_folder);
+        let invitation = two_validator_invitation(descriptor, &lock);
+        for (folder, is_full) in [(&validator, true), (&folder, false)] {
+            let (data_folder, local_store) = join_network(folder, &lock, &invitation);
+            assert!(
+                !recreate_lost_ledger(&data_folder, &local_store, None).unwrap(),
+                "nothing was lost"
+            );
+            assert_eq!(is_full_node(&data_folder, &local_store).unwrap(), is_full);
+            drop(local_store);
             for lost in ["ledger.db", "desk.db"] {
                 std::fs::remove_file(folder.0.join("ledger.db")).unwrap();
                 let _absent = std::fs::remove_file(folder.0.join(lost));
-                let desk = Desk::open(&own).unwrap();
+                let local_store = LocalStore::open(&data_folder).unwrap();
                 if lost == "desk.db" {
                     assert!(
-                        !refound(&own, &desk, None).unwrap(),
-                        "who we are stands in the keys alone"
+                        !recreate_lost_ledger(&data_folder, &local_store, None).unwrap(),
+                        "only the keystore still names our party"
                     );
                 }
-                assert!(refound(&own, &desk, Some(&lock)).unwrap());
-                assert!(own.has_ledger());
-                assert!(desk.restored().unwrap().is_some(), "partners hand over again");
-                assert_eq!(keeps_whole(&own, &desk).unwrap(), whole);
-                assert!(super::super::party(&desk).unwrap().is_some());
+                assert!(recreate_lost_ledger(&data_folder, &local_store, Some(&lock)).unwrap());
+                assert!(data_folder.has_ledger());
+                assert!(
+                    local_store.restored_at().unwrap().is_some(),
+                    "peers resend their records"
+                );
+                assert_eq!(is_full_node(&data_folder, &local_store).unwrap(), is_full);
+                assert!(super::super::stored_party(&local_store).unwrap().is_some());
             }
-            let desk = Desk::open(&own).unwrap();
+            let local_store = LocalStore::open(&data_folder).unwrap();
             std::fs::remove_file(folder.0.join("keys.sealed")).unwrap();
             std::fs::remove_file(folder.0.join("ledger.db")).unwrap();
             assert!(
-                !refound(&own, &desk, Some(&lock)).unwrap(),
-                "without keys there is nobody to go on as"
+                !recreate_lost_ledger(&data_folder, &local_store, Some(&lock)).unwrap(),
+                "without keys there is no identity to resume"
             );
         }
     }

@@ -1,4 +1,4 @@
-//! A ledger that several firms keep: founding it, joining it, our part in it, and what a screen shows of it.
+//! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
 
 mod attendant;
 pub(crate) mod founding;
@@ -6,53 +6,53 @@ mod newcomers;
 pub(crate) mod opening;
 pub(crate) mod page;
 
-pub(crate) use attendant::Attendant;
+pub(crate) use attendant::BackgroundTask;
 
 use crate::App;
 use crate::error::UserError;
-use crate::firm::{Firm, VOTE};
+use crate::firm::{VOTE_KEY, Workspace};
 use crate::mend;
-use crate::session::{ROOT, small};
+use crate::session::{ROOT, saturating_u32};
 use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet};
 use node::net::{Address, Limits, Presence};
 use node::{
-    BadInvitation, Clock, DataFolder, Desk, Halt, Invitation, KeyLock, KeyState, Keystore, Membership, Network, Node,
-    NodeError, Options, Seat,
+    BadInvitation, Clock, DataFolder, Halt, Invitation, KeyLock, KeyState, Keystore, LocalStore, Network,
+    NetworkConfig, Node, NodeError, Options, ValidatorDescriptor,
 };
 use serde_json::{Value, json};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::path::Path;
 use std::sync::Arc;
 
-/// Name of the node's key in the key file: other nodes know it by this key; it signs no votes and no records.
-pub(crate) const NODE: &str = "node";
-/// Where the desk keeps who we want to be on a ledger of several.
-const SPACE: &str = "alliance";
-/// Whole blocks are kept here, though no seat was made here.
-const WHOLE: &str = "whole";
-/// The vote key that was made in this folder and has signed nothing yet.
-const FRESH: &str = node::FRESH_VOTE;
-/// Our party's did:key, known before the keys are opened.
+/// Keystore name of the node key. It identifies this node to peers and signs neither votes nor records.
+pub(crate) const NODE_KEY: &str = "node";
+/// Local store namespace for our identity on an alliance ledger.
+const NAMESPACE: &str = "alliance";
+/// Set if this is a full node although no validator file was created here.
+const FULL_NODE: &str = "whole";
+/// The vote key that was generated in this folder and has not signed yet.
+const FRESH_VOTE_KEY: &str = node::FRESH_VOTE;
+/// Our party's did:key, available before the keystore is unlocked.
 const PARTY: &str = "party";
-/// The profile under which we register once we may.
+/// The profile to register once we are admitted.
 const PROFILE: &str = "profile";
-/// File in the data folder with the seat that was made here.
-const SEAT: &str = node::SEAT;
-/// The time of a block may differ so much from our clock, in milliseconds.
-const SKEW_MILLIS: i64 = 15_000;
-/// Threads that move bytes at a validator.
-const WORKERS: usize = 2;
+/// The validator file in the data folder.
+const VALIDATOR_FILE: &str = node::VALIDATOR_FILE;
+/// Maximum difference between a block's time and our clock, in milliseconds.
+const MAX_CLOCK_SKEW_MILLIS: i64 = 15_000;
+/// Network I/O threads of a validator.
+const VALIDATOR_IO_THREADS: usize = 2;
 
-/// How an installation takes part where several keep the ledger.
+/// Options for running a node on an alliance ledger.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Part {
-    /// Port to listen on instead of the one its seat says; 0 for any.
+pub(crate) struct NodeOptions {
+    /// Overrides the listening port of the validator file; 0 picks a free one.
     pub(crate) port: Option<u16>,
-    /// Whether tables and search are kept.
+    /// Whether the table and search indexes are maintained.
     pub(crate) views: bool,
 }
 
-impl Default for Part {
+impl Default for NodeOptions {
     fn default() -> Self {
         Self {
             port: None,
@@ -61,93 +61,106 @@ impl Default for Part {
     }
 }
 
-/// Opens the ledger among the others: a validator listens where its seat says, a member only asks.
+/// Opens an alliance ledger and starts networking. A validator listens on its configured address; a member only
+/// connects out.
 pub(crate) fn open(
     folder: &DataFolder,
-    desk: &Desk,
-    mut papers: Invitation,
+    local_store: &LocalStore,
+    mut invitation: Invitation,
     keys: &mut Keystore,
     clock: &Arc<dyn Clock>,
     party: Party,
-    part: Part,
+    node_options: NodeOptions,
 ) -> Result<(Arc<Node>, Network), UserError> {
-    let vote = keys.take(VOTE);
+    let vote = keys.take(VOTE_KEY);
     let voter = vote.as_ref().map(ledger::SecretKey::public);
-    if seat_of(folder.path())?.is_some() {
-        let noted = desk.get(SPACE, FRESH)?;
-        let fresh = noted.is_some() && noted == voter.map(|key| json!(key.to_string()));
-        // Whoever may be voted in keeps whole blocks.
-        Node::keep_whole(folder, fresh)?;
+    if read_validator_file(folder.path())?.is_some() {
+        let fresh_key = local_store.get(NAMESPACE, FRESH_VOTE_KEY)?;
+        let fresh = fresh_key.is_some() && fresh_key == voter.map(|key| json!(key.to_string()));
+        // A node that may be voted in as a validator must be a full node.
+        Node::convert_to_full_node(folder, fresh)?;
         if fresh {
-            desk.delete(SPACE, FRESH)?;
+            local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
         }
     }
-    let key = keys.take(NODE).ok_or_else(|| UserError::new("no-key"))?;
+    let key = keys.take(NODE_KEY).ok_or_else(|| UserError::new("no-key"))?;
     let options = Options {
-        follows: true,
-        views: part.views,
+        follow_only: true,
+        views: node_options.views,
         ..Options::new(vote, Arc::clone(clock))
     };
     let node = Arc::new(Node::open_with(folder, options)?);
-    let here = key.public();
-    let set = in_force(&node)?;
-    take_seat(folder.path(), &mut papers, &here, |vote| {
+    let node_key = key.public();
+    let set = current_validators(&node)?;
+    add_local_validator(folder.path(), &mut invitation, &node_key, |vote| {
         voter == Some(*vote) && set.get(vote).is_some()
     })?;
-    let validates = papers.seats.iter().any(|seat| seat.node == here);
-    let membership = Membership {
+    let is_validator = invitation.seats.iter().any(|descriptor| descriptor.node == node_key);
+    let membership = NetworkConfig {
         key,
         listen: None,
-        seats: papers.seats.clone(),
+        validators: invitation.seats.clone(),
         party: Some(party),
-        workers: if validates { WORKERS } else { 1 },
+        workers: if is_validator { VALIDATOR_IO_THREADS } else { 1 },
         limits: Limits::default(),
     };
     let network = Network::start(&node, membership)?;
-    // Something else may have the port: the ledger is ours to work with all the same, and the attendant tries again.
-    let _later = be_heard(&network, &papers.seats, part);
+    // The port may be in use. The ledger is still usable, and the background task retries.
+    let _later = ensure_listening(&network, &invitation.seats, node_options);
     Ok((node, network))
 }
 
-/// Puts the seat that was made here among the others. It counts from when its vote key is in the set; until then we are a member like others.
-fn take_seat(
+/// Adds the local validator to the invitation once its vote key is in the validator set. Until then this node is an
+/// ordinary member.
+fn add_local_validator(
     folder: &Path,
-    papers: &mut Invitation,
-    here: &PublicKey,
-    votes: impl Fn(&PublicKey) -> bool,
+    invitation: &mut Invitation,
+    node_key: &PublicKey,
+    is_validator: impl Fn(&PublicKey) -> bool,
 ) -> Result<(), UserError> {
-    if papers.seats.iter().any(|seat| seat.node == *here) {
+    if invitation.seats.iter().any(|descriptor| descriptor.node == *node_key) {
         return Ok(());
     }
-    if let Some(seat) = seat_of(folder)?.filter(|seat| seat.node == *here && votes(&seat.vote)) {
-        put(&mut papers.seats, seat);
-        papers.keep(folder)?;
+    if let Some(descriptor) =
+        read_validator_file(folder)?.filter(|descriptor| descriptor.node == *node_key && is_validator(&descriptor.vote))
+    {
+        upsert_validator(&mut invitation.seats, descriptor);
+        invitation.save(folder)?;
     }
     Ok(())
 }
 
-/// Listens where our validator sits, if there is one and it does not yet.
-fn be_heard(network: &Network, seats: &[Seat], part: Part) -> Result<(), UserError> {
-    let Some(seat) = seats.iter().find(|seat| seat.node == *network.key()) else {
+/// Starts listening on our validator's address, if we have one and are not listening there yet.
+fn ensure_listening(
+    network: &Network,
+    descriptors: &[ValidatorDescriptor],
+    node_options: NodeOptions,
+) -> Result<(), UserError> {
+    let Some(descriptor) = descriptors.iter().find(|descriptor| descriptor.node == *network.key()) else {
         return Ok(());
     };
-    let at = listen(seat, part.port)?;
-    let stands = |now: SocketAddr| at.port() == 0 || now.port() == at.port();
-    if network.address().is_some_and(stands) {
+    let at = listen_address(descriptor, node_options.port)?;
+    let is_bound = |now: SocketAddr| at.port() == 0 || now.port() == at.port();
+    if network.address().is_some_and(is_bound) {
         return Ok(());
     }
     Ok(network.listen(Some(at))?)
 }
 
-/// Founds the ledger of a folder again that lost it and still has its invitation and its keys; the blocks come from the others. Who we are
-/// stands on the desk, or else in the key file, if it can be opened. False: nothing was lost, or that much is not left.
-pub(crate) fn refound(folder: &DataFolder, desk: &Desk, lock: Option<&KeyLock>) -> Result<bool, UserError> {
-    let gone = !folder.has_ledger() && !folder.is_restoring();
-    let Some(papers) = Invitation::of_folder(folder.path())?.filter(|_| gone) else {
+/// Recreates the lost ledger of a folder that still has its invitation and keys; the blocks are then fetched from
+/// peers. Our party comes from the local store, or else from the keystore if it can be unlocked. Returns false if
+/// nothing was lost or too little is left.
+pub(crate) fn recreate_lost_ledger(
+    folder: &DataFolder,
+    local_store: &LocalStore,
+    lock: Option<&KeyLock>,
+) -> Result<bool, UserError> {
+    let is_lost = !folder.has_ledger() && !folder.is_restoring();
+    let Some(invitation) = Invitation::load(folder.path())?.filter(|_| is_lost) else {
         return Ok(false);
     };
-    if papers.is_ours_alone(folder.path()) {
-        // Nobody could give the blocks: a backup brings them back.
+    if invitation.is_sole_local_validator(folder.path()) {
+        // No peer has the blocks; only a backup can restore them.
         return Ok(false);
     }
     let lock = match (Keystore::state(folder), lock) {
@@ -155,64 +168,64 @@ pub(crate) fn refound(folder: &DataFolder, desk: &Desk, lock: Option<&KeyLock>) 
         (KeyState::Keychain, _) => Some(&KeyLock::Keychain),
         (KeyState::Locked, lock) => lock,
     };
-    if party(desk)?.is_none() {
+    if stored_party(local_store)?.is_none() {
         let Some(lock) = lock else { return Ok(false) };
         let keys = Keystore::open(folder, lock)?;
         let root = keys.get(ROOT).ok_or_else(|| UserError::new("no-key"))?;
-        desk.put(SPACE, WHOLE, &json!(keys.get(VOTE).is_some()))?;
-        desk.put(SPACE, PARTY, &json!(keys.party(root.public()).to_string()))?;
+        local_store.put(NAMESPACE, FULL_NODE, &json!(keys.get(VOTE_KEY).is_some()))?;
+        local_store.put(NAMESPACE, PARTY, &json!(keys.party(root.public()).to_string()))?;
     }
-    // While there is no ledger: a stop must not leave one that partners take for the old one.
-    desk.note_emptied()?;
-    if keeps_whole(folder, desk)? {
-        return Ok(node::refound(folder)?);
+    // Recorded before the ledger exists, so that a crash cannot leave a ledger that peers mistake for the old one.
+    local_store.note_ledger_lost()?;
+    if is_full_node(folder, local_store)? {
+        return Ok(node::recreate_missing_ledger(folder)?);
     }
-    Node::prepare_light(folder, &papers.trusted()?)?;
+    Node::prepare_light(folder, &invitation.trusted()?)?;
     Ok(true)
 }
 
-/// Whether whole blocks are kept in a folder, and not only what is followed.
-pub(crate) fn keeps_whole(folder: &DataFolder, desk: &Desk) -> Result<bool, UserError> {
-    Ok(seat_of(folder.path())?.is_some() || desk.get(SPACE, WHOLE)? == Some(json!(true)))
+/// Whether the folder belongs to a full node rather than a light node.
+pub(crate) fn is_full_node(folder: &DataFolder, local_store: &LocalStore) -> Result<bool, UserError> {
+    Ok(read_validator_file(folder.path())?.is_some() || local_store.get(NAMESPACE, FULL_NODE)? == Some(json!(true)))
 }
 
-/// Whether we are as far as the others say they are; before, what stands here says little of what may be said.
-pub(crate) fn is_level(firm: &Firm) -> Result<bool, UserError> {
-    if firm.node.genesis().profile() == Profile::Solo && firm.node.entry(&Subject::validators())?.is_none() {
-        // That one firm's ledger is open to others now, and asks who belongs, stands in its records only.
+/// Whether we have reached the height that peers report. Until then the local state is too stale to validate against.
+pub(crate) fn is_synced(workspace: &Workspace) -> Result<bool, UserError> {
+    if workspace.node.genesis().profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none() {
+        // Only its records show that a solo ledger has been opened to others and now enforces membership.
         return Ok(false);
     }
-    let Some(others) = firm.node.others()? else {
+    let Some(peers) = workspace.node.peer_heights()? else {
         return Ok(true);
     };
-    let height = firm.node.head().map_or(0, |head| head.height);
-    let alone = in_force(&firm.node)?.validators().len() == 1;
-    Ok(alone || (others.known > 0 && height >= others.highest))
+    let height = workspace.node.head().map_or(0, |head| head.height);
+    let is_only_validator = current_validators(&workspace.node)?.validators().len() == 1;
+    Ok(is_only_validator || (peers.reporting > 0 && height >= peers.highest))
 }
 
-/// Opens a ledger without its keys: nothing is signed and nobody is asked.
-pub(crate) fn open_to_read(
+/// Opens a ledger without its keys: no signing and no networking.
+pub(crate) fn open_read_only(
     folder: &DataFolder,
     shared: bool,
     clock: &Arc<dyn Clock>,
-    part: Part,
+    node_options: NodeOptions,
 ) -> Result<Node, UserError> {
     let options = Options {
-        follows: shared,
-        views: part.views,
+        follow_only: shared,
+        views: node_options.views,
         ..Options::new(None, Arc::clone(clock))
     };
     Ok(Node::open_with(folder, options)?)
 }
 
-/// Where a validator listens: a seat on this machine's loopback there only, any other on all its addresses, since the one that the
-/// seat names may be a router's.
-fn listen(seat: &Seat, port: Option<u16>) -> Result<SocketAddr, UserError> {
+/// The address a validator binds: loopback if its advertised address is loopback, otherwise all interfaces, since the
+/// advertised address may be a router's.
+fn listen_address(descriptor: &ValidatorDescriptor, port: Option<u16>) -> Result<SocketAddr, UserError> {
     let bad = |text: String| UserError::new("bad-address").at("address").with("value", text);
-    let address = seat.addresses.first().ok_or_else(|| bad(String::new()))?;
+    let address = descriptor.addresses.first().ok_or_else(|| bad(String::new()))?;
     let text = address.to_string();
-    let said = text.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
-    let port = port.or(said).ok_or_else(|| bad(text.clone()))?;
+    let advertised_port = text.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
+    let port = port.or(advertised_port).ok_or_else(|| bad(text.clone()))?;
     let number = text.parse::<SocketAddr>().ok().map(|address| address.ip());
     let ip = match number {
         Some(ip) if ip.is_loopback() => ip,
@@ -223,100 +236,113 @@ fn listen(seat: &Seat, port: Option<u16>) -> Result<SocketAddr, UserError> {
     Ok(SocketAddr::new(ip, port))
 }
 
-/// An address as a person writes it: `validator.example:4747`.
-pub(crate) fn address(text: &str) -> Result<Address, UserError> {
+/// Parses an address such as `validator.example:4747`.
+pub(crate) fn parse_address(text: &str) -> Result<Address, UserError> {
     text.parse()
         .map_err(|_| UserError::new("bad-address").at("address").with("value", text))
 }
 
-/// The seat that was made in a folder, if there is one.
-pub(crate) fn seat_of(folder: &Path) -> Result<Option<Seat>, UserError> {
-    let path = folder.join(SEAT);
+/// Reads the validator file of a folder, if there is one.
+pub(crate) fn read_validator_file(folder: &Path) -> Result<Option<ValidatorDescriptor>, UserError> {
+    let path = folder.join(VALIDATOR_FILE);
     match std::fs::read(&path) {
-        Ok(bytes) => parse_seat(&bytes).map(Some),
+        Ok(bytes) => parse_validator_file(&bytes).map(Some),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
         Err(error) => Err(UserError::file(&path, &error)),
     }
 }
 
-/// Reads a seat.
-pub(crate) fn parse_seat(bytes: &[u8]) -> Result<Seat, UserError> {
+/// Parses a validator file.
+pub(crate) fn parse_validator_file(bytes: &[u8]) -> Result<ValidatorDescriptor, UserError> {
     serde_json::from_slice(bytes).map_err(|error| UserError::new("not-a-seat").with("what", error))
 }
 
-/// Notes where a validator sits, for our next start and for invitations; what was noted of the same vote key is replaced.
-pub(crate) fn remember(folder: &Path, seat: Seat) -> Result<(), UserError> {
-    let mut papers = Invitation::of_folder(folder)?.ok_or_else(|| UserError::new("not-in-an-alliance"))?;
-    put(&mut papers.seats, seat);
-    Ok(papers.keep(folder)?)
+/// Saves a validator's descriptor for the next start and for invitations, replacing any with the same vote key.
+pub(crate) fn save_validator(folder: &Path, descriptor: ValidatorDescriptor) -> Result<(), UserError> {
+    let mut invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new("not-in-an-alliance"))?;
+    upsert_validator(&mut invitation.seats, descriptor);
+    Ok(invitation.save(folder)?)
 }
 
-/// Puts a seat among others, instead of what was known of the same vote key.
-fn put(seats: &mut Vec<Seat>, seat: Seat) {
-    seats.retain(|one| one.vote != seat.vote);
-    seats.push(seat);
+/// Inserts a descriptor, replacing any with the same vote key.
+fn upsert_validator(descriptors: &mut Vec<ValidatorDescriptor>, descriptor: ValidatorDescriptor) {
+    descriptors.retain(|one| one.vote != descriptor.vote);
+    descriptors.push(descriptor);
 }
 
-/// Who we are on the ledger of several in this folder, if it was joined here.
-pub(crate) fn party(desk: &Desk) -> Result<Option<Party>, UserError> {
-    let kept = desk.get(SPACE, PARTY)?;
-    Ok(kept.as_ref().and_then(Value::as_str).and_then(|text| text.parse().ok()))
+/// Our party on the alliance ledger of this folder, if it was joined here.
+pub(crate) fn stored_party(local_store: &LocalStore) -> Result<Option<Party>, UserError> {
+    let stored = local_store.get(NAMESPACE, PARTY)?;
+    Ok(stored
+        .as_ref()
+        .and_then(Value::as_str)
+        .and_then(|text| text.parse().ok()))
 }
 
-/// As [`party`]; where the desk does not say it, the seat does that was made here.
-pub(crate) fn party_of(folder: &Path, desk: &Desk) -> Result<Option<Party>, UserError> {
-    Ok(match party(desk)? {
+/// Like [`stored_party`], but falls back to the local validator file.
+pub(crate) fn local_party(folder: &Path, local_store: &LocalStore) -> Result<Option<Party>, UserError> {
+    Ok(match stored_party(local_store)? {
         Some(party) => Some(party),
-        None => seat_of(folder)?.map(|seat| seat.party),
+        None => read_validator_file(folder)?.map(|descriptor| descriptor.party),
     })
 }
 
-/// Trusts the checkpoint of a new invitation, and soon asks the validators that it names.
-pub(crate) fn trust(app: &App, invitation: &[u8]) -> Result<(), UserError> {
-    let papers = Invitation::parse(invitation)?;
+/// Trusts the checkpoint of a new invitation; the validators it lists are contacted shortly after.
+pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<(), UserError> {
+    let invitation = Invitation::parse(invitation)?;
     {
-        let firm = app.firm()?;
-        if firm.node.halted() != Some(Halt::Fork) {
-            firm.node.pin(papers.trusted()?)?;
-            return Ok(papers.keep(&firm.path)?);
+        let workspace = app.workspace()?;
+        if workspace.node.halted() != Some(Halt::Fork) {
+            workspace.node.trust_checkpoint(invitation.trusted()?)?;
+            return Ok(invitation.save(&workspace.path)?);
         }
-        if papers.genesis.network() != firm.node.network() {
+        if invitation.genesis.network() != workspace.node.network() {
             return Err(NodeError::from(BadInvitation::OtherNetwork).into());
         }
-        papers.keep(&firm.path)?;
+        invitation.save(&workspace.path)?;
     }
-    mend::begin_after_fork(app)
+    mend::restart_after_fork(app)
 }
 
-/// Who certifies the next block.
-pub(crate) fn in_force(node: &Node) -> Result<ValidatorSet, UserError> {
+/// The validator set that certifies the next block.
+pub(crate) fn current_validators(node: &Node) -> Result<ValidatorSet, UserError> {
     let next = node.head().map_or(0, |head| head.height) + 1;
     Ok(node.validators_of(next)?)
 }
 
-/// How many validators can be reached to agree on something new, of how many in force.
-pub(crate) fn agreeing(firm: &Firm) -> Result<(u32, u32), UserError> {
-    let certificate = firm.node.blocks(None, 1)?.pop().and_then(|block| block.certificate);
-    let set = in_force(&firm.node)?;
+/// Returns the number of reachable validators and the size of the current set.
+pub(crate) fn reachable_validators(workspace: &Workspace) -> Result<(u32, u32), UserError> {
+    let certificate = workspace
+        .node
+        .blocks(None, 1)?
+        .pop()
+        .and_then(|block| block.certificate);
+    let set = current_validators(&workspace.node)?;
     let validators = set.validators().iter();
-    let reached = validators.filter(|one| is_reached(firm, certificate.as_ref(), &one.key));
-    Ok((small(reached.count() as u64), small(set.validators().len() as u64)))
+    let reached = validators.filter(|one| is_reachable(workspace, certificate.as_ref(), &one.key));
+    Ok((
+        saturating_u32(reached.count() as u64),
+        saturating_u32(set.validators().len() as u64),
+    ))
 }
 
-/// Whether a validator can agree on something new, as far as is known. The newest certificate says who did when it was made, and it stays the
-/// newest when too few are left for another.
-fn is_reached(firm: &Firm, certificate: Option<&CommitCertificate>, vote: &PublicKey) -> bool {
+/// Whether a validator is believed able to vote. The latest certificate alone is not enough: it stays the latest when
+/// too few validators remain for a quorum.
+fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCertificate>, vote: &PublicKey) -> bool {
     let signed = certificate.is_some_and(|certificate| certificate.signatures.iter().any(|one| one.key == *vote));
-    let presence = firm.network().map(|network| network.presence(vote));
+    let presence = workspace.network().map(|network| network.presence(vote));
     match presence.unwrap_or(Presence::Untried) {
-        // Who answers and stays far below us confirms nothing.
-        Presence::There => firm.network().is_none_or(|network| !network.is_behind(vote)),
+        // A validator that responds but lags far behind cannot vote.
+        Presence::Online => workspace.network().is_none_or(|network| !network.is_behind(vote)),
         Presence::Untried => signed,
-        // Where only our own way to it is barred it goes on signing.
-        Presence::Gone(since) => {
+        // If only our own connection to it is down, it is still signing blocks.
+        Presence::Offline(since) => {
             let since = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);
-            let lost = firm.clock.now().plus_millis(SKEW_MILLIS.saturating_sub(since));
-            signed && firm.node.head().is_some_and(|head| head.time > lost)
+            let lost = workspace
+                .clock
+                .now()
+                .plus_millis(MAX_CLOCK_SKEW_MILLIS.saturating_sub(since));
+            signed && workspace.node.head().is_some_and(|head| head.time > lost)
         }
     }
 }

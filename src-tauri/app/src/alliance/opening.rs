@@ -1,142 +1,151 @@
-//! Keeping a ledger with others: our own is opened to them, or theirs is kept here too.
+//! Turns a running installation into an alliance validator, by opening our solo ledger to others or by preparing a
+//! validator for theirs.
 
-use super::{PARTY, SPACE, address, founding, in_force, listen, remember};
-use crate::call::FileMade;
+use super::{NAMESPACE, PARTY, current_validators, founding, listen_address, parse_address, save_validator};
+use crate::call::GeneratedFile;
 use crate::error::UserError;
-use crate::firm::{Firm, founder};
+use crate::firm::{Workspace, founder};
 use crate::keys::kit;
-use crate::session::{self, small};
+use crate::session::{self, saturating_u32};
 use crate::{App, Stage, import, settings, sign, words};
 use ledger::{Evidence, Subject, Validator};
 use node::net::Address;
-use node::{Invitation, NodeError, Seat};
+use node::{Invitation, NodeError, ValidatorDescriptor};
 use serde_json::json;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, PoisonError, RwLockWriteGuard};
 use systems::Payload;
-use systems::alliance::records::{NewSeat, ValidatorChange, ValidatorsProposed};
+use systems::alliance::records::{ValidatorChange, ValidatorEndpoint, ValidatorsProposed};
 
-/// Opens our own ledger to others, who reach this machine at `at`. It stays the same ledger, so all that was proved by it is.
+/// Opens our solo ledger to others, who reach this machine at `at`. It remains the same ledger, so existing evidence
+/// stays valid.
 ///
-/// The order is that of what a stop may leave. Who we are and where we sit means nothing to a ledger of one's own. The record has to stand
-/// before anybody can reach us, since everybody may write where validators were never voted on. Then the ledger is closed, so that its newest
-/// block has its vote: among others nobody would give it one. The invitation comes last: a ledger that has one is opened among others, and
-/// before it is there everything is as it was.
+/// The steps are ordered for crash safety. The stored party and validator file have no effect on a solo ledger. The
+/// validator record must be confirmed before peers can connect, since anyone may write to a ledger whose validators
+/// were never voted on. The ledger is then closed so that its latest block gets its vote, which no alliance peer would
+/// give it. The invitation is written last, because it is what makes the ledger open as an alliance.
 pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
-    let at = address(at)?;
+    let at = parse_address(at)?;
     {
-        let (mut stage, firm) = ours(app)?;
-        if firm.is_shared() {
+        let (mut stage, workspace) = lock_workspace(app)?;
+        if workspace.is_alliance() {
             return Err(UserError::new("open-already"));
         }
-        may_confirm(&firm)?;
-        let party = firm.acting().party;
-        app.desk.put(SPACE, PARTY, &json!(party.to_string()))?;
-        let seat = sit(&firm, firm.node.genesis().name(), at)?;
-        is_free(listen(&seat, app.part.port)?)?;
-        ask_who_belongs(app, &firm, &seat)?;
-        session::reopen(app, &mut stage, firm, |firm| {
-            may_confirm(firm)?;
-            kit::doubt(firm)?;
-            Ok(Invitation::new(firm.node.genesis().clone(), vec![seat]).keep(&firm.path)?)
+        ensure_not_halted(&workspace)?;
+        let party = workspace.identity().party;
+        app.local_store.put(NAMESPACE, PARTY, &json!(party.to_string()))?;
+        let descriptor = create_descriptor(&workspace, workspace.node.genesis().name(), at)?;
+        ensure_port_free(listen_address(&descriptor, app.node_options.port)?)?;
+        enable_membership_check(app, &workspace, &descriptor)?;
+        session::reopen(app, &mut stage, workspace, |workspace| {
+            ensure_not_halted(workspace)?;
+            kit::require_retest(workspace)?;
+            Ok(Invitation::new(workspace.node.genesis().clone(), vec![descriptor]).save(&workspace.path)?)
         })?;
     }
-    app.listeners.tell(&json!({ "event": "session" }));
+    app.listeners.emit(&json!({ "event": "session" }));
     Ok(())
 }
 
-/// Makes the seat of a validator of ours on a ledger that others keep, to be handed to one of their operators. From now on whole blocks are
-/// kept here, so that it can vote as soon as it is in force. One that is in force already has moved.
-pub(crate) fn seat(app: &App, name: &str, at: &str) -> Result<FileMade, UserError> {
-    let at = address(at)?;
+/// Creates our validator file for an alliance ledger, to be sent to one of its operators. The node becomes a full node,
+/// so it can vote as soon as it joins the set. For a validator already in the set, this changes its address.
+pub(crate) fn create_validator_file(app: &App, name: &str, at: &str) -> Result<GeneratedFile, UserError> {
+    let at = parse_address(at)?;
     {
-        // The others are asked, and no other call has to wait for them.
-        let firm = ours(app)?.1;
-        may_keep_whole(&firm)?;
+        // This queries peers, so it runs without the lock that blocks other calls.
+        let workspace = lock_workspace(app)?.1;
+        ensure_can_become_full_node(&workspace)?;
     }
-    let paper = {
-        let (mut stage, firm) = ours(app)?;
-        kit::doubt(&firm)?;
-        let seat = sit(&firm, name, at)?;
-        let paper = founding::paper(&seat)?;
-        if in_force(&firm.node)?.get(&seat.vote).is_some() {
-            remember(&firm.path, seat)?;
+    let json = {
+        let (mut stage, workspace) = lock_workspace(app)?;
+        kit::require_retest(&workspace)?;
+        let descriptor = create_descriptor(&workspace, name, at)?;
+        let json = founding::descriptor_json(&descriptor)?;
+        if current_validators(&workspace.node)?.get(&descriptor.vote).is_some() {
+            save_validator(&workspace.path, descriptor)?;
         }
-        session::reopen(app, &mut stage, firm, |_| Ok(()))?;
-        paper
+        session::reopen(app, &mut stage, workspace, |_| Ok(()))?;
+        json
     };
-    app.listeners.tell(&json!({ "event": "session" }));
-    Ok(FileMade {
-        name: node::SEAT.to_owned(),
-        content: settings::encode(paper.as_bytes()),
+    app.listeners.emit(&json!({ "event": "session" }));
+    Ok(GeneratedFile {
+        name: node::VALIDATOR_FILE.to_owned(),
+        content: settings::encode_base64(json.as_bytes()),
         path: None,
-        size: small(paper.len() as u64),
+        size: saturating_u32(json.len() as u64),
     })
 }
 
-/// Whether nothing could be confirmed after these changes without validators that come with them: where one of those never runs, nobody can
-/// vote it out again.
-pub(crate) fn rests_on_new(firm: &Firm, changes: &[ValidatorChange]) -> Result<bool, UserError> {
-    let set = in_force(&firm.node)?;
+/// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be
+/// voted out again.
+pub(crate) fn quorum_needs_new_validators(
+    workspace: &Workspace,
+    changes: &[ValidatorChange],
+) -> Result<bool, UserError> {
+    let set = current_validators(&workspace.node)?;
     let new = changes.iter().filter(|change| set.get(&change.key).is_none());
     let new: u64 = new.map(|change| change.weight).sum();
     let weight = |one: &Validator| {
         let change = changes.iter().find(|change| change.key == one.key);
         change.map_or(one.weight, |change| change.weight)
     };
-    let stays: u64 = set.validators().iter().map(weight).sum();
-    Ok(stays * 3 <= (stays + new) * 2)
+    let remaining: u64 = set.validators().iter().map(weight).sum();
+    Ok(remaining * 3 <= (remaining + new) * 2)
 }
 
-/// The open ledger, which no other call opens anew meanwhile; its keys are at hand.
-fn ours(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Firm>), UserError> {
+/// Returns the unlocked workspace with a write lock that stops other calls from reopening it.
+fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>), UserError> {
     let stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
-    let firm = match &*stage {
-        Stage::Ready(firm) if firm.is_sample() => return Err(UserError::new("not-in-the-sample")),
-        Stage::Ready(firm) if firm.is_locked() => return Err(UserError::new("locked")),
-        Stage::Ready(firm) => Arc::clone(firm),
+    let workspace = match &*stage {
+        Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new("not-in-the-sample")),
+        Stage::Ready(workspace) if workspace.is_locked() => return Err(UserError::new("locked")),
+        Stage::Ready(workspace) => Arc::clone(workspace),
         Stage::FirstRun => return Err(UserError::new("first-run")),
         Stage::Damaged(error) => return Err(error.clone()),
     };
-    Ok((stage, firm))
+    Ok((stage, workspace))
 }
 
-fn may_confirm(firm: &Firm) -> Result<(), UserError> {
-    match firm.node.halted() {
+fn ensure_not_halted(workspace: &Workspace) -> Result<(), UserError> {
+    match workspace.node.halted() {
         Some(halt) => Err(NodeError::Halted(halt).into()),
         None => Ok(()),
     }
 }
 
-/// Whether whole blocks can take the place of what is followed here. They would take a proof that stopped us along; and blocks under a
-/// rule set that this program lacks could never be validated here.
-fn may_keep_whole(firm: &Firm) -> Result<(), UserError> {
-    if !firm.is_shared() {
+/// Checks that this light node can become a full node. Converting would discard the proof that halted it, and blocks
+/// under an unknown rule set could never be validated here.
+fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
+    if !workspace.is_alliance() {
         return Err(UserError::new("not-in-an-alliance"));
     }
-    may_confirm(firm)?;
-    let light = firm.node.is_light()?;
-    let Some(founder) = founder(&firm.node).filter(|_| light) else {
+    ensure_not_halted(workspace)?;
+    let light = workspace.node.is_light()?;
+    let Some(founder) = founder(&workspace.node).filter(|_| light) else {
         return Ok(());
     };
-    // What a founder said first stands in one of the first blocks.
-    let shown = firm.node.evidence(&Subject::party(&founder), Vec::new())?;
-    let shown = Evidence::parse(&shown).map_err(|error| UserError::new("bad-reply").with("what", error))?;
-    let mut headers = shown.blocks.iter().map(|block| &block.header).chain([&shown.head]);
+    // The founder's first record is in one of the first blocks.
+    let evidence = workspace.node.evidence(&Subject::party(&founder), Vec::new())?;
+    let evidence = Evidence::parse(&evidence).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    let mut headers = evidence
+        .blocks
+        .iter()
+        .map(|block| &block.header)
+        .chain([&evidence.head]);
     match headers.all(|header| systems::RuleSet::from_hash(&header.rules).is_some()) {
         true => Ok(()),
         false => Err(UserError::new("other-rules")),
     }
 }
 
-fn sit(firm: &Firm, name: &str, at: Address) -> Result<Seat, UserError> {
-    let mut keys = firm.keys();
+fn create_descriptor(workspace: &Workspace, name: &str, at: Address) -> Result<ValidatorDescriptor, UserError> {
+    let mut keys = workspace.keys();
     let keys = keys.as_mut().ok_or_else(|| UserError::new("locked"))?;
-    founding::sit(&firm.path, &firm.desk, keys, name, vec![at])
+    founding::create_validator_with(&workspace.path, &workspace.local_store, keys, name, vec![at])
 }
 
-/// Nobody else listens there: afterwards the ledger could not be opened.
-fn is_free(at: SocketAddr) -> Result<(), UserError> {
+/// Checks that the port is free; otherwise the ledger could not be opened afterwards.
+fn ensure_port_free(at: SocketAddr) -> Result<(), UserError> {
     TcpListener::bind(at).map(drop).map_err(|error| {
         UserError::new("no-port")
             .at("address")
@@ -145,25 +154,30 @@ fn is_free(at: SocketAddr) -> Result<(), UserError> {
     })
 }
 
-/// Says where our validator sits. With this first word on the validators it is asked from the next block on who belongs; they stay who they are.
-fn ask_who_belongs(app: &App, firm: &Firm, seat: &Seat) -> Result<(), UserError> {
-    if firm.node.entry(&Subject::validators())?.is_some() {
+/// Records our validator's address without changing the set. This first validator record enables the membership check
+/// from the next block on.
+fn enable_membership_check(
+    app: &App,
+    workspace: &Workspace,
+    descriptor: &ValidatorDescriptor,
+) -> Result<(), UserError> {
+    if workspace.node.entry(&Subject::validators())?.is_some() {
         return Ok(());
     }
-    let standing = in_force(&firm.node)?;
+    let current = current_validators(&workspace.node)?;
     let change = ValidatorChange {
-        key: seat.vote,
-        party: seat.party,
-        weight: standing.get(&seat.vote).map_or(1, |validator| validator.weight),
-        seat: Some(NewSeat {
-            addresses: seat.addresses.iter().map(ToString::to_string).collect(),
-            name: seat.name.clone(),
-            node: seat.node,
+        key: descriptor.vote,
+        party: descriptor.party,
+        weight: current.get(&descriptor.vote).map_or(1, |validator| validator.weight),
+        seat: Some(ValidatorEndpoint {
+            addresses: descriptor.addresses.iter().map(ToString::to_string).collect(),
+            name: descriptor.name.clone(),
+            node: descriptor.node,
         }),
     };
     let proposed = ValidatorsProposed {
         changes: vec![change],
-        reason: words::say(import::language(app)?, "network.opened", &[]),
+        reason: words::translate(import::language(app)?, "network.opened", &[]),
     };
-    sign::submit(firm, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
+    sign::submit(workspace, vec![Payload::ValidatorsProposed(proposed)]).map(drop)
 }

@@ -1,177 +1,191 @@
-//! Coming to a ledger of several from one that we kept alone: products and lots are said anew there, each record with where it was said
-//! first. What stands there already is passed over, so whoever was stopped begins again and goes on.
+//! Migrates products and lots from a solo ledger to an alliance by signing them again, each record with its provenance.
+//! Existing subjects are skipped, so an interrupted migration can be rerun.
 
 mod said;
 mod stock;
 
 use crate::App;
-use crate::call::{BringDone, BringLine, BringPage, BringRefused};
+use crate::call::{MigrationLine, MigrationPreview, MigrationRefusal, MigrationResult};
 use crate::compose::{Composer, Signer};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::session::small;
+use crate::firm::Workspace;
+use crate::session::saturating_u32;
 use crate::{export, names, sign};
 use ledger::{Party, Record, Subject};
-use node::{Documents, Outcome};
+use node::{BlobStore, Outcome};
 use std::sync::Arc;
-use stock::{Making, Stock};
-use systems::shared::brought::Brought;
+use stock::{CreationRecord, SourceLedger};
+use systems::shared::brought::Provenance;
 use systems::shared::goods::Quantity;
 
-/// Records that are signed and submitted at once.
-const AT_ONCE: usize = 50;
-/// Rules that let nothing at all be said: the first record tells.
-const SILENCED: [&str; 3] = ["alliance.not-a-member", "shared.not-registered", "shared.mandate"];
+/// Records signed and submitted per batch.
+const BATCH_SIZE: usize = 50;
+/// Violations that would reject every record, so the migration aborts on the first.
+const FATAL_RULES: [&str; 3] = ["alliance.not-a-member", "shared.not-registered", "shared.mandate"];
 
-/// The ledger of several that is open here.
-fn target(app: &App) -> Result<Arc<Firm>, UserError> {
-    let firm = app.firm()?;
-    if firm.is_shared() {
-        Ok(firm)
+/// The open workspace, which must be an alliance.
+fn target_workspace(app: &App) -> Result<Arc<Workspace>, UserError> {
+    let workspace = app.workspace()?;
+    if workspace.is_alliance() {
+        Ok(workspace)
     } else {
         Err(UserError::new("not-in-an-alliance"))
     }
 }
 
-/// What the ledger in `folder` has that can come here.
-pub(crate) fn look(app: &App, folder: &str) -> Result<BringPage, UserError> {
-    page(&*target(app)?, &Stock::open(folder)?)
+/// Lists what can be migrated from the ledger in `folder`.
+pub(crate) fn preview(app: &App, folder: &str) -> Result<MigrationPreview, UserError> {
+    page(&*target_workspace(app)?, &SourceLedger::open(folder)?)
 }
 
-fn page(firm: &Firm, stock: &Stock) -> Result<BringPage, UserError> {
-    let us = firm.acting().party;
-    let mut lines = Vec::with_capacity(stock.rows.len());
-    for row in &stock.rows {
-        let old = names::subject(&row.subject)?;
-        let here = is_here(firm, stock, &us, &old)?;
-        let stays = if here { Some("here") } else { stock.stays(&old) };
-        let along = match stays {
-            None => stock.wanted(std::slice::from_ref(&old)),
+fn page(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview, UserError> {
+    let us = workspace.identity().party;
+    let mut lines = Vec::with_capacity(source.rows.len());
+    for row in &source.rows {
+        let old = names::parse_subject(&row.subject)?;
+        let migrated = is_migrated(workspace, source, &us, &old)?;
+        let skip_reason = if migrated {
+            Some("here")
+        } else {
+            source.skip_reason(&old)
+        };
+        let dependencies = match skip_reason {
+            None => source.records_to_migrate(std::slice::from_ref(&old)),
             Some(_) => Vec::new(),
         };
-        let others = along
+        let others = dependencies
             .iter()
-            .flat_map(|making| &making.founds)
+            .flat_map(|creation| &creation.created)
             .filter(|one| **one != old);
-        let others = others.filter(|one| stock.stays(one).is_none() || !stock.lots.contains_key(*one));
-        let amount = stock.lots.get(&old).zip(stock.amounts.get(&old));
-        lines.push(BringLine {
+        let others = others.filter(|one| source.skip_reason(one).is_none() || !source.lots.contains_key(*one));
+        let amount = source.lots.get(&old).zip(source.amounts.get(&old));
+        lines.push(MigrationLine {
             row: row.clone(),
-            state: stays.unwrap_or("ready").to_owned(),
-            amount: amount.map(|(lot, amount)| Quantity::of_millionths(*amount, lot.unit)),
+            state: skip_reason.unwrap_or("ready").to_owned(),
+            amount: amount.map(|(lot, amount)| Quantity::from_millionths(*amount, lot.unit)),
             along: others.map(systems::view::Row::bare).map(|row| row.number).collect(),
         });
     }
-    Ok(BringPage {
-        network: stock.node.genesis().name().to_owned(),
+    Ok(MigrationPreview {
+        network: source.node.genesis().name().to_owned(),
         lines,
     })
 }
 
-/// Whether a subject of the old ledger stands here, or waits to be confirmed.
-fn is_here(firm: &Firm, stock: &Stock, us: &Party, old: &Subject) -> Result<bool, UserError> {
-    Ok(firm.node.expected(&said::subject(stock, us, old)?)?.is_some())
+/// Whether a subject of the source ledger exists here, confirmed or pending.
+fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &Subject) -> Result<bool, UserError> {
+    Ok(workspace
+        .node
+        .pending_entry(&said::map_subject(source, us, old)?)?
+        .is_some())
 }
 
-/// Says the chosen products and lots anew, with all they need; none chosen: all that can come.
-pub(crate) fn bring(app: &App, folder: &str, subjects: &[String]) -> Result<BringDone, UserError> {
-    let firm = target(app)?;
-    if firm.is_locked() {
+/// Migrates the chosen products and lots with their dependencies, or all eligible ones if none are chosen.
+pub(crate) fn migrate(app: &App, folder: &str, subjects: &[String]) -> Result<MigrationResult, UserError> {
+    let workspace = target_workspace(app)?;
+    if workspace.is_locked() {
         return Err(UserError::new("locked"));
     }
-    let stock = Stock::open(folder)?;
-    let all = stock.rows.iter().map(|row| &row.subject);
+    let source = SourceLedger::open(folder)?;
+    let all = source.rows.iter().map(|row| &row.subject);
     let chosen: Vec<&String> = if subjects.is_empty() {
         all.collect()
     } else {
         subjects.iter().collect()
     };
-    let chosen = chosen.into_iter().map(|text| names::subject(text));
+    let chosen = chosen.into_iter().map(|text| names::parse_subject(text));
     let chosen = chosen.collect::<Result<Vec<Subject>, _>>()?;
     let mut done = Vec::new();
     let mut refused = Vec::new();
-    for makings in stock.wanted(&chosen).chunks(AT_ONCE) {
-        let documents = Documents::of(&app.folder);
-        let records = signed(&firm, &stock, &documents, makings, &mut refused)?;
-        done.extend(submitted(&firm, records, &mut refused)?);
+    for creations in source.records_to_migrate(&chosen).chunks(BATCH_SIZE) {
+        let blob_store = BlobStore::for_folder(&app.folder);
+        let records = sign_batch(&workspace, &source, &blob_store, creations, &mut refused)?;
+        done.extend(submit_batch(&workspace, records, &mut refused)?);
     }
-    firm.node.views_ready();
-    Ok(BringDone {
-        records: small(done.len() as u64),
+    workspace.node.wait_for_views();
+    Ok(MigrationResult {
+        records: saturating_u32(done.len() as u64),
         refused,
-        page: page(&firm, &stock)?,
+        page: page(&workspace, &source)?,
     })
 }
 
-/// Signs what is not here yet; its evidence is kept before.
-fn signed(
-    firm: &Firm,
-    stock: &Stock,
-    documents: &Documents,
-    makings: &[&Making],
-    refused: &mut Vec<BringRefused>,
+/// Signs the records that are not migrated yet, storing the evidence of each first.
+fn sign_batch(
+    workspace: &Workspace,
+    source: &SourceLedger,
+    blob_store: &BlobStore,
+    creations: &[&CreationRecord],
+    refused: &mut Vec<MigrationRefusal>,
 ) -> Result<Vec<Record>, UserError> {
-    let acting = firm.acting();
-    let mut composer = Composer::new(firm);
+    let identity = workspace.identity();
+    let mut composer = Composer::new(workspace);
     let mut drafts = Vec::new();
-    for making in makings {
-        let coming = making.founds.iter().filter(|one| stock.amounts.get(*one) != Some(&0));
-        let coming: Vec<&Subject> = coming.collect();
-        let Some(about) = coming.first() else { continue };
+    for creation in creations {
+        let migrating = creation
+            .created
+            .iter()
+            .filter(|one| source.amounts.get(*one) != Some(&0));
+        let migrating: Vec<&Subject> = migrating.collect();
+        let Some(about) = migrating.first() else { continue };
         let mut missing = false;
-        for old in &coming {
-            missing |= !is_here(firm, stock, &acting.party, old)?;
+        for old in &migrating {
+            missing |= !is_migrated(workspace, source, &identity.party, old)?;
         }
         if !missing {
             continue;
         }
-        let evidence = match export::evidence(&stock.node, about, Vec::new()) {
+        let evidence = match export::evidence(&source.node, about, Vec::new()) {
             Ok(evidence) => evidence,
             Err(why) => {
                 refused.push(refusal(about, why));
                 continue;
             }
         };
-        let brought = Brought {
-            evidence: documents.put(&evidence)?,
-            network: stock.node.network(),
-            record: making.stored.record.id(),
-            time: making.stored.time,
+        let provenance = Provenance {
+            evidence: blob_store.put(&evidence)?,
+            network: source.node.network(),
+            record: creation.stored.record.id(),
+            time: creation.stored.time,
         };
-        let payload = said::anew(stock, &acting.party, making, brought)?;
-        drafts.push(composer.draft(&acting.party, &payload)?);
+        let payload = said::migrated_payload(source, &identity.party, creation, provenance)?;
+        drafts.push(composer.draft(&identity.party, &payload)?);
     }
-    let signer = Signer::of(firm, &acting);
+    let signer = Signer::new(workspace, &identity);
     drafts.into_iter().map(|draft| signer.sign(draft)).collect()
 }
 
-fn refusal(about: &Subject, why: UserError) -> BringRefused {
-    BringRefused {
+fn refusal(about: &Subject, why: UserError) -> MigrationRefusal {
+    MigrationRefusal {
         number: systems::view::Row::bare(about).number,
         why,
     }
 }
 
-/// Submits what the rules allow; gives what was taken.
-fn submitted(firm: &Firm, records: Vec<Record>, refused: &mut Vec<BringRefused>) -> Result<Vec<Record>, UserError> {
-    let mut good = Vec::with_capacity(records.len());
-    for (record, outcome) in records.iter().zip(firm.node.check(&records)?) {
+/// Submits the valid records and returns those that were accepted.
+fn submit_batch(
+    workspace: &Workspace,
+    records: Vec<Record>,
+    refused: &mut Vec<MigrationRefusal>,
+) -> Result<Vec<Record>, UserError> {
+    let mut valid = Vec::with_capacity(records.len());
+    for (record, outcome) in records.iter().zip(workspace.node.check(&records)?) {
         match outcome {
-            Ok(()) => good.push(record.clone()),
-            Err(why) if SILENCED.contains(&why.rule) => return Err(why.into()),
+            Ok(()) => valid.push(record.clone()),
+            Err(why) if FATAL_RULES.contains(&why.rule) => return Err(why.into()),
             Err(why) => refused.extend(record.subjects().first().map(|about| refusal(about, why.into()))),
         }
     }
-    if good.is_empty() {
-        return Ok(good);
+    if valid.is_empty() {
+        return Ok(valid);
     }
-    let receipts = sign::submit_soon(firm, good.clone())?;
-    let mut taken = Vec::with_capacity(good.len());
-    for (record, receipt) in good.into_iter().zip(receipts) {
+    let receipts = sign::submit_with_timeout(workspace, valid.clone())?;
+    let mut accepted = Vec::with_capacity(valid.len());
+    for (record, receipt) in valid.into_iter().zip(receipts) {
         match receipt.outcome {
             Outcome::Refused(why) => refused.extend(record.subjects().first().map(|about| refusal(about, why.into()))),
-            _ => taken.push(record),
+            _ => accepted.push(record),
         }
     }
-    Ok(taken)
+    Ok(accepted)
 }

@@ -1,54 +1,55 @@
-//! What a ledger that we kept alone has of goods, and how much of it can come to another.
+//! Reads the goods of a solo ledger and calculates how much of them can be migrated.
 
-use crate::alliance::{self, Part};
+use crate::alliance::{self, NodeOptions};
 use crate::error::UserError;
 use crate::firm::founder;
 use crate::{names, sign};
 use ledger::validators::Clock as GenesisClock;
 use ledger::{Party, Subject};
-use node::{Clock, DataFolder, Invitation, Node, RowQuery, Stored, SystemClock};
+use node::{Clock, DataFolder, Invitation, Node, RowQuery, StoredRecord, SystemClock};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::state::LotState;
 use systems::view::Row;
 use systems::{Payload, State};
 
-/// Rows asked for at once.
-const PAGE: u32 = 500;
+/// Rows read per page.
+const PAGE_SIZE: u32 = 500;
 
-/// A record that founded something.
-pub(super) struct Making {
-    pub(super) stored: Stored,
+/// A record that created subjects.
+pub(super) struct CreationRecord {
+    pub(super) stored: StoredRecord,
     pub(super) payload: Payload,
-    /// What it founded.
-    pub(super) founds: Vec<Subject>,
-    /// Lots that are made of each other come together, or there would be more of one than there is: all of one number.
+    /// The subjects it created.
+    pub(super) created: Vec<Subject>,
+    /// Lots made from each other share a group and migrate together; otherwise stock would be counted twice.
     group: usize,
 }
 
-/// An old ledger, open for reading.
-pub(super) struct Stock {
+/// The solo ledger to migrate from, open read-only.
+pub(super) struct SourceLedger {
     pub(super) node: Node,
     pub(super) party: Party,
-    /// Products, partners and lots, oldest first: what one rests on stands before it.
-    pub(super) makings: Vec<Making>,
-    /// The making of each subject.
-    by: BTreeMap<Subject, usize>,
+    /// Creating records of products, partners and lots, oldest first, so dependencies precede their dependants.
+    pub(super) creations: Vec<CreationRecord>,
+    /// Index into `creations` by subject.
+    index_by_subject: BTreeMap<Subject, usize>,
     pub(super) lots: BTreeMap<Subject, LotState>,
-    /// How much of each lot comes, in millionths of its unit: what is left of it, and what went into other lots that come.
+    /// Amount to migrate per lot, in millionths of its unit: the remaining stock plus what went into other migrated
+    /// lots.
     pub(super) amounts: BTreeMap<Subject, i64>,
-    /// Products and lots, as tables show them.
+    /// Table rows of the products and lots.
     pub(super) rows: Vec<Row>,
-    /// Groups that stay, and why.
-    stays: BTreeMap<usize, &'static str>,
+    /// Groups that cannot be migrated, with the reason.
+    skip_reason: BTreeMap<usize, &'static str>,
     /// Dropped last: it holds the folder's lock.
     _folder: DataFolder,
 }
 
-impl Stock {
-    /// Opens the ledger in a folder that nobody else has open.
+impl SourceLedger {
+    /// Opens the ledger in a folder that no other process has open.
     pub(super) fn open(text: &str) -> Result<Self, UserError> {
         let path = Path::new(text.trim());
         if !path.is_absolute() {
@@ -58,45 +59,45 @@ impl Stock {
             let none = UserError::new("node.no-ledger").at("folder");
             return Err(none.with("folder", path.display()));
         }
-        let not_alone = || UserError::new("bring-not-alone").at("folder");
-        if Invitation::of_folder(path)?.is_some() {
-            return Err(not_alone());
+        let not_solo = || UserError::new("bring-not-alone").at("folder");
+        if Invitation::load(path)?.is_some() {
+            return Err(not_solo());
         }
         let folder = DataFolder::open(path)?;
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
-        let node = alliance::open_to_read(&folder, false, &clock, Part::default())?;
+        let node = alliance::open_read_only(&folder, false, &clock, NodeOptions::default())?;
         if node.genesis().clock() == GenesisClock::Simulated {
-            return Err(not_alone());
+            return Err(not_solo());
         }
-        node.views_ready();
-        let mut stock = Self {
-            party: founder(&node).ok_or_else(not_alone)?,
+        node.wait_for_views();
+        let mut source = Self {
+            party: founder(&node).ok_or_else(not_solo)?,
             node,
-            makings: Vec::new(),
-            by: BTreeMap::new(),
+            creations: Vec::new(),
+            index_by_subject: BTreeMap::new(),
             lots: BTreeMap::new(),
             amounts: BTreeMap::new(),
             rows: Vec::new(),
-            stays: BTreeMap::new(),
+            skip_reason: BTreeMap::new(),
             _folder: folder,
         };
-        stock.read()?;
-        stock.reckon();
-        stock.group();
-        Ok(stock)
+        source.read()?;
+        source.calculate_amounts();
+        source.group_lots();
+        Ok(source)
     }
 
     fn read(&mut self) -> Result<(), UserError> {
         loop {
             let query = RowQuery {
-                types: vec!["product".to_owned(), "lot".to_owned()],
+                type_filter: vec!["product".to_owned(), "lot".to_owned()],
                 sort: "number".to_owned(),
                 offset: u32::try_from(self.rows.len()).unwrap_or(u32::MAX),
-                limit: PAGE,
+                limit: PAGE_SIZE,
                 ..RowQuery::default()
             };
             let page = self.node.rows(&query)?.rows;
-            let last = page.len() < PAGE as usize;
+            let last = page.len() < PAGE_SIZE as usize;
             self.rows.extend(page);
             if last {
                 break;
@@ -104,7 +105,7 @@ impl Stock {
         }
         let mut open = Vec::new();
         for row in &self.rows {
-            open.push(names::subject(&row.subject)?);
+            open.push(names::parse_subject(&row.subject)?);
         }
         let mut found = BTreeMap::new();
         let mut seen = BTreeSet::new();
@@ -112,34 +113,34 @@ impl Stock {
             if !seen.insert(subject.clone()) {
                 continue;
             }
-            let Some(stored) = self.founding(&subject)? else {
+            let Some(stored) = self.load_creation(&subject)? else {
                 continue;
             };
             let payload = Payload::parse(stored.record.kind(), stored.record.body_json())?;
             if let Payload::LotMade(made) = &payload
-                && let Some(Who::Partner(partner)) = &made.maker
+                && let Some(PartyRef::Partner(partner)) = &made.maker
             {
                 open.push(partner.clone());
             }
-            let founds = sign::founded(&payload, stored.record.party());
-            let making = Making {
+            let created = sign::created_subjects(&payload, stored.record.party());
+            let creation = CreationRecord {
                 payload,
-                founds,
+                created,
                 group: 0,
                 stored,
             };
-            found.insert((making.stored.height, making.stored.index), making);
+            found.insert((creation.stored.height, creation.stored.index), creation);
         }
-        self.makings = found.into_values().collect();
-        for (at, making) in self.makings.iter().enumerate() {
-            self.by
-                .extend(making.founds.iter().map(|subject| (subject.clone(), at)));
+        self.creations = found.into_values().collect();
+        for (at, creation) in self.creations.iter().enumerate() {
+            self.index_by_subject
+                .extend(creation.created.iter().map(|subject| (subject.clone(), at)));
         }
         Ok(())
     }
 
-    /// The record that founded a subject; of a lot its state is kept too.
-    fn founding(&mut self, subject: &Subject) -> Result<Option<Stored>, UserError> {
+    /// Returns the record that created a subject; also stores the state if it is a lot.
+    fn load_creation(&mut self, subject: &Subject) -> Result<Option<StoredRecord>, UserError> {
         let Some(entry) = self.node.entry(subject)? else {
             return Ok(None);
         };
@@ -150,20 +151,20 @@ impl Stock {
         Ok(self.node.history(subject, 0, 1)?.pop())
     }
 
-    /// How much of each lot comes. What was made of a lot is younger than it, so the youngest are reckoned first.
-    fn reckon(&mut self) {
+    /// Calculates the amount to migrate per lot. Outputs are newer than their inputs, so it goes from newest to oldest.
+    fn calculate_amounts(&mut self) {
         let mut used: BTreeMap<&Subject, i64> = BTreeMap::new();
-        for making in self.makings.iter().rev() {
-            let mut comes = false;
-            for subject in &making.founds {
+        for creation in self.creations.iter().rev() {
+            let mut has_remainder = false;
+            for subject in &creation.created {
                 let Some(lot) = self.lots.get(subject) else { continue };
-                // What was found never to have been made is nothing.
-                let left = if lot.void { 0 } else { lot.left };
-                let amount = left.saturating_add(used.get(subject).copied().unwrap_or_default());
-                comes |= amount > 0;
+                // A voided lot has no stock.
+                let remaining = if lot.void { 0 } else { lot.left };
+                let amount = remaining.saturating_add(used.get(subject).copied().unwrap_or_default());
+                has_remainder |= amount > 0;
                 self.amounts.insert(subject.clone(), amount);
             }
-            if let (true, Payload::Processed(processed)) = (comes, &making.payload) {
+            if let (true, Payload::Processed(processed)) = (has_remainder, &creation.payload) {
                 for input in &processed.inputs {
                     let sum = used.entry(&input.lot).or_default();
                     *sum = sum.saturating_add(input.quantity.millionths().unwrap_or_default());
@@ -172,56 +173,56 @@ impl Stock {
         }
     }
 
-    /// Finds which lots come together, and which cannot.
-    fn group(&mut self) {
-        let mut near: Vec<Vec<usize>> = vec![Vec::new(); self.makings.len()];
-        for (at, making) in self.makings.iter().enumerate() {
-            let Payload::Processed(processed) = &making.payload else {
+    /// Groups the lots that must migrate together and marks the groups that cannot.
+    fn group_lots(&mut self) {
+        let mut neighbours: Vec<Vec<usize>> = vec![Vec::new(); self.creations.len()];
+        for (at, creation) in self.creations.iter().enumerate() {
+            let Payload::Processed(processed) = &creation.payload else {
                 continue;
             };
-            if !self.comes(making) {
+            if !self.has_remainder(creation) {
                 continue;
             }
             for input in &processed.inputs {
-                if let Some(from) = self.by.get(&input.lot) {
-                    near[at].push(*from);
-                    near[*from].push(at);
+                if let Some(from) = self.index_by_subject.get(&input.lot) {
+                    neighbours[at].push(*from);
+                    neighbours[*from].push(at);
                 }
             }
         }
-        let mut groups = vec![0; self.makings.len()];
+        let mut groups = vec![0; self.creations.len()];
         for first in 0..groups.len() {
             let mut open = vec![first];
             while let Some(at) = open.pop() {
                 if groups[at] == 0 {
                     groups[at] = first + 1;
-                    open.extend(&near[at]);
+                    open.extend(&neighbours[at]);
                 }
             }
         }
-        for (making, group) in self.makings.iter_mut().zip(groups) {
-            making.group = group;
+        for (creation, group) in self.creations.iter_mut().zip(groups) {
+            creation.group = group;
         }
-        let stays = self.makings.iter();
-        let stays: Vec<_> = stays
-            .filter_map(|making| Some((making.group, self.why_not(making)?)))
+        let blocked = self.creations.iter();
+        let blocked: Vec<_> = blocked
+            .filter_map(|creation| Some((creation.group, self.blocker(creation)?)))
             .collect();
-        self.stays.extend(stays);
+        self.skip_reason.extend(blocked);
     }
 
-    /// Whether anything of what a record founded comes.
-    fn comes(&self, making: &Making) -> bool {
-        let left = |subject: &Subject| !self.lots.contains_key(subject) || self.amount(subject) > 0;
-        making.founds.iter().any(left)
+    /// Whether anything that the record created is left to migrate.
+    fn has_remainder(&self, creation: &CreationRecord) -> bool {
+        let remains = |subject: &Subject| !self.lots.contains_key(subject) || self.amount(subject) > 0;
+        creation.created.iter().any(remains)
     }
 
     fn amount(&self, subject: &Subject) -> i64 {
         self.amounts.get(subject).copied().unwrap_or_default()
     }
 
-    /// What keeps a record from being said elsewhere: a recall, which must not be lost on the way, or goods of another owner.
-    fn why_not(&self, making: &Making) -> Option<&'static str> {
-        if !self.comes(making) {
+    /// Why a record cannot be migrated: a recall, which must not be lost, or inputs of another owner.
+    fn blocker(&self, creation: &CreationRecord) -> Option<&'static str> {
+        if !self.has_remainder(creation) {
             return None;
         }
         let recalled = |subject: &Subject| {
@@ -232,10 +233,15 @@ impl Stock {
                 _ => false,
             })
         };
-        if making.founds.iter().chain(&products(&making.payload)).any(recalled) {
+        if creation
+            .created
+            .iter()
+            .chain(&products(&creation.payload))
+            .any(recalled)
+        {
             return Some("recalled");
         }
-        match &making.payload {
+        match &creation.payload {
             Payload::Processed(processed) if processed.inputs.iter().any(|input| input.received_in.is_some()) => {
                 Some("foreign")
             }
@@ -243,36 +249,39 @@ impl Stock {
         }
     }
 
-    /// Why a subject stays; none: it can come.
-    pub(super) fn stays(&self, subject: &Subject) -> Option<&'static str> {
-        let making = self.by.get(subject).and_then(|at| self.makings.get(*at));
-        let Some(making) = making else { return Some("gone") };
+    /// Why a subject is not migrated; `None` if it can be.
+    pub(super) fn skip_reason(&self, subject: &Subject) -> Option<&'static str> {
+        let creation = self
+            .index_by_subject
+            .get(subject)
+            .and_then(|at| self.creations.get(*at));
+        let Some(creation) = creation else { return Some("gone") };
         if self.lots.contains_key(subject) && self.amount(subject) == 0 {
             return Some("gone");
         }
-        self.stays.get(&making.group).copied()
+        self.skip_reason.get(&creation.group).copied()
     }
 
-    /// The records that are said anew for these subjects, oldest first: their own, and those of what they rest on and of what was made
-    /// of them.
-    pub(super) fn wanted(&self, subjects: &[Subject]) -> Vec<&Making> {
-        let makings = subjects.iter().filter(|subject| self.stays(subject).is_none());
-        let groups: BTreeSet<usize> = makings
-            .filter_map(|subject| Some(self.makings.get(*self.by.get(subject)?)?.group))
+    /// The records to migrate for these subjects, oldest first: their own, their dependencies' and those of lots made
+    /// from them.
+    pub(super) fn records_to_migrate(&self, subjects: &[Subject]) -> Vec<&CreationRecord> {
+        let creations = subjects.iter().filter(|subject| self.skip_reason(subject).is_none());
+        let groups: BTreeSet<usize> = creations
+            .filter_map(|subject| Some(self.creations.get(*self.index_by_subject.get(subject)?)?.group))
             .collect();
         let mut wanted = BTreeSet::new();
-        for (at, making) in self.makings.iter().enumerate() {
-            if groups.contains(&making.group) && self.comes(making) {
+        for (at, creation) in self.creations.iter().enumerate() {
+            if groups.contains(&creation.group) && self.has_remainder(creation) {
                 wanted.insert(at);
-                let rests = products(&making.payload).into_iter().chain(maker(&making.payload));
-                wanted.extend(rests.filter_map(|subject| self.by.get(&subject).copied()));
+                let dependencies = products(&creation.payload).into_iter().chain(maker(&creation.payload));
+                wanted.extend(dependencies.filter_map(|subject| self.index_by_subject.get(&subject).copied()));
             }
         }
-        wanted.into_iter().filter_map(|at| self.makings.get(at)).collect()
+        wanted.into_iter().filter_map(|at| self.creations.get(at)).collect()
     }
 }
 
-/// The products that a record on lots names.
+/// The products that a lot record refers to.
 fn products(payload: &Payload) -> Vec<Subject> {
     match payload {
         Payload::LotMade(made) => vec![made.product.clone()],
@@ -281,11 +290,11 @@ fn products(payload: &Payload) -> Vec<Subject> {
     }
 }
 
-/// The partner who is said to have made a lot.
+/// The partner named as a lot's maker.
 fn maker(payload: &Payload) -> Option<Subject> {
     match payload {
         Payload::LotMade(made) => match &made.maker {
-            Some(Who::Partner(partner)) => Some(partner.clone()),
+            Some(PartyRef::Partner(partner)) => Some(partner.clone()),
             _ => None,
         },
         _ => None,

@@ -1,166 +1,188 @@
-//! Documents beside records: attached to what we sign, sealed to those who may read them, fetched from their desktops, saved as files
+//! Documents attached to records: encrypted to their readers, fetched from peers and saved as files
 //! (docs/decisions/0013-documents-between-desktops.md).
 
 pub(crate) mod attach;
 
 use crate::App;
-use crate::call::{DocumentLine, DocumentStanding, DocumentsPage, FileMade};
-use crate::desks::{self, Card};
+use crate::call::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
+use crate::desks::{self, ContactCard};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::keys::kit;
-use crate::session::small;
+use crate::session::saturating_u32;
 use ledger::sealing::{RecipientSecret, SealError};
 use ledger::{Hash, Party};
-use node::{Enclosure, Shelf};
+use node::{Attachment, AttachmentIndex};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use systems::shared::goods::LocalText;
 
-/// Name of the key in the key file with which sealed documents are read: of its own, it signs nothing.
-pub(crate) const READING: &str = "reading";
-/// Documents shown on one page, the newest.
-const SHOWN: usize = 200;
-/// Names that are tried for a file before it is said that one is taken.
-const NAMES: u32 = 1_000;
+/// Keystore name of the key that decrypts documents; it is never used for signing.
+pub(crate) const DECRYPTION_KEY: &str = "reading";
+/// Maximum documents listed, newest first.
+const MAX_LISTED: usize = 200;
+/// Maximum numbered file names tried before reporting that the file exists.
+const MAX_NAME_ATTEMPTS: u32 = 1_000;
 
-/// The key with which documents sealed to us are read.
-fn secret(firm: &Firm) -> Result<RecipientSecret, UserError> {
-    let keys = firm.keys();
+/// Our document decryption key.
+fn decryption_key(workspace: &Workspace) -> Result<RecipientSecret, UserError> {
+    let keys = workspace.keys();
     let keys = keys.as_ref().ok_or_else(|| UserError::new("locked"))?;
-    keys.reader(READING)
+    keys.recipient_secret(DECRYPTION_KEY)
         .ok_or_else(|| UserError::new("documents.no-own-key"))
 }
 
-/// Its public half, to which others seal; none while the keys are locked.
-pub(crate) fn public(firm: &Firm) -> Option<Hash> {
-    secret(firm).ok().map(|secret| Hash(secret.public()))
+/// The public key that peers encrypt documents to; `None` while the keystore is locked.
+pub(crate) fn encryption_key(workspace: &Workspace) -> Option<Hash> {
+    decryption_key(workspace).ok().map(|secret| Hash(secret.public()))
 }
 
-fn shelf(firm: &Firm) -> Result<&Arc<Shelf>, UserError> {
-    firm.shelf().ok_or_else(|| UserError::new("not-in-an-alliance"))
+fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>, UserError> {
+    workspace
+        .attachments()
+        .ok_or_else(|| UserError::new("not-in-an-alliance"))
 }
 
 /// All documents, newest first.
 pub(crate) fn page(app: &App) -> Result<DocumentsPage, UserError> {
-    let firm = app.firm()?;
+    let workspace = app.workspace()?;
     Ok(DocumentsPage {
-        documents: newest(&firm)?,
+        documents: newest(&workspace)?,
     })
 }
 
-/// The newest documents; none where the ledger is kept by us alone.
-pub(crate) fn newest(firm: &Firm) -> Result<Vec<DocumentLine>, UserError> {
-    let Some(shelf) = firm.shelf() else {
+/// The newest documents; empty on a solo ledger.
+pub(crate) fn newest(workspace: &Workspace) -> Result<Vec<DocumentLine>, UserError> {
+    let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
-    lines(firm, shelf, shelf.all().into_iter().take(SHOWN))
+    lines(workspace, attachments, attachments.all().into_iter().take(MAX_LISTED))
 }
 
-/// The documents that a record names, as far as they were opened to us.
-pub(crate) fn of_record(firm: &Firm, record: &Hash) -> Result<Vec<DocumentLine>, UserError> {
-    let Some(shelf) = firm.shelf() else {
+/// The documents attached to a record, as far as they are disclosed to us.
+pub(crate) fn for_record(workspace: &Workspace, record: &Hash) -> Result<Vec<DocumentLine>, UserError> {
+    let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
-    lines(firm, shelf, shelf.of(record).into_iter())
+    lines(workspace, attachments, attachments.for_record(record).into_iter())
 }
 
-fn lines(firm: &Firm, shelf: &Shelf, all: impl Iterator<Item = Enclosure>) -> Result<Vec<DocumentLine>, UserError> {
+fn lines(
+    workspace: &Workspace,
+    attachments: &AttachmentIndex,
+    all: impl Iterator<Item = Attachment>,
+) -> Result<Vec<DocumentLine>, UserError> {
     let mut all = all.peekable();
     if all.peek().is_none() {
         return Ok(Vec::new());
     }
-    let (us, cards) = (firm.acting().party, desks::cards(firm)?);
-    all.map(|one| line(firm, shelf, (&us, &cards), &one)).collect()
+    let (us, cards) = (workspace.identity().party, desks::contact_cards(workspace)?);
+    all.map(|attachment| line(workspace, attachments, (&us, &cards), &attachment))
+        .collect()
 }
 
 fn line(
-    firm: &Firm,
-    shelf: &Shelf,
-    (us, cards): (&Party, &[Card]),
-    one: &Enclosure,
+    workspace: &Workspace,
+    attachments: &AttachmentIndex,
+    (us, cards): (&Party, &[ContactCard]),
+    attachment: &Attachment,
 ) -> Result<DocumentLine, UserError> {
-    let named = &one.document;
-    let coming = shelf.documents().coming(&named.hash).min(named.bytes);
-    let (standing, have) = match shelf.documents().size(&named.hash) {
-        Some(_) => (DocumentStanding::Here, named.bytes),
-        None if coming > 0 => (DocumentStanding::Coming, coming),
-        None => (DocumentStanding::Awaited, 0),
+    let document = &attachment.document;
+    let received = attachments.documents().partial_size(&document.hash).min(document.bytes);
+    let (status, have) = match attachments.documents().size(&document.hash) {
+        Some(_) => (DownloadStatus::Here, document.bytes),
+        None if received > 0 => (DownloadStatus::Coming, received),
+        None => (DownloadStatus::Awaited, 0),
     };
     let names = |parties: Vec<Party>| -> Result<Vec<LocalText>, UserError> {
-        parties.iter().map(|party| desks::name(firm, cards, party)).collect()
+        parties
+            .iter()
+            .map(|party| desks::party_name(workspace, cards, party))
+            .collect()
     };
-    let told = |fetched: bool| -> Vec<Party> {
+    let parties_with_status = |fetched: bool| -> Vec<Party> {
         let mut parties: Vec<Party> = Vec::new();
         for card in cards {
-            let known = one.told.get(&card.node).filter(|told| told.rule.is_none());
-            if known.is_some_and(|told| told.fetched == fetched) && !parties.contains(&card.party) {
+            let known = attachment
+                .deliveries
+                .get(&card.node)
+                .filter(|parties_with_status| parties_with_status.rule.is_none());
+            if known.is_some_and(|parties_with_status| parties_with_status.fetched == fetched)
+                && !parties.contains(&card.party)
+            {
                 parties.push(card.party);
             }
         }
         parties
     };
-    let refused = one.told.values().find_map(|told| told.rule.as_deref());
-    let failed = shelf.failed(&named.hash).filter(|_| standing != DocumentStanding::Here);
+    let refused = attachment
+        .deliveries
+        .values()
+        .find_map(|parties_with_status| parties_with_status.rule.as_deref());
+    let failed = attachments
+        .download_error(&document.hash)
+        .filter(|_| status != DownloadStatus::Here);
     Ok(DocumentLine {
-        record: one.opening.record.to_string(),
-        place: one.opening.name.clone(),
-        name: named.name.clone(),
-        media_type: named.media_type.clone(),
-        size: small(named.size),
-        author: desks::name(firm, cards, &one.author)?,
-        mine: one.author == *us,
-        at: one.at.to_string(),
-        readers: names(named.readers.iter().filter(|party| *party != us).copied().collect())?,
-        standing,
-        have: small(have),
-        of: small(named.bytes),
+        record: attachment.opening.record.to_string(),
+        place: attachment.opening.name.clone(),
+        name: document.name.clone(),
+        media_type: document.media_type.clone(),
+        size: saturating_u32(document.size),
+        author: desks::party_name(workspace, cards, &attachment.author)?,
+        mine: attachment.author == *us,
+        at: attachment.at.to_string(),
+        readers: names(document.readers.iter().filter(|party| *party != us).copied().collect())?,
+        standing: status,
+        have: saturating_u32(have),
+        of: saturating_u32(document.bytes),
         failed: failed.map(|code| UserError::new(&code)),
-        shown_to: names(told(false))?,
-        fetched_by: names(told(true))?,
+        shown_to: names(parties_with_status(false))?,
+        fetched_by: names(parties_with_status(true))?,
         refused: refused.map(UserError::new),
     })
 }
 
-/// Opens a document and writes it as a file of the user's own.
-pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Result<FileMade, UserError> {
-    let firm = app.firm()?;
+/// Decrypts a document and saves it as a file.
+pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile, UserError> {
+    let workspace = app.workspace()?;
     let unknown = || UserError::new("documents.unknown").with("value", place);
     let id: Hash = record.parse().map_err(|_| unknown())?;
-    let enclosures = shelf(&firm)?.of(&id);
-    let one = enclosures.into_iter().find(|one| one.opening.name == place);
-    let one = one.ok_or_else(unknown)?;
-    let named = &one.document;
-    let content = open(&firm, &named.hash, &named.name)?;
-    if content.len() as u64 != named.size {
-        return Err(UserError::new("documents.damaged").with("value", &named.name));
+    let attachments = attachment_index(&workspace)?.for_record(&id);
+    let attachment = attachments
+        .into_iter()
+        .find(|attachment| attachment.opening.name == place);
+    let attachment = attachment.ok_or_else(unknown)?;
+    let document = &attachment.document;
+    let content = decrypt(&workspace, &document.hash, &document.name)?;
+    if content.len() as u64 != document.size {
+        return Err(UserError::new("documents.damaged").with("value", &document.name));
     }
-    let path = target(app, to, &named.name)?;
-    write(&path, &content)?;
-    Ok(FileMade {
+    let path = output_path(app, to, &document.name)?;
+    write_new_file(&path, &content)?;
+    Ok(GeneratedFile {
         name: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
         content: String::new(),
         path: Some(path.display().to_string()),
-        size: small(named.size),
+        size: saturating_u32(document.size),
     })
 }
 
-/// The content of a document that is here, if it is sealed to us.
-fn open(firm: &Firm, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>, UserError> {
+/// Decrypts a locally stored document that is encrypted to us.
+fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>, UserError> {
     let failed = |code: &str| UserError::new(code).with("value", name);
-    let sealed = shelf(firm)?.documents().get(hash)?;
+    let sealed = attachment_index(workspace)?.documents().get(hash)?;
     let sealed = sealed.ok_or_else(|| failed("documents.not-here"))?;
-    ledger::sealing::open(&sealed, &secret(firm)?).map_err(|error| match error {
+    ledger::sealing::open(&sealed, &decryption_key(workspace)?).map_err(|error| match error {
         SealError::NotForThisKey => failed("documents.other-key"),
         _ => failed("documents.damaged"),
     })
 }
 
-/// The file to write: in the folder given, else in the downloads, under a name that is free; or the path itself.
-fn target(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserError> {
-    let given = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
-    let place = given.unwrap_or_else(|| kit::folder(app));
+/// The output path: an unused name in the given folder or in the downloads, or the given file path itself.
+fn output_path(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserError> {
+    let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
+    let place = requested.unwrap_or_else(|| kit::default_folder(app));
     if !place.is_absolute() {
         return Err(UserError::new("keys.path-relative")
             .at("to")
@@ -169,18 +191,18 @@ fn target(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserError>
     if !place.is_dir() {
         return Ok(place);
     }
-    let (stem, ending) = match name.rsplit_once('.') {
-        Some((stem, ending)) if !stem.is_empty() => (stem, format!(".{ending}")),
+    let (stem, extension) = match name.rsplit_once('.') {
+        Some((stem, extension)) if !stem.is_empty() => (stem, format!(".{extension}")),
         _ => (name, String::new()),
     };
-    let numbered = (2..NAMES).map(|number| format!("{stem} ({number}){ending}"));
+    let numbered = (2..MAX_NAME_ATTEMPTS).map(|number| format!("{stem} ({number}){extension}"));
     let mut names = std::iter::once(name.to_owned()).chain(numbered);
     let free = names.find(|name| !place.join(name).exists());
     Ok(place.join(free.unwrap_or_else(|| name.to_owned())))
 }
 
-/// Writes a file that nobody else may read, and never over another; half of it is not left.
-fn write(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+/// Writes a new file that only the user can read. Never overwrites, and removes a partial file on failure.
+fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
     let mut options = std::fs::OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -194,7 +216,7 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
     })?;
     let written = file.write_all(bytes).and_then(|()| file.sync_all());
     written.map_err(|error| {
-        // Where it cannot be taken away either, the error says that it is not whole.
+        // If removal fails too, the write error still reports the incomplete file.
         let _left = std::fs::remove_file(path);
         UserError::file(path, &error).at("to")
     })

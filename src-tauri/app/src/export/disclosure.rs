@@ -1,64 +1,64 @@
-//! Works out what the reader of an exported file learns, from the content of that file (decision 0028).
+//! Determines from an exported file's content what it discloses to its reader (decision 0028).
 
 mod json;
 mod pdf;
 
 use crate::call::{DisclosedFirm, DisclosedGroup, DisclosedSubject, Disclosure};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::names;
-use crate::session::small;
+use crate::session::saturating_u32;
 use ledger::{Subject, SubjectParts};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::LocalText;
 use systems::view::Row;
 
-/// Subjects of one type that are listed; the rest are counted.
-const LISTED: usize = 50;
+/// Maximum subjects listed per type; the rest are only counted.
+const MAX_LISTED: usize = 50;
 
-/// What was found under one number: two firms may use the same.
+/// The subjects found under one number; two firms may use the same number.
 #[derive(Default)]
-struct Numbered {
+struct NumberedSubjects {
     subjects: BTreeSet<Subject>,
     name: Option<LocalText>,
 }
 
-/// What has been found in a file so far.
+/// Accumulates what a file discloses while it is scanned.
 #[derive(Default)]
-pub(crate) struct Findings {
-    /// Firms whose name is in it, by that name.
+pub(crate) struct DisclosureScan {
+    /// Firms that appear by name, keyed by that name.
     named: BTreeMap<String, DisclosedFirm>,
-    /// Parties and partners whose identifier is in it.
+    /// Parties and partners that appear by identifier.
     identified: BTreeSet<Subject>,
     /// By type and number.
-    numbered: BTreeMap<String, BTreeMap<String, Numbered>>,
-    /// GS1 Digital Links, which may stand for goods that we know.
+    numbered: BTreeMap<String, BTreeMap<String, NumberedSubjects>>,
+    /// GS1 Digital Links, which may resolve to goods that we know.
     links: BTreeSet<String>,
     prices: bool,
     confidential: bool,
 }
 
-impl Findings {
-    fn firm(&mut self, name: &LocalText, address: bool) {
-        let key = names::any(name);
+impl DisclosureScan {
+    fn add_firm(&mut self, name: &LocalText, address: bool) {
+        let key = names::any_language(name);
         if key.is_empty() {
             return;
         }
-        let firm = self.named.entry(key.to_owned()).or_insert_with(|| DisclosedFirm {
+        let workspace = self.named.entry(key.to_owned()).or_insert_with(|| DisclosedFirm {
             name: name.clone(),
             named: true,
             address: false,
         });
-        firm.address |= address;
+        workspace.address |= address;
     }
 
-    fn number(&mut self, r#type: &str, number: &str) -> &mut Numbered {
+    fn add_number(&mut self, r#type: &str, number: &str) -> &mut NumberedSubjects {
         let group = self.numbered.entry(r#type.to_owned()).or_default();
         group.entry(number.to_owned()).or_default()
     }
 
-    /// A subject of which the file gives the number.
-    pub(crate) fn subject(&mut self, subject: &Subject) {
+    /// Adds a subject whose number appears in the file.
+    pub(crate) fn add_subject(&mut self, subject: &Subject) {
         let row = Row::bare(subject);
         let r#type = match subject.parts() {
             SubjectParts::Code { scheme: "alliance", .. } => return,
@@ -72,28 +72,28 @@ impl Findings {
             }
             SubjectParts::Owned { .. } => &row.r#type,
         };
-        self.number(r#type, &row.number).subjects.insert(subject.clone());
+        self.add_number(r#type, &row.number).subjects.insert(subject.clone());
     }
 
-    /// A subject that is written out in full, which identifies its owner too.
-    fn identifier(&mut self, subject: &Subject) {
-        self.subject(subject);
+    /// Adds a subject whose full identifier appears, which also identifies its owner.
+    fn add_identifier(&mut self, subject: &Subject) {
+        self.add_subject(subject);
         self.identified.extend(subject.owner().as_ref().map(Subject::party));
     }
 
     /// The summary; none if nothing was found.
-    pub(crate) fn finish(mut self, firm: &Firm) -> Result<Option<Disclosure>, UserError> {
+    pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>, UserError> {
         for link in std::mem::take(&mut self.links) {
-            let known = crate::search::resolve(firm, &link)?.known;
+            let known = crate::search::resolve(workspace, &link)?.known;
             if known.is_empty() {
-                self.number("code", link.trim_start_matches(json::DIGITAL_LINK));
+                self.add_number("code", link.trim_start_matches(json::DIGITAL_LINK));
             }
-            known.iter().for_each(|subject| self.subject(subject));
+            known.iter().for_each(|subject| self.add_subject(subject));
         }
         let mut unnamed = Vec::new();
         for subject in &self.identified {
-            let name = names::row(firm, subject)?.name;
-            if !self.named.contains_key(names::any(&name)) {
+            let name = names::row(workspace, subject)?.name;
+            if !self.named.contains_key(names::any_language(&name)) {
                 unnamed.push(DisclosedFirm {
                     name,
                     named: false,
@@ -104,7 +104,7 @@ impl Findings {
         let groups = self
             .numbered
             .into_iter()
-            .map(|(r#type, found)| group(firm, r#type, found));
+            .map(|(r#type, found)| group(workspace, r#type, found));
         let disclosure = Disclosure {
             firms: self.named.into_values().chain(unnamed).collect(),
             groups: groups.collect::<Result<_, _>>()?,
@@ -116,20 +116,24 @@ impl Findings {
     }
 }
 
-fn group(firm: &Firm, r#type: String, found: BTreeMap<String, Numbered>) -> Result<DisclosedGroup, UserError> {
+fn group(
+    workspace: &Workspace,
+    r#type: String,
+    found: BTreeMap<String, NumberedSubjects>,
+) -> Result<DisclosedGroup, UserError> {
     let count: usize = found.values().map(|one| one.subjects.len().max(1)).sum();
     let mut first = Vec::new();
-    for (number, one) in found.into_iter().take(LISTED) {
+    for (number, one) in found.into_iter().take(MAX_LISTED) {
         let name = match (one.name, one.subjects.first()) {
             (Some(name), _) => name,
-            (None, Some(subject)) if r#type == "product" => names::row(firm, subject)?.name,
+            (None, Some(subject)) if r#type == "product" => names::row(workspace, subject)?.name,
             _ => LocalText::default(),
         };
         first.push(DisclosedSubject { number, name });
     }
     Ok(DisclosedGroup {
         r#type,
-        count: small(count as u64),
+        count: saturating_u32(count as u64),
         first,
     })
 }

@@ -1,31 +1,31 @@
-//! Our records as EPCIS 2.0 events (GS1, June 2022), captured foreign events as they came.
+//! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::scan::escape;
-use crate::timeline::Heard;
+use crate::timeline::DecodedRecord;
 use ledger::{Subject, SubjectParts};
 use serde_json::{Value, json};
 use systems::logistics::records::{Package, Packed};
 use systems::shared::codes::normalise;
-use systems::shared::goods::{Place, Quantity, Unit, When};
+use systems::shared::goods::{EventTime, Place, Quantity, Unit};
 use systems::supply_chain::formats::epcis::parse;
 use systems::supply_chain::records::{Inspected, SerialMade};
 use systems::{Payload, State};
 
 const CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld";
-/// Largest document we write: what we read ourselves.
-const LARGEST: usize = 64 * 1024 * 1024;
+/// Maximum document size, equal to our import limit.
+const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
 /// Packages in one event of a shipment, so that the event stays within the size that an import takes.
 const PACKAGES_PER_EVENT: usize = 50;
 
-/// A capture document of all these records that are events; checked by reading it back.
-pub(super) fn document(firm: &Firm, story: &[Heard]) -> Result<String, UserError> {
+/// Builds a capture document from the records that map to events, and validates it by parsing it back.
+pub(super) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String, UserError> {
     let mut events = Vec::new();
-    for heard in story {
-        match &heard.payload {
+    for decoded in records {
+        match &decoded.payload {
             Payload::EventCaptured(foreign) => events.push(foreign.event.clone()),
-            _ => events.extend(self::events(firm, heard)?.iter().map(Value::to_string)),
+            _ => events.extend(self::events(workspace, decoded)?.iter().map(Value::to_string)),
         }
     }
     if events.is_empty() {
@@ -35,13 +35,13 @@ pub(super) fn document(firm: &Firm, story: &[Heard]) -> Result<String, UserError
         "@context": [CONTEXT, { "sealroad": "urn:sealroad:" }],
         "type": "EPCISDocument",
         "schemaVersion": "2.0",
-        "creationDate": firm.clock.now(),
+        "creationDate": workspace.clock.now(),
     })
     .to_string();
-    // Written by hand, so that a captured event keeps its very text, numbers included.
+    // Concatenated by hand so that a captured event retains its exact text, including numbers.
     document.pop();
     let text = format!("{document},\"epcisBody\":{{\"eventList\":[{}]}}}}", events.join(","));
-    match parse(text.as_bytes(), LARGEST) {
+    match parse(text.as_bytes(), MAX_DOCUMENT_BYTES) {
         Ok(_) => Ok(text),
         Err(errors) => {
             let first = errors
@@ -53,15 +53,15 @@ pub(super) fn document(firm: &Firm, story: &[Heard]) -> Result<String, UserError
     }
 }
 
-/// What a record is in EPCIS; none for what EPCIS has no word for.
-fn events(firm: &Firm, heard: &Heard) -> Result<Vec<Value>, UserError> {
-    let record = heard.stored.record.id().to_string();
-    let party = heard.stored.record.party();
+/// The EPCIS events for a record; empty if EPCIS has no equivalent.
+fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>, UserError> {
+    let record = decoded.stored.record.id().to_string();
+    let party = decoded.stored.record.party();
     let own = |kind: &str, number: &str| Subject::owned(kind, party, number).map_err(|_| UserError::new("bad-subject"));
-    Ok(match &heard.payload {
+    Ok(match &decoded.payload {
         Payload::LotMade(made) => {
-            let element = quantity(&class(firm, &own("lot", &made.number)?)?, &made.quantity);
-            vec![object(
+            let element = quantity_element(&epc_class(workspace, &own("lot", &made.number)?)?, &made.quantity);
+            vec![object_event(
                 &record,
                 "ADD",
                 "commissioning",
@@ -70,38 +70,41 @@ fn events(firm: &Firm, heard: &Heard) -> Result<Vec<Value>, UserError> {
                 json!({ "quantityList": [element] }),
             )]
         }
-        Payload::SerialMade(made) => vec![singled(heard, made)],
+        Payload::SerialMade(made) => vec![serial_event(decoded, made)],
         Payload::Processed(processed) => {
             let mut inputs = Vec::new();
             for input in &processed.inputs {
-                inputs.push(quantity(&class(firm, &input.lot)?, &input.quantity));
+                inputs.push(quantity_element(&epc_class(workspace, &input.lot)?, &input.quantity));
             }
             let mut outputs = Vec::new();
             for output in &processed.outputs {
-                outputs.push(quantity(&class(firm, &own("lot", &output.number)?)?, &output.quantity));
+                outputs.push(quantity_element(
+                    &epc_class(workspace, &own("lot", &output.number)?)?,
+                    &output.quantity,
+                ));
             }
-            let mut event = base(
+            let mut event = base_event(
                 "TransformationEvent",
                 &record,
                 "commissioning",
                 &processed.at,
                 Some(&processed.place),
             );
-            add(
+            merge(
                 &mut event,
                 json!({ "inputQuantityList": inputs, "outputQuantityList": outputs }),
             );
             vec![event]
         }
-        Payload::Packed(packed) => packing(firm, &record, packed)?,
-        Payload::Inspected(one) => vec![inspected(firm, &record, one)?],
-        other => movement(&record, other).into_iter().collect(),
+        Payload::Packed(packed) => packing_events(workspace, &record, packed)?,
+        Payload::Inspected(one) => vec![inspection_event(workspace, &record, one)?],
+        other => movement_event(&record, other).into_iter().collect(),
     })
 }
 
-/// A piece that got its own number.
-fn singled(heard: &Heard, made: &SerialMade) -> Value {
-    let record = &heard.stored.record;
+/// The commissioning event of a serialised item.
+fn serial_event(decoded: &DecodedRecord, made: &SerialMade) -> Value {
+    let record = &decoded.stored.record;
     let of = |start: &str| {
         record
             .subjects()
@@ -110,7 +113,7 @@ fn singled(heard: &Heard, made: &SerialMade) -> Value {
     };
     let epc = of("gs1:").or_else(|| of("item:")).map(identifier).unwrap_or_default();
     let goods = json!({ "epcList": [epc] });
-    object(
+    object_event(
         &record.id().to_string(),
         "ADD",
         "commissioning",
@@ -120,14 +123,14 @@ fn singled(heard: &Heard, made: &SerialMade) -> Value {
     )
 }
 
-/// Goods that were looked at.
-fn inspected(firm: &Firm, record: &str, one: &Inspected) -> Result<Value, UserError> {
+/// The event of an inspection.
+fn inspection_event(workspace: &Workspace, record: &str, one: &Inspected) -> Result<Value, UserError> {
     let goods = if one.about.as_str().starts_with("item:") {
-        json!({ "epcList": [epc(firm, &one.about)?] })
+        json!({ "epcList": [epc(workspace, &one.about)?] })
     } else {
-        json!({ "quantityList": [{ "epcClass": class(firm, &one.about)? }] })
+        json!({ "quantityList": [{ "epcClass": epc_class(workspace, &one.about)? }] })
     };
-    Ok(object(
+    Ok(object_event(
         record,
         "OBSERVE",
         "inspecting",
@@ -137,18 +140,18 @@ fn inspected(firm: &Firm, record: &str, one: &Inspected) -> Result<Value, UserEr
     ))
 }
 
-/// What a movement of a shipment is.
-fn movement(record: &str, payload: &Payload) -> Option<Value> {
+/// The event of a shipment movement.
+fn movement_event(record: &str, payload: &Payload) -> Option<Value> {
     Some(match payload {
-        Payload::Departed(one) => moved(record, &one.shipment, "departing", &one.at, Some(&one.place)),
-        Payload::Arrived(one) => moved(record, &one.shipment, "arriving", &one.at, Some(&one.place)),
-        Payload::Delivered(one) => moved(record, &one.shipment, "receiving", &one.at, Some(&one.place)),
-        Payload::HandoverAccepted(one) => moved(record, &one.shipment, "accepting", &one.at, None),
+        Payload::Departed(one) => shipment_event(record, &one.shipment, "departing", &one.at, Some(&one.place)),
+        Payload::Arrived(one) => shipment_event(record, &one.shipment, "arriving", &one.at, Some(&one.place)),
+        Payload::Delivered(one) => shipment_event(record, &one.shipment, "receiving", &one.at, Some(&one.place)),
+        Payload::HandoverAccepted(one) => shipment_event(record, &one.shipment, "accepting", &one.at, None),
         _ => return None,
     })
 }
 
-fn base(kind: &str, record: &str, step: &str, at: &When, place: Option<&Place>) -> Value {
+fn base_event(kind: &str, record: &str, step: &str, at: &EventTime, place: Option<&Place>) -> Value {
     let mut event = json!({
         "type": kind,
         "eventTime": at.time,
@@ -162,21 +165,21 @@ fn base(kind: &str, record: &str, step: &str, at: &When, place: Option<&Place>) 
     event
 }
 
-fn add(event: &mut Value, members: Value) {
+fn merge(event: &mut Value, members: Value) {
     if let (Value::Object(event), Value::Object(members)) = (event, members) {
         event.extend(members);
     }
 }
 
-fn object(record: &str, action: &str, step: &str, at: &When, place: Option<&Place>, goods: Value) -> Value {
-    let mut event = base("ObjectEvent", record, step, at, place);
+fn object_event(record: &str, action: &str, step: &str, at: &EventTime, place: Option<&Place>, goods: Value) -> Value {
+    let mut event = base_event("ObjectEvent", record, step, at, place);
     event["action"] = json!(action);
-    add(&mut event, goods);
+    merge(&mut event, goods);
     event
 }
 
-fn moved(record: &str, shipment: &Subject, step: &str, at: &When, place: Option<&Place>) -> Value {
-    object(
+fn shipment_event(record: &str, shipment: &Subject, step: &str, at: &EventTime, place: Option<&Place>) -> Value {
+    object_event(
         record,
         "OBSERVE",
         step,
@@ -187,18 +190,18 @@ fn moved(record: &str, shipment: &Subject, step: &str, at: &When, place: Option<
 }
 
 /// Goods go into packages, and those into the shipment, which is what later events observe.
-fn packing(firm: &Firm, record: &str, packed: &Packed) -> Result<Vec<Value>, UserError> {
+fn packing_events(workspace: &Workspace, record: &str, packed: &Packed) -> Result<Vec<Value>, UserError> {
     let mut events = Vec::new();
     for package in &packed.packages {
-        events.push(aggregation(firm, record, package, packed)?);
+        events.push(aggregation_event(workspace, record, package, packed)?);
     }
     for packages in packed.packages.chunks(PACKAGES_PER_EVENT) {
         let children: Vec<String> = packages
             .iter()
             .map(|package| package_id(package, &packed.shipment))
             .collect();
-        let mut event = base("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
-        add(
+        let mut event = base_event("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
+        merge(
             &mut event,
             json!({ "action": "ADD", "parentID": identifier(&packed.shipment), "childEPCs": children }),
         );
@@ -214,18 +217,26 @@ fn package_id(package: &Package, shipment: &Subject) -> String {
         .unwrap_or_else(|| format!("urn:sealroad:package:{shipment}:{mark}"))
 }
 
-fn aggregation(firm: &Firm, record: &str, package: &Package, packed: &Packed) -> Result<Value, UserError> {
+fn aggregation_event(
+    workspace: &Workspace,
+    record: &str,
+    package: &Package,
+    packed: &Packed,
+) -> Result<Value, UserError> {
     let parent = package_id(package, &packed.shipment);
     let (mut children, mut quantities) = (Vec::new(), Vec::new());
     for content in &package.contents {
         if content.subject.as_str().starts_with("item:") {
-            children.push(epc(firm, &content.subject)?);
+            children.push(epc(workspace, &content.subject)?);
         } else {
-            quantities.push(quantity(&class(firm, &content.subject)?, &content.quantity));
+            quantities.push(quantity_element(
+                &epc_class(workspace, &content.subject)?,
+                &content.quantity,
+            ));
         }
     }
-    let mut event = base("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
-    add(&mut event, json!({ "action": "ADD", "parentID": parent }));
+    let mut event = base_event("AggregationEvent", record, "packing", &packed.at, Some(&packed.place));
+    merge(&mut event, json!({ "action": "ADD", "parentID": parent }));
     if !children.is_empty() {
         event["childEPCs"] = json!(children);
     }
@@ -235,9 +246,9 @@ fn aggregation(firm: &Firm, record: &str, package: &Package, packed: &Packed) ->
     Ok(event)
 }
 
-/// A piece by its public code, if it has one.
-fn epc(firm: &Firm, item: &Subject) -> Result<String, UserError> {
-    let entry = firm.node.entry(item)?;
+/// The EPC of an item, using its public code if it has one.
+fn epc(workspace: &Workspace, item: &Subject) -> Result<String, UserError> {
+    let entry = workspace.node.entry(item)?;
     let links = entry.map(|entry| entry.state.links()).unwrap_or_default();
     Ok(identifier(
         links
@@ -248,9 +259,9 @@ fn epc(firm: &Firm, item: &Subject) -> Result<String, UserError> {
 }
 
 /// A lot by GTIN and lot number where its product has a GTIN, a product by its GTIN.
-fn class(firm: &Firm, goods: &Subject) -> Result<String, UserError> {
+fn epc_class(workspace: &Workspace, goods: &Subject) -> Result<String, UserError> {
     let state = |subject: &Subject| -> Result<Option<std::sync::Arc<State>>, UserError> {
-        Ok(firm.node.entry(subject)?.map(|entry| entry.state))
+        Ok(workspace.node.entry(subject)?.map(|entry| entry.state))
     };
     let product = match state(goods)?.as_deref() {
         Some(State::Lot(lot)) => lot
@@ -288,7 +299,7 @@ fn class(firm: &Firm, goods: &Subject) -> Result<String, UserError> {
     })
 }
 
-/// A subject as an identifier other systems take: a GS1 Digital Link, else a name of ours.
+/// A subject as a URI: a GS1 Digital Link, or else a `urn:sealroad:` name.
 fn identifier(subject: &Subject) -> String {
     match subject.parts() {
         SubjectParts::Code { scheme: "gs1", code } => format!("https://id.gs1.org/{code}"),
@@ -315,16 +326,16 @@ fn degrees(millionths: i64) -> String {
     )
 }
 
-fn quantity(class: &str, quantity: &Quantity) -> Value {
-    let mut element = json!({ "epcClass": class, "quantity": number(quantity) });
+fn quantity_element(class: &str, quantity: &Quantity) -> Value {
+    let mut element = json!({ "epcClass": class, "quantity": json_number(quantity) });
     if quantity.unit != Unit::H87 {
         element["uom"] = json!(quantity.unit);
     }
     element
 }
 
-/// A JSON number; EPCIS knows no other form. Nothing is decided by it.
-fn number(quantity: &Quantity) -> Value {
+/// A quantity as a JSON number, the only form EPCIS allows. It is never used in calculations.
+fn json_number(quantity: &Quantity) -> Value {
     if quantity.scale == 0 {
         return json!(quantity.value);
     }

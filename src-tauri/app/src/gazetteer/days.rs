@@ -1,11 +1,11 @@
-//! A day without a time is stored as its last millisecond at its place (decision 0023).
+//! Handles dates without a time of day, which are stored as the day's last millisecond in local time (decision 0023).
 
 use chrono::{DateTime, NaiveDate, NaiveTime, TimeDelta};
 use ledger::Time;
 
 /// Every offset from UTC is a multiple of this.
 const QUARTER_HOUR: i64 = 15 * 60_000;
-/// A day that ends between −10:45 and +13:00 is that day in UTC so much earlier.
+/// Subtracting this from the end of a day at any offset from −10:45 to +13:00 gives the same date in UTC.
 const ELEVEN_HOURS: i64 = 11 * 3_600_000;
 
 /// 23:59:59.999.

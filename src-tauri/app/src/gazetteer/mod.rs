@@ -1,4 +1,4 @@
-//! Every place of UN/LOCODE, with its coordinates and time zone. No rule of the ledger depends on it.
+//! Looks up UN/LOCODE places with their coordinates and time zones. No ledger rule depends on it.
 
 pub(crate) mod calls;
 pub(crate) mod days;
@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 use systems::shared::goods::{Place, Point};
 use systems::shared::places::{self, TradePlace};
 
-/// The places of this trade by the key of each of their names.
+/// The curated China-Europe trade places, indexed by the normalised form of each name.
 static TRADE_NAMES: LazyLock<BTreeMap<String, Vec<&'static TradePlace>>> = LazyLock::new(|| {
     let mut index: BTreeMap<String, Vec<&TradePlace>> = BTreeMap::new();
     for place in places::trade_places() {
@@ -30,10 +30,10 @@ static TRADE_NAMES: LazyLock<BTreeMap<String, Vec<&'static TradePlace>>> = LazyL
 
 /// One location.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entry {
+pub(crate) struct GazetteerEntry {
     /// Its UN/LOCODE, or a key of our own for a station that has none.
     code: &'static str,
-    /// As UN/LOCODE writes it.
+    /// Its name as spelled in UN/LOCODE.
     official_name: &'static str,
     /// ISO 3166-2, without the country.
     region: &'static str,
@@ -44,9 +44,9 @@ pub(crate) struct Entry {
     size: u8,
 }
 
-impl Entry {
+impl GazetteerEntry {
     /// The location with this code.
-    pub(crate) fn of(code: &str) -> Option<Self> {
+    pub(crate) fn from_code(code: &str) -> Option<Self> {
         let is_code = code.len() > 3 && code.starts_with(|c: char| c.is_ascii_uppercase());
         let mut cells = table::row(code).filter(|_| is_code)?.split('\t');
         let (code, official_name) = (cells.next()?, cells.next()?);
@@ -73,8 +73,8 @@ impl Entry {
         Some(self.code).filter(|code| code.len() == 5)
     }
 
-    /// Whether it is in the list of this trade's places.
-    pub(crate) fn is_of_trade(&self) -> bool {
+    /// Whether it is one of the curated trade places.
+    pub(crate) fn is_trade_place(&self) -> bool {
         places::trade_place(self.code).is_some()
     }
 
@@ -87,18 +87,18 @@ impl Entry {
         table::value(&format!("{}-{}", self.country(), self.region))
     }
 
-    /// Whether the text is the code of its country or region, or begins the name of one of them.
-    pub(crate) fn lies_in(&self, text: &str) -> bool {
+    /// Whether the text is the code of its country or region, or a prefix of either name.
+    pub(crate) fn is_in_area(&self, text: &str) -> bool {
         let wanted = key(text);
         if wanted.len() < 3 {
             return [self.country(), self.region].contains(&wanted.to_uppercase().as_str());
         }
         let country = places::country(self.country()).unwrap_or_default();
-        let begins = |name: &str| key(name).starts_with(&wanted);
-        self.region_name().is_some_and(begins) || country.texts().any(begins)
+        let has_prefix = |name: &str| key(name).starts_with(&wanted);
+        self.region_name().is_some_and(has_prefix) || country.texts().any(has_prefix)
     }
 
-    /// As a record holds it, under its English name.
+    /// Converts it to a record's `Place`, with its English name.
     pub(crate) fn place(&self) -> Place {
         let name = places::trade_place(self.code).map_or(self.official_name, |place| place.names[0]);
         Place {
@@ -111,23 +111,29 @@ impl Entry {
     }
 }
 
-fn entries(codes: Option<&'static str>) -> Vec<Entry> {
-    codes.unwrap_or_default().split(' ').filter_map(Entry::of).collect()
+fn entries(codes: Option<&'static str>) -> Vec<GazetteerEntry> {
+    codes
+        .unwrap_or_default()
+        .split(' ')
+        .filter_map(GazetteerEntry::from_code)
+        .collect()
 }
 
-/// The places of this trade that have this name.
-pub(crate) fn trade_places_named(name: &str) -> Vec<Entry> {
+/// The curated trade places with this name.
+pub(crate) fn trade_places_named(name: &str) -> Vec<GazetteerEntry> {
     let listed = TRADE_NAMES.get(&key(name)).into_iter().flatten();
-    listed.filter_map(|place| Entry::of(place.code)).collect()
+    listed
+        .filter_map(|place| GazetteerEntry::from_code(place.code))
+        .collect()
 }
 
 /// The locations that have this name in UN/LOCODE, or in Chinese.
-pub(crate) fn named(name: &str) -> Vec<Entry> {
+pub(crate) fn by_official_name(name: &str) -> Vec<GazetteerEntry> {
     entries(table::value(&key(name)))
 }
 
 /// The location of an airport by its IATA code in capitals.
-pub(crate) fn airport(code: &str) -> Option<Entry> {
+pub(crate) fn airport(code: &str) -> Option<GazetteerEntry> {
     let is_code = code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_uppercase());
     entries(table::value(code).filter(|_| is_code)).first().copied()
 }
@@ -136,17 +142,17 @@ fn country_of(place: &Place) -> Option<&str> {
     place.country.as_deref().or_else(|| place.locode.as_deref()?.get(..2))
 }
 
-/// The entry of a place: by its code, or else the one place of this trade with its name.
-fn entry_of(place: &Place) -> Option<Entry> {
+/// The location of a place: by its code, or else the only curated trade place with its name.
+fn entry_of(place: &Place) -> Option<GazetteerEntry> {
     if let Some(code) = &place.locode {
-        return Entry::of(code);
+        return GazetteerEntry::from_code(code);
     }
     let mut found = trade_places_named(&place.name);
     found.retain(|entry| country_of(place).is_none_or(|country| country == entry.country()));
     found.pop().filter(|_| found.is_empty())
 }
 
-/// The time zones in which a place may lie, the likeliest first.
+/// The possible time zones of a place, most likely first.
 pub(crate) fn zones(place: &Place) -> Vec<Tz> {
     let entry = entry_of(place);
     let country = entry.map(|entry| entry.country()).or_else(|| country_of(place));

@@ -1,16 +1,16 @@
-//! Places for what somebody is typing, best first.
+//! Autocompletes place names and codes, best match first.
 
-use super::{Entry, TRADE_NAMES, airport, entries, table};
+use super::{GazetteerEntry, TRADE_NAMES, airport, entries, table};
 use crate::spelling::key;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// Lines of the table that one search reads. More letters reach the rest.
-const SCANNED: usize = 500;
+/// Maximum table lines read per search; a longer query reaches the rest.
+const MAX_SCANNED_LINES: usize = 500;
 
 /// How well a location fits, best first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Fit {
+enum MatchRank {
     TradeName,
     Code,
     TradeNameStart,
@@ -20,57 +20,77 @@ enum Fit {
     CodeStart,
 }
 
-/// By name or code; after a comma or bracket may follow a country, region or code: `Springfield, IL`.
-pub(super) fn search(text: &str) -> Vec<Entry> {
+/// Searches by name or code. A country, region or code may follow a comma or bracket: `Springfield, IL`.
+pub(super) fn search(text: &str) -> Vec<GazetteerEntry> {
     let whole = ranked(text);
     let Some((name, area)) = text.split_once([',', '，', '(', '（']).filter(|_| whole.is_empty()) else {
         return whole;
     };
     let code = key(area).to_uppercase();
     let mut found = ranked(name);
-    found.retain(|entry| entry.code.starts_with(&code) || entry.lies_in(area));
+    found.retain(|entry| entry.code.starts_with(&code) || entry.is_in_area(area));
     found
 }
 
-fn ranked(text: &str) -> Vec<Entry> {
-    let wanted = key(text);
-    if wanted.is_empty() {
+fn ranked(text: &str) -> Vec<GazetteerEntry> {
+    let query = key(text);
+    if query.is_empty() {
         return Vec::new();
     }
-    let mut found = by_name(&wanted);
-    found.extend(by_code(&wanted.to_uppercase()));
-    found.sort_by_key(|(fit, entry)| (*fit, Reverse(entry.size), entry.code));
+    let mut found = by_name(&query);
+    found.extend(by_code(&query.to_uppercase()));
+    found.sort_by_key(|(rank, entry)| (*rank, Reverse(entry.size), entry.code));
     let mut seen = BTreeSet::new();
     let entries = found.into_iter().map(|(_, entry)| entry);
     entries.filter(|entry| seen.insert(entry.code)).collect()
 }
 
-fn by_name(wanted: &str) -> Vec<(Fit, Entry)> {
+fn by_name(query: &str) -> Vec<(MatchRank, GazetteerEntry)> {
     let mut found = Vec::new();
-    for (name, places) in TRADE_NAMES.iter().filter(|(name, _)| name.starts_with(wanted)) {
-        let fit = if name == wanted {
-            Fit::TradeName
+    for (name, places) in TRADE_NAMES.iter().filter(|(name, _)| name.starts_with(query)) {
+        let rank = if name == query {
+            MatchRank::TradeName
         } else {
-            Fit::TradeNameStart
+            MatchRank::TradeNameStart
         };
         for place in places {
-            found.extend(Entry::of(place.code).map(|entry| (fit, entry)));
-            let others = place.other_codes.iter().filter_map(|code| Entry::of(code));
-            found.extend(others.map(|entry| (Fit::OtherCode, entry)));
+            found.extend(GazetteerEntry::from_code(place.code).map(|entry| (rank, entry)));
+            let others = place
+                .other_codes
+                .iter()
+                .filter_map(|code| GazetteerEntry::from_code(code));
+            found.extend(others.map(|entry| (MatchRank::OtherCode, entry)));
         }
     }
-    let lines = table::starting_with(wanted).take(SCANNED);
+    let lines = table::starting_with(query).take(MAX_SCANNED_LINES);
     for (name, codes) in lines.filter_map(|line| line.split_once('\t')) {
-        let fit = if name == wanted { Fit::Name } else { Fit::NameStart };
-        found.extend(entries(Some(codes)).into_iter().map(|entry| (fit, entry)));
+        let rank = if name == query {
+            MatchRank::Name
+        } else {
+            MatchRank::NameStart
+        };
+        found.extend(entries(Some(codes)).into_iter().map(|entry| (rank, entry)));
     }
     found
 }
 
-fn by_code(wanted: &str) -> Vec<(Fit, Entry)> {
-    let airport = airport(wanted).map(|entry| (if entry.is_of_trade() { Fit::Code } else { Fit::Name }, entry));
-    let fit = if wanted.len() == 5 { Fit::Code } else { Fit::CodeStart };
-    let lines = table::starting_with(wanted).take(if wanted.len() > 2 { SCANNED } else { 0 });
-    let coded = lines.filter_map(|line| Entry::of(line.split_once('\t')?.0));
-    coded.map(|entry| (fit, entry)).chain(airport).collect()
+fn by_code(query: &str) -> Vec<(MatchRank, GazetteerEntry)> {
+    let airport = airport(query).map(|entry| {
+        (
+            if entry.is_trade_place() {
+                MatchRank::Code
+            } else {
+                MatchRank::Name
+            },
+            entry,
+        )
+    });
+    let rank = if query.len() == 5 {
+        MatchRank::Code
+    } else {
+        MatchRank::CodeStart
+    };
+    let lines = table::starting_with(query).take(if query.len() > 2 { MAX_SCANNED_LINES } else { 0 });
+    let coded = lines.filter_map(|line| GazetteerEntry::from_code(line.split_once('\t')?.0));
+    coded.map(|entry| (rank, entry)).chain(airport).collect()
 }

@@ -1,4 +1,5 @@
-//! The generated table (`assets/reference/SOURCES.md`). Its lines are sorted, so it is searched where it lies and never loaded.
+//! The generated gazetteer table (`assets/reference/SOURCES.md`). Its lines are sorted, so it is binary-searched in
+//! place without parsing.
 
 static TABLE: &str = include_str!("../../../../assets/reference/gazetteer.tsv");
 
@@ -26,7 +27,7 @@ pub(super) fn row(key: &str) -> Option<&'static str> {
     starting_with(&format!("{key}\t")).next()
 }
 
-/// What follows this first cell.
+/// The rest of the line with this first cell.
 pub(super) fn value(key: &str) -> Option<&'static str> {
     Some(row(key)?.split_once('\t')?.1)
 }
@@ -34,12 +35,12 @@ pub(super) fn value(key: &str) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::gazetteer::{Entry, named};
+    use crate::gazetteer::{GazetteerEntry, by_official_name};
     use chrono_tz::Tz;
     use systems::shared::places::trade_places;
 
     #[test]
-    fn the_table_is_whole_and_sorted() {
+    fn table_is_complete_and_sorted() {
         let lines: Vec<&str> = TABLE.lines().collect();
         assert!(lines.is_sorted());
         for line in lines.iter().step_by(997).chain(lines.last()) {
@@ -56,18 +57,26 @@ mod tests {
             assert!(zone.parse::<Tz>().is_ok(), "{zone}");
         }
         // The generator and the program must fold a name to the same key.
-        for entry in coded(5).step_by(53).filter_map(|line| Entry::of(&line[..5])) {
+        for entry in coded(5)
+            .step_by(53)
+            .filter_map(|line| GazetteerEntry::from_code(&line[..5]))
+        {
             let is_region = entry.code.contains('-');
-            let found = named(entry.official_name).iter().any(|one| one.code == entry.code);
+            let found = by_official_name(entry.official_name)
+                .iter()
+                .any(|one| one.code == entry.code);
             assert!(is_region || found, "{entry:?}");
         }
     }
 
     #[test]
-    fn every_place_of_the_trade_has_coordinates() {
+    fn every_trade_place_has_coordinates() {
         for place in trade_places() {
             for code in place.other_codes.iter().chain([&place.code]) {
-                assert!(Entry::of(code).is_some_and(|entry| entry.point.is_some()), "{code}");
+                assert!(
+                    GazetteerEntry::from_code(code).is_some_and(|entry| entry.point.is_some()),
+                    "{code}"
+                );
             }
         }
     }

@@ -1,13 +1,14 @@
-//! Container numbers (ISO 6346) in a cell: with spaces or hyphens, in lower case, beside a size or a seal.
+//! Extracts container numbers (ISO 6346) from a cell, tolerating spaces, hyphens, lower case and an adjacent size or
+//! seal.
 
-use super::rows::Row;
+use super::rows::RowParser;
 use super::vocabulary::is_placeholder;
 use systems::shared::codes::ContainerNumber;
 
-/// More digits than these beside the number are not a size, but another container or a seal.
-const SIZE_DIGITS: usize = 4;
+/// More extra digits than this are not a container size but another container or a seal.
+const MAX_SIZE_DIGITS: usize = 4;
 
-impl Row<'_> {
+impl RowParser<'_> {
     /// The container numbers of the cell.
     pub(super) fn containers(&mut self) -> Vec<String> {
         let Some(text) = self.text("container").filter(|text| !is_placeholder(text)) else {
@@ -22,17 +23,17 @@ impl Row<'_> {
             None => numbers.is_empty().then_some("import.container-form"),
         };
         if let Some(code) = fault {
-            self.fault("container", &text, code);
+            self.error("container", &text, code);
             return Vec::new();
         }
-        if text.chars().filter(char::is_ascii_digit).count() > 7 * numbers.len() + SIZE_DIGITS {
-            self.doubt("container", &text, "import.container-extra");
+        if text.chars().filter(char::is_ascii_digit).count() > 7 * numbers.len() + MAX_SIZE_DIGITS {
+            self.warn("container", &text, "import.container-extra");
         }
         numbers
     }
 }
 
-/// Four letters and seven digits that begin at `start` and are no part of something longer.
+/// Parses four letters and seven digits at `start`, unless they are part of a longer token.
 fn number_at(text: &[char], start: usize) -> Option<String> {
     if !text[start].is_ascii_uppercase() || text[..start].last().is_some_and(char::is_ascii_alphanumeric) {
         return None;

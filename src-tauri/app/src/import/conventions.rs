@@ -1,10 +1,11 @@
-//! How a file writes its numbers, dates and places: decided per column, from the column first and then from the rest.
+//! Infers how a file formats its numbers, dates and places, per column: from the column itself first, then from the
+//! rest of the file.
 
-use super::dates::{self, Order, Written};
-use super::fields::{self, Field, Reading, Sheet};
+use super::dates::{self, DateOrder, ParsedDate};
+use super::fields::{self, CellType, Field, SheetKind};
 use super::table::Table;
-use super::values::{self, Point};
-use super::years::Years;
+use super::values::{self, DecimalMark};
+use super::years::YearInference;
 use super::{places, questions};
 use crate::call::{ImportOptions, ImportQuestion};
 use crate::words::Language;
@@ -12,115 +13,118 @@ use chrono::NaiveDate;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Mode;
 
-/// An order of day, month and year is dropped if it spreads the file's dates over this many days more than another.
-const SPREAD: i64 = 2 * 366;
+/// A date order is dropped if it spreads the file's dates over this many more days than another order.
+const MAX_EXTRA_SPREAD_DAYS: i64 = 2 * 366;
 
 /// The dates of each field, by row.
-type Dates = BTreeMap<&'static str, Vec<Option<Written>>>;
+type Dates = BTreeMap<&'static str, Vec<Option<ParsedDate>>>;
 
-/// What was decided for a file.
+/// The formats inferred for a file.
 pub(super) struct Conventions {
     /// The language of its headers.
     pub(super) language: Language,
-    /// The decimal marks in evidence for a field: none, one, or both.
-    pub(super) points: BTreeMap<&'static str, BTreeSet<Point>>,
+    /// The decimal marks observed in a field: none, one, or both.
+    pub(super) decimal_marks: BTreeMap<&'static str, BTreeSet<DecimalMark>>,
     /// The orders that fit a field's dates with this separator.
-    pub(super) orders: BTreeMap<(&'static str, char), Vec<Order>>,
-    /// Where dates without a year take one from.
-    pub(super) years: Years,
+    pub(super) date_orders: BTreeMap<(&'static str, char), Vec<DateOrder>>,
+    /// Supplies the year for dates that lack one.
+    pub(super) years: YearInference,
     /// The mode of the rows that state none, if the user chose one.
     pub(super) mode: Option<Mode>,
     /// Micrograms of the unit in a field's header.
-    pub(super) masses: BTreeMap<&'static str, i128>,
+    pub(super) mass_units: BTreeMap<&'static str, i128>,
     /// Fields whose places are UN/LOCODEs.
-    pub(super) codes: BTreeSet<&'static str>,
-    /// Columns that the evidence leaves open.
+    pub(super) locode_fields: BTreeSet<&'static str>,
+    /// Questions about the columns that remain ambiguous.
     pub(super) questions: Vec<ImportQuestion>,
 }
 
 impl Conventions {
-    /// Looks at every mapped column.
-    pub(super) fn of(
-        sheet: Sheet,
+    /// Infers the conventions from all mapped columns.
+    pub(super) fn infer(
+        sheet: SheetKind,
         table: &Table,
         columns: &[Option<&'static Field>],
         options: &ImportOptions,
         today: NaiveDate,
     ) -> Self {
-        let mut this = Self {
+        let mut conventions = Self {
             language: fields::language(sheet, &table.headers),
-            points: BTreeMap::new(),
-            orders: BTreeMap::new(),
-            years: Years::new(today),
+            decimal_marks: BTreeMap::new(),
+            date_orders: BTreeMap::new(),
+            years: YearInference::new(today),
             mode: questions::chosen_mode(options),
-            masses: BTreeMap::new(),
-            codes: BTreeSet::new(),
+            mass_units: BTreeMap::new(),
+            locode_fields: BTreeSet::new(),
             questions: Vec::new(),
         };
         let (mut dates, mut numbers, mut date_columns) = (Dates::new(), Vec::new(), Vec::new());
         for (i, field) in columns.iter().enumerate().filter_map(|(i, field)| Some((i, (*field)?))) {
             let cells = table.rows.iter().map(|(_, cells)| cells.get(i));
-            match field.reading {
-                Reading::Number | Reading::Mass => {
-                    let texts = cells.flatten().filter(|cell| !cell.number);
+            match field.cell_type {
+                CellType::Number | CellType::Mass => {
+                    let texts = cells.flatten().filter(|cell| !cell.is_numeric);
                     let texts: Vec<String> = texts.map(|cell| values::half_width(&cell.text)).collect();
                     let points = texts
                         .iter()
-                        .filter_map(|text| values::point_of(values::split_unit(text).0));
-                    this.points.insert(field.name, points.collect());
+                        .filter_map(|text| values::decimal_mark_of(values::split_unit(text).0));
+                    conventions.decimal_marks.insert(field.name, points.collect());
                     numbers.push((field.name, i, texts));
-                    this.masses
+                    conventions
+                        .mass_units
                         .extend(fields::mass_unit(&table.headers[i]).map(|unit| (field.name, unit)));
                 }
-                Reading::Date => {
-                    dates.insert(field.name, cells.map(|cell| dates::of_cell(cell?)).collect());
+                CellType::Date => {
+                    dates.insert(field.name, cells.map(|cell| dates::parse_cell(cell?)).collect());
                     date_columns.push((field.name, i));
                 }
-                Reading::Text if matches!(field.name, "from" | "via" | "to") => {
+                CellType::Text if matches!(field.name, "from" | "via" | "to") => {
                     let texts: Vec<&str> = cells.flatten().map(|cell| cell.text.as_str()).collect();
-                    this.codes.extend(places::holds_codes(&texts).then_some(field.name));
+                    conventions
+                        .locode_fields
+                        .extend(places::holds_codes(&texts).then_some(field.name));
                 }
-                Reading::Text | Reading::Code => {}
+                CellType::Text | CellType::Code => {}
             }
         }
         let proven: Vec<bool> = numbers
             .iter()
-            .map(|(field, ..)| this.points[field].len() == 1)
+            .map(|(field, ..)| conventions.decimal_marks[field].len() == 1)
             .collect();
-        this.complete_points(table.source.separator);
+        conventions.fill_decimal_marks(table.source.separator);
         for ((field, column, texts), _) in numbers.iter().zip(proven).filter(|(_, proven)| !proven) {
-            this.decide_point(field, table, *column, texts, options);
+            conventions.decide_decimal_mark(field, table, *column, texts, options);
         }
         // The years are needed twice: for the examples of the questions, and again with the orders that were decided.
-        this.note_years(table, &dates);
+        conventions.collect_years(table, &dates);
         for (field, column) in date_columns {
-            this.decide_orders(field, table, column, &dates, options);
+            conventions.decide_orders(field, table, column, &dates, options);
         }
-        this.note_years(table, &dates);
-        this
+        conventions.collect_years(table, &dates);
+        conventions
     }
 
-    /// The day that a date of a field means, by the order of its column.
-    pub(super) fn day(&self, field: &'static str, date: &Written) -> Option<NaiveDate> {
+    /// Resolves a parsed date with the date order of its column.
+    pub(super) fn day(&self, field: &'static str, date: &ParsedDate) -> Option<NaiveDate> {
         let orders = date
             .separator
-            .and_then(|separator| self.orders.get(&(field, separator)));
+            .and_then(|separator| self.date_orders.get(&(field, separator)));
         date.day(orders.map(Vec::as_slice).unwrap_or_default())
     }
 
-    fn note_years(&mut self, table: &Table, dates: &Dates) {
+    fn collect_years(&mut self, table: &Table, dates: &Dates) {
         for (field, column) in dates {
             for ((row, _), date) in table.rows.iter().zip(column) {
                 let date = date.as_ref().filter(|date| date.has_year);
                 if let Some(day) = date.and_then(|date| self.day(field, date)) {
-                    self.years.note(*row, day);
+                    self.years.record(*row, day);
                 }
             }
         }
     }
 
-    /// For a column whose own cells do not prove one decimal mark.
-    fn decide_point(
+    /// Chooses the decimal mark of a column whose own cells do not determine it.
+    fn decide_decimal_mark(
         &mut self,
         field: &'static str,
         table: &Table,
@@ -128,24 +132,24 @@ impl Conventions {
         texts: &[String],
         options: &ImportOptions,
     ) {
-        let points = self.points.entry(field).or_default();
+        let points = self.decimal_marks.entry(field).or_default();
         // Where the comma is the decimal mark, spreadsheets separate cells by semicolons.
         if points.is_empty() && table.source.separator == Some(',') && texts.iter().all(|text| !text.contains(',')) {
-            points.insert(Point::Dot);
+            points.insert(DecimalMark::Dot);
         }
         if points.is_empty() {
             let open = texts
                 .iter()
-                .filter(|text| values::thousands(field, values::split_unit(text).0).is_none());
+                .filter(|text| values::package_count(field, values::split_unit(text).0).is_none());
             self.questions
-                .extend(questions::of_numbers(field, &table.headers[column], open, options));
+                .extend(questions::number_question(field, &table.headers[column], open, options));
         }
-        if let Some(point) = questions::chosen_point(options, field) {
+        if let Some(point) = questions::chosen_decimal_mark(options, field) {
             *points = BTreeSet::from([point]);
         }
     }
 
-    /// The user's choice counts unless a cell of the column disproves it.
+    /// Chooses a column's date order. The user's choice applies unless a cell contradicts it.
     fn decide_orders(
         &mut self,
         field: &'static str,
@@ -157,7 +161,7 @@ impl Conventions {
         let cells = &dates[field];
         let separators: BTreeSet<char> = cells.iter().flatten().filter_map(|date| date.separator).collect();
         for separator in separators {
-            let mut orders = orders(cells, separator, dates, self.language);
+            let mut orders = candidate_orders(cells, separator, dates, self.language);
             let open = table.rows.iter().zip(cells).find_map(|((number, row), date)| {
                 let date = date.as_ref().filter(|date| date.separator == Some(separator))?;
                 let text = row.get(column)?.text.as_str();
@@ -166,7 +170,7 @@ impl Conventions {
                     .then(|| (text, self.years.complete(*number, date)))
             });
             if let Some(example) = open.filter(|_| self.questions.iter().all(|question| question.field != field)) {
-                self.questions.push(questions::of_date(
+                self.questions.push(questions::date_question(
                     field,
                     &table.headers[column],
                     example,
@@ -178,51 +182,56 @@ impl Conventions {
             if let Some(order) = chosen.filter(|order| orders.is_empty() || fits(*order, cells, separator)) {
                 orders = vec![order];
             }
-            self.orders.insert((field, separator), orders);
+            self.date_orders.insert((field, separator), orders);
         }
     }
 
     /// A column without evidence follows the other columns, and then the separator of a CSV file where the language of
     /// the headers agrees with it. The language alone decides nothing: cells are pasted in from partners abroad.
-    fn complete_points(&mut self, separator: Option<char>) {
-        let mut file: BTreeSet<Point> = self.points.values().flatten().copied().collect();
+    fn fill_decimal_marks(&mut self, separator: Option<char>) {
+        let mut file: BTreeSet<DecimalMark> = self.decimal_marks.values().flatten().copied().collect();
         match (file.len(), self.language, separator) {
-            (0, Language::De, Some(';')) => file = BTreeSet::from([Point::Comma]),
-            (0, Language::Zh, Some(',')) => file = BTreeSet::from([Point::Dot]),
+            (0, Language::De, Some(';')) => file = BTreeSet::from([DecimalMark::Comma]),
+            (0, Language::Zh, Some(',')) => file = BTreeSet::from([DecimalMark::Dot]),
             (2, ..) => file.clear(),
             _ => {}
         }
-        for points in self.points.values_mut().filter(|points| points.is_empty()) {
+        for points in self.decimal_marks.values_mut().filter(|points| points.is_empty()) {
             points.clone_from(&file);
         }
     }
 }
 
 /// Whether every date with this separator can be read in this order.
-fn fits(order: Order, column: &[Option<Written>], separator: char) -> bool {
+fn fits(order: DateOrder, column: &[Option<ParsedDate>], separator: char) -> bool {
     let mut alike = column.iter().flatten().filter(|date| date.separator == Some(separator));
     alike.all(|date| date.days.iter().any(|(possible, _)| *possible == order))
 }
 
-/// The orders that fit the column, narrowed by each further piece of evidence that leaves one standing.
-fn orders(column: &[Option<Written>], separator: char, file: &Dates, language: Language) -> Vec<Order> {
-    let mut orders = vec![Order::Dmy, Order::Mdy, Order::Ymd];
+/// The orders that fit the column, narrowed by each further clue that leaves at least one.
+fn candidate_orders(
+    column: &[Option<ParsedDate>],
+    separator: char,
+    file: &Dates,
+    language: Language,
+) -> Vec<DateOrder> {
+    let mut orders = vec![DateOrder::Dmy, DateOrder::Mdy, DateOrder::Ymd];
     orders.retain(|order| fits(*order, column, separator));
     narrow(&mut orders, |order| {
         file.values().all(|column| fits(order, column, separator))
     });
-    let spread = |order: Order| {
+    let spread = |order: DateOrder| {
         let dates = file.values().flatten().flatten().filter(|date| date.has_year);
         let days: BTreeSet<NaiveDate> = dates.filter_map(|date| date.day(&[order])).collect();
         days.first()
             .zip(days.last())
             .map_or(0, |(first, last)| (*last - *first).num_days())
     };
-    let least = orders.iter().map(|order| spread(*order)).min().unwrap_or(0);
-    narrow(&mut orders, |order| spread(order) <= least + SPREAD);
+    let min_spread = orders.iter().map(|order| spread(*order)).min().unwrap_or(0);
+    narrow(&mut orders, |order| spread(order) <= min_spread + MAX_EXTRA_SPREAD_DAYS);
     if let (Some(departs), Some(due)) = (file.get("departs"), file.get("eta").or(file.get("due"))) {
         narrow(&mut orders, |order| {
-            let day = |date: &Option<Written>| date.as_ref().filter(|date| date.has_year)?.day(&[order]);
+            let day = |date: &Option<ParsedDate>| date.as_ref().filter(|date| date.has_year)?.day(&[order]);
             let mut pairs = departs
                 .iter()
                 .zip(due)
@@ -232,13 +241,13 @@ fn orders(column: &[Option<Written>], separator: char, file: &Dates, language: L
     }
     // As with numbers, the language counts only together with the form of the cells.
     if (language, separator) == (Language::De, '.') {
-        narrow(&mut orders, |order| order == Order::Dmy);
+        narrow(&mut orders, |order| order == DateOrder::Dmy);
     }
     orders
 }
 
-fn narrow(orders: &mut Vec<Order>, keep: impl Fn(Order) -> bool) {
-    if orders.iter().any(|order| keep(*order)) {
-        orders.retain(|order| keep(*order));
+fn narrow(orders: &mut Vec<DateOrder>, predicate: impl Fn(DateOrder) -> bool) {
+    if orders.iter().any(|order| predicate(*order)) {
+        orders.retain(|order| predicate(*order));
     }
 }

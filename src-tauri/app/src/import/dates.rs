@@ -1,10 +1,10 @@
-//! Dates and times as people write them, with every reading that a text allows.
+//! Parses free-form dates and times, returning every interpretation that a text allows.
 
 use super::table::Cell;
 use super::vocabulary::tokens;
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
 
-/// How the names of the months begin, in English and German.
+/// Prefixes of the month names in English and German.
 const MONTHS: [&str; 12] = [
     "jan",
     "feb",
@@ -20,12 +20,12 @@ const MONTHS: [&str; 12] = [
     "dec|dez",
 ];
 
-/// Stands in for a year that is not written. A leap year, so that it has every day.
-const ANY_YEAR: &str = "2000";
+/// Placeholder for a missing year. A leap year, so that every day exists.
+const PLACEHOLDER_YEAR: &str = "2000";
 
 /// The order of the three numbers of a date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Order {
+pub(super) enum DateOrder {
     /// 15.3.27
     Dmy,
     /// 3/15/27
@@ -36,22 +36,22 @@ pub(super) enum Order {
 
 /// A date cell.
 #[derive(Clone, Debug)]
-pub(super) struct Written {
+pub(super) struct ParsedDate {
     /// The days it may mean, at least one.
-    pub(super) days: Vec<(Order, NaiveDate)>,
+    pub(super) days: Vec<(DateOrder, NaiveDate)>,
     /// Whether its year is written; if not, only the month and day of `days` count.
     pub(super) has_year: bool,
-    /// The mark between its numbers, where their order is a matter of convention.
+    /// The separator between its numbers, if their order is ambiguous.
     pub(super) separator: Option<char>,
     /// The time of day.
     pub(super) time: Option<NaiveTime>,
-    /// How far that time is ahead of UTC.
+    /// The time's offset from UTC.
     pub(super) offset: Option<TimeDelta>,
 }
 
-impl Written {
+impl ParsedDate {
     /// The day, if there is only one or these orders agree on one.
-    pub(super) fn day(&self, orders: &[Order]) -> Option<NaiveDate> {
+    pub(super) fn day(&self, orders: &[DateOrder]) -> Option<NaiveDate> {
         let agreed = |days: Vec<NaiveDate>| {
             days.first()
                 .copied()
@@ -63,29 +63,29 @@ impl Written {
     }
 }
 
-/// The date in a cell. One that is stored as a number is no day and month: 12.2 may have been typed as 12.20.
-pub(super) fn of_cell(cell: &Cell) -> Option<Written> {
-    parse(&cell.text).filter(|date| date.has_year || !cell.number)
+/// Parses a date cell. A numeric cell is never a day and month, since 12.2 may have been typed as 12.20.
+pub(super) fn parse_cell(cell: &Cell) -> Option<ParsedDate> {
+    parse(&cell.text).filter(|date| date.has_year || !cell.is_numeric)
 }
 
 /// Reads a date with or without a year, a time and an offset.
-fn parse(text: &str) -> Option<Written> {
+fn parse(text: &str) -> Option<ParsedDate> {
     let text = super::values::half_width(text.trim());
-    if let Some(written) = serial(&text) {
-        return Some(written);
+    if let Some(parsed) = parse_serial(&text) {
+        return Some(parsed);
     }
     let (day, time, offset) = match text.find(':') {
         Some(colon) => {
             let day = text[..colon].trim_end_matches(|c: char| c.is_ascii_digit());
-            let (time, offset) = clock(&text[day.len()..])?;
+            let (time, offset) = parse_time(&text[day.len()..])?;
             (day.trim_end_matches(['T', ' ', ',']), Some(time), offset)
         }
         None => (text.strip_suffix('Z').unwrap_or(&text), None, None),
     };
-    let (full, short) = (days(day), days_without_year(day));
+    let (full, short) = (parse_with_year(day), parse_without_year(day));
     let has_year = !full.0.is_empty();
     let (days, separator) = if has_year { full } else { short.unwrap_or_default() };
-    (!days.is_empty()).then_some(Written {
+    (!days.is_empty()).then_some(ParsedDate {
         days,
         has_year,
         separator,
@@ -95,7 +95,7 @@ fn parse(text: &str) -> Option<Written> {
 }
 
 /// A spreadsheet's count of days, such as `46461.5`, for the years 1982 to 2091.
-fn serial(text: &str) -> Option<Written> {
+fn parse_serial(text: &str) -> Option<ParsedDate> {
     let (whole, part) = text.split_once(['.', ',']).unwrap_or((text, "0"));
     let count = whole
         .parse::<i64>()
@@ -108,8 +108,8 @@ fn serial(text: &str) -> Option<Written> {
     let moment = NaiveDate::from_ymd_opt(1899, 12, 30)?.and_time(NaiveTime::MIN)
         + TimeDelta::days(count)
         + TimeDelta::seconds((fraction * 86_400.0).round() as i64);
-    Some(Written {
-        days: vec![(Order::Ymd, moment.date())],
+    Some(ParsedDate {
+        days: vec![(DateOrder::Ymd, moment.date())],
         has_year: true,
         separator: None,
         time: Some(moment.time()),
@@ -118,7 +118,7 @@ fn serial(text: &str) -> Option<Written> {
 }
 
 /// `14:30`, `2:30 PM`, `08:00:00.000Z`, `08:00 +0800`, `08:00 UTC+8`.
-fn clock(text: &str) -> Option<(NaiveTime, Option<TimeDelta>)> {
+fn parse_time(text: &str) -> Option<(NaiveTime, Option<TimeDelta>)> {
     let text = text.to_ascii_uppercase().replace(' ', "").replace("UHR", "");
     let (time, zone) = text.split_at(text.find(['+', '-', 'Z', 'U', 'G']).unwrap_or(text.len()));
     let formats = ["%H:%M", "%H:%M:%S%.f", "%I:%M%p", "%I:%M:%S%p"];
@@ -155,22 +155,22 @@ fn ymd(year: &str, month: &str, day: &str) -> Option<NaiveDate> {
     NaiveDate::from_ymd_opt(year, month.parse().ok()?, day.parse().ok()?)
 }
 
-fn month(word: &str) -> Option<String> {
+fn month_number(word: &str) -> Option<String> {
     let begins = |names: &&str| names.split('|').any(|name| word.starts_with(name));
     MONTHS.iter().position(begins).map(|index| (index + 1).to_string())
 }
 
 /// The days that a text may mean, and the mark between its numbers.
-type Days = (Vec<(Order, NaiveDate)>, Option<char>);
+type DayCandidates = (Vec<(DateOrder, NaiveDate)>, Option<char>);
 
 /// `12月18日`, `18 Dec`, `Dec 18th`, `18.12.`, `12/18`.
-fn days_without_year(text: &str) -> Option<Days> {
+fn parse_without_year(text: &str) -> Option<DayCandidates> {
     let tokens = tokens(&text.replace(['月', '日', '号'], " "));
     let [a, b] = &tokens[..] else { return None };
     let (a, b) = (without_ordinal(a), without_ordinal(b));
-    let day = |month: &str, day: &str| ymd(ANY_YEAR, month, day).filter(|_| month.len() <= 2 && day.len() <= 2);
-    let certain = |day: Option<NaiveDate>| Some((vec![(Order::Ymd, day?)], None));
-    match (month(a), month(b)) {
+    let day = |month: &str, day: &str| ymd(PLACEHOLDER_YEAR, month, day).filter(|_| month.len() <= 2 && day.len() <= 2);
+    let certain = |day: Option<NaiveDate>| Some((vec![(DateOrder::Ymd, day?)], None));
+    match (month_number(a), month_number(b)) {
         (Some(month), _) => return certain(day(&month, b)),
         (_, Some(month)) => return certain(day(&month, a)),
         _ if text.contains('月') => return certain(day(a, b)),
@@ -179,14 +179,18 @@ fn days_without_year(text: &str) -> Option<Days> {
     }
     let separator = text.chars().find(|c| matches!(c, '.' | '/' | '-'))?;
     // With points, the month comes first only where the year would.
-    let month_first = if separator == '.' { Order::Ymd } else { Order::Mdy };
-    let readings = [(Order::Dmy, day(b, a)), (month_first, day(a, b))];
+    let month_first = if separator == '.' {
+        DateOrder::Ymd
+    } else {
+        DateOrder::Mdy
+    };
+    let readings = [(DateOrder::Dmy, day(b, a)), (month_first, day(a, b))];
     let possible = readings.into_iter().filter_map(|(order, day)| Some((order, day?)));
     Some((possible.collect(), Some(separator)))
 }
 
-fn days(text: &str) -> Days {
-    let certain = |day: Option<NaiveDate>| (Vec::from_iter(day.map(|day| (Order::Ymd, day))), None);
+fn parse_with_year(text: &str) -> DayCandidates {
+    let certain = |day: Option<NaiveDate>| (Vec::from_iter(day.map(|day| (DateOrder::Ymd, day))), None);
     let tokens = tokens(&text.replace(['年', '月', '日', '号'], " "));
     let parts: Vec<&str> = tokens.iter().map(|token| without_ordinal(token)).collect();
     let (a, b, c) = match parts[..] {
@@ -194,10 +198,10 @@ fn days(text: &str) -> Days {
         [a, b, c] => (a, b, c),
         _ => return certain(None),
     };
-    if let Some(month) = month(a) {
+    if let Some(month) = month_number(a) {
         return certain(ymd(c, &month, b));
     }
-    if let Some(month) = month(b) {
+    if let Some(month) = month_number(b) {
         return certain(if a.len() == 4 {
             ymd(a, &month, c)
         } else {
@@ -209,10 +213,10 @@ fn days(text: &str) -> Days {
     }
     let separator = text.chars().find(|c| matches!(c, '.' | '/' | '-'));
     let readings = [
-        (Order::Dmy, ymd(c, b, a)),
-        // Nobody puts the month first with points, and a short year in front is a recent one.
-        (Order::Mdy, ymd(c, a, b).filter(|_| separator != Some('.'))),
-        (Order::Ymd, ymd(a, b, c).filter(|_| a >= "20")),
+        (DateOrder::Dmy, ymd(c, b, a)),
+        // The month never comes first with dots, and a leading two-digit year must be recent.
+        (DateOrder::Mdy, ymd(c, a, b).filter(|_| separator != Some('.'))),
+        (DateOrder::Ymd, ymd(a, b, c).filter(|_| a >= "20")),
     ];
     let possible = readings.into_iter().filter_map(|(order, day)| Some((order, day?)));
     (possible.collect(), separator)
@@ -231,7 +235,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dates_are_read_as_people_write_them() {
+    fn parses_common_date_formats() {
         let day = |text: &str| parse(text).unwrap().day(&[]).map(|day| day.to_string());
         for text in [
             "2006-06-02",

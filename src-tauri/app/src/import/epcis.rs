@@ -1,77 +1,85 @@
-//! EPCIS documents: every event is checked, and a good one is kept whole as a record of its own.
+//! Imports EPCIS documents: validates each event and stores every valid one verbatim as its own record.
 //!
-//! An event of another system speaks of identifiers of its own; it is not bent into our kinds. The record holds the event's
-//! text with the names its document declares, so that exporting it gives an event of the same hash.
+//! A foreign event uses its own identifiers and is not mapped to our record kinds. The record holds the event's text
+//! with its document's JSON-LD context, so exporting it gives an event with the same hash.
 
-use super::rows::{Good, Remark};
-use crate::ahead::Ahead;
+use super::rows::{Remark, ValidRow};
+use crate::ahead::PendingView;
 use crate::call::ImportReport;
-use crate::compose::Private;
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::sign;
 use crate::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::supply_chain::captured;
-use systems::supply_chain::formats::epcis::{Context, EpcisError, Event, Expected, Json, event_hash, sift, summary};
+use systems::supply_chain::formats::epcis::{
+    Context, EpcisError, Event, Expected, Json, event_hash, parse_lenient, summary,
+};
 
 /// Largest document: 64 MiB.
-const LARGEST: usize = 64 * 1024 * 1024;
+const MAX_DOCUMENT_BYTES: usize = 64 * 1024 * 1024;
 
-/// What a document reads as.
-pub(super) struct Read {
-    /// Events in the document, bad ones too.
+/// The result of parsing a document.
+pub(super) struct ParsedDocument {
+    /// Number of events in the document, including invalid ones.
     pub(super) events: usize,
-    /// Good events.
-    pub(super) good: Vec<Good>,
-    /// Faults: number of the event (from 1; 0 for the document), its id, what is wrong.
-    pub(super) faults: Vec<(u32, String, Remark)>,
+    /// The valid events.
+    pub(super) valid: Vec<ValidRow>,
+    /// Errors: event number (from 1; 0 for the document), event id and the problem.
+    pub(super) errors: Vec<(u32, String, Remark)>,
 }
 
-/// Reads a document: good events are taken, bad ones named. One with a fault outside its events has no events.
-pub(super) fn read(bytes: &[u8]) -> Read {
-    match sift(bytes, LARGEST) {
+/// Parses a document into valid events and errors. An error outside the events leaves no events.
+pub(super) fn read(bytes: &[u8]) -> ParsedDocument {
+    match parse_lenient(bytes, MAX_DOCUMENT_BYTES) {
         Ok(sifted) => {
             let document = &sifted.document;
-            let frame = document.member("@context").cloned();
-            let mut read = Read {
-                events: document.events().len() + numbers(&sifted.faults).len(),
-                good: Vec::new(),
-                faults: sifted.faults.iter().map(fault).collect(),
+            let document_context = document.member("@context").cloned();
+            let mut parsed = ParsedDocument {
+                events: document.events().len() + invalid_indexes(&sifted.errors).len(),
+                valid: Vec::new(),
+                errors: sifted.errors.iter().map(to_error_entry).collect(),
             };
-            for (place, event) in sifted.places.iter().zip(document.events()) {
-                take(number(*place), event, document.context(), frame.as_ref(), &mut read);
+            for (index, event) in sifted.indices.iter().zip(document.events()) {
+                add_event(
+                    event_number(*index),
+                    event,
+                    document.context(),
+                    document_context.as_ref(),
+                    &mut parsed,
+                );
             }
-            read
+            parsed
         }
-        Err(errors) => Read {
-            events: numbers(&errors).len().max(1),
-            good: Vec::new(),
-            faults: errors.iter().map(fault).collect(),
+        Err(errors) => ParsedDocument {
+            events: invalid_indexes(&errors).len().max(1),
+            valid: Vec::new(),
+            errors: errors.iter().map(to_error_entry).collect(),
         },
     }
 }
 
-/// An error declaration has the hash of the event that it takes back. Where that event is stored, or comes earlier in the
-/// document, the declaration is added to it.
-pub(super) fn mark_retractions(firm: &Firm, mut events: Vec<Good>) -> Result<Vec<Good>, UserError> {
-    let (party, ahead) = (firm.acting().party, Ahead::of(firm));
+/// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has
+/// the same hash as the event it retracts.
+pub(super) fn mark_retractions(workspace: &Workspace, mut events: Vec<ValidRow>) -> Result<Vec<ValidRow>, UserError> {
+    let (party, pending) = (workspace.identity().party, PendingView::new(workspace));
     let is_declaration =
         |payload: &Payload| matches!(payload, Payload::EventCaptured(event) if captured::declares_error(event));
-    // Whether each event seen so far still stands.
-    let mut stands = BTreeMap::new();
+    // Whether each event seen so far is still unretracted.
+    let mut is_active = BTreeMap::new();
     for row in &mut events {
-        let Some(subject) = sign::founded(&row.payload, &party).pop() else {
+        let Some(subject) = sign::created_subjects(&row.payload, &party).pop() else {
             continue;
         };
         if !is_declaration(&row.payload) {
-            stands.entry(subject).or_insert(true);
+            is_active.entry(subject).or_insert(true);
             continue;
         }
-        let stored = ahead.find_with_outbox(&subject)?;
-        let stored = stored.map(|found| !found.heard.iter().any(|record| is_declaration(&record.payload)));
-        let earlier = stands.insert(subject, false);
+        let stored = pending.find_with_outbox(&subject)?;
+        let stored = stored.map(|found| !found.records.iter().any(|record| is_declaration(&record.payload)));
+        let earlier = is_active.insert(subject, false);
         if let Payload::EventCaptured(event) = &mut row.payload {
             event.retracts = (stored.or(earlier) == Some(true) && earlier != Some(false)).then_some(true);
         }
@@ -79,8 +87,8 @@ pub(super) fn mark_retractions(firm: &Firm, mut events: Vec<Good>) -> Result<Vec
     Ok(events)
 }
 
-/// Whether an event breaks a rule of the ledger, so that none of its document is taken; the report then says so. An event
-/// that is there already is no fault: a document may repeat what an earlier one said.
+/// Rejects the whole document in the report if an event violates a ledger rule, and returns whether it did. An existing
+/// event is not an error: documents may repeat events.
 pub(super) fn roll_back(report: &mut ImportReport, language: Language) -> bool {
     if report.accepted == 0
         || report
@@ -90,38 +98,38 @@ pub(super) fn roll_back(report: &mut ImportReport, language: Language) -> bool {
     {
         return false;
     }
-    let whole = Remark {
+    let remark = Remark {
         field: "/".to_owned(),
         value: std::mem::take(&mut report.accepted).to_string(),
         code: "import.epcis.whole",
     };
-    report.refused.insert(0, super::problem(0, "", &whole, language));
+    report.refused.insert(0, super::row_problem(0, "", &remark, language));
     true
 }
 
-/// The number of the event at a place counted from 0.
-fn number(place: usize) -> u32 {
-    crate::session::small(place as u64 + 1)
+/// Converts a zero-based event index to its number.
+fn event_number(index: usize) -> u32 {
+    crate::session::saturating_u32(index as u64 + 1)
 }
 
-/// The bad events.
-fn numbers(errors: &[EpcisError]) -> BTreeSet<usize> {
+/// The indexes of the invalid events.
+fn invalid_indexes(errors: &[EpcisError]) -> BTreeSet<usize> {
     errors.iter().filter_map(|error| error.event_index).collect()
 }
 
-fn fault(error: &EpcisError) -> (u32, String, Remark) {
+fn to_error_entry(error: &EpcisError) -> (u32, String, Remark) {
     let shown = |text: &str, or: &str| if text.is_empty() { or } else { text }.to_owned();
-    // The pointer to the whole document is empty (RFC 6901); people read a stroke.
+    // The pointer to the whole document is empty (RFC 6901); show a slash instead.
     let remark = Remark {
         field: shown(&error.path, "/"),
         value: shown(&error.value, "—"),
-        code: code(error.expected),
+        code: message_code(error.expected),
     };
-    (error.event_index.map_or(0, number), String::new(), remark)
+    (error.event_index.map_or(0, event_number), String::new(), remark)
 }
 
-/// The sentence that says what should stand there.
-fn code(expected: Expected) -> &'static str {
+/// The message code that describes the expected value.
+fn message_code(expected: Expected) -> &'static str {
     match expected {
         Expected::Json => "import.epcis.json",
         Expected::Depth => "import.epcis.depth",
@@ -154,24 +162,26 @@ fn code(expected: Expected) -> &'static str {
         Expected::Version => "import.epcis.version",
         Expected::Goods => "import.epcis.goods",
         Expected::NoIlmd => "import.epcis.no-ilmd",
-        // These are of queries, which are not imported.
+        // These apply to queries, which are not imported.
         Expected::QueryParameter | Expected::Direction | Expected::Count => "import.epcis",
     }
 }
 
-fn take(row: u32, event: &Event, context: &Context, frame: Option<&Json>, read: &mut Read) {
+fn add_event(row: u32, event: &Event, context: &Context, document_context: Option<&Json>, parsed: &mut ParsedDocument) {
     let hash = event_hash(event, context);
     let id = summary(event, context).event_id.unwrap_or_else(|| hash.clone());
-    // By itself it must still be the event it is in its document.
-    match captured::read(&whole(event, frame)).filter(|record| record.event_hash == hash) {
+    // The standalone event must have the same hash as in its document.
+    match captured::record_from_text(&standalone_text(event, document_context))
+        .filter(|record| record.event_hash == hash)
+    {
         Some(record) => {
-            read.good.push(Good {
+            parsed.valid.push(ValidRow {
                 row,
                 id,
                 payload: Payload::EventCaptured(record),
-                private: Private::new(),
+                private: PrivateValues::new(),
                 partners: vec![],
-                doubts: vec![],
+                warnings: vec![],
             });
         }
         None => {
@@ -180,19 +190,19 @@ fn take(row: u32, event: &Event, context: &Context, frame: Option<&Json>, read: 
                 value: hash,
                 code: "import.event-not-kept",
             };
-            read.faults.push((row, id, remark));
+            parsed.errors.push((row, id, remark));
         }
     }
 }
 
-/// The event's text; it takes the names its document declares along, before those of its own.
-fn whole(event: &Event, frame: Option<&Json>) -> String {
+/// The event's text, with its document's `@context` prepended to its own.
+fn standalone_text(event: &Event, document_context: Option<&Json>) -> String {
     let mut text = String::new();
-    match (event.json(), frame) {
-        (Json::Object(members), Some(frame)) => {
+    match (event.json(), document_context) {
+        (Json::Object(members), Some(document_context)) => {
             let context = match event.json().get("@context") {
-                Some(own) => Json::Array([list(frame), list(own)].concat()),
-                None => frame.clone(),
+                Some(own) => Json::Array([context_entries(document_context), context_entries(own)].concat()),
+                None => document_context.clone(),
             };
             let mut with = vec![("@context".to_owned(), context)];
             with.extend(members.iter().filter(|(name, _)| name != "@context").cloned());
@@ -203,7 +213,7 @@ fn whole(event: &Event, frame: Option<&Json>) -> String {
     text
 }
 
-fn list(context: &Json) -> Vec<Json> {
+fn context_entries(context: &Json) -> Vec<Json> {
     match context {
         Json::Array(elements) => elements.clone(),
         other => vec![other.clone()],
@@ -216,9 +226,9 @@ mod tests {
     use serde_json::{Value, json};
     use systems::supply_chain::formats::epcis::parse;
 
-    /// Every event of the valid documents, taken out of its document and put among others, keeps its hash.
+    /// Every event of the valid documents has the same hash after being moved to another document.
     #[test]
-    fn an_event_kept_whole_has_the_same_hash_in_another_document() {
+    fn standalone_event_has_same_hash_in_another_document() {
         let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
             println!("SEALROAD_CORPUS is not set: no foreign events were kept");
             return;
@@ -228,19 +238,19 @@ mod tests {
             for entry in std::fs::read_dir(std::path::Path::new(&corpus).join("epcis/openepcis").join(folder)).unwrap()
             {
                 let path = entry.unwrap().path();
-                let Ok(document) = parse(&std::fs::read(&path).unwrap(), LARGEST) else {
+                let Ok(document) = parse(&std::fs::read(&path).unwrap(), MAX_DOCUMENT_BYTES) else {
                     continue;
                 };
-                let frame = document.member("@context").cloned();
+                let document_context = document.member("@context").cloned();
                 for event in document.events() {
-                    let text = whole(event, frame.as_ref());
+                    let text = standalone_text(event, document_context.as_ref());
                     let other = json!({
                         "@context": ["https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld", { "other": "urn:other:" }],
                         "type": "EPCISDocument", "schemaVersion": "2.0", "creationDate": "2026-01-01T00:00:00.000Z",
                         "epcisBody": { "eventList": [serde_json::from_str::<Value>(&text).unwrap()] },
                     });
                     events += 1;
-                    let same = parse(other.to_string().as_bytes(), LARGEST).is_ok_and(|again| {
+                    let same = parse(other.to_string().as_bytes(), MAX_DOCUMENT_BYTES).is_ok_and(|again| {
                         event_hash(&again.events()[0], again.context()) == event_hash(event, document.context())
                     });
                     if !same {

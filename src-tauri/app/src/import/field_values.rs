@@ -1,26 +1,26 @@
-//! A payload as values under the names of the sheet's fields, to be shown and compared.
+//! Converts a payload to values keyed by import field name, for display and comparison.
 
-use super::fields::{Reading, Sheet};
+use super::fields::{CellType, SheetKind};
 use super::values::Decimal;
 use super::vocabulary::GRAM;
 use super::{legs, zones};
 use crate::call::ImportValue;
-use crate::compose::Private;
+use crate::compose::PrivateValues;
 use chrono::{DateTime, NaiveDateTime, NaiveTime, TimeDelta};
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{Leg, ShipmentPlanned};
-use systems::shared::goods::{LocalText, Place, When, Who};
+use systems::shared::goods::{EventTime, LocalText, PartyRef, Place};
 use systems::supply_chain::records::ProductDefined;
 
 /// Field → value.
-pub(super) type Values = BTreeMap<String, ImportValue>;
+pub(super) type FieldValues = BTreeMap<String, ImportValue>;
 type Entries = Vec<(&'static str, Option<ImportValue>)>;
 
 /// The details of a product or shipment. Firms have no name and country yet.
-pub(super) fn public(payload: &Payload) -> Values {
+pub(super) fn public(payload: &Payload) -> FieldValues {
     let entries = payload
         .product()
         .map(product)
@@ -32,13 +32,13 @@ pub(super) fn public(payload: &Payload) -> Values {
 }
 
 /// The private fields of a shipment.
-pub(super) fn private(fields: &Private) -> Values {
+pub(super) fn private(fields: &PrivateValues) -> FieldValues {
     let value = |name: &str, text: &str| {
-        Some(match Sheet::Shipments.field(name)?.reading {
-            Reading::Text | Reading::Code => ImportValue::Text(text.to_owned()),
-            Reading::Number => ImportValue::Number(text.to_owned()),
-            Reading::Mass => ImportValue::Mass(text.to_owned()),
-            Reading::Date => time(text.parse().ok()?, None)?,
+        Some(match SheetKind::Shipments.field(name)?.cell_type {
+            CellType::Text | CellType::Code => ImportValue::Text(text.to_owned()),
+            CellType::Number => ImportValue::Number(text.to_owned()),
+            CellType::Mass => ImportValue::Mass(text.to_owned()),
+            CellType::Date => time(text.parse().ok()?, None)?,
         })
     };
     let fields = fields.iter();
@@ -60,7 +60,7 @@ fn mass(grams: Option<i64>) -> Option<ImportValue> {
     Some(ImportValue::Mass(Decimal::kilograms(i128::from(grams?) * GRAM)?.text()))
 }
 
-/// A time by the clock at its place. Midnight UTC and the last moment of a local day stand for the whole day.
+/// A time in the local zone of its place. Midnight UTC and the last moment of a local day mean the whole day.
 pub(super) fn time(time: Time, place: Option<&Place>) -> Option<ImportValue> {
     let utc = DateTime::from_timestamp_millis(time.millis())?.naive_utc();
     if utc.time() == NaiveTime::MIN {
@@ -75,13 +75,13 @@ pub(super) fn time(time: Time, place: Option<&Place>) -> Option<ImportValue> {
     let minutes = offset.num_minutes();
     let sign = if minutes < 0 { '-' } else { '+' };
     let zone = format!("{sign}{:02}:{:02}", minutes.abs() / 60, minutes.abs() % 60);
-    Some(ImportValue::Time(When { time, zone }))
+    Some(ImportValue::Time(EventTime { time, zone }))
 }
 
-fn firm(who: &Who) -> Option<ImportValue> {
+fn party_value(who: &PartyRef) -> Option<ImportValue> {
     let subject = match who {
-        Who::Party(party) => Subject::party(party).to_string(),
-        Who::Partner(partner) => partner.to_string(),
+        PartyRef::Party(party) => Subject::party(party).to_string(),
+        PartyRef::Partner(partner) => partner.to_string(),
     };
     Some(ImportValue::Firm {
         subject,
@@ -121,8 +121,8 @@ fn shipment(plan: &ShipmentPlanned) -> Entries {
     let (from, to) = (first.map(|leg| &leg.from), plan.legs.last().map(|leg| &leg.to));
     vec![
         ("number", text(Some(&plan.number))),
-        ("consignor", firm(&plan.consignor)),
-        ("consignee", firm(&plan.consignee)),
+        ("consignor", party_value(&plan.consignor)),
+        ("consignee", party_value(&plan.consignee)),
         ("from", from.cloned().map(ImportValue::Place)),
         ("to", to.cloned().map(ImportValue::Place)),
         (

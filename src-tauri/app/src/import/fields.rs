@@ -1,4 +1,4 @@
-//! Which column means what: the fields a sheet can fill, guessed from header words in three languages.
+//! Defines the fields that a sheet can fill, and maps columns to them from headers in three languages.
 
 mod headers;
 mod known;
@@ -7,21 +7,21 @@ use crate::call::Mapping;
 pub(crate) use headers::{language, mass_unit};
 use known::{PRODUCTS, SHIPMENTS};
 
-/// What a sheet holds.
+/// The type of a sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sheet {
-    /// One shipment a row.
+pub(crate) enum SheetKind {
+    /// One shipment per row.
     Shipments,
-    /// One product a row.
+    /// One product per row.
     Products,
 }
 
-/// How a cell is read.
+/// How a cell is parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reading {
-    /// As it stands.
+pub(crate) enum CellType {
+    /// Plain text.
     Text,
-    /// A code: text, zeros in front kept.
+    /// A code: text with leading zeros preserved.
     Code,
     /// A number.
     Number,
@@ -31,7 +31,7 @@ pub(crate) enum Reading {
     Date,
 }
 
-/// A field.
+/// An importable field.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Field {
     /// Its name in mappings and reports.
@@ -39,30 +39,31 @@ pub(crate) struct Field {
     /// A row without it is refused.
     pub(crate) required: bool,
     /// How its cells are read.
-    pub(crate) reading: Reading,
-    /// The value is not for everybody's eyes: the record carries a commitment (protocol, section 11), the desk keeps the opening.
+    pub(crate) cell_type: CellType,
+    /// The value is confidential: the record holds a commitment (protocol, section 11) and the local store holds the
+    /// opening.
     pub(crate) private: bool,
 }
 
-const fn field(name: &'static str, required: bool, reading: Reading) -> Field {
+const fn field(name: &'static str, required: bool, cell_type: CellType) -> Field {
     Field {
         name,
         required,
-        reading,
+        cell_type,
         private: false,
     }
 }
 
-const fn private(name: &'static str, reading: Reading) -> Field {
+const fn private(name: &'static str, cell_type: CellType) -> Field {
     Field {
         name,
         required: false,
-        reading,
+        cell_type,
         private: true,
     }
 }
 
-impl Sheet {
+impl SheetKind {
     /// Its fields.
     pub(crate) const fn fields(self) -> &'static [Field] {
         match self {
@@ -71,7 +72,7 @@ impl Sheet {
         }
     }
 
-    /// As the calls name it.
+    /// Its name in API calls.
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Shipments => "shipments",
@@ -79,8 +80,8 @@ impl Sheet {
         }
     }
 
-    /// From the name the calls give.
-    pub(crate) fn of_name(name: &str) -> Option<Self> {
+    /// Parses its name in API calls.
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         [Self::Shipments, Self::Products]
             .into_iter()
             .find(|sheet| sheet.name() == name)
@@ -91,23 +92,25 @@ impl Sheet {
         self.fields().iter().find(|field| field.name == name)
     }
 
-    /// What the sheet with these headers probably is: the one more of whose columns are understood.
+    /// Guesses the sheet type by which one recognises more of the headers.
     pub(crate) fn guess(headers: &[String]) -> Self {
         let (products, shipments) = (Self::Products.mapping(headers), Self::Shipments.mapping(headers));
         let more = products.columns.len() > shipments.columns.len();
-        if !names_all(Self::Shipments, &shipments) && (more || names_all(Self::Products, &products)) {
+        if !has_required_fields(Self::Shipments, &shipments) && (more || has_required_fields(Self::Products, &products))
+        {
             Self::Products
         } else {
             Self::Shipments
         }
     }
 
-    /// Whether these headers name every field that this sheet needs.
-    pub(crate) fn names_all(self, headers: &[String]) -> bool {
-        names_all(self, &self.mapping(headers))
+    /// Whether these headers cover every required field.
+    pub(crate) fn has_required_fields(self, headers: &[String]) -> bool {
+        has_required_fields(self, &self.mapping(headers))
     }
 
-    /// The mapping guessed from header words: each field takes the column that names it best, each column one field.
+    /// Guesses the mapping from the headers: each field gets its best matching column, and each column at most one
+    /// field.
     pub(crate) fn mapping(self, headers: &[String]) -> Mapping {
         headers::mapping(self, headers)
     }
@@ -125,7 +128,7 @@ pub(crate) fn lacks_agreed_date(mapping: &Mapping) -> bool {
     has("eta") && !has("due")
 }
 
-fn names_all(sheet: Sheet, mapping: &Mapping) -> bool {
+fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
     let named = || mapping.columns.values().chain(mapping.defaults.keys());
     let mut required = sheet.fields().iter().filter(|field| field.required);
     required.all(|field| named().any(|name| name == field.name))
@@ -140,15 +143,15 @@ mod tests {
     }
 
     #[test]
-    fn headers_in_three_languages_are_understood() {
+    fn recognises_headers_in_three_languages() {
         for text in [
             "Shipment No.|Consignor|Consignee|From|To",
             "Sendungsnummer|Absender|Empfänger|Von|Nach",
             "货运编号|发货人|收货人|起运地|目的地",
         ] {
             let headers = headers(text);
-            assert_eq!(Sheet::guess(&headers), Sheet::Shipments, "{text}");
-            let mapping = Sheet::Shipments.mapping(&headers);
+            assert_eq!(SheetKind::guess(&headers), SheetKind::Shipments, "{text}");
+            let mapping = SheetKind::Shipments.mapping(&headers);
             let fields: Vec<_> = headers.iter().map(|header| mapping.columns[header].as_str()).collect();
             assert_eq!(fields, ["number", "consignor", "consignee", "from", "to"], "{text}");
         }
@@ -157,13 +160,13 @@ mod tests {
             "Artikelnummer|Bezeichnung|Einheit|EAN",
             "货号|名称|单位|条码",
         ] {
-            assert_eq!(Sheet::guess(&headers(text)), Sheet::Products, "{text}");
+            assert_eq!(SheetKind::guess(&headers(text)), SheetKind::Products, "{text}");
         }
     }
 
     #[test]
-    fn a_column_is_given_to_one_field_only() {
-        let mapping = Sheet::Shipments.mapping(&headers("ID|Country|Vendor|Project Code|Manufacturing Site"));
+    fn column_maps_to_one_field_only() {
+        let mapping = SheetKind::Shipments.mapping(&headers("ID|Country|Vendor|Project Code|Manufacturing Site"));
         let mut fields: Vec<_> = mapping.columns.values().collect();
         fields.dedup();
         assert_eq!(fields.len(), 5);

@@ -1,12 +1,12 @@
-//! The values that the fields of a product or shipment have had, and who gave them.
+//! Collects the past values of a product's or shipment's fields, and whether each came from a file or a manual edit.
 
-use super::field_values::{self, Values};
+use super::field_values::{self, FieldValues};
 use super::{legs, source};
-use crate::ahead::Expected;
+use crate::ahead::PendingSubject;
 use crate::call::ImportValue;
-use crate::compose::Private;
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::private;
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -14,26 +14,26 @@ use systems::logistics::plan::plan_of;
 
 /// All versions of a subject, the oldest first.
 #[derive(Default)]
-pub(super) struct History {
+pub(super) struct FieldHistory {
     /// The details of each version, and whether no file is known as its source.
-    public: Vec<(Values, bool)>,
-    private: Vec<Values>,
-    /// Each private field as the newest version that has it gives it.
-    pub(super) current_private: Private,
+    public: Vec<(FieldValues, bool)>,
+    private: Vec<FieldValues>,
+    /// The latest value of each private field.
+    pub(super) current_private: PrivateValues,
 }
 
-impl History {
-    /// `current` holds the details as they are now, with an ETA that an exception may have given.
-    pub(super) fn of(firm: &Firm, found: &Expected, current: &Payload) -> Result<Self, UserError> {
+impl FieldHistory {
+    /// Loads the history. `current` holds the present details, including an ETA that an exception may have set.
+    pub(super) fn load(workspace: &Workspace, found: &PendingSubject, current: &Payload) -> Result<Self, UserError> {
         let mut history = Self::default();
-        for record in &found.heard {
+        for record in &found.records {
             let is_plan = plan_of(&record.payload).is_some();
             if is_plan || record.payload.product().is_some() {
-                let by_hand = source(firm, Some(record))?.is_none();
+                let by_hand = source(workspace, Some(record))?.is_none();
                 history.public.push((field_values::public(&record.payload), by_hand));
             }
             if is_plan {
-                let fields = private::of(firm, &record.stored.record.id())?;
+                let fields = private::readable_fields(workspace, &record.stored.record.id())?;
                 history.private.push(field_values::private(&fields));
                 history.current_private.extend(fields);
             }
@@ -59,7 +59,7 @@ impl History {
     }
 
     /// Whether a public field has had this value.
-    pub(super) fn had(&self, field: &str, value: &ImportValue) -> bool {
+    pub(super) fn had_value(&self, field: &str, value: &ImportValue) -> bool {
         self.public.iter().any(|(version, _)| {
             // The first release stored an ETA as the agreed date.
             let earlier = version.get(field).or(version.get("due").filter(|_| field == "eta"));
@@ -71,7 +71,7 @@ impl History {
     }
 
     /// Whether a private field has had this value.
-    pub(super) fn had_private(&self, field: &str, value: &ImportValue) -> bool {
+    pub(super) fn had_private_value(&self, field: &str, value: &ImportValue) -> bool {
         self.private.iter().any(|version| version.get(field) == Some(value))
     }
 }

@@ -1,65 +1,65 @@
-//! What a file is, by its content: a table, an EPCIS document, or a file of ours that belongs elsewhere.
+//! Detects a file's type from its content: a table, an EPCIS document, or a Sealroad file that cannot be imported.
 
-use super::fields::Sheet;
-use super::table::{self, Choices, Table};
+use super::fields::SheetKind;
+use super::table::{self, ReadOptions, Table};
 use crate::error::UserError;
 use serde::Deserialize;
 
-/// What was found, of which a table is read already.
-pub(super) enum Found {
+/// The detected file type; a table is already parsed.
+pub(super) enum DetectedFile {
     /// JSON that may be an EPCIS document.
     Epcis,
-    /// A table, and what it holds.
-    Table(Sheet, Table),
+    /// A table and its sheet type.
+    Table(SheetKind, Table),
 }
 
-/// The member by which our own files say what they are.
+/// The member that identifies the format of a Sealroad file.
 #[derive(Deserialize)]
-struct Ours {
+struct FormTag {
     form: String,
 }
 
-/// Looks at the bytes, and whether they are what the user says; without that the content decides.
+/// Detects the file type, and checks it against the user's choice if there is one.
 ///
 /// # Errors
-/// The file is of another kind than was chosen, a file of ours that is verified and not imported, or cannot be read.
-pub(super) fn look(name: &str, bytes: &[u8], choices: &Choices<'_>) -> Result<Found, UserError> {
-    let asked = choices.kind;
-    let wanted = asked
-        .filter(|asked| *asked != "epcis")
-        .map(|asked| Sheet::of_name(asked).ok_or_else(|| UserError::new("import.kind").at("as").with("value", asked)));
+/// The file is not of the chosen type, is a Sealroad file meant for verification, or cannot be read.
+pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Result<DetectedFile, UserError> {
+    let requested = choices.kind;
+    let wanted = requested.filter(|requested| *requested != "epcis").map(|requested| {
+        SheetKind::from_name(requested).ok_or_else(|| UserError::new("import.kind").at("as").with("value", requested))
+    });
     let wanted = wanted.transpose()?;
     if matches!(first_byte(bytes), Some(b'{' | b'[')) {
-        ours(bytes)?;
+        reject_sealroad_file(bytes)?;
         return if wanted.is_some() {
             Err(UserError::new("import.is-events").at("as"))
         } else {
-            Ok(Found::Epcis)
+            Ok(DetectedFile::Epcis)
         };
     }
     let other = table::is_binary(bytes) && !table::is_workbook(bytes);
     if other || bytes.starts_with(b"%PDF") {
         return Err(UserError::new("import.kind").with("value", name));
     }
-    if asked == Some("epcis") {
+    if requested == Some("epcis") {
         let is_markup = first_byte(bytes) == Some(b'<');
         return Err(UserError::new(if is_markup { "import.is-xml" } else { "import.is-table" }).at("as"));
     }
     let table = table::read(bytes, choices)?;
-    let sheet = wanted.unwrap_or_else(|| Sheet::guess(&table.headers));
-    Ok(Found::Table(sheet, table))
+    let sheet = wanted.unwrap_or_else(|| SheetKind::guess(&table.headers));
+    Ok(DetectedFile::Table(sheet, table))
 }
 
-/// A table of the other kind is not read as the one that was chosen.
+/// Rejects a table that is clearly of the other sheet type.
 ///
 /// # Errors
-/// Its headers name all that the other kind needs, and not what the chosen one does.
-pub(super) fn fits(sheet: Sheet, headers: &[String]) -> Result<(), UserError> {
+/// Its headers cover the required fields of the other type but not those of the chosen one.
+pub(super) fn check_sheet_kind(sheet: SheetKind, headers: &[String]) -> Result<(), UserError> {
     let (other, code) = match sheet {
-        Sheet::Shipments => (Sheet::Products, "import.is-products"),
-        Sheet::Products => (Sheet::Shipments, "import.is-shipments"),
+        SheetKind::Shipments => (SheetKind::Products, "import.is-products"),
+        SheetKind::Products => (SheetKind::Shipments, "import.is-shipments"),
     };
-    if other.names_all(headers) && !sheet.names_all(headers) {
+    if other.has_required_fields(headers) && !sheet.has_required_fields(headers) {
         return Err(UserError::new(code).at("as"));
     }
     Ok(())
@@ -71,10 +71,10 @@ fn first_byte(bytes: &[u8]) -> Option<u8> {
     text.trim_ascii_start().first().copied()
 }
 
-/// Evidence and anchors (protocol, sections 9 and 10) say their form.
-fn ours(bytes: &[u8]) -> Result<(), UserError> {
-    let form = serde_json::from_slice::<Ours>(bytes)
-        .map(|ours| ours.form)
+/// Rejects evidence and anchors (protocol, sections 9 and 10), recognised by their `form`.
+fn reject_sealroad_file(bytes: &[u8]) -> Result<(), UserError> {
+    let form = serde_json::from_slice::<FormTag>(bytes)
+        .map(|tag| tag.form)
         .unwrap_or_default();
     if form.starts_with("sealroad-evidence.") {
         return Err(UserError::new("import.is-evidence").at("as"));

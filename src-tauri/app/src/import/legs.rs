@@ -1,10 +1,11 @@
-//! The route of a row laid over the stored one: origin, destination, stops, modes and departure, each as a field of its own.
+//! Merges a row's route into the stored one, treating origin, destination, stops, modes and departure as separate
+//! fields.
 
-use super::amend::{Changes, fill, same_time, set};
+use super::amend::{Changes, same_time, set, set_if_present};
 use systems::logistics::records::Leg;
 use systems::shared::goods::Place;
 
-/// Codes decide where both have one: towns share names.
+/// Compares by code if both have one, since towns share names.
 pub(super) fn same_place(a: &Place, b: &Place) -> bool {
     match (&a.locode, &b.locode) {
         (Some(a), Some(b)) => a == b,
@@ -17,7 +18,7 @@ pub(super) fn stops(legs: &[Leg]) -> impl Iterator<Item = &Place> {
     legs.iter().skip(1).map(|leg| &leg.from)
 }
 
-/// A row without stops says nothing about them, so the stored ones stay.
+/// Merges the new legs into the old. A row without stops leaves the stored stops unchanged.
 pub(super) fn apply(new: &[Leg], old: &mut Vec<Leg>, mode_assumed: bool, changes: &mut Changes<'_>) {
     let (Some(first), Some(last)) = (new.first(), new.last()) else {
         return;
@@ -36,18 +37,18 @@ pub(super) fn apply(new: &[Leg], old: &mut Vec<Leg>, mode_assumed: bool, changes
     if !mode_assumed {
         let leg_by_leg = new.len() == old.len();
         for (index, leg) in old.iter_mut().enumerate() {
-            let given = new.get(index).filter(|_| leg_by_leg).unwrap_or(first);
-            set("mode", &given.mode, &mut leg.mode, changes);
+            let source_leg = new.get(index).filter(|_| leg_by_leg).unwrap_or(first);
+            set("mode", &source_leg.mode, &mut leg.mode, changes);
         }
     }
     if let Some(leg) = old.first_mut()
         && !same_time(first.departs, leg.departs, Some(&first.from))
     {
-        fill("departs", first.departs.as_ref(), &mut leg.departs, changes);
+        set_if_present("departs", first.departs.as_ref(), &mut leg.departs, changes);
     }
 }
 
-/// The stored route through the stops of `new`. Places that stay keep their times and the mode by which they are left.
+/// The stored route with the stops of `new`. Retained places preserve their times and outbound mode.
 fn with_stops(old: &[Leg], new: &[Leg]) -> Vec<Leg> {
     let (Some(first), Some(last)) = (old.first(), old.last()) else {
         return new.to_vec();
@@ -88,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn each_part_of_a_route_changes_or_stays_by_itself() {
+    fn route_parts_are_merged_independently() {
         let time = "2027-03-15T10:00:00.000Z".parse().ok();
         let timed = |names: &str, mode: Mode| {
             let mut legs = legs(names, mode);
@@ -96,7 +97,7 @@ mod tests {
             legs.last_mut().unwrap().arrives = time;
             legs
         };
-        for (row, mode, kept, result, result_mode, fields) in [
+        for (row, mode, protected, result, result_mode, fields) in [
             ("A Z", Mode::Rail, "", "A B Z", Mode::Rail, ""),
             ("A B Z", Mode::Rail, "", "A B Z", Mode::Rail, ""),
             ("A Y", Mode::Air, "", "A B Y", Mode::Air, "to mode"),
@@ -105,8 +106,8 @@ mod tests {
             ("A C D Y", Mode::Air, "via", "A B Y", Mode::Air, "to mode"),
             ("A C Y", Mode::Rail, "to", "A C Z", Mode::Rail, "via"),
         ] {
-            let (mut stored, kept) = (timed("A B Z", Mode::Rail), [kept]);
-            let mut changes = Changes::keeping(&kept);
+            let (mut stored, protected) = (timed("A B Z", Mode::Rail), [protected]);
+            let mut changes = Changes::with_protected(&protected);
             apply(&legs(row, mode), &mut stored, false, &mut changes);
             assert_eq!(stored, timed(result, result_mode), "{row}");
             assert_eq!(changes.changed.join(" "), fields, "{row}");

@@ -1,10 +1,10 @@
-//! Which of the firms that we know a name in a sheet means: our own, or one of our partners.
+//! Matches firm names in a sheet to our own firm or our existing partners.
 
 use super::partners::{COUNTRY_NEEDED, SIDES};
-use super::rows::Good;
+use super::rows::ValidRow;
 use crate::call::RowProblem;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::words::{self, Language};
 use crate::{names, spelling};
 use ledger::Subject;
@@ -12,11 +12,11 @@ use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::logistics::records::ShipmentPlanned;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 
 const AMBIGUOUS: &str = "import.partner-ambiguous";
 
-struct Known {
+struct KnownParty {
     /// Its name and number, as a warning lists it.
     label: String,
     archived: bool,
@@ -24,30 +24,30 @@ struct Known {
 
 /// Our own firm and our partners.
 #[derive(Default)]
-pub(super) struct Directory {
-    firms: BTreeMap<Who, Known>,
+pub(super) struct PartnerDirectory {
+    firms: BTreeMap<PartyRef, KnownParty>,
     /// By the [`spelling::key`] of each current name and of each partner's number.
-    by_key: BTreeMap<String, BTreeSet<Who>>,
+    by_key: BTreeMap<String, BTreeSet<PartyRef>>,
 }
 
-impl Directory {
-    pub(super) fn of(firm: &Firm, language: Language) -> Result<Self, UserError> {
-        let us = firm.acting().party;
+impl PartnerDirectory {
+    pub(super) fn load(workspace: &Workspace, language: Language) -> Result<Self, UserError> {
+        let us = workspace.identity().party;
         let query = RowQuery {
-            types: vec!["party".to_owned(), "partner".to_owned()],
+            type_filter: vec!["party".to_owned(), "partner".to_owned()],
             limit: u32::MAX,
             ..RowQuery::default()
         };
-        firm.node.views_ready();
+        workspace.node.wait_for_views();
         let mut all = Self::default();
-        for row in firm.node.with_outbox(|tables| tables.rows(&query))?.rows {
-            let subject = names::subject(&row.subject)?;
+        for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
+            let subject = names::parse_subject(&row.subject)?;
             let name = names::in_language(&row.name, language);
             let (who, label, number) = if subject == Subject::party(&us) {
-                (Who::Party(us), name.to_owned(), "")
+                (PartyRef::Party(us), name.to_owned(), "")
             } else if row.r#type == "partner" && subject.owner() == Some(us) {
                 let label = format!("{name} ({})", row.number);
-                (Who::Partner(subject), label, row.number.as_str())
+                (PartyRef::Partner(subject), label, row.number.as_str())
             } else {
                 continue;
             };
@@ -56,15 +56,16 @@ impl Directory {
                 all.by_key.entry(key).or_default().insert(who.clone());
             }
             let archived = row.status == "archived";
-            all.firms.insert(who, Known { label, archived });
+            all.firms.insert(who, KnownParty { label, archived });
         }
         Ok(all)
     }
 
-    /// The firms that a name fits. `derived` is the partner that an import makes of this name; it may have been renamed since.
-    fn candidates(&self, name: &str, derived: &Who, stored: Option<&Who>) -> Vec<(&Who, &Known)> {
+    /// The firms that match a name. `derived` is the partner that an import would create for it, which may have been
+    /// renamed since.
+    fn candidates(&self, name: &str, derived: &PartyRef, stored: Option<&PartyRef>) -> Vec<(&PartyRef, &KnownParty)> {
         let named = self.by_key.get(&spelling::key(name)).into_iter().flatten();
-        let all: BTreeSet<&Who> = named.chain([derived]).collect();
+        let all: BTreeSet<&PartyRef> = named.chain([derived]).collect();
         let mut found: Vec<_> = all.iter().filter_map(|who| self.firms.get_key_value(*who)).collect();
         if stored.is_some_and(|stored| found.iter().any(|(who, _)| *who == stored)) {
             found.retain(|(who, _)| Some(*who) == stored);
@@ -74,11 +75,11 @@ impl Directory {
         found
     }
 
-    /// Puts known firms into a shipment, and leaves in `row.partners` only those to be created. A firm that the `stored`
-    /// shipment has stays if the name fits it. Returns a warning for each name that fits several.
+    /// Substitutes known firms into a shipment and leaves in `row.partners` only those to be created. A firm of the
+    /// `stored` shipment is preferred if it matches. Returns a warning for each ambiguous name.
     pub(super) fn resolve(
         &self,
-        row: &mut Good,
+        row: &mut ValidRow,
         stored: Option<&ShipmentPlanned>,
         language: Language,
     ) -> Vec<RowProblem> {
@@ -91,7 +92,7 @@ impl Directory {
             (&mut plan.consignee, stored.map(|plan| &plan.consignee)),
         ];
         for ((side, (who, stored)), partner) in SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
-            let name = names::any(&partner.profile.name);
+            let name = names::any_language(&partner.profile.name);
             match self.candidates(name, who, stored).as_slice() {
                 [] => {}
                 [(only, _)] => *who = (*only).clone(),
@@ -100,16 +101,20 @@ impl Directory {
                     warnings.push(RowProblem {
                         row: row.row,
                         id: row.id.clone(),
-                        field: side.firm.to_owned(),
+                        field: side.name_field.to_owned(),
                         value: name.to_owned(),
                         code: AMBIGUOUS.to_owned(),
-                        reason: words::say(language, AMBIGUOUS, &[("value", name), ("firms", &labels.join("; "))]),
+                        reason: words::translate(
+                            language,
+                            AMBIGUOUS,
+                            &[("value", name), ("firms", &labels.join("; "))],
+                        ),
                     });
                 }
             }
             if self.firms.contains_key(who) {
-                row.doubts
-                    .retain(|doubt| doubt.field != side.country || doubt.code != COUNTRY_NEEDED);
+                row.warnings
+                    .retain(|warning| warning.field != side.country_field || warning.code != COUNTRY_NEEDED);
             } else {
                 row.partners.push(partner);
             }

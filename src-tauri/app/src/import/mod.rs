@@ -1,4 +1,4 @@
-//! Import: a file becomes rows, rows become records that are checked first and then signed batch by batch.
+//! Imports spreadsheets and EPCIS files: parses them into records, validates those, then signs them in batches.
 
 mod amend;
 mod cells;
@@ -34,57 +34,57 @@ mod zones;
 
 use crate::App;
 use crate::call::{
-    ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, MendedCell, RowProblem, SourceFile,
+    CorrectedCell, ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, RowProblem, SourceFile,
 };
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::foreign::Imported;
-use crate::timeline::Heard;
+use crate::firm::Workspace;
+use crate::foreign::ParsedImport;
+use crate::timeline::DecodedRecord;
 use crate::words::{self, Language};
 use crate::{detail, settings};
 use chrono::{DateTime, NaiveDate};
-use fields::Sheet;
-use kind::Found;
+use fields::SheetKind;
+use kind::DetectedFile;
 use ledger::{Hash, Party, Subject};
-use node::Desk;
-use rows::{Remark, Us};
-use run::Job;
+use node::LocalStore;
+use rows::{Importer, Remark};
+use run::ImportJob;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, PoisonError};
-use table::{Choices, Table};
+use table::{ReadOptions, Table};
 
 /// Largest file: 64 MiB.
-const LARGEST: usize = 64 * 1024 * 1024;
+const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
 /// Rows shown as a sample.
-const SAMPLE: usize = 20;
-/// Imports that are kept to be asked about.
-const KEPT: usize = 8;
-const IMPORTED: &str = "imported-files";
-const MAPPINGS: &str = "mappings";
-/// Where it is kept which file a foreign event or an amendment was taken from: RecordId → [`SourceFile`].
-const SOURCES: &str = "sources";
+const SAMPLE_ROWS: usize = 20;
+/// Maximum import jobs retained for later queries.
+const MAX_JOBS: usize = 8;
+const IMPORTED_NAMESPACE: &str = "imported-files";
+const MAPPINGS_NAMESPACE: &str = "mappings";
+/// Local store namespace for the source file of each imported event or amendment: RecordId → [`SourceFile`].
+const SOURCES_NAMESPACE: &str = "sources";
 
-/// Imports that were looked at or run, oldest first.
-pub(crate) type Imports = Vec<(String, Arc<Job>)>;
+/// Previewed or started import jobs, oldest first.
+pub(crate) type Imports = Vec<(String, Arc<ImportJob>)>;
 
-/// A file that was looked at.
+/// A parsed import file.
 #[derive(Clone)]
-pub(crate) struct File {
+pub(crate) struct ImportFile {
     /// Its name.
     name: String,
     /// SHA-256.
     hash: Hash,
-    /// What it is.
+    /// Its parsed content.
     content: Content,
     /// The mapping in use.
     mapping: Mapping,
-    /// What the user chose.
+    /// The user's import options.
     options: ImportOptions,
 }
 
-impl File {
-    /// Under which it is remembered as imported: each later sheet of a workbook counts as a file of its own.
+impl ImportFile {
+    /// The key under which it is recorded as imported; each later sheet of a workbook counts as a separate file.
     fn key(&self) -> String {
         if let Content::Sheet(_, table) = &self.content
             && let (Some(sheet), Some(first)) = (&table.source.sheet, table.source.sheets.first())
@@ -98,7 +98,7 @@ impl File {
 
 #[derive(Clone)]
 enum Content {
-    Sheet(Sheet, Arc<Table>),
+    Sheet(SheetKind, Arc<Table>),
     Epcis(Arc<Vec<u8>>),
 }
 
@@ -111,7 +111,7 @@ impl Content {
     }
 }
 
-/// Looks at a file: what is it, which columns, what would become of it.
+/// Previews an import: detects the file's type and columns and reports what would be imported.
 pub(crate) fn preview(
     app: &App,
     name: String,
@@ -120,63 +120,66 @@ pub(crate) fn preview(
     mapping: Option<Mapping>,
     options: ImportOptions,
 ) -> Result<ImportPreview, UserError> {
-    let firm = app.firm()?;
-    let bytes = settings::decode(file, "file")?;
-    if bytes.len() > LARGEST {
-        return Err(UserError::new("import.too-large").with("expected", LARGEST));
+    let workspace = app.workspace()?;
+    let bytes = settings::decode_base64(file, "file")?;
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(UserError::new("import.too-large").with("expected", MAX_FILE_BYTES));
     }
     questions::check(&options)?;
     let mapping = mapping.map(table::normalized);
-    let choices = Choices {
+    let choices = ReadOptions {
         kind,
         mapping: mapping.as_ref(),
         sheet: options.sheet.as_deref(),
         encoding: options.encoding.as_deref(),
         header_row: options.header_row,
     };
-    let file = look(&firm.desk, name, bytes, &choices, options.clone())?;
+    let file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
     let language = match &options.language {
-        Some(tag) => Language::of_locale(tag),
+        Some(tag) => Language::from_locale(tag),
         None => language(app)?,
     };
-    let plan = run::plan(&firm, &file, &[], language)?;
+    let plan = run::plan(&workspace, &file, &[], language)?;
     let values = match (&file.content, options.corrections.as_deref()) {
         (Content::Epcis(_), _) => None,
-        (_, None | Some([])) => Some(preview::values(&firm, &plan)?),
-        (_, Some(cells)) => Some(preview::values(&firm, &run::plan(&firm, &file, cells, language)?)?),
+        (_, None | Some([])) => Some(preview::values(&workspace, &plan)?),
+        (_, Some(cells)) => Some(preview::values(
+            &workspace,
+            &run::plan(&workspace, &file, cells, language)?,
+        )?),
     };
     let id = hex::encode(node::random::<8>()?);
-    let job = Arc::new(Job::new(file.clone(), language, plan.of()));
-    let mut imports = firm.imports.lock().unwrap_or_else(PoisonError::into_inner);
-    if imports.len() >= KEPT {
+    let job = Arc::new(ImportJob::new(file.clone(), language, plan.ready_count()));
+    let mut imports = workspace.imports.lock().unwrap_or_else(PoisonError::into_inner);
+    if imports.len() >= MAX_JOBS {
         let done = imports.iter().position(|(_, job)| !job.is_running()).unwrap_or(0);
         imports.remove(done);
     }
     imports.push((id.clone(), job));
-    Ok(describe(id, &file, plan, values))
+    Ok(build_preview(id, &file, plan, values))
 }
 
-/// Reads a file whose kind and columns nobody named, without a ledger: what its rows say is not held against anything.
+/// Parses a file with a detected type and mapping, without validating it against a ledger.
 ///
 /// # Errors
 /// It cannot be imported.
-pub(crate) fn read(bytes: &[u8], party: Party) -> Result<Imported, UserError> {
-    if bytes.len() > LARGEST {
-        return Err(UserError::new("import.too-large").with("expected", LARGEST));
+pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(UserError::new("import.too-large").with("expected", MAX_FILE_BYTES));
     }
-    let (sheet, table) = match kind::look("", bytes, &Choices::default())? {
-        Found::Table(sheet, table) => (sheet, table),
-        Found::Epcis => {
+    let (sheet, table) = match kind::detect("", bytes, &ReadOptions::default())? {
+        DetectedFile::Table(sheet, table) => (sheet, table),
+        DetectedFile::Epcis => {
             let read = epcis::read(bytes);
-            return Ok(Imported {
+            return Ok(ParsedImport {
                 lines: read.events,
-                good: read.good.into_iter().map(|good| good.payload).collect(),
-                bad: read.faults.len(),
+                valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
+                errors: read.errors.len(),
             });
         }
     };
     // Without a ledger there is no clock, and the result must depend on the bytes alone.
-    let us = Us {
+    let importer = Importer {
         party,
         today: NaiveDate::default(),
     };
@@ -186,27 +189,27 @@ pub(crate) fn read(bytes: &[u8], party: Party) -> Result<Imported, UserError> {
         &sheet.mapping(&table.headers),
         &[],
         &ImportOptions::default(),
-        &us,
+        &importer,
     );
-    Ok(Imported {
+    Ok(ParsedImport {
         lines: table.rows.len(),
-        good: read.good.into_iter().map(|good| good.payload).collect(),
-        bad: read.bad.len(),
+        valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
+        errors: read.invalid.len(),
     })
 }
 
-fn look(
-    desk: &Desk,
+fn parse_file(
+    local_store: &LocalStore,
     name: String,
     bytes: Vec<u8>,
-    choices: &Choices<'_>,
+    choices: &ReadOptions<'_>,
     options: ImportOptions,
-) -> Result<File, UserError> {
+) -> Result<ImportFile, UserError> {
     let hash = Hash::of(&bytes);
-    let (sheet, table) = match kind::look(&name, &bytes, choices)? {
-        Found::Table(sheet, table) => (sheet, table),
-        Found::Epcis => {
-            return Ok(File {
+    let (sheet, table) = match kind::detect(&name, &bytes, choices)? {
+        DetectedFile::Table(sheet, table) => (sheet, table),
+        DetectedFile::Epcis => {
+            return Ok(ImportFile {
                 name,
                 hash,
                 content: Content::Epcis(Arc::new(bytes)),
@@ -217,16 +220,16 @@ fn look(
     };
     let mapping = match choices.mapping {
         Some(mapping) => mapping.clone(),
-        None => match remembered(desk, sheet, &table.headers)? {
+        None => match saved_mapping(local_store, sheet, &table.headers)? {
             Some(mapping) => mapping,
             None => {
-                kind::fits(sheet, &table.headers)?;
+                kind::check_sheet_kind(sheet, &table.headers)?;
                 sheet.mapping(&table.headers)
             }
         },
     };
     check_mapping(sheet, &table.headers, &mapping)?;
-    Ok(File {
+    Ok(ImportFile {
         name,
         hash,
         content: Content::Sheet(sheet, Arc::new(table)),
@@ -235,7 +238,7 @@ fn look(
     })
 }
 
-fn check_mapping(sheet: Sheet, headers: &[String], mapping: &Mapping) -> Result<(), UserError> {
+fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<(), UserError> {
     let column = mapping.columns.keys().find(|column| !headers.contains(column));
     if let Some(column) = column {
         return Err(UserError::new("import.no-such-column")
@@ -255,71 +258,81 @@ fn check_mapping(sheet: Sheet, headers: &[String], mapping: &Mapping) -> Result<
     }
 }
 
-/// Headers in any order are the same sheet.
-fn sheet_key(sheet: Sheet, headers: &[String]) -> String {
+/// The key of a remembered mapping, independent of header order.
+fn sheet_key(sheet: SheetKind, headers: &[String]) -> String {
     let mut sorted = headers.to_vec();
     sorted.sort();
     format!("{}:{}", sheet.name(), Hash::of(sorted.join("\u{1f}").as_bytes()))
 }
 
-fn remembered(desk: &Desk, sheet: Sheet, headers: &[String]) -> Result<Option<Mapping>, UserError> {
-    let kept = desk.get(MAPPINGS, &sheet_key(sheet, headers))?;
-    let kept: Option<Mapping> = kept.and_then(|value| serde_json::from_value(value).ok());
-    let Some(mut kept) = kept.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
+fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>, UserError> {
+    let stored = local_store.get(MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
+    let stored: Option<Mapping> = stored.and_then(|value| serde_json::from_value(value).ok());
+    let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
         return Ok(None);
     };
     // Earlier releases had no field for an ETA, and remembered such a column as the agreed date.
     let guessed = sheet.mapping(headers).columns;
-    if kept.columns.values().all(|field| field != "eta")
+    if stored.columns.values().all(|field| field != "eta")
         && let Some((column, _)) = guessed.iter().find(|(_, field)| *field == "eta")
-        && let Some(field) = kept.columns.get_mut(column).filter(|field| *field == "due")
+        && let Some(field) = stored.columns.get_mut(column).filter(|field| *field == "due")
     {
         "eta".clone_into(field);
     }
-    Ok(Some(kept))
+    Ok(Some(stored))
 }
 
 /// Remembers that this file was imported, and how its columns were read.
-fn remember(firm: &Firm, file: &File) -> Result<(), UserError> {
-    let when = firm.clock.now();
-    firm.desk.put(
-        IMPORTED,
+fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<(), UserError> {
+    let when = workspace.clock.now();
+    workspace.local_store.put(
+        IMPORTED_NAMESPACE,
         &file.key(),
         &json!({ "name": file.name, "as": file.content.name(), "when": when }),
     )?;
     if let Content::Sheet(sheet, table) = &file.content {
-        firm.desk
-            .put(MAPPINGS, &sheet_key(*sheet, &table.headers), &json!(file.mapping))?;
+        workspace.local_store.put(
+            MAPPINGS_NAMESPACE,
+            &sheet_key(*sheet, &table.headers),
+            &json!(file.mapping),
+        )?;
     }
     Ok(())
 }
 
-/// Remembers which file these records were taken from.
-fn taken(firm: &Firm, file: &File, records: impl Iterator<Item = Hash>) -> Result<(), UserError> {
+/// Stores the source file of these records.
+fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<Item = Hash>) -> Result<(), UserError> {
     let source = json!(SourceFile {
         name: file.name.clone(),
         hash: file.hash.to_string(),
-        when: firm.clock.now().to_string(),
+        when: workspace.clock.now().to_string(),
     });
-    Ok(firm
-        .desk
-        .put_all(SOURCES, records.map(|id| (id.to_string(), source.clone())))?)
+    Ok(workspace
+        .local_store
+        .put_all(SOURCES_NAMESPACE, records.map(|id| (id.to_string(), source.clone())))?)
 }
 
 /// The file a record was taken from.
-pub(crate) fn source(firm: &Firm, heard: Option<&Heard>) -> Result<Option<SourceFile>, UserError> {
-    let Some(heard) = heard else { return Ok(None) };
-    let kept = firm.desk.get(SOURCES, &heard.stored.record.id().to_string())?;
-    Ok(kept.and_then(|value| serde_json::from_value(value).ok()))
+pub(crate) fn source(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>, UserError> {
+    let Some(decoded) = decoded else { return Ok(None) };
+    let stored = workspace
+        .local_store
+        .get(SOURCES_NAMESPACE, &decoded.stored.record.id().to_string())?;
+    Ok(stored.and_then(|value| serde_json::from_value(value).ok()))
 }
 
-/// When this very file was imported before.
-fn already(desk: &Desk, file: &File) -> Result<Option<String>, UserError> {
-    let kept = desk.get(IMPORTED, &file.key())?;
-    Ok(kept.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
+/// When this exact file was imported before.
+fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>, UserError> {
+    let stored = local_store.get(IMPORTED_NAMESPACE, &file.key())?;
+    Ok(stored.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
 }
 
-fn describe(import: String, file: &File, plan: run::Plan, values: Option<ImportValues>) -> ImportPreview {
+fn build_preview(
+    import: String,
+    file: &ImportFile,
+    plan: run::ImportPlan,
+    values: Option<ImportValues>,
+) -> ImportPreview {
     let (columns, fields, sample) = match &file.content {
         Content::Epcis(_) => (Vec::new(), Vec::new(), Vec::new()),
         Content::Sheet(sheet, table) => {
@@ -329,7 +342,12 @@ fn describe(import: String, file: &File, plan: run::Plan, values: Option<ImportV
                 .map(|field| (field.name.to_owned(), field.required))
                 .collect();
             let texts = |cells: &Vec<table::Cell>| cells.iter().map(|cell| cell.text.clone()).collect();
-            let sample = table.rows.iter().take(SAMPLE).map(|(_, cells)| texts(cells)).collect();
+            let sample = table
+                .rows
+                .iter()
+                .take(SAMPLE_ROWS)
+                .map(|(_, cells)| texts(cells))
+                .collect();
             (table.headers.clone(), fields, sample)
         }
     };
@@ -354,89 +372,89 @@ fn describe(import: String, file: &File, plan: run::Plan, values: Option<ImportV
     }
 }
 
-/// Imports what was looked at, in the background.
+/// Starts a previewed import in the background.
 pub(crate) fn start(
     app: &App,
     import: &str,
     mapping: Option<Mapping>,
-    mended: Vec<MendedCell>,
+    corrections: Vec<CorrectedCell>,
 ) -> Result<ImportProgress, UserError> {
-    let firm = app.firm()?;
-    let job = job(&firm, import)?;
+    let workspace = app.workspace()?;
+    let job = find_job(&workspace, import)?;
     let mapping = mapping.map(table::normalized);
     if let (Some(mapping), Content::Sheet(sheet, table)) = (&mapping, &job.file().content) {
         check_mapping(*sheet, &table.headers, mapping)?;
     }
     if let Content::Sheet(sheet, _) = &job.file().content
-        && let Some(cell) = mended.iter().find(|cell| sheet.field(&cell.field).is_none())
+        && let Some(cell) = corrections.iter().find(|cell| sheet.field(&cell.field).is_none())
     {
         return Err(UserError::new("import.no-such-field")
             .at("mended")
             .with("value", &cell.field));
     }
-    run::start(&firm, &job, import, mapping, mended)?;
+    run::start(&workspace, &job, import, mapping, corrections)?;
     Ok(job.progress())
 }
 
-/// How far an import is.
+/// The progress of an import.
 pub(crate) fn progress(app: &App, import: &str) -> Result<ImportProgress, UserError> {
-    Ok(job(&*app.firm()?, import)?.progress())
+    Ok(find_job(&*app.workspace()?, import)?.progress())
 }
 
-/// Stops an import after the batch under way and waits for that.
+/// Cancels an import after the current batch and waits for it to stop.
 pub(crate) fn cancel(app: &App, import: &str) -> Result<ImportProgress, UserError> {
-    let job = job(&*app.firm()?, import)?;
+    let job = find_job(&*app.workspace()?, import)?;
     job.cancel();
     job.join();
     Ok(job.progress())
 }
 
-/// Stops every import: the ledger is about to be closed.
-pub(crate) fn stop_all(firm: &Firm) {
-    let jobs = std::mem::take(&mut *firm.imports.lock().unwrap_or_else(PoisonError::into_inner));
+/// Stops all imports before the ledger is closed.
+pub(crate) fn stop_all(workspace: &Workspace) {
+    let jobs = std::mem::take(&mut *workspace.imports.lock().unwrap_or_else(PoisonError::into_inner));
     for (_, job) in jobs {
         job.cancel();
         job.join();
     }
 }
 
-fn job(firm: &Firm, import: &str) -> Result<Arc<Job>, UserError> {
-    let imports = firm.imports.lock().unwrap_or_else(PoisonError::into_inner);
+fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>, UserError> {
+    let imports = workspace.imports.lock().unwrap_or_else(PoisonError::into_inner);
     let found = imports.iter().find(|(id, _)| id == import);
     found
         .map(|(_, job)| Arc::clone(job))
         .ok_or_else(|| UserError::new("import.gone").at("import"))
 }
 
-/// The language in which this person reads.
+/// The user's language.
 pub(crate) fn language(app: &App) -> Result<Language, UserError> {
-    if let Some(language) = Language::chosen() {
+    if let Some(language) = Language::current_override() {
         return Ok(language);
     }
-    let setting = settings::read(&app.desk)?.language;
+    let setting = settings::read(&app.local_store)?.language;
     Ok(if setting == "system" {
-        Language::of_environment()
+        Language::from_environment()
     } else {
-        Language::of_locale(&setting)
+        Language::from_locale(&setting)
     })
 }
 
-/// Who imports: our party, which must be registered.
-fn us(firm: &Firm) -> Result<Us, UserError> {
-    let party = firm.acting().party;
-    let view = detail::party_view(firm, &Subject::party(&party))?;
+/// The importing party, which must be registered, and today's date.
+fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
+    let party = workspace.identity().party;
+    let view = detail::party_view(workspace, &Subject::party(&party))?;
     view.ok_or_else(|| UserError::new("shared.not-registered"))?;
-    let now = DateTime::from_timestamp_millis(firm.clock.now().millis()).unwrap_or_default();
-    Ok(Us {
+    let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
+    Ok(Importer {
         party,
         today: now.date_naive(),
     })
 }
 
-/// A remark as the report shows it.
-fn problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
-    // A column has a name people use; a place in a document is given as it is.
-    let label = words::book(language).get(&["import", "field", &remark.field].join("."));
+/// Converts a remark into a localised report entry.
+fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
+    // A column has a display name; a path in a document is shown unchanged.
+    let label = words::catalog(language).get(&["import", "field", &remark.field].join("."));
     let values = BTreeMap::from([
         ("value".to_owned(), remark.value.clone()),
         ("field".to_owned(), label.unwrap_or(&remark.field).clone()),
@@ -450,6 +468,6 @@ fn problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProble
             cells::NEGATIVE => "import.not-a-number".to_owned(),
             code => code.to_owned(),
         },
-        reason: words::sentence(language, remark.code, &values),
+        reason: words::format_message(language, remark.code, &values),
     }
 }

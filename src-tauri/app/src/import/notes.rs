@@ -1,29 +1,29 @@
-//! What the report says about how a file was read, so that nothing in it is passed over in silence.
+//! Builds the report's notes on how a file was read, so that nothing is skipped silently.
 
 use super::rows::Remark;
-use super::run::{EXISTS, Plan};
+use super::run::{ALREADY_EXISTS, ImportPlan};
 use super::table::{self, Table};
-use super::{Content, File};
-use crate::call::{ImportNote, ImportReport, Mapping, MendedCell, RowProblem};
+use super::{Content, ImportFile};
+use crate::call::{CorrectedCell, ImportNote, ImportReport, Mapping, RowProblem};
 use crate::words::{self, Language};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A date was given its year; the value is `text → year-month-day`.
+/// A missing year was inferred; the value is `text → year-month-day`.
 pub(super) const YEAR_ASSUMED: &str = "import.year-assumed";
 /// A place is not in the gazetteer.
 pub(super) const PLACE_UNKNOWN: &str = "import.place-unknown";
 
-/// Adds the notes on the file, and a doubt for each formula without a value in a column that is read.
-pub(super) fn add(file: &File, mended: &[MendedCell], language: Language, report: &mut ImportReport) {
+/// Adds the notes on the file, and a warning for each uncalculated formula in a mapped column.
+pub(super) fn add(file: &ImportFile, corrections: &[CorrectedCell], language: Language, report: &mut ImportReport) {
     let Content::Sheet(_, table) = &file.content else {
         return;
     };
     let field = |column: usize| file.mapping.columns.get(table.headers.get(column)?);
     let unread = (0..table.headers.len()).filter(|column| field(*column).is_none() && has_values(table, *column));
-    let unread = table::listed(unread.map(|column| table.headers[column].clone()));
+    let unread = table::join_names(unread.map(|column| table.headers[column].clone()));
     let notes = table.source.notes.iter().map(|note| (note.code, note.value.clone()));
     let notes = notes.chain((!unread.is_empty()).then_some(("import.columns-unread", unread)));
-    let hidden = table::listed(table.source.hidden.iter().map(u32::to_string));
+    let hidden = table::join_names(table.source.hidden.iter().map(u32::to_string));
     let code = match file.options.hidden_rows {
         Some(true) => "import.hidden-rows-read",
         _ => "import.hidden-rows",
@@ -32,7 +32,7 @@ pub(super) fn add(file: &File, mended: &[MendedCell], language: Language, report
     let sheet = table.source.sheet.as_deref().unwrap_or_default();
     report.notes.extend(notes.map(|(code, value)| ImportNote {
         code: code.to_owned(),
-        reason: words::say(language, code, &[("value", &value), ("sheet", sheet)]),
+        reason: words::translate(language, code, &[("value", &value), ("sheet", sheet)]),
         value,
     }));
     let number = (0..table.headers.len()).find(|column| field(*column).is_some_and(|field| field == "number"));
@@ -40,7 +40,7 @@ pub(super) fn add(file: &File, mended: &[MendedCell], language: Language, report
         let (Some(field), Ok(at)) = (field(*column), table.rows.binary_search_by_key(row, |(row, _)| *row)) else {
             continue;
         };
-        if mended.iter().any(|cell| cell.row == *row && cell.field == *field) {
+        if corrections.iter().any(|cell| cell.row == *row && cell.field == *field) {
             continue;
         }
         let id = number.and_then(|column| table.rows[at].1.get(column));
@@ -51,13 +51,13 @@ pub(super) fn add(file: &File, mended: &[MendedCell], language: Language, report
             field: field.clone(),
             value: String::new(),
             code: code.to_owned(),
-            reason: words::say(language, code, &[("cell", name)]),
+            reason: words::translate(language, code, &[("cell", name)]),
         });
     }
 }
 
-/// One note for each column with dates that were given a year, and one for all unknown places.
-pub(super) fn of_cells(remarks: &[Remark], mapping: &Mapping, language: Language) -> Vec<ImportNote> {
+/// One note per column with inferred years, and one for all unknown places.
+pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language: Language) -> Vec<ImportNote> {
     let with_code = |code: &'static str| remarks.iter().filter(move |remark| remark.code == code);
     // One example for each year.
     let mut examples: BTreeMap<&str, BTreeMap<_, String>> = BTreeMap::new();
@@ -70,30 +70,35 @@ pub(super) fn of_cells(remarks: &[Remark], mapping: &Mapping, language: Language
             .or_insert_with(|| value.clone());
     }
     let years = examples.into_iter().map(|(field, examples)| {
-        let column = mapping.columns.iter().find(|(_, given)| *given == field);
+        let column = mapping.columns.iter().find(|(_, mapped)| *mapped == field);
         let column = column.map_or(field, |(header, _)| header.as_str());
-        let value = table::listed(examples.into_values());
+        let value = table::join_names(examples.into_values());
         ImportNote {
             code: YEAR_ASSUMED.to_owned(),
-            reason: words::say(language, YEAR_ASSUMED, &[("column", column), ("value", &value)]),
+            reason: words::translate(language, YEAR_ASSUMED, &[("column", column), ("value", &value)]),
             value,
         }
     });
     let places: BTreeSet<String> = with_code(PLACE_UNKNOWN).map(|remark| remark.value.clone()).collect();
-    let places = (!places.is_empty()).then(|| of(PLACE_UNKNOWN, &table::listed(places.into_iter()), language));
+    let places = (!places.is_empty()).then(|| note(PLACE_UNKNOWN, &table::join_names(places.into_iter()), language));
     years.chain(places).collect()
 }
 
-/// Makes the refusal of a number that an earlier row of the sheet has name that row.
-pub(super) fn name_first_rows(plan: &mut Plan, language: Language) {
+/// Makes each duplicate-number error name the earlier row with that number.
+pub(super) fn explain_duplicates(plan: &mut ImportPlan, language: Language) {
     let ready = plan.ready.iter().map(|row| (row.id.as_str(), row.row));
     let first: BTreeMap<&str, u32> = ready
         .chain(plan.existing.iter().map(|row| (row.id.as_str(), row.row)))
         .collect();
-    for problem in plan.report.refused.iter_mut().filter(|problem| problem.code == EXISTS) {
+    for problem in plan
+        .report
+        .refused
+        .iter_mut()
+        .filter(|problem| problem.code == ALREADY_EXISTS)
+    {
         if let Some(row) = first.get(problem.id.as_str()).filter(|row| **row != problem.row) {
             let row = row.to_string();
-            problem.reason = words::say(
+            problem.reason = words::translate(
                 language,
                 "import.number-twice",
                 &[("value", &problem.id), ("row", &row)],
@@ -102,12 +107,12 @@ pub(super) fn name_first_rows(plan: &mut Plan, language: Language) {
     }
 }
 
-/// A note whose sentence names one value.
-pub(super) fn of(code: &str, value: &str, language: Language) -> ImportNote {
+/// A note whose message has one value.
+pub(super) fn note(code: &str, value: &str, language: Language) -> ImportNote {
     ImportNote {
         code: code.to_owned(),
         value: value.to_owned(),
-        reason: words::say(language, code, &[("value", value)]),
+        reason: words::translate(language, code, &[("value", value)]),
     }
 }
 

@@ -1,116 +1,125 @@
-//! The firms of a shipment as partners, each with the country that the file states, or that of its place, or none.
+//! Turns a shipment's firms into partners, each with the country given in the file, or else that of its place.
 
-use super::rows::{Row, Us};
+use super::rows::{Importer, RowParser};
 use super::vocabulary::is_han;
 use super::{countries, places};
 use crate::spelling;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::parties::records::{PartnerNamed, Profile, Role};
-use systems::shared::goods::{LocalText, Who};
+use systems::shared::goods::{LocalText, PartyRef};
 
-/// Most characters of a firm's name that are kept.
-const FIRM_NAME: usize = 200;
-/// A new partner has no country. Rule set 1 demands one, so there this doubt holds the row back.
+/// Maximum characters of a firm's name; the rest is cut off.
+const MAX_NAME_CHARS: usize = 200;
+/// A new partner has no country. Rule set 1 requires one, so there this warning rejects the row.
 pub(super) const COUNTRY_NEEDED: &str = "import.country-needed";
 
 /// The fields of one end of a shipment.
-pub(super) struct Side {
+pub(super) struct ShipmentSide {
     /// The field of the firm's name.
-    pub(super) firm: &'static str,
+    pub(super) name_field: &'static str,
     /// The field of the firm's country.
-    pub(super) country: &'static str,
-    place: &'static str,
+    pub(super) country_field: &'static str,
+    place_field: &'static str,
     role: Role,
 }
 
 /// Consignor and consignee.
-pub(super) const SIDES: [Side; 2] = [
-    Side {
-        firm: "consignor",
-        country: "consignor_country",
-        place: "from",
+pub(super) const SIDES: [ShipmentSide; 2] = [
+    ShipmentSide {
+        name_field: "consignor",
+        country_field: "consignor_country",
+        place_field: "from",
         role: Role::Exporter,
     },
-    Side {
-        firm: "consignee",
-        country: "consignee_country",
-        place: "to",
+    ShipmentSide {
+        name_field: "consignee",
+        country_field: "consignee_country",
+        place_field: "to",
         role: Role::Buyer,
     },
 ];
 
-/// What a file tells of each of its firms, by the [`key`] of the name.
-pub(super) type Countries = BTreeMap<String, Mentioned>;
+/// The firms of a file with their countries, by the [`key`] of the name.
+pub(super) type PartnerCountries = BTreeMap<String, MentionedPartner>;
 
-/// A firm of a file.
-pub(super) struct Mentioned {
+/// A firm that appears in a file.
+pub(super) struct MentionedPartner {
     /// As its first row spells it.
     name: String,
     /// Its country, and whether that was stated and not taken from a place.
     country: Option<(String, bool)>,
 }
 
-/// What all spellings of a name share.
+/// Normalises a name so that its spelling variants are equal.
 fn key(name: &str) -> String {
     let key = spelling::key(name);
     if key.is_empty() { name.to_owned() } else { key }
 }
 
-impl Row<'_> {
-    /// Notes what this row tells of its firms' countries, so that one row serves all.
-    pub(super) fn note_countries(&self, known: &mut Countries) {
+impl RowParser<'_> {
+    /// Collects this row's countries of firms, so that other rows can use them.
+    pub(super) fn collect_countries(&self, known: &mut PartnerCountries) {
         for side in &SIDES {
-            let Some(name) = self.text(side.firm) else {
+            let Some(name) = self.text(side.name_field) else {
                 continue;
             };
-            let stated = self.text(side.country).and_then(|text| countries::exactly(&text));
-            let firm = known.entry(key(&name)).or_insert(Mentioned { name, country: None });
-            let found = match (&firm.country, stated) {
+            let stated = self
+                .text(side.country_field)
+                .and_then(|text| countries::parse_exact(&text));
+            let mentioned = known
+                .entry(key(&name))
+                .or_insert(MentionedPartner { name, country: None });
+            let found = match (&mentioned.country, stated) {
                 (None | Some((_, false)), Some(country)) => Some((country, true)),
-                (None, None) => self.country_at(side.place).map(|country| (country, false)),
+                (None, None) => self.country_at(side.place_field).map(|country| (country, false)),
                 _ => None,
             };
-            firm.country = found.or(firm.country.take());
+            mentioned.country = found.or(mentioned.country.take());
         }
     }
 
     fn country_at(&self, field: &str) -> Option<String> {
-        places::read(&self.text(field)?, self.file.codes.contains(field))
+        places::parse(&self.text(field)?, self.conventions.locode_fields.contains(field))
             .0
             .country
     }
 
     /// The partner of the firm's name.
-    pub(super) fn partner(&mut self, side: &Side, known: &Countries, us: &Us) -> Option<(Who, PartnerNamed)> {
-        let name = self.text(side.firm)?;
-        if name.chars().count() > FIRM_NAME {
-            self.doubt(side.firm, &name, "import.cut-short");
+    pub(super) fn partner(
+        &mut self,
+        side: &ShipmentSide,
+        known: &PartnerCountries,
+        importer: &Importer,
+    ) -> Option<(PartyRef, PartnerNamed)> {
+        let name = self.text(side.name_field)?;
+        if name.chars().count() > MAX_NAME_CHARS {
+            self.warn(side.name_field, &name, "import.cut-short");
         }
         if let Some(text) = self
-            .text(side.country)
-            .filter(|text| countries::exactly(text).is_none())
+            .text(side.country_field)
+            .filter(|text| countries::parse_exact(text).is_none())
         {
-            self.fault(side.country, &text, "import.country-unknown");
+            self.error(side.country_field, &text, "import.country-unknown");
         }
-        let firm = known.get(&key(&name));
-        let country = firm.and_then(|firm| Some(firm.country.as_ref()?.0.clone()));
-        // Without a place the row is at fault for that.
-        if country.is_none() && self.text(side.place).is_some() {
-            self.doubt(side.country, &name, COUNTRY_NEEDED);
+        let mentioned = known.get(&key(&name));
+        let country = mentioned.and_then(|mentioned| Some(mentioned.country.as_ref()?.0.clone()));
+        // A missing place is already reported as an error.
+        if country.is_none() && self.text(side.place_field).is_some() {
+            self.warn(side.country_field, &name, COUNTRY_NEEDED);
         }
-        let spelt = firm.map_or(&name, |firm| &firm.name);
-        let partner = partner(spelt, side.role, country.unwrap_or_default());
-        let Ok(subject) = Subject::owned("partner", &us.party, &partner.number) else {
-            self.fault(side.firm, &name, "shared.subject-long");
+        let spelt = mentioned.map_or(&name, |mentioned| &mentioned.name);
+        let partner = new_partner(spelt, side.role, country.unwrap_or_default());
+        let Ok(subject) = Subject::owned("partner", &importer.party, &partner.number) else {
+            self.error(side.name_field, &name, "shared.subject-long");
             return None;
         };
-        Some((Who::Partner(subject), partner))
+        Some((PartyRef::Partner(subject), partner))
     }
 }
 
-/// A partner under a number made from its name, the same for the same name in every sheet.
-fn partner(name: &str, role: Role, country: String) -> PartnerNamed {
+/// A partner whose number is derived from its name, so it is the same in every sheet.
+fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
     let hash = ledger::Hash::of(name.to_lowercase().as_bytes()).to_string();
     let plain: String = name
         .chars()
@@ -121,7 +130,7 @@ fn partner(name: &str, role: Role, country: String) -> PartnerNamed {
     let number = format!("{start}-{}", hash.get(..8).unwrap_or_default())
         .trim_start_matches('-')
         .to_owned();
-    let name: String = name.chars().take(FIRM_NAME).collect();
+    let name: String = name.chars().take(MAX_NAME_CHARS).collect();
     let local = if name.contains(is_han) {
         LocalText {
             zh: Some(name),

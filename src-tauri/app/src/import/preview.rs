@@ -1,26 +1,26 @@
-//! What the rows of a plan will become, taken from the payloads that will be signed.
+//! Builds the preview of an import plan's rows from the payloads that will be signed.
 
 use super::field_values;
-use super::run::Plan;
+use super::run::ImportPlan;
 use crate::call::{ImportRow, ImportValue, ImportValues};
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
 use systems::shared::goods::LocalText;
 
-/// Rows of each group that are shown.
-const SHOWN: u32 = 500;
+/// Maximum rows shown per group.
+const MAX_PREVIEW_ROWS: u32 = 500;
 
 /// Sorts the rows that are not refused into new, changed and unchanged.
-pub(super) fn values(firm: &Firm, plan: &Plan) -> Result<ImportValues, UserError> {
+pub(super) fn values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportValues, UserError> {
     let mut all = ImportValues::default();
     let ready: BTreeSet<u32> = plan.ready.iter().map(|row| row.row).collect();
     let existing: BTreeSet<u32> = plan.existing.iter().map(|row| row.row).collect();
     for row in plan.ready.iter().filter(|row| !existing.contains(&row.row)) {
         all.new += 1;
-        if all.new <= SHOWN {
+        if all.new <= MAX_PREVIEW_ROWS {
             let mut values = field_values::private(&row.private);
             values.extend(field_values::public(&row.payload));
             all.rows.push(ImportRow {
@@ -39,13 +39,13 @@ pub(super) fn values(firm: &Firm, plan: &Plan) -> Result<ImportValues, UserError
         ) {
             (false, _) => ("unchanged", &mut all.unchanged),
             (true, true) => ("changed", &mut all.changed),
-            // The rules refuse it, and the report says why.
+            // The rules reject it, and the report gives the reason.
             (true, false) => continue,
         };
         *count += 1;
         let has_conflict = row.changes.iter().any(|change| change.conflict);
         all.conflicts += u32::from(has_conflict);
-        if *count <= SHOWN || (has_conflict && all.conflicts <= SHOWN) {
+        if *count <= MAX_PREVIEW_ROWS || (has_conflict && all.conflicts <= MAX_PREVIEW_ROWS) {
             all.rows.push(ImportRow {
                 row: row.row,
                 id: row.id.clone(),
@@ -55,7 +55,7 @@ pub(super) fn values(firm: &Firm, plan: &Plan) -> Result<ImportValues, UserError
             });
         }
     }
-    name_firms(firm, plan, &mut all.rows)?;
+    fill_party_names(workspace, plan, &mut all.rows)?;
     let partners = plan.partners.iter().filter_map(systems::Payload::partner);
     all.partners = partners
         .map(|partner| (partner.profile.name.clone(), partner.profile.country.clone()))
@@ -64,8 +64,8 @@ pub(super) fn values(firm: &Firm, plan: &Plan) -> Result<ImportValues, UserError
 }
 
 /// Gives each firm its name and country: as stored, or as this import will store them.
-fn name_firms(firm: &Firm, plan: &Plan, rows: &mut [ImportRow]) -> Result<(), UserError> {
-    let party = firm.acting().party;
+fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [ImportRow]) -> Result<(), UserError> {
+    let party = workspace.identity().party;
     let mut known: BTreeMap<String, (LocalText, String)> = BTreeMap::new();
     for partner in plan.partners.iter().filter_map(systems::Payload::partner) {
         if let Ok(subject) = Subject::owned("partner", &party, &partner.number) {
@@ -85,7 +85,7 @@ fn name_firms(firm: &Firm, plan: &Plan, rows: &mut [ImportRow]) -> Result<(), Us
                 continue;
             };
             if !known.contains_key(subject.as_str()) {
-                known.insert(subject.clone(), stored(firm, subject)?);
+                known.insert(subject.clone(), stored_profile(workspace, subject)?);
             }
             if let Some(profile) = known
                 .get(subject.as_str())
@@ -99,10 +99,10 @@ fn name_firms(firm: &Firm, plan: &Plan, rows: &mut [ImportRow]) -> Result<(), Us
 }
 
 /// The name and country of a firm; empty if it is not stored.
-pub(super) fn stored(firm: &Firm, subject: &str) -> Result<(LocalText, String), UserError> {
+pub(super) fn stored_profile(workspace: &Workspace, subject: &str) -> Result<(LocalText, String), UserError> {
     let subject = subject.parse::<Subject>().ok();
     let entry = subject
-        .map(|subject| firm.node.expected(&subject))
+        .map(|subject| workspace.node.pending_entry(&subject))
         .transpose()?
         .flatten();
     Ok(match entry.as_ref().map(|entry| entry.state.as_ref()) {

@@ -1,6 +1,6 @@
-//! A row of products.
+//! Parses a product row into a payload.
 
-use super::rows::Row;
+use super::rows::RowParser;
 use super::vocabulary::{self, GRAM, is_han, is_placeholder};
 use crate::words::Language;
 use systems::Payload;
@@ -8,11 +8,11 @@ use systems::shared::codes::Gtin;
 use systems::shared::goods::{LocalText, Unit};
 use systems::supply_chain::records::ProductDefined;
 
-/// Most characters of a description (the protocol's limit).
-const DESCRIPTION: usize = 200;
+/// Maximum characters of a description (the protocol's limit).
+const MAX_DESCRIPTION_CHARS: usize = 200;
 
-impl Row<'_> {
-    /// The product; what cannot be read is replaced by something harmless, and the row has a fault then.
+impl RowParser<'_> {
+    /// Parses the product. An unreadable value is replaced by a placeholder and recorded as an error.
     pub(super) fn product(&mut self) -> Payload {
         let name = self.names();
         let unit = self.unit();
@@ -20,11 +20,11 @@ impl Row<'_> {
         let gtin = self.code("gtin").filter(|code| !is_placeholder(code));
         let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
         let gtin = gtin.filter(|code| {
-            let good = Gtin::parse(code).is_ok();
-            if !good {
-                self.fault("gtin", code, "supply-chain.gtin");
+            let is_valid = Gtin::parse(code).is_ok();
+            if !is_valid {
+                self.error("gtin", code, "supply-chain.gtin");
             }
-            good
+            is_valid
         });
         let digits = self.hs();
         Payload::ProductDefined(ProductDefined {
@@ -47,23 +47,23 @@ impl Row<'_> {
             de: self.text("name.de"),
         };
         if let Some(plain) = self.text("name") {
-            let slot = self.slot(&mut name, &plain);
+            let slot = self.language_slot(&mut name, &plain);
             if *slot.get_or_insert_with(|| plain.clone()) != plain {
-                self.left_out("name", &plain, "import.name-twice");
+                self.discard_cell("name", &plain, "import.name-twice");
             }
         }
         if name == LocalText::default() {
-            self.fault("name", "", "import.missing");
+            self.error("name", "", "import.missing");
             return english("-".to_owned());
         }
         name
     }
 
-    /// Where a text belongs whose column names no language: by its script, else by the language of the headers.
-    fn slot<'a>(&self, local: &'a mut LocalText, text: &str) -> &'a mut Option<String> {
+    /// The language slot for a text whose column names no language: by its script, else by the language of the headers.
+    fn language_slot<'a>(&self, local: &'a mut LocalText, text: &str) -> &'a mut Option<String> {
         if text.contains(is_han) {
             &mut local.zh
-        } else if self.file.language == Language::De {
+        } else if self.conventions.language == Language::De {
             &mut local.de
         } else {
             &mut local.en
@@ -77,29 +77,29 @@ impl Row<'_> {
             (Some(text), Some(material)) if !text.contains(&material) => format!("{text}; {material}"),
             (text, material) => text.or(material)?,
         };
-        if text.chars().count() > DESCRIPTION {
-            self.doubt("description", &text, "import.cut-short");
+        if text.chars().count() > MAX_DESCRIPTION_CHARS {
+            self.warn("description", &text, "import.cut-short");
         }
         let mut description = LocalText::default();
-        *self.slot(&mut description, &text) = Some(text.chars().take(DESCRIPTION).collect());
+        *self.language_slot(&mut description, &text) = Some(text.chars().take(MAX_DESCRIPTION_CHARS).collect());
         Some(description)
     }
 
     /// The digits of an HS code or a national tariff number, in any of its written forms.
     fn hs(&mut self) -> Option<String> {
         let text = self.code("hs")?;
-        let digits = match (self.cell("hs")?.number, text.split_once('.')) {
+        let digits = match (self.cell("hs")?.is_numeric, text.split_once('.')) {
             // Stored as a number, 0302.10 is 302.1, and 03021000 is 3021000.
             (true, Some((heading, rest))) => format!("{heading:0>4}{rest:0<2}"),
             (true, None) if matches!(text.len(), 5 | 7 | 9) => format!("0{text}"),
             _ => text.replace([' ', '\u{a0}', '.', ',', '-'], ""),
         };
         if !matches!(digits.len(), 6..=13) || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
-            self.left_out("hs", &text, "import.hs-form");
+            self.discard_cell("hs", &text, "import.hs-form");
             return None;
         }
         if digits.len() == 7 || (digits == text && digits.len() == 9) {
-            self.left_out("hs", &text, "import.zeros-lost");
+            self.discard_cell("hs", &text, "import.zeros-lost");
             return None;
         }
         Some(digits)
@@ -110,12 +110,12 @@ impl Row<'_> {
             return Unit::H87;
         };
         vocabulary::unit(&word).unwrap_or_else(|| {
-            self.fault("unit", &word, "import.unit-unknown");
+            self.error("unit", &word, "import.unit-unknown");
             Unit::H87
         })
     }
 
-    /// The mass in whole grams, from kilograms if both stand there.
+    /// The mass in whole grams, preferring the kilogram column if both are filled.
     fn net_grams(&mut self, unit: Unit) -> Option<i64> {
         let kilograms = self.grams("net_kg", unit);
         let grams = self.grams("net_g", unit);
@@ -123,28 +123,28 @@ impl Row<'_> {
             && first != second
         {
             let text = self.text("net_g").unwrap_or_default();
-            self.left_out("net_g", &text, "import.mass-differs");
+            self.discard_cell("net_g", &text, "import.mass-differs");
         }
         kilograms.or(grams)
     }
 
     fn grams(&mut self, field: &'static str, unit: Unit) -> Option<i64> {
-        // Shops and ERP systems export 0 for a weight that nobody entered.
+        // Shops and ERP systems export 0 for a missing weight.
         let (micrograms, metric) = self.mass(field).filter(|(micrograms, _)| *micrograms > 0)?;
         let text = self.text(field)?;
         let grams = i64::try_from((micrograms + GRAM / 2) / GRAM).unwrap_or(i64::MAX);
         if let Some(own) = unit.grams() {
             if own != grams {
-                self.doubt(field, &text, "import.mass-of-mass");
+                self.warn(field, &text, "import.mass-of-mass");
             }
             return None;
         }
         if micrograms < GRAM {
-            self.left_out(field, &text, "import.not-whole-grams");
+            self.discard_cell(field, &text, "import.not-whole-grams");
             return None;
         }
         if metric && micrograms % GRAM != 0 {
-            self.doubt(field, &text, "import.mass-rounded");
+            self.warn(field, &text, "import.mass-rounded");
         }
         Some(grams)
     }
@@ -157,9 +157,9 @@ fn english(text: String) -> LocalText {
     }
 }
 
-/// Puts something harmless in the place of what breaks a rule, so that the next broken rule is found too; `false` where
-/// that cannot be done.
-pub(super) fn heal(product: &mut ProductDefined, path: &str) -> bool {
+/// Replaces an invalid value with a placeholder so that validation can find the next violation. Returns false if that
+/// is not possible.
+pub(super) fn replace_invalid(product: &mut ProductDefined, path: &str) -> bool {
     match path.split('.').next().unwrap_or_default() {
         "number" => "-".clone_into(&mut product.number),
         "name" => product.name = english("-".to_owned()),

@@ -1,22 +1,28 @@
-//! Columns whose numbers or dates can be read in more than one way, and rows without a mode: the question, and the user's answer.
+//! Builds the questions about ambiguous number or date columns and missing transport modes, and reads the user's
+//! answers.
 
-use super::dates::{Order, Written};
-use super::values::{self, Point};
+use super::dates::{DateOrder, ParsedDate};
+use super::values::{self, DecimalMark};
 use super::vocabulary;
 use crate::call::{ImportOptions, ImportQuestion, ImportReport, ImportValue, RowProblem};
 use crate::error::UserError;
 use crate::words::{self, Language};
 use systems::shared::goods::Mode;
 
-const POINTS: [(&str, Point); 2] = [("point", Point::Dot), ("comma", Point::Comma)];
-const ORDERS: [(&str, Order); 3] = [("dmy", Order::Dmy), ("mdy", Order::Mdy), ("ymd", Order::Ymd)];
+const DECIMAL_MARKS: [(&str, DecimalMark); 2] = [("point", DecimalMark::Dot), ("comma", DecimalMark::Comma)];
+const DATE_ORDERS: [(&str, DateOrder); 3] = [
+    ("dmy", DateOrder::Dmy),
+    ("mdy", DateOrder::Mdy),
+    ("ymd", DateOrder::Ymd),
+];
 const MODES: [&str; 5] = ["rail", "sea", "air", "road", "barge"];
 /// The warning on a row that states no mode.
 pub(super) const MODE_ASSUMED: &str = "import.mode-assumed";
 
 /// Refuses a format that does not exist.
 pub(super) fn check(options: &ImportOptions) -> Result<(), UserError> {
-    let exists = |format: &str| POINTS.iter().any(|one| one.0 == format) || ORDERS.iter().any(|one| one.0 == format);
+    let exists =
+        |format: &str| DECIMAL_MARKS.iter().any(|one| one.0 == format) || DATE_ORDERS.iter().any(|one| one.0 == format);
     let fits = |field: &str, format: &str| {
         if field == "mode" {
             MODES.contains(&format)
@@ -51,13 +57,13 @@ fn chosen<T: Copy>(
 }
 
 /// The decimal mark chosen for a field.
-pub(super) fn chosen_point(options: &ImportOptions, field: &str) -> Option<Point> {
-    chosen(options, [field, "numbers"], &POINTS).map(|format| format.1)
+pub(super) fn chosen_decimal_mark(options: &ImportOptions, field: &str) -> Option<DecimalMark> {
+    chosen(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.1)
 }
 
 /// The order of day and month chosen for a field.
-pub(super) fn chosen_order(options: &ImportOptions, field: &str) -> Option<Order> {
-    chosen(options, [field, "dates"], &ORDERS).map(|format| format.1)
+pub(super) fn chosen_order(options: &ImportOptions, field: &str) -> Option<DateOrder> {
+    chosen(options, [field, "dates"], &DATE_ORDERS).map(|format| format.1)
 }
 
 /// The mode chosen for the rows that state none.
@@ -66,7 +72,7 @@ pub(super) fn chosen_mode(options: &ImportOptions) -> Option<Mode> {
 }
 
 /// Asks once for all new shipments without a mode; the answer settles their warnings. Stored shipments keep theirs.
-pub(super) fn of_mode(report: &mut ImportReport, options: &ImportOptions) -> Option<ImportQuestion> {
+pub(super) fn mode_question(report: &mut ImportReport, options: &ImportOptions) -> Option<ImportQuestion> {
     report.doubtful.iter().find(|problem| problem.code == MODE_ASSUMED)?;
     let chosen = options.formats.as_ref().and_then(|formats| formats.get("mode"));
     if chosen.is_some() {
@@ -96,41 +102,42 @@ fn question(
 }
 
 /// Asks about the first cell whose value depends on the decimal mark.
-pub(super) fn of_numbers<'a>(
+pub(super) fn number_question<'a>(
     field: &str,
     column: &str,
     mut cells: impl Iterator<Item = &'a String>,
     options: &ImportOptions,
 ) -> Option<ImportQuestion> {
     cells.find_map(|cell| {
-        let read = |(name, point): &(&str, Point)| {
+        let read = |(name, point): &(&str, DecimalMark)| {
             let number = values::decimal(values::split_unit(cell).0, *point)?;
             Some(((*name).to_owned(), ImportValue::Number(number.text())))
         };
-        let readings: Vec<_> = POINTS.iter().filter_map(read).collect();
-        let chosen = chosen(options, [field, "numbers"], &POINTS).map(|format| format.0);
+        let readings: Vec<_> = DECIMAL_MARKS.iter().filter_map(read).collect();
+        let chosen = chosen(options, [field, "numbers"], &DECIMAL_MARKS).map(|format| format.0);
         matches!(&readings[..], [a, b] if a.1 != b.1).then(|| question(field, column, cell, readings, chosen))
     })
 }
 
 /// Asks about a date that these orders do not agree on. Where no order fits the whole column, all are offered.
-pub(super) fn of_date(
+pub(super) fn date_question(
     field: &str,
     column: &str,
-    (text, date): (&str, Written),
-    orders: &[Order],
+    (text, date): (&str, ParsedDate),
+    orders: &[DateOrder],
     options: &ImportOptions,
 ) -> ImportQuestion {
-    let offered = ORDERS
+    let offered = DATE_ORDERS
         .iter()
         .filter(|(_, order)| orders.is_empty() || orders.contains(order));
-    let read =
-        |(name, order): &(&str, Order)| Some(((*name).to_owned(), ImportValue::Day(date.day(&[*order])?.to_string())));
-    let chosen = chosen(options, [field, "dates"], &ORDERS).map(|format| format.0);
+    let read = |(name, order): &(&str, DateOrder)| {
+        Some(((*name).to_owned(), ImportValue::Day(date.day(&[*order])?.to_string())))
+    };
+    let chosen = chosen(options, [field, "dates"], &DATE_ORDERS).map(|format| format.0);
     question(field, column, text, offered.filter_map(read).collect(), chosen)
 }
 
-/// Makes the warning about an ambiguous cell name its column and the flags that answer the question.
+/// Rewrites warnings about ambiguous cells to name the column and the CLI flags that resolve them.
 pub(super) fn explain(questions: &[ImportQuestion], language: Language, warnings: &mut [RowProblem]) {
     for problem in warnings {
         let flag = match problem.code.as_str() {
@@ -155,7 +162,7 @@ pub(super) fn explain(questions: &[ImportQuestion], language: Language, warnings
                 ("value", &problem.value),
                 ("flags", &flags),
             ];
-            problem.reason = words::say(language, "import.format-needed", &values);
+            problem.reason = words::translate(language, "import.format-needed", &values);
         }
     }
 }

@@ -1,13 +1,13 @@
-//! From a row of a sheet to what will be signed: the row's payload, its private fields, and what is wrong or doubtful.
+//! Parses sheet rows into payloads, private fields, errors and warnings.
 
 use super::conventions::Conventions;
-use super::fields::{Field, Reading, Sheet, lacks_agreed_date};
-use super::partners::Countries;
+use super::fields::{CellType, Field, SheetKind, lacks_agreed_date};
+use super::partners::PartnerCountries;
 use super::table::{self, Cell, Table};
 use super::values::{self, Decimal};
 use super::{product, shipment};
-use crate::call::{ImportOptions, ImportQuestion, Mapping, MendedCell};
-use crate::compose::Private;
+use crate::call::{CorrectedCell, ImportOptions, ImportQuestion, Mapping};
+use crate::compose::PrivateValues;
 use chrono::NaiveDate;
 use ledger::Party;
 use serde_json::json;
@@ -16,16 +16,16 @@ use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use systems::shared::codes::Gtin;
 
-/// Most broken rules of one row that are looked for.
-const FAULTS: usize = 16;
+/// Maximum rule violations collected per row.
+const MAX_VIOLATIONS: usize = 16;
 
-/// A fault or doubt before it has its row: field, what stands there, code for words.
+/// An error or warning that is not tied to a row number yet.
 pub(crate) struct Remark {
     /// Field.
     pub(crate) field: String,
-    /// What stands there.
+    /// The offending value.
     pub(crate) value: String,
-    /// Code for words.
+    /// Message code.
     pub(crate) code: &'static str,
 }
 
@@ -40,42 +40,42 @@ impl Remark {
     }
 }
 
-/// A row that can be read.
-pub(crate) struct Good {
+/// A row that parsed without errors.
+pub(crate) struct ValidRow {
     /// Row of the sheet.
     pub(crate) row: u32,
     /// Its own id.
     pub(crate) id: String,
-    /// What will be said.
+    /// The payload to sign.
     pub(crate) payload: Payload,
     /// Fields for commitments.
-    pub(crate) private: Private,
-    /// Partners that must be named before: number → name and country.
+    pub(crate) private: PrivateValues,
+    /// Partners that must be created first.
     pub(crate) partners: Vec<PartnerNamed>,
-    /// Worth a look.
-    pub(crate) doubts: Vec<Remark>,
+    /// Its warnings.
+    pub(crate) warnings: Vec<Remark>,
 }
 
-/// A row that cannot be taken.
-pub(crate) struct Bad {
+/// A row with errors.
+pub(crate) struct InvalidRow {
     /// Row of the sheet.
     pub(crate) row: u32,
     /// Its own id as far as it could be read.
     pub(crate) id: String,
-    /// Why.
-    pub(crate) faults: Vec<Remark>,
-    /// What else is worth a look: it stays so when the faults are mended.
-    pub(crate) doubts: Vec<Remark>,
+    /// Its errors.
+    pub(crate) errors: Vec<Remark>,
+    /// Its warnings, which remain after the errors are corrected.
+    pub(crate) warnings: Vec<Remark>,
 }
 
-/// What a sheet reads as.
+/// The result of parsing a sheet.
 #[derive(Default)]
-pub(crate) struct Read {
-    /// In the order of the sheet.
-    pub(crate) good: Vec<Good>,
-    /// In the order of the sheet.
-    pub(crate) bad: Vec<Bad>,
-    /// Rows that are passed over although they have no fault: row, its id, and why.
+pub(crate) struct ParsedSheet {
+    /// Valid rows, in sheet order.
+    pub(crate) valid: Vec<ValidRow>,
+    /// Invalid rows, in sheet order.
+    pub(crate) invalid: Vec<InvalidRow>,
+    /// Rows skipped without an error: row number, id and reason.
     pub(crate) skipped: Vec<(u32, String, Remark)>,
     /// Remarks on cells that the report gives once for the file.
     pub(crate) notes: Vec<Remark>,
@@ -83,8 +83,8 @@ pub(crate) struct Read {
     pub(crate) questions: Vec<ImportQuestion>,
 }
 
-/// Who imports.
-pub(crate) struct Us {
+/// The importing party and the import date.
+pub(crate) struct Importer {
     /// Our party.
     pub(crate) party: Party,
     /// The day of the import.
@@ -92,38 +92,38 @@ pub(crate) struct Us {
 }
 
 /// The cells of one row by field.
-pub(super) struct Row<'a> {
-    sheet: Sheet,
+pub(super) struct RowParser<'a> {
+    sheet: SheetKind,
     /// Its row of the sheet.
     pub(super) line: u32,
     cells: BTreeMap<&'static str, Cell>,
-    mended: BTreeSet<&'static str>,
-    /// How the file writes its values.
-    pub(super) file: &'a Conventions,
-    faults: Vec<Remark>,
-    doubts: Vec<Remark>,
+    corrected: BTreeSet<&'static str>,
+    /// The formats inferred for the file.
+    pub(super) conventions: &'a Conventions,
+    errors: Vec<Remark>,
+    warnings: Vec<Remark>,
     notes: Vec<Remark>,
 }
 
 /// Reads all rows with this mapping.
 pub(crate) fn read(
-    sheet: Sheet,
+    sheet: SheetKind,
     table: &Table,
     mapping: &Mapping,
-    mended: &[MendedCell],
+    corrections: &[CorrectedCell],
     options: &ImportOptions,
-    us: &Us,
-) -> Read {
+    importer: &Importer,
+) -> ParsedSheet {
     let columns = columns(sheet, table, mapping);
-    let file = Conventions::of(sheet, table, &columns, options, us.today);
+    let conventions = Conventions::infer(sheet, table, &columns, options, importer.today);
     let eta_is_due = options.eta_only != Some(true) && lacks_agreed_date(mapping);
     let nameless: Vec<usize> = (0..columns.len())
-        .filter(|i| columns[*i].is_none() && table.headers[*i] == table::nameless(*i))
+        .filter(|i| columns[*i].is_none() && table.headers[*i] == table::placeholder_header(*i))
         .collect();
     let row_of = |number: u32, cells: &[Cell]| {
-        let mut row = Row::new(sheet, number, &file);
+        let mut row = RowParser::new(sheet, number, &conventions);
         for (field, value) in &mapping.defaults {
-            row.put(sheet.field(field), Cell::of(value));
+            row.put(sheet.field(field), Cell::from_text(value));
         }
         for (field, cell) in columns.iter().zip(cells).filter(|(field, _)| field.is_some()) {
             row.put(*field, cell.clone());
@@ -131,56 +131,57 @@ pub(crate) fn read(
         // A separator inside a text puts every cell after it into the wrong column, and the last under no header.
         for cell in nameless.iter().filter_map(|i| cells.get(*i)) {
             if !cell.text.is_empty() {
-                row.doubt("", &cell.text, "import.no-header");
+                row.warn("", &cell.text, "import.no-header");
             }
         }
-        for cell in mended.iter().filter(|cell| cell.row == number) {
+        for cell in corrections.iter().filter(|cell| cell.row == number) {
             let is_eta = eta_is_due && cell.field == "due";
-            row.mend(if is_eta { "eta" } else { &cell.field }, &cell.value);
+            row.correct(if is_eta { "eta" } else { &cell.field }, &cell.value);
         }
         row
     };
-    let mut countries = Countries::new();
-    if sheet == Sheet::Shipments {
+    let mut countries = PartnerCountries::new();
+    if sheet == SheetKind::Shipments {
         for (number, cells) in &table.rows {
-            row_of(*number, cells).note_countries(&mut countries);
+            row_of(*number, cells).collect_countries(&mut countries);
         }
     }
-    let mut read = Read::default();
+    let mut parsed = ParsedSheet::default();
     let (mut gtins, mut groups) = (Gtins::new(), Groups::new());
     for (number, cells) in &table.rows {
         let mut row = row_of(*number, cells);
         if options.hidden_rows != Some(true) && table.source.hidden.contains(number) {
             let id = row.text("number").unwrap_or_default();
-            read.skipped
+            parsed
+                .skipped
                 .push((*number, id, Remark::new("", "", "import.row-hidden")));
         } else if row.join_group(&mut groups, mapping) {
-            row.finish(*number, us, &countries, &mut read, &mut gtins);
+            row.finish(*number, importer, &countries, &mut parsed, &mut gtins);
         }
     }
-    twice(&gtins, &mut read);
-    shipment::further_lines(&mut read);
+    warn_duplicate_gtins(&gtins, &mut parsed);
+    shipment::merge_container_lines(&mut parsed);
     if eta_is_due {
-        report_eta_as_due(&mut read);
+        report_eta_as_due(&mut parsed);
     }
-    read.questions = file.questions;
-    read
+    parsed.questions = conventions.questions;
+    parsed
 }
 
 /// The field of each column.
-fn columns(sheet: Sheet, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
+fn columns(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
     let field = |header: &String| sheet.field(mapping.columns.get(header)?);
     table.headers.iter().map(field).collect()
 }
 
 /// Scripts know the only arrival column of a sheet as the field `due`.
-fn report_eta_as_due(read: &mut Read) {
-    let good = read.good.iter_mut().flat_map(|row| &mut row.doubts);
-    let bad = read
-        .bad
+fn report_eta_as_due(parsed: &mut ParsedSheet) {
+    let valid = parsed.valid.iter_mut().flat_map(|row| &mut row.warnings);
+    let invalid = parsed
+        .invalid
         .iter_mut()
-        .flat_map(|row| row.faults.iter_mut().chain(&mut row.doubts));
-    for remark in good.chain(bad).filter(|remark| remark.field == "eta") {
+        .flat_map(|row| row.errors.iter_mut().chain(&mut row.warnings));
+    for remark in valid.chain(invalid).filter(|remark| remark.field == "eta") {
         "due".clone_into(&mut remark.field);
     }
 }
@@ -191,23 +192,23 @@ type Groups = BTreeMap<String, BTreeMap<&'static str, Cell>>;
 /// The rows of one file that claim a GTIN, by its fourteen digits.
 type Gtins = BTreeMap<String, BTreeSet<u32>>;
 
-/// Two products under one label: whoever scans it cannot tell which. The ledger takes both, since a claim is a claim.
-fn twice(gtins: &Gtins, read: &mut Read) {
+/// Warns about products that share a GTIN, which makes scans ambiguous. The ledger accepts both claims.
+fn warn_duplicate_gtins(gtins: &Gtins, parsed: &mut ParsedSheet) {
     let of_row: BTreeMap<u32, &String> = gtins
         .iter()
         .filter(|(_, rows)| rows.len() > 1)
         .flat_map(|(gtin, rows)| rows.iter().map(move |row| (*row, gtin)))
         .collect();
-    let good = read.good.iter_mut().map(|row| (row.row, &mut row.doubts));
-    let bad = read.bad.iter_mut().map(|row| (row.row, &mut row.doubts));
-    for (row, doubts) in good.chain(bad) {
+    let valid = parsed.valid.iter_mut().map(|row| (row.row, &mut row.warnings));
+    let invalid = parsed.invalid.iter_mut().map(|row| (row.row, &mut row.warnings));
+    for (row, warnings) in valid.chain(invalid) {
         if let Some(gtin) = of_row.get(&row) {
-            doubts.push(Remark::new("gtin", gtin, "import.gtin-twice"));
+            warnings.push(Remark::new("gtin", gtin, "import.gtin-twice"));
         }
     }
 }
 
-/// The field of a sheet that a path into a body (`legs.0.from.name`) came from, `has` telling which fields have a cell.
+/// Maps a path in a record body (`legs.0.from.name`) to its sheet field; `has` reports which fields have a cell.
 pub(super) fn field_of(path: &str, has: impl Fn(&str) -> bool) -> String {
     let parts: Vec<&str> = path.split('.').collect();
     match parts.as_slice() {
@@ -228,16 +229,16 @@ pub(super) fn field_of(path: &str, has: impl Fn(&str) -> bool) -> String {
     }
 }
 
-impl<'a> Row<'a> {
-    const fn new(sheet: Sheet, line: u32, file: &'a Conventions) -> Self {
+impl<'a> RowParser<'a> {
+    const fn new(sheet: SheetKind, line: u32, conventions: &'a Conventions) -> Self {
         Self {
             sheet,
             line,
             cells: BTreeMap::new(),
-            mended: BTreeSet::new(),
-            file,
-            faults: Vec::new(),
-            doubts: Vec::new(),
+            corrected: BTreeSet::new(),
+            conventions,
+            errors: Vec::new(),
+            warnings: Vec::new(),
             notes: Vec::new(),
         }
     }
@@ -246,15 +247,15 @@ impl<'a> Row<'a> {
         let Some(field) = field.filter(|_| !cell.text.is_empty()) else {
             return;
         };
-        if field.reading != Reading::Text {
+        if field.cell_type != CellType::Text {
             // A code with Chinese characters keeps its full-width brackets.
             let narrow = values::half_width(&cell.text);
-            if narrow.is_ascii() || field.reading != Reading::Code {
+            if narrow.is_ascii() || field.cell_type != CellType::Code {
                 cell.text = narrow;
             }
         }
         if let Some(digits) = values::whole_digits(&cell.text).filter(|_| matches!(field.name, "gtin" | "hs")) {
-            (cell.text, cell.number) = (digits, true);
+            (cell.text, cell.is_numeric) = (digits, true);
         }
         self.cells.insert(field.name, cell);
     }
@@ -277,103 +278,109 @@ impl<'a> Row<'a> {
         is_variant
     }
 
-    /// Puts in what the user wrote; nothing written means that the cell stays empty.
-    fn mend(&mut self, field: &str, value: &str) {
+    /// Applies a user's correction; an empty value clears the cell.
+    fn correct(&mut self, field: &str, value: &str) {
         let Some(field) = self.sheet.field(field) else { return };
-        self.mended.insert(field.name);
+        self.corrected.insert(field.name);
         self.cells.remove(field.name);
-        self.put(Some(field), Cell::of(value));
+        self.put(Some(field), Cell::from_text(value));
     }
 
-    fn finish(mut self, number: u32, us: &Us, countries: &Countries, read: &mut Read, gtins: &mut Gtins) {
+    fn finish(
+        mut self,
+        number: u32,
+        importer: &Importer,
+        countries: &PartnerCountries,
+        parsed: &mut ParsedSheet,
+        gtins: &mut Gtins,
+    ) {
         let id = self.text("number").unwrap_or_default();
-        self.unreadable();
+        self.remove_unreadable();
         for field in self.sheet.fields().iter().filter(|field| field.required) {
-            if !self.cells.contains_key(field.name) && !self.faults.iter().any(|fault| fault.field == field.name) {
-                self.fault(field.name, "", "import.missing");
+            if !self.cells.contains_key(field.name) && !self.errors.iter().any(|error| error.field == field.name) {
+                self.error(field.name, "", "import.missing");
             }
         }
-        let mut made = match self.sheet {
-            Sheet::Shipments => self.shipment(us, countries),
-            Sheet::Products => Some((self.product(), Vec::new())),
+        let mut parsed_row = match self.sheet {
+            SheetKind::Shipments => self.shipment(importer, countries),
+            SheetKind::Products => Some((self.product(), Vec::new())),
         };
-        let private = self.private();
-        if let Some((Payload::ShipmentPlanned(plan), _)) = &mut made {
+        let private = self.private_fields();
+        if let Some((Payload::ShipmentPlanned(plan), _)) = &mut parsed_row {
             plan.cargo = self.cargo(&private);
         }
-        if let Some((payload, _)) = &mut made {
+        if let Some((payload, _)) = &mut parsed_row {
             if let Payload::ProductDefined(product) = payload
                 && let Some(Ok(gtin)) = product.gtin.as_deref().map(Gtin::parse)
             {
                 gtins.entry(gtin.as_str().to_owned()).or_default().insert(number);
             }
-            self.rules(payload, us);
+            self.validate(payload, importer);
         }
-        read.notes.append(&mut self.notes);
-        match made {
-            Some((payload, partners)) if self.faults.is_empty() => {
-                read.good.push(Good {
+        parsed.notes.append(&mut self.notes);
+        match parsed_row {
+            Some((payload, partners)) if self.errors.is_empty() => {
+                parsed.valid.push(ValidRow {
                     row: number,
                     id,
                     payload,
                     private,
                     partners,
-                    doubts: self.doubts,
+                    warnings: self.warnings,
                 });
             }
-            _ => read.bad.push(Bad {
+            _ => parsed.invalid.push(InvalidRow {
                 row: number,
                 id,
-                faults: self.faults,
-                doubts: self.doubts,
+                errors: self.errors,
+                warnings: self.warnings,
             }),
         }
     }
 
-    /// Cells in which the spreadsheet itself shows an error, such as `#N/A`, say nothing; of those with bytes that are no
-    /// characters nobody knows what they said.
-    fn unreadable(&mut self) {
+    /// Removes and reports cells with a spreadsheet error such as `#N/A`, or with undecodable bytes.
+    fn remove_unreadable(&mut self) {
         let cells = std::mem::take(&mut self.cells);
         let (broken, cells): (BTreeMap<_, _>, BTreeMap<_, _>) = cells.into_iter().partition(|(_, cell)| cell.broken);
         self.cells = cells;
         for (field, cell) in broken {
             if cell.text.contains(char::REPLACEMENT_CHARACTER) {
-                self.fault(field, &cell.text, "import.cell-unreadable");
+                self.error(field, &cell.text, "import.cell-unreadable");
             } else if self.sheet.field(field).is_some_and(|field| field.required) {
-                self.fault(field, &cell.text, "import.cell-error");
+                self.error(field, &cell.text, "import.cell-error");
             } else {
-                self.doubt(field, &cell.text, "import.cell-error");
+                self.warn(field, &cell.text, "import.cell-error");
             }
         }
     }
 
-    /// Every rule for the form of the record that the row breaks, not the first alone. A row with a fault is never signed,
-    /// so what breaks a rule can be replaced to look on; the payload stays as it is where there is no fault.
-    fn rules(&mut self, payload: &mut Payload, us: &Us) {
-        for _ in 0..FAULTS {
-            let Err(violation) = payload.touches(&us.party) else {
+    /// Collects every stateless rule violation of the row, not just the first. A row with an error is never signed, so
+    /// invalid values can be replaced to continue; a valid payload is not changed.
+    fn validate(&mut self, payload: &mut Payload, importer: &Importer) {
+        for _ in 0..MAX_VIOLATIONS {
+            let Err(violation) = payload.access_set(&importer.party) else {
                 return;
             };
             let field = field_of(&violation.field, |name| self.cells.contains_key(name));
             let value = self.text(&field).unwrap_or_default();
-            self.fault(&field, &value, violation.rule);
-            let healed = match payload {
-                Payload::ProductDefined(product) => product::heal(product, &violation.field),
-                Payload::ShipmentPlanned(shipment) => shipment::heal(shipment, &violation.field),
+            self.error(&field, &value, violation.rule);
+            let replaced = match payload {
+                Payload::ProductDefined(product) => product::replace_invalid(product, &violation.field),
+                Payload::ShipmentPlanned(shipment) => shipment::replace_invalid(shipment, &violation.field),
                 _ => false,
             };
-            if !healed {
+            if !replaced {
                 return;
             }
         }
     }
 
-    pub(super) fn fault(&mut self, field: &str, value: &str, code: &'static str) {
-        self.faults.push(Remark::new(field, value, code));
+    pub(super) fn error(&mut self, field: &str, value: &str, code: &'static str) {
+        self.errors.push(Remark::new(field, value, code));
     }
 
-    pub(super) fn doubt(&mut self, field: &str, value: &str, code: &'static str) {
-        self.doubts.push(Remark::new(field, value, code));
+    pub(super) fn warn(&mut self, field: &str, value: &str, code: &'static str) {
+        self.warnings.push(Remark::new(field, value, code));
     }
 
     /// A remark that the report gives once for all rows.
@@ -381,13 +388,12 @@ impl<'a> Row<'a> {
         self.notes.push(Remark::new(field, value, code));
     }
 
-    /// A cell whose text cannot be used is left out, and the row marked; where the user wrote it in place of another, the row
-    /// waits until it can be used.
-    pub(super) fn left_out(&mut self, field: &str, value: &str, code: &'static str) {
-        if self.mended.contains(field) {
-            self.fault(field, value, code);
+    /// Reports an unusable cell: as a warning, or as an error if the value is the user's own correction.
+    pub(super) fn discard_cell(&mut self, field: &str, value: &str, code: &'static str) {
+        if self.corrected.contains(field) {
+            self.error(field, value, code);
         } else {
-            self.doubt(field, value, code);
+            self.warn(field, value, code);
         }
     }
 
@@ -400,15 +406,15 @@ impl<'a> Row<'a> {
     }
 
     /// Fields that become commitments; dates and numbers as text, since a commitment's value holds no fractions.
-    fn private(&mut self) -> Private {
-        let mut fields = Private::new();
+    fn private_fields(&mut self) -> PrivateValues {
+        let mut fields = PrivateValues::new();
         for field in self.sheet.fields().iter().filter(|field| field.private) {
-            let value = match field.reading {
-                Reading::Text => self.text(field.name),
-                Reading::Code => self.code(field.name),
-                Reading::Number => self.number(field.name).map(Decimal::text),
-                Reading::Mass => self.kilograms(field.name).map(Decimal::text),
-                Reading::Date => self.date(field.name, None).map(|time| time.to_string()),
+            let value = match field.cell_type {
+                CellType::Text => self.text(field.name),
+                CellType::Code => self.code(field.name),
+                CellType::Number => self.number(field.name).map(Decimal::text),
+                CellType::Mass => self.kilograms(field.name).map(Decimal::text),
+                CellType::Date => self.date(field.name, None).map(|time| time.to_string()),
             };
             fields.extend(value.map(|value| (field.name.to_owned(), json!(value))));
         }

@@ -1,13 +1,16 @@
-//! The work of an import: plan (read, compose, check), then sign batch after batch until done or cancelled.
+//! Runs an import: plans it (parse, compose, validate), then signs batch by batch until done or cancelled.
 
-use super::existing::Existing;
-use super::rows::{self, Good, Remark};
-use super::{Content, File, already, epcis, existing, fixed, notes, problem, questions, remember, taken, us};
-use crate::call::{ImportProgress, ImportQuestion, ImportReport, Mapping, MendedCell, RowProblem};
-use crate::compose::{Composer, Private, Signer};
+use super::existing::ExistingRow;
+use super::rows::{self, Remark, ValidRow};
+use super::{
+    Content, ImportFile, epcis, existing, fixed, importer, mark_imported, notes, previous_import, questions,
+    row_problem, save_source,
+};
+use crate::call::{CorrectedCell, ImportProgress, ImportQuestion, ImportReport, Mapping, RowProblem};
+use crate::compose::{Composer, PrivateValues, Signer};
 use crate::error::UserError;
-use crate::firm::{Acting, Firm};
-use crate::session::small;
+use crate::firm::{Identity, Workspace};
+use crate::session::saturating_u32;
 use crate::words::{self, Language};
 use crate::{private, sign};
 use ledger::{Record, Subject};
@@ -20,13 +23,13 @@ use std::thread::JoinHandle;
 use systems::{Payload, Violation};
 
 /// Rows signed and submitted at once; between two batches an import can be cancelled.
-const BATCH: usize = 200;
-/// The rule that nothing is founded twice.
-pub(super) const EXISTS: &str = "shared.already-exists";
+const BATCH_SIZE: usize = 200;
+/// The rule that a subject cannot be created twice.
+pub(super) const ALREADY_EXISTS: &str = "shared.already-exists";
 
-/// An import.
-pub(crate) struct Job {
-    file: Mutex<File>,
+/// An import job with its progress and worker thread.
+pub(crate) struct ImportJob {
+    file: Mutex<ImportFile>,
     language: Language,
     progress: Mutex<ImportProgress>,
     cancelled: AtomicBool,
@@ -37,12 +40,12 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Job {
-    pub(super) fn new(file: File, language: Language, of: u32) -> Self {
+impl ImportJob {
+    pub(super) fn new(file: ImportFile, language: Language, total: u32) -> Self {
         let progress = ImportProgress {
             state: "looked-at".to_owned(),
             done: 0,
-            of,
+            of: total,
             report: ImportReport::default(),
             error: None,
         };
@@ -55,7 +58,7 @@ impl Job {
         }
     }
 
-    pub(super) fn file(&self) -> File {
+    pub(super) fn file(&self) -> ImportFile {
         lock(&self.file).clone()
     }
 
@@ -75,151 +78,171 @@ impl Job {
     pub(super) fn join(&self) {
         let thread = lock(&self.thread).take();
         if let Some(thread) = thread {
-            // A thread that panicked left its progress at `running`; the caller sees that it never ends well.
+            // After a panic the progress stays at `running`, so the caller never sees success.
             let _ended = thread.join();
         }
     }
 
-    fn set(&self, change: impl FnOnce(&mut ImportProgress)) {
+    fn update_progress(&self, change: impl FnOnce(&mut ImportProgress)) {
         change(&mut lock(&self.progress));
     }
 }
 
 /// A row ready to be signed.
-pub(super) struct Ready {
+pub(super) struct ReadyRow {
     pub(super) row: u32,
     pub(super) id: String,
     pub(super) payload: Payload,
-    pub(super) private: Private,
+    pub(super) private: PrivateValues,
 }
 
-/// What an import would do.
+/// The result of a dry run of an import.
 #[derive(Default)]
-pub(super) struct Plan {
+pub(super) struct ImportPlan {
     /// Partners that do not exist yet, needed by the rows.
     pub(super) partners: Vec<Payload>,
-    pub(super) ready: Vec<Ready>,
+    pub(super) ready: Vec<ReadyRow>,
     /// Rows whose number is stored already.
-    pub(super) existing: Vec<Existing>,
+    pub(super) existing: Vec<ExistingRow>,
     /// Columns that can be read in more than one way.
     pub(super) questions: Vec<ImportQuestion>,
     /// The outcome, if everything ready is signed.
     pub(super) report: ImportReport,
 }
 
-impl Plan {
-    /// Rows to go.
-    pub(super) fn of(&self) -> u32 {
-        small(self.ready.len() as u64)
+impl ImportPlan {
+    /// The number of rows ready to sign.
+    pub(super) fn ready_count(&self) -> u32 {
+        saturating_u32(self.ready.len() as u64)
     }
 }
 
 /// Reads the file and checks every row against the rules, on the state the rows before it would leave.
-pub(super) fn plan(firm: &Firm, file: &File, mended: &[MendedCell], language: Language) -> Result<Plan, UserError> {
+pub(super) fn plan(
+    workspace: &Workspace,
+    file: &ImportFile,
+    corrections: &[CorrectedCell],
+    language: Language,
+) -> Result<ImportPlan, UserError> {
     let mut report = ImportReport {
-        already_imported: already(&firm.desk, file)?,
+        already_imported: previous_import(&workspace.local_store, file)?,
         ..ImportReport::default()
     };
-    let mut plan = Plan::default();
-    let (good, rows) = match &file.content {
+    let mut plan = ImportPlan::default();
+    let (valid, rows) = match &file.content {
         Content::Sheet(sheet, table) => {
-            let read = rows::read(*sheet, table, &file.mapping, mended, &file.options, &us(firm)?);
-            for bad in &read.bad {
+            let read = rows::read(
+                *sheet,
+                table,
+                &file.mapping,
+                corrections,
+                &file.options,
+                &importer(workspace)?,
+            );
+            for invalid in &read.invalid {
                 report.refused.extend(
-                    bad.faults
+                    invalid
+                        .errors
                         .iter()
-                        .map(|fault| problem(bad.row, &bad.id, fault, language)),
+                        .map(|error| row_problem(invalid.row, &invalid.id, error, language)),
                 );
-                let doubts = bad
-                    .doubts
+                let warnings = invalid
+                    .warnings
                     .iter()
-                    .map(|doubt| problem(bad.row, &bad.id, doubt, language));
-                report.doubtful.extend(doubts);
+                    .map(|warning| row_problem(invalid.row, &invalid.id, warning, language));
+                report.doubtful.extend(warnings);
             }
             let skipped = read.skipped.iter();
-            let skipped = skipped.map(|(row, id, remark)| problem(*row, id, remark, language));
+            let skipped = skipped.map(|(row, id, remark)| row_problem(*row, id, remark, language));
             report.doubtful.extend(skipped);
             plan.questions = read.questions;
             report
                 .notes
-                .extend(notes::of_cells(&read.notes, &file.mapping, language));
-            let (good, existing) = existing::sift(firm, file, read.good, language, &mut report)?;
+                .extend(notes::from_cell_remarks(&read.notes, &file.mapping, language));
+            let (valid, existing) = existing::reconcile(workspace, file, read.valid, language, &mut report)?;
             plan.existing = existing;
-            (good, table.rows.len())
+            (valid, table.rows.len())
         }
         Content::Epcis(bytes) => {
             let read = epcis::read(bytes);
             report.refused.extend(
-                read.faults
+                read.errors
                     .iter()
-                    .map(|(row, id, fault)| problem(*row, id, fault, language)),
+                    .map(|(row, id, error)| row_problem(*row, id, error, language)),
             );
-            // A document is taken whole or not at all, as a repository does that is not asked for anything else
-            // (EPCIS 2.0, capture interface, GS1-Capture-Error-Behaviour: rollback).
-            if read.faults.is_empty() {
-                (epcis::mark_retractions(firm, read.good)?, read.events)
+            // A document is imported atomically, the default of an EPCIS repository (EPCIS 2.0, capture interface,
+            // GS1-Capture-Error-Behaviour: rollback).
+            if read.errors.is_empty() {
+                (epcis::mark_retractions(workspace, read.valid)?, read.events)
             } else {
-                if !read.good.is_empty() {
-                    let whole = Remark::new("/", &read.good.len().to_string(), "import.epcis.whole");
-                    report.refused.push(problem(0, "", &whole, language));
+                if !read.valid.is_empty() {
+                    let whole = Remark::new("/", &read.valid.len().to_string(), "import.epcis.whole");
+                    report.refused.push(row_problem(0, "", &whole, language));
                 }
                 (Vec::new(), read.events)
             }
         }
     };
-    report.rows = small(rows as u64);
-    notes::add(file, mended, language, &mut report);
+    report.rows = saturating_u32(rows as u64);
+    notes::add(file, corrections, language, &mut report);
     plan.report = report;
-    check(firm, good, language, &mut plan)?;
+    validate_rows(workspace, valid, language, &mut plan)?;
     if matches!(file.content, Content::Sheet(..)) {
-        notes::name_first_rows(&mut plan, language);
+        notes::explain_duplicates(&mut plan, language);
         questions::explain(&plan.questions, language, &mut plan.report.doubtful);
-        let mode = questions::of_mode(&mut plan.report, &file.options);
+        let mode = questions::mode_question(&mut plan.report, &file.options);
         plan.questions.extend(mode);
     }
-    fixed::explain(firm, &plan.existing, language, &mut plan.report.refused)?;
+    fixed::explain(workspace, &plan.existing, language, &mut plan.report.refused)?;
     if matches!(file.content, Content::Epcis(_)) && epcis::roll_back(&mut plan.report, language) {
         plan.ready.clear();
     }
     Ok(plan)
 }
 
-/// Composes as the run will, private fields included, and checks; broken rules go to the report, the rest is ready.
-fn check(firm: &Firm, good: Vec<Good>, language: Language, plan: &mut Plan) -> Result<(), UserError> {
-    let acting = firm.acting();
-    let signer = Signer::of(firm, &acting);
-    // Without a key no row is at fault.
+/// Composes and validates the records as the real run will, including private fields. Violations go to the report; the
+/// other rows become ready.
+fn validate_rows(
+    workspace: &Workspace,
+    valid: Vec<ValidRow>,
+    language: Language,
+    plan: &mut ImportPlan,
+) -> Result<(), UserError> {
+    let identity = workspace.identity();
+    let signer = Signer::new(workspace, &identity);
+    // A missing key is an error of the import, not of its rows.
     signer.key()?;
-    let partners = new_partners(firm, &acting, &good)?;
-    let mut composer = Composer::new(firm);
-    let mut records = Vec::with_capacity(partners.len() + good.len());
+    let partners = new_partners(workspace, &identity, &valid)?;
+    let mut composer = Composer::new(workspace);
+    let mut records = Vec::with_capacity(partners.len() + valid.len());
     for partner in partners.values() {
-        records.push(signer.sign(composer.draft(&acting.party, partner)?)?);
+        records.push(signer.sign(composer.draft(&identity.party, partner)?)?);
     }
-    let mut checkable = Vec::with_capacity(good.len());
-    for row in good {
-        let doubts = row
-            .doubts
+    let mut checkable = Vec::with_capacity(valid.len());
+    for row in valid {
+        let warnings = row
+            .warnings
             .iter()
-            .map(|doubt| problem(row.row, &row.id, doubt, language));
-        plan.report.doubtful.extend(doubts);
+            .map(|warning| row_problem(row.row, &row.id, warning, language));
+        plan.report.doubtful.extend(warnings);
         match composer
-            .confide(&acting.party, &row.payload, &row.private, firm.clock.now())
+            .draft_with_private(&identity.party, &row.payload, &row.private, workspace.clock.now())
             .and_then(|(draft, _)| signer.sign(draft))
         {
             Ok(record) => {
                 records.push(record);
                 checkable.push(row);
             }
-            Err(error) => plan
-                .report
-                .refused
-                .push(broken((row.row, &row.id, &row.payload), &error, language)),
+            Err(error) => {
+                plan.report
+                    .refused
+                    .push(violation_problem((row.row, &row.id, &row.payload), &error, language))
+            }
         }
     }
-    let mut outcomes = firm.node.check(&records)?.into_iter();
-    let named: Vec<Result<(), Violation>> = outcomes.by_ref().take(partners.len()).collect();
-    if let Some(Err(violation)) = named.into_iter().find(Result::is_err) {
+    let mut outcomes = workspace.node.check(&records)?.into_iter();
+    let partner_outcomes: Vec<Result<(), Violation>> = outcomes.by_ref().take(partners.len()).collect();
+    if let Some(Err(violation)) = partner_outcomes.into_iter().find(Result::is_err) {
         return Err(violation.into());
     }
     let mut needed = BTreeSet::new();
@@ -227,18 +250,18 @@ fn check(firm: &Firm, good: Vec<Good>, language: Language, plan: &mut Plan) -> R
         match outcome {
             Ok(()) => {
                 needed.extend(row.partners.iter().map(|partner| partner.number.clone()));
-                plan.ready.push(Ready {
+                plan.ready.push(ReadyRow {
                     row: row.row,
                     id: row.id,
                     payload: row.payload,
                     private: row.private,
                 });
             }
-            Err(violation) => {
-                plan.report
-                    .refused
-                    .push(broken((row.row, &row.id, &row.payload), &violation.into(), language))
-            }
+            Err(violation) => plan.report.refused.push(violation_problem(
+                (row.row, &row.id, &row.payload),
+                &violation.into(),
+                language,
+            )),
         }
     }
     plan.partners = partners
@@ -247,26 +270,30 @@ fn check(firm: &Firm, good: Vec<Good>, language: Language, plan: &mut Plan) -> R
         .map(|(_, payload)| payload)
         .collect();
     if plan.report.already_imported.is_some() {
-        // That these rows are here is what was expected.
-        plan.report.refused.retain(|problem| problem.code != EXISTS);
+        // Existing rows are expected when a file is imported again.
+        plan.report.refused.retain(|problem| problem.code != ALREADY_EXISTS);
     }
     plan.report.refused.sort_by_key(|problem| problem.row);
     plan.report.doubtful.sort_by_key(|problem| problem.row);
-    plan.report.accepted = plan.of();
+    plan.report.accepted = plan.ready_count();
     Ok(())
 }
 
 /// Partners the rows name that the ledger does not hold, by number.
-fn new_partners(firm: &Firm, acting: &Acting, good: &[Good]) -> Result<BTreeMap<String, Payload>, UserError> {
+fn new_partners(
+    workspace: &Workspace,
+    identity: &Identity,
+    valid: &[ValidRow],
+) -> Result<BTreeMap<String, Payload>, UserError> {
     let mut partners = BTreeMap::new();
-    for partner in good.iter().flat_map(|row| &row.partners) {
+    for partner in valid.iter().flat_map(|row| &row.partners) {
         if partners.contains_key(&partner.number) {
             continue;
         }
         let payload = Payload::PartnerNamed(partner.clone());
-        let founded: Vec<Subject> = sign::founded(&payload, &acting.party);
-        let exists = match founded.first() {
-            Some(subject) => firm.node.expected(subject)?.is_some(),
+        let created: Vec<Subject> = sign::created_subjects(&payload, &identity.party);
+        let exists = match created.first() {
+            Some(subject) => workspace.node.pending_entry(subject)?.is_some(),
             None => false,
         };
         if !exists {
@@ -276,9 +303,9 @@ fn new_partners(firm: &Firm, acting: &Acting, good: &[Good]) -> Result<BTreeMap<
     Ok(partners)
 }
 
-/// A row, given by its number, id and payload, that breaks a rule.
-fn broken((row, id, payload): (u32, &str, &Payload), error: &UserError, language: Language) -> RowProblem {
-    // What exists already exists under the row's own number.
+/// Converts a rule violation of a row, given by number, id and payload, to a report entry.
+fn violation_problem((row, id, payload): (u32, &str, &Payload), error: &UserError, language: Language) -> RowProblem {
+    // An error without a field, such as a duplicate, refers to the row's number.
     let path = error.field.as_deref().unwrap_or("number");
     let value = error.values.get("value").cloned();
     let field = match payload {
@@ -291,24 +318,24 @@ fn broken((row, id, payload): (u32, &str, &Payload), error: &UserError, language
         field,
         value: value.or_else(|| value_at(payload, path)).unwrap_or_default(),
         code: error.code.clone(),
-        reason: words::sentence(language, &error.code, &error.values),
+        reason: words::format_message(language, &error.code, &error.values),
     }
 }
 
-/// What a payload says at a path, `legs.0.from.name`, as it stands in a cell.
+/// The payload's value at a path such as `legs.0.from.name`, as cell text.
 fn value_at(payload: &Payload, path: &str) -> Option<String> {
     let payload = serde_json::to_value(payload).ok()?;
     let value = payload.pointer(&format!("/body/{}", path.replace('.', "/")))?;
     Some(value.as_str().map_or_else(|| value.to_string(), str::to_owned))
 }
 
-/// Starts the work in a thread of its own.
+/// Starts the import on its own thread.
 pub(super) fn start(
-    firm: &Arc<Firm>,
-    job: &Arc<Job>,
+    workspace: &Arc<Workspace>,
+    job: &Arc<ImportJob>,
     import: &str,
     mapping: Option<Mapping>,
-    mended: Vec<MendedCell>,
+    corrections: Vec<CorrectedCell>,
 ) -> Result<(), UserError> {
     {
         let mut progress = lock(&job.progress);
@@ -323,62 +350,71 @@ pub(super) fn start(
     if let Some(mapping) = mapping {
         lock(&job.file).mapping = mapping;
     }
-    let (firm, worker, import) = (Arc::clone(firm), Arc::clone(job), import.to_owned());
+    let (workspace, worker, import) = (Arc::clone(workspace), Arc::clone(job), import.to_owned());
     let work = move || {
-        let tell = || firm.listeners.tell(&json!({ "event": "import", "import": import }));
-        match work(&firm, &worker, &mended, &tell) {
-            Ok(state) => worker.set(|progress| progress.state = state.to_owned()),
-            Err(error) => worker.set(|progress| {
+        let notify = || {
+            workspace
+                .listeners
+                .emit(&json!({ "event": "import", "import": import }))
+        };
+        match run_import(&workspace, &worker, &corrections, &notify) {
+            Ok(state) => worker.update_progress(|progress| progress.state = state.to_owned()),
+            Err(error) => worker.update_progress(|progress| {
                 progress.state = "failed".to_owned();
                 progress.error = Some(error);
             }),
         }
-        tell();
+        notify();
     };
     let thread = std::thread::Builder::new().name("import".to_owned()).spawn(work);
     match thread {
         Ok(thread) => *lock(&job.thread) = Some(thread),
         Err(error) => {
-            job.set(|progress| progress.state = "failed".to_owned());
+            job.update_progress(|progress| progress.state = "failed".to_owned());
             return Err(UserError::new("no-thread").with("what", error));
         }
     }
     Ok(())
 }
 
-fn work(firm: &Firm, job: &Job, mended: &[MendedCell], tell: &dyn Fn()) -> Result<&'static str, UserError> {
+fn run_import(
+    workspace: &Workspace,
+    job: &ImportJob,
+    corrections: &[CorrectedCell],
+    notify: &dyn Fn(),
+) -> Result<&'static str, UserError> {
     let file = job.file();
-    let mut plan = plan(firm, &file, mended, job.language)?;
-    let of = plan.of();
+    let mut plan = plan(workspace, &file, corrections, job.language)?;
+    let total = plan.ready_count();
     plan.report.accepted = 0;
-    job.set(|progress| {
-        progress.of = of;
+    job.update_progress(|progress| {
+        progress.of = total;
         progress.report = plan.report.clone();
     });
-    let acting = firm.acting();
+    let identity = workspace.identity();
     let mut partners = std::mem::take(&mut plan.partners);
     let is_epcis = matches!(file.content, Content::Epcis(_));
-    for (index, batch) in plan.ready.chunks(BATCH).enumerate() {
-        // An EPCIS document that has begun to go in goes in whole.
+    for (index, batch) in plan.ready.chunks(BATCH_SIZE).enumerate() {
+        // An EPCIS document cannot be cancelled after its first batch.
         if job.cancelled.load(Ordering::Acquire) && (!is_epcis || index == 0) {
             return Ok("cancelled");
         }
-        // Partners are named with the first rows.
+        // Partners are created with the first batch.
         let partners = std::mem::take(&mut partners);
-        let records = signed(firm, &acting, &partners, batch)?;
+        let records = sign_batch(workspace, &identity, &partners, batch)?;
         // An amendment without a source file is a correction by hand.
         let rows = records.iter().skip(partners.len()).zip(batch);
         let sourced =
             rows.filter(|(_, row)| !matches!(row.payload, Payload::ProductDefined(_) | Payload::ShipmentPlanned(_)));
-        taken(firm, &file, sourced.map(|(record, _)| record.id()))?;
-        let receipts = firm.node.submit(records)?;
-        private::let_go(firm, &receipts)?;
+        save_source(workspace, &file, sourced.map(|(record, _)| record.id()))?;
+        let receipts = workspace.node.submit(records)?;
+        private::discard_refused(workspace, &receipts)?;
         let refused: Vec<RowProblem> = receipts
             .into_iter()
             .skip(partners.len())
             .zip(batch)
             .filter_map(|(receipt, row)| match receipt.outcome {
-                Outcome::Refused(violation) => Some(broken(
+                Outcome::Refused(violation) => Some(violation_problem(
                     (row.row, &row.id, &row.payload),
                     &violation.into(),
                     job.language,
@@ -386,38 +422,44 @@ fn work(firm: &Firm, job: &Job, mended: &[MendedCell], tell: &dyn Fn()) -> Resul
                 Outcome::Confirmed { .. } | Outcome::Signed => None,
             })
             .collect();
-        job.set(|progress| {
-            progress.done = progress.done.saturating_add(small(batch.len() as u64));
+        job.update_progress(|progress| {
+            progress.done = progress.done.saturating_add(saturating_u32(batch.len() as u64));
             progress.report.accepted = progress
                 .report
                 .accepted
-                .saturating_add(small((batch.len() - refused.len()) as u64));
+                .saturating_add(saturating_u32((batch.len() - refused.len()) as u64));
             progress.report.refused.extend(refused);
         });
-        tell();
+        notify();
     }
-    // A file of which nothing came in may come again, read in another way.
+    // If no row was imported, the file may be tried again with other options.
     let report = job.progress().report;
-    if report.accepted > 0 || report.refused.iter().all(|problem| problem.code == EXISTS) {
-        remember(firm, &file)?;
+    if report.accepted > 0 || report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS) {
+        mark_imported(workspace, &file)?;
     }
-    // Whoever is told that it is done finds what came in.
-    firm.node.views_ready();
+    // Wait for the indexes, so that the imported rows are visible once `done` is reported.
+    workspace.node.wait_for_views();
     Ok("done")
 }
 
-/// Signs partners and then rows; what opens the private fields of rows is kept before the records are sent.
-fn signed(firm: &Firm, acting: &Acting, partners: &[Payload], batch: &[Ready]) -> Result<Vec<Record>, UserError> {
-    let signer = Signer::of(firm, acting);
-    let (mut composer, none) = (Composer::new(firm), Private::new());
+/// Signs the partners and then the rows, storing the openings of private fields before the records are submitted.
+fn sign_batch(
+    workspace: &Workspace,
+    identity: &Identity,
+    partners: &[Payload],
+    batch: &[ReadyRow],
+) -> Result<Vec<Record>, UserError> {
+    let signer = Signer::new(workspace, identity);
+    let (mut composer, none) = (Composer::new(workspace), PrivateValues::new());
     let partners = partners.iter().map(|partner| (partner, &none));
     let rows = batch.iter().map(|row| (&row.payload, &row.private));
     let (mut records, mut salted) = (Vec::new(), Vec::new());
     for (payload, private) in partners.chain(rows) {
-        let (draft, opens) = composer.confide(&acting.party, payload, private, firm.clock.now())?;
+        let (draft, openings) =
+            composer.draft_with_private(&identity.party, payload, private, workspace.clock.now())?;
         records.push(signer.sign(draft)?);
-        salted.push(opens);
+        salted.push(openings);
     }
-    private::keep(firm, &records, salted)?;
+    private::store_openings(workspace, &records, salted)?;
     Ok(records)
 }

@@ -1,32 +1,36 @@
-//! A row of shipments: its firms become partners, its places a route.
+//! Parses a shipment row into a payload, turning its firms into partners and its places into a route.
 
-use super::partners::{Countries, SIDES};
+use super::partners::{PartnerCountries, SIDES};
 use super::questions::MODE_ASSUMED;
-use super::rows::{Read, Remark, Row, Us};
+use super::rows::{Importer, ParsedSheet, Remark, RowParser};
 use super::values::stored_decimal;
 use super::vocabulary::{self, is_placeholder};
 use super::{countries, notes, places, route};
-use crate::compose::Private;
+use crate::compose::PrivateValues;
 use crate::gazetteer::days::whole_day;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::records::{Cargo, Leg, ShipmentPlanned};
 use systems::parties::records::PartnerNamed;
-use systems::shared::goods::{Mode, Place, Who};
+use systems::shared::goods::{Mode, PartyRef, Place};
 
 /// A day in milliseconds.
-const DAY: i64 = 86_400_000;
+const DAY_MILLIS: i64 = 86_400_000;
 /// Private fields that are listed container by container.
 const PER_CONTAINER: [&str; 2] = ["seal", "container_type"];
 
-impl Row<'_> {
-    /// The shipment and the partners it needs; what cannot be read is replaced by something harmless, and the row has a
-    /// fault then.
-    pub(super) fn shipment(&mut self, us: &Us, countries: &Countries) -> Option<(Payload, Vec<PartnerNamed>)> {
+impl RowParser<'_> {
+    /// Parses the shipment and the partners it needs. An unreadable value is replaced by a placeholder and recorded as
+    /// an error.
+    pub(super) fn shipment(
+        &mut self,
+        importer: &Importer,
+        countries: &PartnerCountries,
+    ) -> Option<(Payload, Vec<PartnerNamed>)> {
         let (from, to) = (self.place("from"), self.place("to"));
-        let (consignor, sender) = self.partner(&SIDES[0], countries, us).unzip();
-        let (consignee, receiver) = self.partner(&SIDES[1], countries, us).unzip();
+        let (consignor, sender) = self.partner(&SIDES[0], countries, importer).unzip();
+        let (consignee, receiver) = self.partner(&SIDES[1], countries, importer).unzip();
         let mode = self.mode();
         let departs = self.date("departs", from.as_ref());
         let [due, eta] = ["due", "eta"].map(|field| {
@@ -35,7 +39,7 @@ impl Row<'_> {
                 .zip(arrival)
                 .is_some_and(|(departs, due)| is_before(due, departs))
             {
-                self.doubt(
+                self.warn(
                     field,
                     &self.text(field).unwrap_or_default(),
                     "import.due-before-departure",
@@ -44,11 +48,15 @@ impl Row<'_> {
             arrival
         });
         let tracking = self.code("tracking").filter(|code| !is_placeholder(code));
-        let stand_in = |field: &str| Subject::owned("partner", &us.party, field).ok().map(Who::Partner);
+        let placeholder = |field: &str| {
+            Subject::owned("partner", &importer.party, field)
+                .ok()
+                .map(PartyRef::Partner)
+        };
         let mut containers = self.containers().into_iter();
         let direct = Leg {
-            from: from.unwrap_or_else(nowhere),
-            to: to.unwrap_or_else(nowhere),
+            from: from.unwrap_or_else(placeholder_place),
+            to: to.unwrap_or_else(placeholder_place),
             mode,
             departs,
             arrives: None,
@@ -56,9 +64,9 @@ impl Row<'_> {
         let stops = self.stops(&direct.from, &direct.to);
         let shipment = ShipmentPlanned {
             number: self.code("number").unwrap_or_else(|| "-".to_owned()),
-            consignor: consignor.or_else(|| stand_in("consignor"))?,
-            consignee: consignee.or_else(|| stand_in("consignee"))?,
-            legs: route::through(direct, stops),
+            consignor: consignor.or_else(|| placeholder("consignor"))?,
+            consignee: consignee.or_else(|| placeholder("consignee"))?,
+            legs: route::split_at_stops(direct, stops),
             container: containers.next(),
             more_containers: Some(containers.collect::<Vec<_>>()).filter(|more| !more.is_empty()),
             bill_of_lading: self.code("bill_of_lading").filter(|text| !is_placeholder(text)),
@@ -78,14 +86,14 @@ impl Row<'_> {
     }
 
     /// Goods with a number of packages are cargo that can depart. `private` holds the row's goods and weight, already read.
-    pub(super) fn cargo(&mut self, private: &Private) -> Option<Cargo> {
+    pub(super) fn cargo(&mut self, private: &PrivateValues) -> Option<Cargo> {
         let text = self.text("packages").filter(|text| !is_placeholder(text))?;
         let count = self.number("packages")?;
         let unit = 10_i128.pow(count.scale.into());
         let packages = u32::try_from(i128::from(count.digits) / unit).ok();
         let packages = packages.filter(|packages| *packages > 0 && i128::from(count.digits) % unit == 0);
         let (Some(packages), Some(description)) = (packages, self.text("goods")) else {
-            self.left_out("packages", &text, "import.cargo-incomplete");
+            self.discard_cell("packages", &text, "import.cargo-incomplete");
             return None;
         };
         let kilograms = private
@@ -105,30 +113,30 @@ impl Row<'_> {
         Some(self.place_named(field, &self.text(field)?))
     }
 
-    /// A place that stands in a field, with the remarks on it.
+    /// Parses a place in a field and records its warnings.
     pub(super) fn place_named(&mut self, field: &'static str, text: &str) -> Place {
-        if text.chars().count() > places::NAME {
-            self.doubt(field, text, "import.cut-short");
+        if text.chars().count() > places::MAX_NAME_CHARS {
+            self.warn(field, text, "import.cut-short");
         }
-        let (place, doubt) = places::read(text, self.file.codes.contains(field));
-        if let Some(code) = doubt {
-            self.doubt(field, text, code);
-        } else if place.locode.is_none() && place.point.is_none() && countries::exactly(text).is_none() {
+        let (place, warning) = places::parse(text, self.conventions.locode_fields.contains(field));
+        if let Some(code) = warning {
+            self.warn(field, text, code);
+        } else if place.locode.is_none() && place.point.is_none() && countries::parse_exact(text).is_none() {
             self.note(field, &place.name, notes::PLACE_UNKNOWN);
         }
         place
     }
 
-    /// A leg must have a mode: where the sheet gives none, the chosen one or else road is put in and the row marked.
+    /// A leg must have a mode. If the sheet gives none, this uses the chosen one or else road, and warns.
     fn mode(&mut self) -> Mode {
         let text = self.text("mode").unwrap_or_default();
         vocabulary::mode(&text).unwrap_or_else(|| {
             if is_placeholder(&text) {
-                self.doubt("mode", &text, MODE_ASSUMED);
+                self.warn("mode", &text, MODE_ASSUMED);
             } else {
-                self.fault("mode", &text, "import.mode-unknown");
+                self.error("mode", &text, "import.mode-unknown");
             }
-            self.file.mode.unwrap_or(Mode::Truck)
+            self.conventions.mode.unwrap_or(Mode::Truck)
         })
     }
 }
@@ -137,26 +145,26 @@ impl Row<'_> {
 fn is_before(due: Time, departs: Time) -> bool {
     match (whole_day(due), whole_day(departs)) {
         (Some(due), Some(departs)) => due < departs,
-        (None, Some(_)) => due <= departs.plus_millis(-DAY),
+        (None, Some(_)) => due <= departs.plus_millis(-DAY_MILLIS),
         (_, None) => due < departs,
     }
 }
 
-fn nowhere() -> Place {
+fn placeholder_place() -> Place {
     places::unlisted("-", None)
 }
 
 /// Forwarders write one line per container: further lines add their containers and their cargo to the first.
-pub(super) fn further_lines(read: &mut Read) {
+pub(super) fn merge_container_lines(parsed: &mut ParsedSheet) {
     let mut first: BTreeMap<String, usize> = BTreeMap::new();
-    for row in std::mem::take(&mut read.good) {
+    for row in std::mem::take(&mut parsed.valid) {
         let Payload::ShipmentPlanned(line) = &row.payload else {
-            read.good.push(row);
+            parsed.valid.push(row);
             continue;
         };
-        let place = *first.entry(line.number.clone()).or_insert(read.good.len());
-        match read
-            .good
+        let place = *first.entry(line.number.clone()).or_insert(parsed.valid.len());
+        match parsed
+            .valid
             .get_mut(place)
             .map(|first| (&mut first.payload, &mut first.private))
         {
@@ -169,9 +177,9 @@ pub(super) fn further_lines(read: &mut Read) {
                     .filter(|(name, _)| !PER_CONTAINER.contains(&name.as_str()));
                 let values = others.filter_map(|(_, value)| value.as_str());
                 let remark = Remark::new("", &values.collect::<Vec<_>>().join(", "), "import.shipment-line");
-                read.skipped.push((row.row, row.id, remark));
+                parsed.skipped.push((row.row, row.id, remark));
             }
-            _ => read.good.push(row),
+            _ => parsed.valid.push(row),
         }
     }
 }
@@ -184,7 +192,7 @@ fn is_line_of(line: &ShipmentPlanned, shipment: &ShipmentPlanned) -> bool {
         && line.container.as_ref().is_some_and(is_new)
 }
 
-fn add_container_details(all: &mut Private, line: &Private) {
+fn add_container_details(all: &mut PrivateValues, line: &PrivateValues) {
     for field in PER_CONTAINER {
         let texts: Vec<&str> = [&*all, line]
             .into_iter()
@@ -217,15 +225,15 @@ fn add_line(shipment: &mut ShipmentPlanned, line: &ShipmentPlanned) {
     }
 }
 
-/// As [`super::product::heal`].
-pub(super) fn heal(shipment: &mut ShipmentPlanned, path: &str) -> bool {
+/// Like [`super::product::replace_invalid`], for a shipment.
+pub(super) fn replace_invalid(shipment: &mut ShipmentPlanned, path: &str) -> bool {
     let mut parts = path.split('.');
     match (parts.next().unwrap_or_default(), parts.nth(1)) {
         ("number", _) => "-".clone_into(&mut shipment.number),
         ("container", _) => shipment.container = None,
         ("tracking", _) => shipment.tracking = None,
-        ("legs", Some("from")) => shipment.legs.iter_mut().for_each(|leg| leg.from = nowhere()),
-        ("legs", Some("to")) => shipment.legs.iter_mut().for_each(|leg| leg.to = nowhere()),
+        ("legs", Some("from")) => shipment.legs.iter_mut().for_each(|leg| leg.from = placeholder_place()),
+        ("legs", Some("to")) => shipment.legs.iter_mut().for_each(|leg| leg.to = placeholder_place()),
         _ => return false,
     }
     true

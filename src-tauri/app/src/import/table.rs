@@ -1,4 +1,4 @@
-//! Sheets as text: XLSX, XLS, ODS, CSV and HTML become headers and cells, and a cell remembers whether it was a number.
+//! Reads XLSX, XLS, ODS, CSV and HTML files into headers and text cells; each cell records whether it was numeric.
 
 mod cell;
 mod delimited;
@@ -16,38 +16,38 @@ mod xlsx_hidden;
 pub(super) use encoding::is_binary;
 pub(super) use workbook::is_workbook;
 
-use super::fields::Sheet;
+use super::fields::SheetKind;
 use crate::call::{Mapping, Worksheet};
 use crate::error::UserError;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Most rows of one file.
-const ROWS: usize = 200_000;
-/// Most columns of one file.
-const COLUMNS: usize = 256;
-/// Most cells of one file, empty ones in front of others counted.
-const CELLS: usize = 4_000_000;
-/// Most text of one file, in bytes: 128 MiB.
-const TEXT: usize = 128 * 1024 * 1024;
-/// Most names in one note.
-const LISTED: usize = 40;
-/// What stands for bytes that are no character.
-const LOST: char = '\u{fffd}';
+/// Maximum rows per file.
+const MAX_ROWS: usize = 200_000;
+/// Maximum columns per file.
+const MAX_COLUMNS: usize = 256;
+/// Maximum cells per file, including empty ones before a filled one.
+const MAX_CELLS: usize = 4_000_000;
+/// Maximum text per file: 128 MiB.
+const MAX_TEXT_BYTES: usize = 128 * 1024 * 1024;
+/// Maximum names listed in one note.
+const MAX_LISTED: usize = 40;
+/// The replacement character for undecodable bytes.
+const REPLACEMENT: char = '\u{fffd}';
 
-/// A sheet.
+/// A parsed table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Table {
     /// Headers, made unique: a second `Name` is `Name (2)`.
     pub(crate) headers: Vec<String>,
     /// Rows that are not empty, with their number in the sheet: the row of a spreadsheet, the line of a text.
     pub(crate) rows: Vec<(u32, Vec<Cell>)>,
-    /// How it was found in its file.
-    pub(crate) source: Source,
+    /// How it was located in its file.
+    pub(crate) source: TableSource,
 }
 
-/// How a table was found in its file.
+/// How a table was located and decoded in its file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Source {
+pub(crate) struct TableSource {
     /// The sheets of a workbook that are not empty.
     pub(crate) sheets: Vec<Worksheet>,
     /// The one that was read.
@@ -56,31 +56,31 @@ pub(crate) struct Source {
     pub(crate) encoding: Option<&'static str>,
     /// The row on which the header starts.
     pub(crate) header_row: u32,
-    /// What separates the cells of a CSV file.
+    /// The separator of a CSV file.
     pub(crate) separator: Option<char>,
     /// Rows of the table that are hidden or filtered out.
     pub(crate) hidden: BTreeSet<u32>,
-    /// What was guessed or passed over.
-    pub(crate) notes: Vec<Note>,
+    /// Notes on what was guessed or skipped.
+    pub(crate) notes: Vec<FileNote>,
     /// Formulas that were saved without a value: row, place among the headers, name of the cell.
     pub(crate) uncalculated: Vec<(u32, usize, String)>,
 }
 
-/// Something to say about a file as a whole.
+/// A note on the file as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Note {
-    /// Key of its sentence.
+pub(crate) struct FileNote {
+    /// Its message code.
     pub(crate) code: &'static str,
     /// The sheets, rows or cells it names.
     pub(crate) value: String,
 }
 
-/// What the user chose; the rest is detected.
+/// The user's overrides; everything else is detected.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Choices<'a> {
+pub(crate) struct ReadOptions<'a> {
     /// `epcis`, `shipments`, `products`.
     pub(crate) kind: Option<&'a str>,
-    /// Which column means what.
+    /// The mapping from columns to fields.
     pub(crate) mapping: Option<&'a Mapping>,
     /// Name of a sheet of the workbook.
     pub(crate) sheet: Option<&'a str>,
@@ -90,42 +90,42 @@ pub(crate) struct Choices<'a> {
     pub(crate) header_row: Option<u32>,
 }
 
-impl Choices<'_> {
+impl ReadOptions<'_> {
     /// Whether there is a mapping, and these headers have all its columns.
-    fn maps(&self, headers: &[String]) -> bool {
+    fn mapping_applies(&self, headers: &[String]) -> bool {
         let columns = self.mapping.map(|mapping| &mapping.columns);
         columns.is_some_and(|columns| !columns.is_empty() && columns.keys().all(|column| headers.contains(column)))
     }
 
     /// Whether these are the headers of the table that is wanted.
-    fn fit(&self, headers: &[String]) -> bool {
+    fn accepts_headers(&self, headers: &[String]) -> bool {
         if self.mapping.is_some_and(|mapping| !mapping.columns.is_empty()) {
-            return self.maps(headers);
+            return self.mapping_applies(headers);
         }
-        let wanted = |sheet: &Sheet| self.kind.is_none_or(|kind| kind == sheet.name());
-        let mut sheets = [Sheet::Products, Sheet::Shipments].into_iter().filter(wanted);
-        sheets.any(|sheet| sheet.names_all(headers))
+        let wanted = |sheet: &SheetKind| self.kind.is_none_or(|kind| kind == sheet.name());
+        let mut sheets = [SheetKind::Products, SheetKind::Shipments].into_iter().filter(wanted);
+        sheets.any(|sheet| sheet.has_required_fields(headers))
     }
 }
 
 /// A cell as text without white space around it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cell {
-    /// What stands there.
+    /// Its text.
     pub(crate) text: String,
-    /// The sheet holds it as a number, so zeros in front of a code are lost.
-    pub(crate) number: bool,
-    /// The spreadsheet shows an error here, such as `#N/A`, or characters are lost (U+FFFD): the cell says nothing.
+    /// The sheet stores it as a number, so leading zeros of a code are lost.
+    pub(crate) is_numeric: bool,
+    /// The cell is unusable: it shows an error such as `#N/A`, or has undecodable characters (U+FFFD).
     pub(crate) broken: bool,
 }
 
 impl Cell {
     /// A cell of text.
-    pub(crate) fn of(text: &str) -> Self {
+    pub(crate) fn from_text(text: &str) -> Self {
         Self {
             text: text.trim().to_owned(),
-            number: false,
-            broken: text.contains(LOST),
+            is_numeric: false,
+            broken: text.contains(REPLACEMENT),
         }
     }
 }
@@ -133,8 +133,8 @@ impl Cell {
 /// Reads a sheet of a workbook, a CSV file or the tables of an HTML file.
 ///
 /// # Errors
-/// The file is damaged, empty, in characters that cannot be told, or larger than a sheet may be; a choice does not fit it.
-pub(crate) fn read(bytes: &[u8], choices: &Choices<'_>) -> Result<Table, UserError> {
+/// The file is damaged, empty, too large or in an unknown encoding, or an override does not fit it.
+pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table, UserError> {
     if is_workbook(bytes) {
         return workbook::read(bytes, choices);
     }
@@ -157,7 +157,7 @@ pub(crate) fn read(bytes: &[u8], choices: &Choices<'_>) -> Result<Table, UserErr
         let mut cells = table.rows.iter().flat_map(|(_, cells)| cells);
         let example = cells.find(|cell| !cell.text.is_ascii());
         let example = example.map(|cell| format!(" (“{}”)", cell.text.chars().take(60).collect::<String>()));
-        table.source.notes.push(Note {
+        table.source.notes.push(FileNote {
             code: "import.encoding-guessed",
             value: format!("{}{}", decoded.encoding.name(), example.unwrap_or_default()),
         });
@@ -174,27 +174,31 @@ pub(super) fn normalized(mut mapping: Mapping) -> Mapping {
     mapping
 }
 
-/// Names for a note, as many as a person would read.
-pub(super) fn listed(mut names: impl Iterator<Item = String>) -> String {
-    let mut shown: Vec<String> = names.by_ref().take(LISTED).collect();
+/// Joins names for a note, truncating a long list.
+pub(super) fn join_names(mut names: impl Iterator<Item = String>) -> String {
+    let mut shown: Vec<String> = names.by_ref().take(MAX_LISTED).collect();
     shown.extend(names.next().map(|_| "…".to_owned()));
     shown.join(", ")
 }
 
-/// What the column of this place, from 0, is called where it has no header.
-pub(crate) fn nameless(place: usize) -> String {
-    format!("({})", place + 1)
+/// The placeholder name of a column without a header, by zero-based index.
+pub(crate) fn placeholder_header(index: usize) -> String {
+    format!("({})", index + 1)
 }
 
-fn unique(headers: Vec<String>) -> Vec<String> {
+fn deduplicate(headers: Vec<String>) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut copies: BTreeMap<String, usize> = BTreeMap::new();
     let mut out: Vec<String> = Vec::with_capacity(headers.len());
     for (i, header) in headers.into_iter().enumerate() {
-        let header = if header.is_empty() { nameless(i) } else { header };
+        let header = if header.is_empty() {
+            placeholder_header(i)
+        } else {
+            header
+        };
         let mut name = header.clone();
         if taken.contains(&name) {
-            // Goes on where the last copy of this name ended.
+            // Continue from the last suffix used for this name.
             let copy = copies.entry(header.clone()).or_insert(1);
             while taken.contains(&name) {
                 *copy += 1;
@@ -212,7 +216,7 @@ mod tests {
     use super::*;
 
     fn read(bytes: &[u8]) -> Result<Table, UserError> {
-        super::read(bytes, &Choices::default())
+        super::read(bytes, &ReadOptions::default())
     }
 
     fn texts(table: &Table) -> Vec<Vec<&str>> {
@@ -224,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn the_delimiter_is_found_and_quotes_are_kept_together() {
+    fn detects_delimiter_and_respects_quotes() {
         for text in ["a,b\n007,\"x;y,z\"\n", "a;b\n007;\"x;y,z\"\n", "a\tb\n007\t\"x;y,z\"\n"] {
             let table = read(text.as_bytes()).unwrap();
             assert_eq!(table.headers, ["a", "b"], "{text}");
@@ -242,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn one_bad_byte_does_not_make_another_encoding_of_a_file() {
+    fn one_bad_byte_does_not_change_detected_encoding() {
         let broken = |text: &str| {
             let bytes = text.bytes().map(|byte| if byte == b'?' { 0xff } else { byte });
             read(&bytes.collect::<Vec<_>>()).unwrap()
@@ -253,7 +257,7 @@ mod tests {
             let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells[1].broken).collect();
             assert_eq!(marks, [false, true], "{text}");
         }
-        // Chinese in GB 18030 with a damage cannot be told.
+        // Damaged GB 18030 text cannot be decoded.
         let (gbk, ..) = encoding_rs::GB18030.encode("编号,名称\n1,被套\n");
         let mut gbk = gbk.into_owned();
         gbk.extend([b'2', b',', 0xff, 0xff]);
@@ -261,15 +265,15 @@ mod tests {
     }
 
     #[test]
-    fn a_header_of_equal_names_is_read_at_once_and_columns_have_an_end() {
+    fn duplicate_headers_are_fast_and_columns_are_limited() {
         let wide = |count: usize| format!("{}\n{}\n", vec!["n"; count].join(","), vec!["1"; count].join(","));
-        assert_eq!(read(wide(COLUMNS).as_bytes()).unwrap().headers[255], "n (256)");
+        assert_eq!(read(wide(MAX_COLUMNS).as_bytes()).unwrap().headers[255], "n (256)");
         assert_eq!(read(wide(4_000).as_bytes()).unwrap_err().code, "import.too-wide");
-        assert_eq!(unique(vec!["n".to_owned(); 20_000]).len(), 20_000);
+        assert_eq!(deduplicate(vec!["n".to_owned(); 20_000]).len(), 20_000);
     }
 
     #[test]
-    fn empty_rows_keep_the_numbers_of_the_others_and_headers_are_unique() {
+    fn empty_rows_preserve_numbering_and_headers_are_unique() {
         let table = read(b"a,a,\n,,\n1,2,3\n").unwrap();
         assert_eq!(table.headers, ["a", "a (2)", "(3)"]);
         assert_eq!(table.rows[0].0, 3);

@@ -1,43 +1,45 @@
-//! Empty workbooks that import without a mapping once they are filled in.
+//! Generates empty workbook templates that import without a mapping once filled in.
 
-use super::fields::{Reading, Sheet};
+use super::fields::{CellType, SheetKind};
 use super::vocabulary;
-use crate::call::FileMade;
+use crate::call::GeneratedFile;
 use crate::error::UserError;
-use crate::session::small;
+use crate::session::saturating_u32;
 use crate::settings;
 use crate::words::{self, Language};
 use rust_xlsxwriter::{DataValidation, Format, Workbook, XlsxError};
 
-/// Rows that offer a list of units or modes.
-const LIST_ROWS: u32 = 10_000;
+/// Number of rows with a drop-down list of units or modes.
+const DROPDOWN_ROWS: u32 = 10_000;
 
 /// The template for `products` or `shipments`, as a file for the user.
-pub(crate) fn file(kind: &str, language: &str) -> Result<FileMade, UserError> {
-    let language = Language::of_locale(language);
+pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile, UserError> {
+    let language = Language::from_locale(language);
     let bytes = bytes(kind, language)?;
-    Ok(FileMade {
+    Ok(GeneratedFile {
         name: format!("{}.xlsx", text(kind, language)),
-        size: small(bytes.len() as u64),
-        content: settings::encode(&bytes),
+        size: saturating_u32(bytes.len() as u64),
+        content: settings::encode_base64(&bytes),
         path: None,
     })
 }
 
 /// The template as XLSX.
 pub(crate) fn bytes(kind: &str, language: Language) -> Result<Vec<u8>, UserError> {
-    let sheet = Sheet::of_name(kind).ok_or_else(|| UserError::new("import.kind").at("as").with("value", kind))?;
+    let sheet = SheetKind::from_name(kind).ok_or_else(|| UserError::new("import.kind").at("as").with("value", kind))?;
     workbook(sheet, language).map_err(|error| UserError::new("import.damaged").with("what", error))
 }
 
 fn text(name: &str, language: Language) -> String {
-    words::say(language, &["import", "template", name].join("."), &[])
+    words::translate(language, &["import", "template", name].join("."), &[])
 }
 
-fn workbook(sheet: Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
+fn workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxError> {
     let mut book = Workbook::new();
-    let page = book.add_worksheet();
-    page.set_name(text(sheet.name(), language))?.set_freeze_panes(1, 1)?;
+    let worksheet = book.add_worksheet();
+    worksheet
+        .set_name(text(sheet.name(), language))?
+        .set_freeze_panes(1, 1)?;
     let place = match language {
         Language::En => 2,
         Language::Zh => 3,
@@ -55,19 +57,19 @@ fn workbook(sheet: Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
         let style = Format::new()
             .set_bold()
             .set_background_color(if required { 0x00ff_f2cc } else { 0x00ee_eeee });
-        page.write_string_with_format(0, column, header, &style)?;
-        let format = match field.reading {
+        worksheet.write_string_with_format(0, column, header, &style)?;
+        let format = match field.cell_type {
             // As text, a code keeps its zeros and all its digits.
-            Reading::Text | Reading::Code => "@",
-            Reading::Date => "yyyy-mm-dd",
-            Reading::Number | Reading::Mass => "General",
+            CellType::Text | CellType::Code => "@",
+            CellType::Date => "yyyy-mm-dd",
+            CellType::Number | CellType::Mass => "General",
         };
-        page.set_column_format(column, &Format::new().set_num_format(format))?;
-        page.set_column_width(column, 24)?;
+        worksheet.set_column_format(column, &Format::new().set_num_format(format))?;
+        worksheet.set_column_width(column, 24)?;
         if matches!(field.name, "unit" | "mode") {
             let choices = text(field.name, language);
             let list = DataValidation::new().allow_list_strings(&choices.split('|').collect::<Vec<_>>())?;
-            page.add_data_validation(1, column, LIST_ROWS, column, &list.show_error_message(false))?;
+            worksheet.add_data_validation(1, column, DROPDOWN_ROWS, column, &list.show_error_message(false))?;
         }
     }
     book.save_to_buffer()

@@ -1,4 +1,4 @@
-//! Numbers and codes as people write them in sheets.
+//! Parses free-form numbers and codes from spreadsheet cells.
 
 use super::table::Cell;
 
@@ -7,7 +7,7 @@ use super::table::Cell;
 pub(crate) struct Decimal {
     /// The digits without the point, at most 2^53 − 1.
     pub(crate) digits: i64,
-    /// How many of them stand behind the point, 0–6.
+    /// The number of decimal places, 0–6.
     pub(crate) scale: u8,
 }
 
@@ -28,17 +28,17 @@ impl Decimal {
         let milligrams = (micrograms + 500) / 1_000;
         decimal(
             &format!("{}.{:06}", milligrams / 1_000_000, milligrams % 1_000_000),
-            Point::Dot,
+            DecimalMark::Dot,
         )
     }
 }
 
 /// Largest integer of the protocol (section 1): 2^53 − 1.
-const MOST: i64 = 9_007_199_254_740_991;
+const MAX_INTEGER: i64 = 9_007_199_254_740_991;
 
-/// Which character stands before the decimals.
+/// The decimal separator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Point {
+pub(crate) enum DecimalMark {
     /// 1,234.5
     Dot,
     /// 1.234,5
@@ -46,10 +46,10 @@ pub(crate) enum Point {
 }
 
 /// The decimal mark of a number that can be read in one way only.
-pub(crate) fn point_of(text: &str) -> Option<Point> {
-    match (decimal(text, Point::Dot), decimal(text, Point::Comma)) {
-        (Some(_), None) => Some(Point::Dot),
-        (None, Some(_)) => Some(Point::Comma),
+pub(crate) fn decimal_mark_of(text: &str) -> Option<DecimalMark> {
+    match (decimal(text, DecimalMark::Dot), decimal(text, DecimalMark::Comma)) {
+        (Some(_), None) => Some(DecimalMark::Dot),
+        (None, Some(_)) => Some(DecimalMark::Comma),
         _ => None,
     }
 }
@@ -65,7 +65,7 @@ pub(crate) fn half_width(text: &str) -> String {
 }
 
 /// A number as programs print it, `1.25E+00` or `0,07000000000000001`: its one mark can only be the decimal mark.
-pub(crate) fn printed(text: &str) -> Option<Decimal> {
+pub(crate) fn parse_machine_number(text: &str) -> Option<Decimal> {
     let text = text.replace(',', ".");
     let is_long = text.split_once('.').is_some_and(|(_, decimals)| decimals.len() > 6);
     (is_long || text.contains(['E', 'e']))
@@ -86,9 +86,9 @@ pub(crate) fn whole_digits(text: &str) -> Option<String> {
     digits.bytes().all(|byte| byte.is_ascii_digit()).then_some(digits)
 }
 
-/// Packages are whole, so `1,200` of them are 1200; `1,000` stays open.
-pub(crate) fn thousands(field: &str, text: &str) -> Option<Decimal> {
-    match (decimal(text, Point::Dot)?, decimal(text, Point::Comma)?) {
+/// Packages are integers, so `1,200` is 1200; `1,000` remains ambiguous.
+pub(crate) fn package_count(field: &str, text: &str) -> Option<Decimal> {
+    match (decimal(text, DecimalMark::Dot)?, decimal(text, DecimalMark::Comma)?) {
         (a, b) if field == "packages" && a.scale != b.scale => Some(if a.scale == 0 { a } else { b }),
         _ => None,
     }
@@ -100,9 +100,13 @@ pub(crate) fn split_unit(text: &str) -> (&str, &str) {
     (number.trim(), unit)
 }
 
-/// Reads a number; nothing else may stand in the cell but digits, one point and separators of thousands in their places.
-pub(crate) fn decimal(text: &str, point: Point) -> Option<Decimal> {
-    let (mark, group) = if point == Point::Dot { ('.', ',') } else { (',', '.') };
+/// Parses a number that has only digits, one decimal mark and correctly placed thousands separators.
+pub(crate) fn decimal(text: &str, decimal_mark: DecimalMark) -> Option<Decimal> {
+    let (mark, group) = if decimal_mark == DecimalMark::Dot {
+        ('.', ',')
+    } else {
+        (',', '.')
+    };
     let (whole, part) = text.trim().split_once(mark).unwrap_or((text.trim(), ""));
     let whole = ungroup(whole, group)?;
     let part = part.trim_end_matches('0');
@@ -111,13 +115,13 @@ pub(crate) fn decimal(text: &str, point: Point) -> Option<Decimal> {
         return None;
     }
     let digits: i64 = format!("{whole}{part}").parse().ok()?;
-    (digits <= MOST).then(|| Decimal {
+    (digits <= MAX_INTEGER).then(|| Decimal {
         digits,
         scale: u8::try_from(part.len()).unwrap_or(6),
     })
 }
 
-/// Takes separators of thousands away if they stand in their places.
+/// Removes thousands separators if they are correctly placed.
 fn ungroup(whole: &str, group: char) -> Option<String> {
     let is_mark = |c: char| c == group || c == ' ' || c == '\u{a0}' || c == '\u{202f}' || c == '\'';
     let mut parts = whole.split(is_mark);
@@ -128,27 +132,27 @@ fn ungroup(whole: &str, group: char) -> Option<String> {
     placed.then(|| format!("{first}{}", rest.concat()))
 }
 
-/// A number as a spreadsheet stores it: what was shown rounded comes back rounded to six decimals.
+/// Parses a number as a spreadsheet stores it, rounding to six decimals.
 pub(crate) fn stored_decimal(text: &str) -> Option<Decimal> {
-    decimal(text, Point::Dot).or_else(|| {
+    decimal(text, DecimalMark::Dot).or_else(|| {
         let value: f64 = text.parse().ok()?;
         (value.is_finite() && value >= 0.0)
-            .then(|| decimal(&format!("{value:.6}"), Point::Dot))
+            .then(|| decimal(&format!("{value:.6}"), DecimalMark::Dot))
             .flatten()
     })
 }
 
-/// Why a code may not be what stood on the label.
+/// How a spreadsheet may have corrupted a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum CodeDoubt {
+pub(crate) enum CodeWarning {
     /// Written as `1.23E+12`: digits are lost.
     Scientific,
-    /// Stored as a number: zeros in front may be lost.
+    /// Stored as a number: leading zeros may be lost.
     Number,
 }
 
-/// A code as text, and whether it may have suffered in a spreadsheet.
-pub(crate) fn code(cell: &Cell) -> (String, Option<CodeDoubt>) {
+/// A code as text, and whether a spreadsheet may have corrupted it.
+pub(crate) fn code(cell: &Cell) -> (String, Option<CodeWarning>) {
     let text = cell.text.clone();
     let scientific = text.split_once(['E', 'e']).is_some_and(|(mantissa, exponent)| {
         let digits = |text: &str| {
@@ -157,15 +161,15 @@ pub(crate) fn code(cell: &Cell) -> (String, Option<CodeDoubt>) {
                     .bytes()
                     .all(|byte| byte.is_ascii_digit() || byte == b'.' || byte == b',')
         };
-        // A spreadsheet that rounds writes a point or a plus; `12E5` is a code as people make them.
-        let rounded = cell.number || mantissa.contains(['.', ',']) || exponent.starts_with('+');
+        // A spreadsheet that rounds writes a point or a plus; `12E5` is an ordinary code.
+        let rounded = cell.is_numeric || mantissa.contains(['.', ',']) || exponent.starts_with('+');
         rounded && digits(mantissa) && digits(exponent.trim_start_matches('+'))
     });
-    let precise = !cell.number || text.len() <= 15;
+    let precise = !cell.is_numeric || text.len() <= 15;
     if scientific || !precise {
-        return (text, Some(CodeDoubt::Scientific));
+        return (text, Some(CodeWarning::Scientific));
     }
-    (text, cell.number.then_some(CodeDoubt::Number))
+    (text, cell.is_numeric.then_some(CodeWarning::Number))
 }
 
 #[cfg(test)]
@@ -173,54 +177,54 @@ mod tests {
     use super::*;
 
     fn cell(text: &str) -> Cell {
-        Cell::of(text)
+        Cell::from_text(text)
     }
 
     #[test]
-    fn numbers_are_read_with_either_point_and_nothing_else() {
-        let read = |text, point| decimal(text, point).map(Decimal::text);
-        for (text, point, expected) in [
-            ("13", Point::Dot, Some("13")),
-            ("1,234.50", Point::Dot, Some("1234.5")),
-            ("1.234,50", Point::Comma, Some("1234.5")),
-            ("0.005", Point::Dot, Some("0.005")),
-            ("1 234", Point::Dot, Some("1234")),
-            ("12,34", Point::Dot, None),
-            ("See ASN-93 (ID#:1281)", Point::Dot, None),
-            ("-3", Point::Dot, None),
-            ("", Point::Dot, None),
-            ("1.2345678", Point::Dot, None),
-            ("9007199254740992", Point::Dot, None),
+    fn parses_numbers_with_either_decimal_mark_only() {
+        let read = |text, decimal_mark| decimal(text, decimal_mark).map(Decimal::text);
+        for (text, decimal_mark, expected) in [
+            ("13", DecimalMark::Dot, Some("13")),
+            ("1,234.50", DecimalMark::Dot, Some("1234.5")),
+            ("1.234,50", DecimalMark::Comma, Some("1234.5")),
+            ("0.005", DecimalMark::Dot, Some("0.005")),
+            ("1 234", DecimalMark::Dot, Some("1234")),
+            ("12,34", DecimalMark::Dot, None),
+            ("See ASN-93 (ID#:1281)", DecimalMark::Dot, None),
+            ("-3", DecimalMark::Dot, None),
+            ("", DecimalMark::Dot, None),
+            ("1.2345678", DecimalMark::Dot, None),
+            ("9007199254740992", DecimalMark::Dot, None),
         ] {
-            assert_eq!(read(text, point).as_deref(), expected, "{text}");
+            assert_eq!(read(text, decimal_mark).as_deref(), expected, "{text}");
         }
     }
 
     #[test]
-    fn a_number_may_show_which_point_it_uses() {
+    fn infers_decimal_mark_from_unambiguous_number() {
         for text in ["12,5", "0,200", "1.234,5", "1.234.567"] {
-            assert_eq!(point_of(text), Some(Point::Comma), "{text}");
+            assert_eq!(decimal_mark_of(text), Some(DecimalMark::Comma), "{text}");
         }
         for text in ["1,234", "1.234", "12", "see note 1,2"] {
-            assert_eq!(point_of(text), None, "{text}");
+            assert_eq!(decimal_mark_of(text), None, "{text}");
         }
     }
 
     #[test]
-    fn codes_stay_text_and_damage_is_seen() {
+    fn codes_stay_text_and_corruption_is_detected() {
         assert_eq!(code(&cell("0012345")), ("0012345".to_owned(), None));
-        assert_eq!(code(&cell("6.9E+12")).1, Some(CodeDoubt::Scientific));
+        assert_eq!(code(&cell("6.9E+12")).1, Some(CodeWarning::Scientific));
         assert_eq!(
             code(&Cell {
-                number: true,
+                is_numeric: true,
                 ..cell("12345")
             })
             .1,
-            Some(CodeDoubt::Number)
+            Some(CodeWarning::Number)
         );
         for whole in ["1E5A", "12E5", "12e05"] {
             assert_eq!(code(&cell(whole)), (whole.to_owned(), None));
         }
-        assert_eq!(code(&cell("12E+5")).1, Some(CodeDoubt::Scientific));
+        assert_eq!(code(&cell("12E+5")).1, Some(CodeWarning::Scientific));
     }
 }

@@ -1,4 +1,4 @@
-//! The word lists of `assets/import`.
+//! Looks up units and transport modes in the word lists of `assets/import`.
 
 pub(super) use crate::spelling::{is_han, key, tokens};
 use std::collections::BTreeMap;
@@ -31,7 +31,7 @@ pub(super) fn index(list: &'static str) -> BTreeMap<String, &'static str> {
     index
 }
 
-/// Whether the text only says that there is no value.
+/// Whether the text is a placeholder for a missing value.
 pub(super) fn is_placeholder(text: &str) -> bool {
     let words = [
         "", "na", "tba", "tbd", "tbc", "none", "null", "false", "folgt", "无", "待定", "暂无",
@@ -39,7 +39,7 @@ pub(super) fn is_placeholder(text: &str) -> bool {
     words.contains(&key(text).as_str())
 }
 
-/// What a text means as a whole, or else what all its known words agree on: `件 PCS`, `by sea`.
+/// The meaning of the whole text, or else the one that all its known words share: `件 PCS`, `by sea`.
 fn meaning(index: &Index, text: &str, every_word: bool) -> Option<&'static str> {
     let tokens = tokens(text);
     index.get(&tokens.concat()).copied().or_else(|| {
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn words_that_disagree_mean_nothing() {
+    fn conflicting_terms_have_no_meaning() {
         assert_eq!((unit("件/PCS"), unit("m²")), (Some(Unit::H87), Some(Unit::MTK)));
         assert_eq!((unit("100 pcs"), unit("pcs/ctn")), (None, None));
         assert_eq!((mode("Sea FCL"), mode("Sea-Rail")), (Some(Mode::Vessel), None));

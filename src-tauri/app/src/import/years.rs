@@ -1,21 +1,21 @@
-//! The year of a date that is written without one.
+//! Infers the year of dates that are written without one.
 
-use super::dates::{self, Written};
-use super::rows::Row;
+use super::dates::{self, ParsedDate};
+use super::rows::RowParser;
 use chrono::{Datelike as _, NaiveDate, TimeDelta};
 use std::collections::BTreeMap;
 
-/// An arrival is looked for around this long after its departure: from two months before it, so that a slip is
-/// reported and not moved to the next year, to ten months after.
+/// Typical transit time. An arrival is sought from two months before its departure, so that a typo is reported and not
+/// moved to the next year, to ten months after.
 const TRANSIT: TimeDelta = TimeDelta::days(120);
 
 /// The dates of a file that have a year.
-pub(super) struct Years {
+pub(super) struct YearInference {
     by_row: BTreeMap<u32, NaiveDate>,
     today: NaiveDate,
 }
 
-impl Years {
+impl YearInference {
     /// No date is known yet.
     pub(super) const fn new(today: NaiveDate) -> Self {
         Self {
@@ -24,13 +24,13 @@ impl Years {
         }
     }
 
-    /// Notes a date of a row; the first one counts.
-    pub(super) fn note(&mut self, row: u32, day: NaiveDate) {
+    /// Records a date of a row; only the first one counts.
+    pub(super) fn record(&mut self, row: u32, day: NaiveDate) {
         self.by_row.entry(row).or_insert(day);
     }
 
     /// The date of the closest row that has one, since a list may span years; else today.
-    fn around(&self, row: u32) -> NaiveDate {
+    fn reference_date(&self, row: u32) -> NaiveDate {
         let neighbours = [self.by_row.range(..=row).next_back(), self.by_row.range(row..).next()];
         let closest = neighbours
             .into_iter()
@@ -39,11 +39,11 @@ impl Years {
         closest.map_or(self.today, |(_, day)| *day)
     }
 
-    /// A date of a row with a year in each of its readings.
-    pub(super) fn complete(&self, row: u32, date: &Written) -> Written {
+    /// Fills in the year of each interpretation of a row's date.
+    pub(super) fn complete(&self, row: u32, date: &ParsedDate) -> ParsedDate {
         let mut complete = date.clone();
         for (_, day) in complete.days.iter_mut().filter(|_| !date.has_year) {
-            *day = nearest(*day, self.around(row)).unwrap_or(*day);
+            *day = nearest(*day, self.reference_date(row)).unwrap_or(*day);
         }
         complete
     }
@@ -55,15 +55,15 @@ fn nearest(day: NaiveDate, anchor: NaiveDate) -> Option<NaiveDate> {
     days.find(|day| (*day - anchor).num_days().abs() <= 183)
 }
 
-impl Row<'_> {
+impl RowParser<'_> {
     /// The month and day of a field in the year that the row's other dates suggest, else those of the file.
     pub(super) fn with_year(&self, field: &str, day: NaiveDate) -> Option<NaiveDate> {
         let full = |field| {
-            self.written_day(field)
+            self.parsed_day(field)
                 .filter(|(_, has_year)| *has_year)
                 .map(|(day, _)| day)
         };
-        let departure = || match self.written_day("departs")? {
+        let departure = || match self.parsed_day("departs")? {
             (day, true) => Some(day),
             (day, false) => self.with_year("departs", day),
         };
@@ -72,12 +72,15 @@ impl Row<'_> {
             "eta" | "due" => departure().map(|departure| departure + TRANSIT),
             _ => departure().map(|departure| departure - TRANSIT),
         };
-        nearest(day, anchor.unwrap_or_else(|| self.file.years.around(self.line)))
+        nearest(
+            day,
+            anchor.unwrap_or_else(|| self.conventions.years.reference_date(self.line)),
+        )
     }
 
     /// The day in a field, and whether its year is written.
-    fn written_day(&self, field: &'static str) -> Option<(NaiveDate, bool)> {
-        let date = dates::of_cell(self.cell(field)?)?;
-        Some((self.file.day(field, &date)?, date.has_year))
+    fn parsed_day(&self, field: &'static str) -> Option<(NaiveDate, bool)> {
+        let date = dates::parse_cell(self.cell(field)?)?;
+        Some((self.conventions.day(field, &date)?, date.has_year))
     }
 }

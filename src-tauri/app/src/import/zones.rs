@@ -1,10 +1,10 @@
-//! The moment that a clock time means at a place.
+//! Converts a local time at a place to UTC.
 
 use crate::gazetteer;
 use chrono::{NaiveDateTime, TimeDelta, TimeZone as _};
 use systems::shared::goods::Place;
 
-/// The time in UTC, and the code of a doubt where the zone is not certain.
+/// The time in UTC, and a warning code if the zone is uncertain.
 pub(super) fn utc(local: NaiveDateTime, place: Option<&Place>) -> (NaiveDateTime, Option<&'static str>) {
     let zones = place.map(gazetteer::zones).unwrap_or_default();
     let mut moments = zones.into_iter().filter_map(|zone| {
@@ -33,7 +33,7 @@ mod tests {
 
     #[test]
     fn a_time_is_local_to_its_place() {
-        for (place, local, expected, doubt) in [
+        for (place, local, expected, warning) in [
             ("Duisburg", "2027-01-15T12:00:00", "11:00:00", None),
             ("Duisburg", "2027-07-15T12:00:00", "10:00:00", None),
             ("Duisburg", "2027-03-28T02:30:00", "01:30:00", None),
@@ -49,8 +49,12 @@ mod tests {
                 Some("import.zone-unknown"),
             ),
         ] {
-            let (time, found) = utc(local.parse().unwrap(), Some(&places::read(place, false).0));
-            assert_eq!((time.time().to_string().as_str(), found), (expected, doubt), "{place}");
+            let (time, found) = utc(local.parse().unwrap(), Some(&places::parse(place, false).0));
+            assert_eq!(
+                (time.time().to_string().as_str(), found),
+                (expected, warning),
+                "{place}"
+            );
         }
     }
 }

@@ -1,13 +1,13 @@
-//! The printed recovery kit: made, tried, and its file taken away again (docs/decisions/0011-recovery-kit.md).
+//! Creates and tests the printed recovery kit, and deletes its file (docs/decisions/0011-recovery-kit.md).
 
-use super::{fingerprint, paper, phrase, root_only};
+use super::{fingerprint, paper, phrase, require_root};
 use crate::App;
-use crate::alliance::NODE;
-use crate::call::{FileMade, KeysPage, KitLine, KitMade, KitTried};
-use crate::documents::READING;
+use crate::alliance::NODE_KEY;
+use crate::call::{CreatedKit, GeneratedFile, KeysPage, KitLine, KitTestResult};
+use crate::documents::DECRYPTION_KEY;
 use crate::error::UserError;
-use crate::firm::{Firm, VOTE};
-use crate::session::small;
+use crate::firm::{VOTE_KEY, Workspace};
+use crate::session::saturating_u32;
 use crate::words::Language;
 use ledger::{Hash, PublicKey, SecretKey, Time};
 use node::Keystore;
@@ -19,138 +19,140 @@ use std::path::{Path, PathBuf};
 use systems::parties::state::PartyState;
 use zeroize::Zeroizing;
 
-/// Where the desk keeps what it knows of kits, by did:key. Never a secret.
-const KITS: &str = "recovery-kits";
-/// Keys whose loss nobody else could make good: where the desk keeps them by did:key of the kit, sealed, so that only the words of that kit
-/// open them; their names in the key file; and what they are sealed under. Without the first a ledger that nobody else validates could be
-/// read after a loss, and never written again; by the second others find its validator; with the third documents are read.
-const CONFIDED: [(&str, &str, &[u8]); 3] = [
-    ("recovery-votes", VOTE, b"sealroad-kit-vote.1"),
-    ("recovery-nodes", NODE, b"sealroad-kit-node.1"),
-    ("recovery-reading", READING, b"sealroad-kit-reading.1"),
+/// Local store namespace of kit metadata, keyed by did:key. It holds no secrets.
+const KITS_NAMESPACE: &str = "recovery-kits";
+/// Irreplaceable keys, escrowed so that only the kit's phrase decrypts them: local store namespace (keyed by the kit's
+/// did:key), keystore name and domain separator. Without the vote key a ledger with no other validator could never be
+/// written again; the node key lets peers find its validator; the third key decrypts documents.
+const ESCROWED_KEYS: [(&str, &str, &[u8]); 3] = [
+    ("recovery-votes", VOTE_KEY, b"sealroad-kit-vote.1"),
+    ("recovery-nodes", NODE_KEY, b"sealroad-kit-node.1"),
+    ("recovery-reading", DECRYPTION_KEY, b"sealroad-kit-reading.1"),
 ];
 
-/// What the desk knows of a kit.
+/// Local metadata of a kit.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Kept {
-    /// When it was made here.
+pub(crate) struct KitInfo {
+    /// When it was created here.
     made: Option<String>,
-    /// When its words were last typed in and were right.
+    /// When its phrase was last entered correctly.
     tried: Option<String>,
-    /// Where its page was written, until that is deleted.
+    /// The path of its recovery sheet, until that is deleted.
     file: Option<PathBuf>,
 }
 
 /// Kits by their keys.
-pub(crate) type Kits = BTreeMap<PublicKey, Kept>;
+pub(crate) type Kits = BTreeMap<PublicKey, KitInfo>;
 
-/// What the desk knows.
-pub(crate) fn kept(firm: &Firm) -> Result<Kits, UserError> {
+/// Loads the metadata of all kits.
+pub(crate) fn load_all(workspace: &Workspace) -> Result<Kits, UserError> {
     let mut kits = Kits::new();
-    for (key, value, _) in firm.desk.list(KITS)? {
-        if let (Ok(key), Ok(kept)) = (key.parse(), serde_json::from_value(value)) {
-            kits.insert(key, kept);
+    for (key, value, _) in workspace.local_store.list(KITS_NAMESPACE)? {
+        if let (Ok(key), Ok(info)) = (key.parse(), serde_json::from_value(value)) {
+            kits.insert(key, info);
         }
     }
     Ok(kits)
 }
 
-fn keep(firm: &Firm, key: &PublicKey, kept: &Kept) -> Result<(), UserError> {
-    Ok(firm.desk.put(KITS, &key.to_string(), &json!(kept))?)
+fn save(workspace: &Workspace, key: &PublicKey, info: &KitInfo) -> Result<(), UserError> {
+    Ok(workspace
+        .local_store
+        .put(KITS_NAMESPACE, &key.to_string(), &json!(info))?)
 }
 
-/// The kit made here last, unless the firm has named it; one that was made before it is not named any more.
-pub(crate) fn unnamed(state: Option<&PartyState>, kits: &Kits) -> Option<(PublicKey, Kept)> {
+/// The newest kit created here, unless the firm has already registered it. Older kits are never registered.
+pub(crate) fn unregistered(state: Option<&PartyState>, kits: &Kits) -> Option<(PublicKey, KitInfo)> {
     let named = |key: &PublicKey| state.is_some_and(|state| state.keys.iter().any(|mandate| mandate.key == *key));
-    let made = kits.iter().filter(|(_, kept)| kept.made.is_some());
-    let newest = made.max_by(|(_, one), (_, other)| one.made.cmp(&other.made));
+    let created = kits.iter().filter(|(_, info)| info.made.is_some());
+    let newest = created.max_by(|(_, one), (_, other)| one.made.cmp(&other.made));
     newest
         .filter(|(key, _)| !named(key))
-        .map(|(key, kept)| (*key, kept.clone()))
+        .map(|(key, info)| (*key, info.clone()))
 }
 
-/// As the screens show it; `named`: it stands on the ledger, since the witnessed time if that is known.
-pub(crate) fn line(key: &PublicKey, kept: Kept, named: Option<Option<Time>>) -> KitLine {
+/// A kit as the UI shows it. `named` is `Some` if it is on the ledger, with the witnessed time if known.
+pub(crate) fn line(key: &PublicKey, info: KitInfo, named: Option<Option<Time>>) -> KitLine {
     KitLine {
         key: key.to_string(),
         fingerprint: fingerprint(key),
         named: named.map(|time| time.map_or_else(String::new, |time| time.to_string())),
         doubtful: false,
-        made: kept.made,
-        tried: kept.tried,
-        file: kept
+        made: info.made,
+        tried: info.tried,
+        file: info
             .file
             .filter(|file| file.exists())
             .map(|file| file.display().to_string()),
     }
 }
 
-/// Whether the page of the kit that stands or is to be named still lies where it was written: whoever copies it can take the firm over.
-/// The pages of others open nothing.
-pub(crate) fn lies_about(state: &PartyState, kits: &Kits) -> bool {
-    let standing = state.kit_key().and_then(|key| kits.get(key)).cloned();
-    let new = unnamed(Some(state), kits).map(|(_, kept)| kept);
-    let mut files = standing.into_iter().chain(new).filter_map(|kept| kept.file);
+/// Whether the sheet of the current or pending kit is still on disk, where anyone who copies it can take over the firm.
+/// Sheets of other kits are harmless.
+pub(crate) fn sheet_is_on_disk(state: &PartyState, kits: &Kits) -> bool {
+    let current = state.kit_key().and_then(|key| kits.get(key)).cloned();
+    let new = unregistered(Some(state), kits).map(|(_, info)| info);
+    let mut files = current.into_iter().chain(new).filter_map(|info| info.file);
     files.any(|file| file.exists())
 }
 
-/// A kit that was made here is named only once it was tried, since naming it ends the one before.
-pub(crate) fn tried_first(firm: &Firm, key: &PublicKey) -> Result<(), UserError> {
-    let kits = kept(firm)?;
-    if kits.contains_key(key) && !is_tried(&kits, key) {
+/// A locally created kit must be tested before it is registered, since that revokes the previous one.
+pub(crate) fn require_tested(workspace: &Workspace, key: &PublicKey) -> Result<(), UserError> {
+    let kits = load_all(workspace)?;
+    if kits.contains_key(key) && !is_tested(&kits, key) {
         return Err(UserError::new("keys.kit-untried").at("key"));
     }
     Ok(())
 }
 
-/// Seals for a kit what a loss would take away for ever. The node of a desktop is known to nobody who could not be told of another.
-fn confide(firm: &Firm, key: &PublicKey, seed: &[u8; 32]) -> Result<(), UserError> {
-    let keys = firm.keys();
+/// Escrows the irreplaceable keys under a kit. A desktop's node key is skipped, since its peers can be given a new one.
+fn escrow_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<(), UserError> {
+    let keys = workspace.keys();
     let Some(keys) = keys.as_ref() else { return Ok(()) };
-    for (space, name, under) in CONFIDED {
-        let sealed = keys.confide(name, &secret(under, seed))?;
-        if let Some(sealed) = sealed.filter(|_| name != NODE || keys.has(VOTE)) {
-            firm.desk.put(space, &key.to_string(), &json!(sealed))?;
+    for (namespace, name, domain) in ESCROWED_KEYS {
+        let sealed = keys.export_key(name, &escrow_secret(domain, seed))?;
+        if let Some(sealed) = sealed.filter(|_| name != NODE_KEY || keys.has(VOTE_KEY)) {
+            workspace.local_store.put(namespace, &key.to_string(), &json!(sealed))?;
         }
     }
     Ok(())
 }
 
-/// There is more to confide than before: a kit that lacks some of it counts as good again when its words were typed in once more.
-pub(crate) fn doubt(firm: &Firm) -> Result<(), UserError> {
-    for (key, known) in kept(firm)? {
+/// Marks kits that lack an escrowed key as untested; entering the phrase again escrows the missing keys.
+pub(crate) fn require_retest(workspace: &Workspace) -> Result<(), UserError> {
+    for (key, info) in load_all(workspace)? {
         let mut lacks = false;
-        for (space, ..) in CONFIDED {
-            lacks |= firm.desk.get(space, &key.to_string())?.is_none();
+        for (namespace, ..) in ESCROWED_KEYS {
+            lacks |= workspace.local_store.get(namespace, &key.to_string())?.is_none();
         }
         if lacks {
-            keep(firm, &key, &Kept { tried: None, ..known })?;
+            save(workspace, &key, &KitInfo { tried: None, ..info })?;
         }
     }
     Ok(())
 }
 
-/// What was confided to kits that are good no more is deleted.
-fn forget_confided(firm: &Firm, good: &[Option<PublicKey>]) -> Result<(), UserError> {
-    let good: Vec<String> = good.iter().flatten().map(PublicKey::to_string).collect();
-    for (space, ..) in CONFIDED {
-        for (key, _, _) in firm.desk.list(space)? {
-            if !good.contains(&key) {
-                firm.desk.delete(space, &key)?;
+/// Deletes the escrowed keys of all kits except the given ones.
+fn prune_escrow(workspace: &Workspace, retained: &[Option<PublicKey>]) -> Result<(), UserError> {
+    let retained: Vec<String> = retained.iter().flatten().map(PublicKey::to_string).collect();
+    for (namespace, ..) in ESCROWED_KEYS {
+        for (key, _, _) in workspace.local_store.list(namespace)? {
+            if !retained.contains(&key) {
+                workspace.local_store.delete(namespace, &key)?;
             }
         }
     }
     Ok(())
 }
 
-/// Whether its words were typed in here and were right.
-pub(crate) fn is_tried(kits: &Kits, key: &PublicKey) -> bool {
-    kits.get(key).is_some_and(|kept| kept.tried.is_some())
+/// Whether its phrase was entered correctly here.
+pub(crate) fn is_tested(kits: &Kits, key: &PublicKey) -> bool {
+    kits.get(key).is_some_and(|info| info.tried.is_some())
 }
 
-/// Where a kit is written unless told otherwise: the user's downloads, else the data folder.
-pub(crate) fn folder(app: &App) -> PathBuf {
+/// The default output folder: the user's downloads, or else the data folder.
+pub(crate) fn default_folder(app: &App) -> PathBuf {
     let set = |name: &str| {
         std::env::var_os(name)
             .filter(|value| !value.is_empty())
@@ -163,10 +165,10 @@ pub(crate) fn folder(app: &App) -> PathBuf {
         .unwrap_or_else(|| app.folder.path().to_path_buf())
 }
 
-/// The file to write: in the folder given, or the path itself; an existing file is never written over.
-fn target(app: &App, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, UserError> {
-    let given = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
-    let place = given.unwrap_or_else(|| folder(app));
+/// The output path: a file in the given folder, or the given file path. An existing file is never overwritten.
+fn output_path(app: &App, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, UserError> {
+    let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
+    let place = requested.unwrap_or_else(|| default_folder(app));
     if !place.is_absolute() {
         return Err(UserError::new("keys.path-relative")
             .at("to")
@@ -179,45 +181,46 @@ fn target(app: &App, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, UserE
     Ok(place)
 }
 
-/// Makes a kit and writes its printable page. The secret is in that file and nowhere else: neither kept nor given to whoever asks.
-pub(crate) fn make(app: &App, to: Option<&str>, language: Language) -> Result<KitMade, UserError> {
-    let firm = app.firm()?;
-    let state = root_only(&firm)?;
+/// Creates a kit and writes its recovery sheet. That file is the only copy of the secret, which is neither stored nor
+/// returned.
+pub(crate) fn create(app: &App, to: Option<&str>, language: Language) -> Result<CreatedKit, UserError> {
+    let workspace = app.workspace()?;
+    let state = require_root(&workspace)?;
     let seed = Zeroizing::new(node::random::<32>()?);
     let key = SecretKey::from_seed(&seed).public();
-    let path = target(app, to, &key)?;
-    let now = firm.clock.now().to_string();
-    let page = paper::page(&firm, &seed, &key, language)?;
-    if !firm.is_sample() {
-        forget_confided(&firm, &[state.kit_key().copied()])?;
-        confide(&firm, &key, &seed)?;
+    let path = output_path(app, to, &key)?;
+    let now = workspace.clock.now().to_string();
+    let page = paper::render(&workspace, &seed, &key, language)?;
+    if !workspace.is_sample() {
+        prune_escrow(&workspace, &[state.kit_key().copied()])?;
+        escrow_keys(&workspace, &key, &seed)?;
     }
-    write(&path, page.as_bytes())?;
-    keep(
-        &firm,
+    write_new_file(&path, page.as_bytes())?;
+    save(
+        &workspace,
         &key,
-        &Kept {
+        &KitInfo {
             made: Some(now),
             tried: None,
             file: Some(path.clone()),
         },
     )?;
-    app.listeners.tell(&json!({ "event": "session" }));
+    app.listeners.emit(&json!({ "event": "session" }));
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    Ok(KitMade {
+    Ok(CreatedKit {
         key: key.to_string(),
         fingerprint: fingerprint(&key),
-        file: FileMade {
+        file: GeneratedFile {
             name,
             content: String::new(),
-            size: small(page.len() as u64),
+            size: saturating_u32(page.len() as u64),
             path: Some(path.display().to_string()),
         },
     })
 }
 
-/// Writes a file that nobody else may read, and never over another.
-fn write(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+/// Writes a new file that only the user can read; never overwrites.
+fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
     let mut options = std::fs::OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -235,46 +238,50 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
     })
 }
 
-/// What a key is sealed with for a kit.
-fn secret(under: &[u8], seed: &[u8; 32]) -> [u8; 32] {
-    *Hash::of_parts(&[under, seed]).as_bytes()
+/// Derives the secret that encrypts an escrowed key.
+fn escrow_secret(domain: &[u8], seed: &[u8; 32]) -> [u8; 32] {
+    *Hash::of_parts(&[domain, seed]).as_bytes()
 }
 
-/// A key that was confided to a kit.
-pub(super) struct Confided {
+/// A key escrowed under a kit.
+pub(super) struct EscrowedKey {
     /// Its name in the key file.
     pub(super) name: &'static str,
-    /// The key, sealed.
+    /// The encrypted key.
     pub(super) sealed: String,
-    /// What opens it.
+    /// The secret that decrypts it.
     pub(super) secret: [u8; 32],
 }
 
-/// The keys that were confided to a kit and are opened by its seed.
-pub(super) fn confided(firm: &Firm, key: &PublicKey, seed: &[u8; 32]) -> Result<Vec<Confided>, UserError> {
-    let mut confided = Vec::new();
-    for (space, name, under) in CONFIDED {
-        let secret = secret(under, seed);
-        let sealed = firm.desk.get(space, &key.to_string())?;
+/// The escrowed keys of a kit that its seed can decrypt.
+pub(super) fn escrowed_keys(
+    workspace: &Workspace,
+    key: &PublicKey,
+    seed: &[u8; 32],
+) -> Result<Vec<EscrowedKey>, UserError> {
+    let mut escrowed = Vec::new();
+    for (namespace, name, domain) in ESCROWED_KEYS {
+        let secret = escrow_secret(domain, seed);
+        let sealed = workspace.local_store.get(namespace, &key.to_string())?;
         let sealed = sealed.and_then(|value| value.as_str().map(str::to_owned));
-        if let Some(sealed) = sealed.filter(|sealed| Keystore::is_confided(name, sealed, &secret)) {
-            confided.push(Confided { name, sealed, secret });
+        if let Some(sealed) = sealed.filter(|sealed| Keystore::can_import(name, sealed, &secret)) {
+            escrowed.push(EscrowedKey { name, sealed, secret });
         }
     }
-    Ok(confided)
+    Ok(escrowed)
 }
 
-/// Whether these words give the kit that stands, or the one that was made here last. Only then does it count as good.
-pub(crate) fn attempt(app: &App, words: &str) -> Result<KitTried, UserError> {
-    let firm = app.firm()?;
-    let typed = phrase::read(words)?;
-    let key = SecretKey::from_seed(&typed.seed).public();
-    let state = super::state(&firm, &firm.acting().party)?;
-    let mut kits = kept(&firm)?;
-    let standing = state.as_ref().and_then(PartyState::kit_key);
-    let new = unnamed(state.as_ref(), &kits).map(|(key, _)| key);
-    if standing != Some(&key) && new != Some(key) {
-        let expected: Vec<String> = standing.into_iter().chain(&new).map(fingerprint).collect();
+/// Tests whether a phrase matches the current kit or the newest one created here. Only a tested kit counts as usable.
+pub(crate) fn test_phrase(app: &App, text: &str) -> Result<KitTestResult, UserError> {
+    let workspace = app.workspace()?;
+    let entered = phrase::parse(text)?;
+    let key = SecretKey::from_seed(&entered.seed).public();
+    let state = super::party_state(&workspace, &workspace.identity().party)?;
+    let mut kits = load_all(&workspace)?;
+    let current = state.as_ref().and_then(PartyState::kit_key);
+    let new = unregistered(state.as_ref(), &kits).map(|(key, _)| key);
+    if current != Some(&key) && new != Some(key) {
+        let expected: Vec<String> = current.into_iter().chain(&new).map(fingerprint).collect();
         return Err(UserError::new("keys.kit-other")
             .at("words")
             .with("value", fingerprint(&key))
@@ -287,32 +294,32 @@ pub(crate) fn attempt(app: &App, words: &str) -> Result<KitTried, UserError> {
                 },
             ));
     }
-    let mut known = kits.remove(&key).unwrap_or_default();
-    known.tried = Some(firm.clock.now().to_string());
-    keep(&firm, &key, &known)?;
-    if !firm.is_sample() {
-        // The kit may be older than some of our keys, or than this desk.
-        confide(&firm, &key, &typed.seed)?;
+    let mut info = kits.remove(&key).unwrap_or_default();
+    info.tried = Some(workspace.clock.now().to_string());
+    save(&workspace, &key, &info)?;
+    if !workspace.is_sample() {
+        // The kit may be older than some of our keys, or than this local store.
+        escrow_keys(&workspace, &key, &entered.seed)?;
     }
-    forget_confided(&firm, &[standing.copied(), new])?;
-    app.listeners.tell(&json!({ "event": "session" }));
-    Ok(KitTried {
+    prune_escrow(&workspace, &[current.copied(), new])?;
+    app.listeners.emit(&json!({ "event": "session" }));
+    Ok(KitTestResult {
         key: key.to_string(),
         fingerprint: fingerprint(&key),
-        named: standing == Some(&key),
+        named: current == Some(&key),
     })
 }
 
-/// Deletes the pages of kits where they were written.
-pub(crate) fn forget(app: &App) -> Result<KeysPage, UserError> {
-    let firm = app.firm()?;
-    for (key, mut known) in kept(&firm)? {
-        let Some(file) = known.file.take() else { continue };
+/// Deletes the recovery sheet files of all kits.
+pub(crate) fn delete_sheets(app: &App) -> Result<KeysPage, UserError> {
+    let workspace = app.workspace()?;
+    for (key, mut info) in load_all(&workspace)? {
+        let Some(file) = info.file.take() else { continue };
         match std::fs::remove_file(&file) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(UserError::file(&file, &error)),
-            _ => keep(&firm, &key, &known)?,
+            _ => save(&workspace, &key, &info)?,
         }
     }
-    app.listeners.tell(&json!({ "event": "session" }));
+    app.listeners.emit(&json!({ "event": "session" }));
     super::page(app)
 }

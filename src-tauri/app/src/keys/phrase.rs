@@ -1,60 +1,60 @@
-//! The secret of a recovery kit as people write it: 24 English words (BIP-39, 256 bits of entropy, the last word a checksum), or the
-//! text of the printed QR code, which names the network and the firm too.
+//! Encodes and parses a recovery kit's secret: 24 English words (BIP-39, 256 bits of entropy, checksum in the last
+//! word), or the QR code's text, which also names the network and the firm.
 
 use crate::error::UserError;
 use bip39::{Error, Language, Mnemonic};
 use ledger::{Hash, Party};
 use zeroize::Zeroizing;
 
-/// Words of a kit.
-pub(crate) const COUNT: usize = 24;
-/// What the text of the QR code begins with.
-const FORM: &str = "sealroad-kit.1";
+/// Number of words in a phrase.
+pub(crate) const WORD_COUNT: usize = 24;
+/// Prefix of the QR code's text.
+const QR_PREFIX: &str = "sealroad-kit.1";
 
-/// What a kit says.
-pub(crate) struct Phrase {
+/// A parsed recovery phrase.
+pub(crate) struct RecoveryPhrase {
     /// The seed of its key.
     pub(crate) seed: Zeroizing<[u8; 32]>,
     /// Network and firm, where the text of the QR code was given.
-    pub(crate) of: Of,
+    pub(crate) owner: KitOwner,
 }
 
-/// Network and firm, if it is known of which it is.
-type Of = Option<(Hash, Party)>;
+/// The network and firm that a kit belongs to, if known.
+type KitOwner = Option<(Hash, Party)>;
 
-/// The words of a seed.
-pub(crate) fn words(seed: &[u8; 32]) -> Result<Vec<&'static str>, UserError> {
+/// The mnemonic of a seed.
+pub(crate) fn to_mnemonic(seed: &[u8; 32]) -> Result<Vec<&'static str>, UserError> {
     let mnemonic = Mnemonic::from_entropy(seed).map_err(|error| UserError::new("program-fault").with("what", error))?;
     Ok(mnemonic.words().collect())
 }
 
 /// The text of the QR code.
-pub(crate) fn code(network: &Hash, party: &Party, words: &[&str]) -> Zeroizing<String> {
-    Zeroizing::new(format!("{FORM} {network} {party} {}", words.join(" ")))
+pub(crate) fn qr_text(network: &Hash, party: &Party, words: &[&str]) -> Zeroizing<String> {
+    Zeroizing::new(format!("{QR_PREFIX} {network} {party} {}", words.join(" ")))
 }
 
-/// Reads what was typed, pasted or scanned. Numbers before the words, as they are printed, are passed over.
-pub(crate) fn read(text: &str) -> Result<Phrase, UserError> {
+/// Parses a typed, pasted or scanned phrase, ignoring the printed numbers before the words.
+pub(crate) fn parse(text: &str) -> Result<RecoveryPhrase, UserError> {
     let lower = Zeroizing::new(text.trim().to_owned());
-    let (of, rest) = match lower.strip_prefix(FORM) {
-        Some(rest) => of(rest)?,
+    let (owner, rest) = match lower.strip_prefix(QR_PREFIX) {
+        Some(rest) => parse_owner(rest)?,
         None => (None, lower.as_str()),
     };
     let is_number = |word: &&str| !word.chars().all(|c| c.is_ascii_digit() || ".):".contains(c));
     let words: Vec<&str> = rest.split(|c: char| c.is_whitespace() || c == ',').collect();
     let words: Vec<&str> = words.into_iter().filter(is_number).collect();
     let typed = Zeroizing::new(words.join(" ").to_lowercase());
-    if let Some((position, word)) = unknown(&typed) {
+    if let Some((position, word)) = first_unknown_word(&typed) {
         return Err(UserError::new("keys.word-unknown")
             .at("words")
             .with("position", position)
             .with("value", word));
     }
-    if words.len() != COUNT {
+    if words.len() != WORD_COUNT {
         return Err(UserError::new("keys.words-count")
             .at("words")
             .with("value", words.len())
-            .with("expected", COUNT));
+            .with("expected", WORD_COUNT));
     }
     let mnemonic = Mnemonic::parse_in_normalized(Language::English, &typed).map_err(|error| match error {
         Error::UnknownWord(place) => UserError::new("keys.word-unknown")
@@ -66,21 +66,21 @@ pub(crate) fn read(text: &str) -> Result<Phrase, UserError> {
     let entropy = Zeroizing::new(entropy);
     let seed = entropy.get(..length).and_then(|seed| <[u8; 32]>::try_from(seed).ok());
     let seed = seed.ok_or_else(|| UserError::new("keys.words-checksum").at("words"))?;
-    Ok(Phrase {
+    Ok(RecoveryPhrase {
         seed: Zeroizing::new(seed),
-        of,
+        owner,
     })
 }
 
-/// The first word that is not in the list, and its place from 1.
-fn unknown(typed: &str) -> Option<(usize, &str)> {
+/// The first word that is not in the word list, and its position from 1.
+fn first_unknown_word(typed: &str) -> Option<(usize, &str)> {
     let mut words = typed.split_whitespace().enumerate();
     let found = words.find(|(_, word)| Language::English.find_word(word).is_none());
     found.map(|(place, word)| (place + 1, word))
 }
 
-/// Network and firm, and the words after them.
-fn of(rest: &str) -> Result<(Of, &str), UserError> {
+/// Parses the network and firm, and returns the remaining text.
+fn parse_owner(rest: &str) -> Result<(KitOwner, &str), UserError> {
     let bad = || UserError::new("keys.code-unreadable").at("words");
     let (network, rest) = rest.trim_start().split_once(' ').ok_or_else(bad)?;
     let (party, rest) = rest.trim_start().split_once(' ').ok_or_else(bad)?;
@@ -106,21 +106,21 @@ mod tests {
         ),
     ];
 
-    fn fault(text: &str) -> UserError {
-        read(text).err().unwrap()
+    fn parse_error(text: &str) -> UserError {
+        parse(text).err().unwrap()
     }
 
     #[test]
-    fn words_are_those_of_the_standard_and_read_back() {
+    fn matches_bip39_vectors_and_round_trips() {
         for (seed, text) in VECTORS {
             let seed: [u8; 32] = hex::decode(seed).unwrap().try_into().unwrap();
-            assert_eq!(words(&seed).unwrap().join(" "), text);
-            assert_eq!(*read(text).unwrap().seed, seed);
+            assert_eq!(to_mnemonic(&seed).unwrap().join(" "), text);
+            assert_eq!(*parse(text).unwrap().seed, seed);
         }
     }
 
     #[test]
-    fn what_people_write_around_the_words_is_passed_over() {
+    fn ignores_numbering_case_and_commas() {
         let numbered: Vec<String> = VECTORS[1]
             .1
             .split(' ')
@@ -128,42 +128,45 @@ mod tests {
             .map(|(n, word)| format!("{}. {word}\n", n + 1))
             .collect();
         assert_eq!(
-            *read(&numbered.concat().to_uppercase()).unwrap().seed,
-            *read(VECTORS[1].1).unwrap().seed
+            *parse(&numbered.concat().to_uppercase()).unwrap().seed,
+            *parse(VECTORS[1].1).unwrap().seed
         );
         assert_eq!(
-            *read(&VECTORS[1].1.replace(' ', ", ")).unwrap().seed,
-            *read(VECTORS[1].1).unwrap().seed
+            *parse(&VECTORS[1].1.replace(' ', ", ")).unwrap().seed,
+            *parse(VECTORS[1].1).unwrap().seed
         );
     }
 
     #[test]
-    fn a_wrong_word_is_named_by_its_place_and_a_swapped_pair_by_the_checksum() {
-        let wrong = fault(&VECTORS[1].1.replace("dutch", "duch"));
+    fn reports_unknown_word_position_and_bad_checksum() {
+        let wrong = parse_error(&VECTORS[1].1.replace("dutch", "duch"));
         assert_eq!(
             (wrong.code.as_str(), wrong.values["position"].as_str()),
             ("keys.word-unknown", "4")
         );
         assert_eq!(wrong.values["value"], "duch");
         assert_eq!(
-            fault(&VECTORS[1].1.replace("hamster diagram", "diagram hamster")).code,
+            parse_error(&VECTORS[1].1.replace("hamster diagram", "diagram hamster")).code,
             "keys.words-checksum"
         );
-        let short = fault("hamster diagram private");
+        let short = parse_error("hamster diagram private");
         assert_eq!(
             (short.code.as_str(), short.values["value"].as_str()),
             ("keys.words-count", "3")
         );
-        assert_eq!(fault("").code, "keys.words-count");
-        assert_eq!(fault("sealroad-kit.1 zz abandon art").code, "keys.code-unreadable");
+        assert_eq!(parse_error("").code, "keys.words-count");
+        assert_eq!(
+            parse_error("sealroad-kit.1 zz abandon art").code,
+            "keys.code-unreadable"
+        );
     }
 
     #[test]
-    fn the_code_says_of_which_firm_it_is() {
+    fn qr_text_identifies_network_and_firm() {
         let party = Party::of(ledger::SecretKey::from_seed(&[7; 32]).public());
         let network = Hash::of(b"network");
-        let words = words(&[9; 32]).unwrap();
-        let read = read(&code(&network, &party, &words)).unwrap();
-        assert_eq!((*read.seed, read.of), ([9; 32], Some((network, party))));
+        let words = to_mnemonic(&[9; 32]).unwrap();
+        let parsed = parse(&qr_text(&network, &party, &words)).unwrap();
+        assert_eq!((*parsed.seed, parsed.owner), ([9; 32], Some((network, party))));
     }
 }

@@ -1,12 +1,12 @@
-//! Coming back with the printed kit after the keys were lost or stolen: its key names a fresh root key.
+//! Recovers from lost or stolen keys with the printed kit, whose key names a new root key.
 
-use super::{fingerprint, fresh, kit, phrase};
+use super::{fingerprint, kit, phrase, unused_root_key};
 use crate::App;
 use crate::Stage;
-use crate::alliance::{self, NODE, founding};
+use crate::alliance::{self, NODE_KEY, founding};
 use crate::call::Review;
 use crate::error::UserError;
-use crate::firm::{Firm, Place, VOTE};
+use crate::firm::{LedgerFolder, VOTE_KEY, Workspace};
 use crate::session::{self, ROOT};
 use crate::sign;
 use ledger::{SecretKey, Time};
@@ -16,57 +16,59 @@ use systems::Payload;
 use systems::parties::records::RootReplaced;
 use systems::parties::state::PartyState;
 
-/// What is asked for.
-pub(crate) struct Recovery {
-    /// The words, or the text of the QR code.
-    pub(crate) words: String,
-    /// Why, 1–200 code points; everybody can read it.
+/// The parameters of a recovery.
+pub(crate) struct RecoveryRequest {
+    /// The recovery phrase, or the text of the QR code.
+    pub(crate) phrase: String,
+    /// The reason, 1–200 code points; it is public.
     pub(crate) reason: String,
-    /// Since when the old key may have been somebody else's.
+    /// Since when the old key may have been compromised.
     pub(crate) suspected_since: Option<Time>,
-    /// What new keys are sealed with, where those here cannot be opened any more.
+    /// Encrypts the new keystore if the existing one cannot be unlocked.
     pub(crate) passphrase: Option<String>,
 }
 
-/// Makes a fresh root key and shows the record by which the kit names it, to be signed as any other. Where the keys of this folder
-/// cannot be opened, they are put aside and new ones made.
-pub(crate) fn recover(app: &App, recovery: Recovery) -> Result<Review, UserError> {
-    let typed = phrase::read(&recovery.words)?;
-    let firm = app.firm()?;
-    if firm.is_sample() {
+/// Generates a new root key and returns for review the record in which the kit names it. A keystore that cannot be
+/// unlocked is renamed and replaced.
+pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, UserError> {
+    let entered = phrase::parse(&recovery.phrase)?;
+    let workspace = app.workspace()?;
+    if workspace.is_sample() {
         return Err(UserError::new("not-in-the-sample"));
     }
-    let key = SecretKey::from_seed(&typed.seed);
-    let party = firm.acting().party;
-    if let Some((network, of)) = typed.of {
-        if network != firm.node.network() {
+    let key = SecretKey::from_seed(&entered.seed);
+    let party = workspace.identity().party;
+    if let Some((network, owner)) = entered.owner {
+        if network != workspace.node.network() {
             return Err(UserError::new("keys.kit-of-another-network")
                 .at("words")
                 .with("value", network));
         }
-        if of != party {
-            return Err(UserError::new("keys.kit-of-another-firm").at("words").with("value", of));
+        if owner != party {
+            return Err(UserError::new("keys.kit-of-another-firm")
+                .at("words")
+                .with("value", owner));
         }
     }
     let mut unseen = UserError::new("keys.party-unseen");
     unseen.retry = true;
-    let state = super::state(&firm, &party)?.ok_or(unseen)?;
-    entitled(&state, &key)?;
-    let firm = if firm.is_locked() {
-        open_anew(app, &firm, &typed, &key, recovery.passphrase)?
+    let state = super::party_state(&workspace, &party)?.ok_or(unseen)?;
+    require_current_kit(&state, &key)?;
+    let workspace = if workspace.is_locked() {
+        reopen_with_new_keystore(app, &workspace, &entered, &key, recovery.passphrase)?
     } else {
-        firm
+        workspace
     };
     let payload = Payload::RootReplaced(RootReplaced {
-        key: fresh(&firm, &state)?,
+        key: unused_root_key(&workspace, &state)?,
         reason: recovery.reason,
         suspected_since: recovery.suspected_since,
     });
-    sign::review_by_kit(&firm, key, &payload)
+    sign::review_by_kit(&workspace, key, &payload)
 }
 
-/// The kit is the one that stands.
-fn entitled(state: &PartyState, key: &SecretKey) -> Result<(), UserError> {
+/// Checks that this is the firm's current kit.
+fn require_current_kit(state: &PartyState, key: &SecretKey) -> Result<(), UserError> {
     let public = key.public();
     if state.kit_key() == Some(&public) {
         return Ok(());
@@ -84,55 +86,75 @@ fn entitled(state: &PartyState, key: &SecretKey) -> Result<(), UserError> {
         .with("expected", expected))
 }
 
-/// Makes a new key file beside the one that cannot be opened, and opens the ledger with it. What was confided to the kit comes back: the key
-/// that confirms blocks, and the one with which documents are read; those of before cannot be read with a new one.
-fn open_anew(
+/// Replaces the locked keystore, preserving the old file, and reopens the ledger. The escrowed vote key and document
+/// key are restored, since a new key could not decrypt earlier documents.
+fn reopen_with_new_keystore(
     app: &App,
-    locked: &Firm,
-    typed: &phrase::Phrase,
+    locked: &Workspace,
+    entered: &phrase::RecoveryPhrase,
     key: &SecretKey,
     passphrase: Option<String>,
-) -> Result<Arc<Firm>, UserError> {
+) -> Result<Arc<Workspace>, UserError> {
     let lock = session::key_lock(passphrase)?;
-    let confided = kit::confided(locked, &key.public(), &typed.seed)?;
-    let party = locked.acting().party;
-    let in_force = alliance::in_force(&locked.node)?;
-    let validators = in_force.validators().iter();
+    let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
+    let party = locked.identity().party;
+    let current = alliance::current_validators(&locked.node)?;
+    let validators = current.validators().iter();
     let others = validators.filter(|one| one.party != party);
-    let needed = !in_force.is_quorum(others.map(|one| one.weight).sum());
-    let votes_here = !locked.is_shared() || alliance::keeps_whole(&app.folder, &app.desk)?;
-    if needed && votes_here && confided.iter().all(|one| one.name != VOTE) {
-        // The others could not confirm that there is another key.
+    let needed = !current.is_quorum(others.map(|one| one.weight).sum());
+    let votes_here = !locked.is_alliance() || alliance::is_full_node(&app.folder, &app.local_store)?;
+    if needed && votes_here && escrowed.iter().all(|one| one.name != VOTE_KEY) {
+        // The other validators have no quorum to confirm the new key.
         return Err(UserError::new("keys.vote-lost"));
     }
     let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
     match &*stage {
-        Stage::Ready(firm) if firm.is_locked() => firm.close(),
+        Stage::Ready(workspace) if workspace.is_locked() => workspace.close(),
         _ => return Err(UserError::new("not-locked")),
     }
-    Keystore::put_aside(&app.folder)?;
+    Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;
-    for one in &confided {
-        keys.receive(one.name, &one.sealed, &one.secret)?;
+    for one in &escrowed {
+        keys.import_key(one.name, &one.sealed, &one.secret)?;
     }
-    keys.make(ROOT)?;
-    if locked.is_shared() {
-        keys.make(NODE)?;
-        let seat = alliance::seat_of(&locked.path)?.filter(|_| keys.has(VOTE));
-        if let Some(seat) = seat {
-            // A kit from before the ledger was opened to others does not know the node by which they find it: it sits there with another.
-            founding::sit(&locked.path, &locked.desk, &mut keys, &seat.name, seat.addresses)?;
+    keys.get_or_create(ROOT)?;
+    if locked.is_alliance() {
+        keys.get_or_create(NODE_KEY)?;
+        let descriptor = alliance::read_validator_file(&locked.path)?.filter(|_| keys.has(VOTE_KEY));
+        if let Some(descriptor) = descriptor {
+            // A kit from before the ledger was opened to others has no node key, so the validator file is rewritten
+            // with the new one.
+            founding::create_validator_with(
+                &locked.path,
+                &locked.local_store,
+                &mut keys,
+                &descriptor.name,
+                descriptor.addresses,
+            )?;
         }
     }
     drop(keys);
-    let (desk, listeners) = (|| Arc::clone(&app.desk), &app.listeners);
-    match Firm::open(Place::Own(&app.folder), desk(), listeners, lock, &[ROOT], app.part) {
-        Ok(firm) => {
-            *stage = Stage::Ready(Arc::clone(&firm));
-            Ok(firm)
+    let (local_store, listeners) = (|| Arc::clone(&app.local_store), &app.listeners);
+    match Workspace::open(
+        LedgerFolder::Own(&app.folder),
+        local_store(),
+        listeners,
+        lock,
+        &[ROOT],
+        app.node_options,
+    ) {
+        Ok(workspace) => {
+            *stage = Stage::Ready(Arc::clone(&workspace));
+            Ok(workspace)
         }
         Err(error) => {
-            *stage = Stage::Ready(Firm::open_to_read(&app.folder, desk(), listeners, ROOT, app.part)?);
+            *stage = Stage::Ready(Workspace::open_read_only(
+                &app.folder,
+                local_store(),
+                listeners,
+                ROOT,
+                app.node_options,
+            )?);
             Err(error)
         }
     }

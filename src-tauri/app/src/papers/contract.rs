@@ -1,9 +1,9 @@
-//! A contract on an order: its clauses in words, each of which follows from what was signed.
+//! Lays out the PDF of a contract, with clause texts generated from the signed terms.
 
-use super::Source;
+use super::DocumentSource;
 use super::deal::Deal;
-use super::format::Formats;
-use super::page::{Cell, Part, Sheet, Style, left};
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Sheet, Style, left};
 use ledger::Time;
 use systems::shared::goods::LocalText;
 
@@ -16,59 +16,59 @@ pub struct Contract {
     pub deal: Deal,
     /// When one side offered it.
     pub offered: Time,
-    /// When the other took it; none: it binds nobody.
+    /// When the other side accepted it; `None` if it is not binding.
     pub concluded: Option<Time>,
-    /// Clauses in words, in their order.
+    /// The clause texts, in order.
     pub clauses: Vec<LocalText>,
     /// Days in which a claim can be disputed.
     pub dispute_days: u8,
-    /// Law that applies, ISO 3166-1 alpha-2.
+    /// Governing law, ISO 3166-1 alpha-2.
     pub law: String,
-    /// Who decides what the two cannot.
+    /// The forum for disputes.
     pub forum: String,
 }
 
 impl Contract {
-    pub(super) fn sheet(&self, f: &Formats, source: &Source) -> Sheet {
-        let mut sheet = source.sheet(
+    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+        let mut sheet = source.new_sheet(
             f,
             "contract",
             &self.number,
             &[&self.deal.seller.name, &self.deal.buyer.name],
         );
         if self.concluded.is_none() {
-            sheet.text(Cell::new(Style::Heading, f.word("not-concluded")));
+            sheet.text(Cell::new(Style::Heading, f.message("not-concluded")));
         }
         sheet.sides(self.deal.sides(f));
-        let concluded = self.concluded.map(|at| f.moment(at)).unwrap_or_default();
+        let concluded = self.concluded.map(|at| f.date_time(at)).unwrap_or_default();
         let mut facts = vec![
-            f.fact("offered", f.moment(self.offered)),
-            f.fact("concluded", concluded),
-            f.fact("order", self.deal.number.as_str()),
+            f.labelled("offered", f.date_time(self.offered)),
+            f.labelled("concluded", concluded),
+            f.labelled("order", self.deal.number.as_str()),
         ];
         facts.extend(self.deal.terms(f));
         sheet.facts(facts);
-        sheet.heading(f.word("goods"));
+        sheet.heading(f.message("goods"));
         sheet.table(self.deal.table(f, Vec::new()));
-        sheet.text(self.deal.without_prices(f));
-        sheet.heading(f.word("clauses"));
+        sheet.text(self.deal.missing_prices_notice(f));
+        sheet.heading(f.message("clauses"));
         sheet.table(clauses(f, &self.clauses));
-        sheet.heading(f.word("disputes"));
+        sheet.heading(f.message("disputes"));
         sheet.facts(vec![
-            f.fact("law", f.country(&self.law)),
-            f.fact("forum", self.forum.as_str()),
-            f.fact("dispute-days", f.count(self.dispute_days)),
+            f.labelled("law", f.country(&self.law)),
+            f.labelled("forum", self.forum.as_str()),
+            f.labelled("dispute-days", f.count(self.dispute_days)),
         ]);
-        sheet.text(f.fact("note", self.deal.note.as_deref().unwrap_or_default()));
+        sheet.text(f.labelled("note", self.deal.note.as_deref().unwrap_or_default()));
         if self.concluded.is_some() {
-            sheet.text(f.word("contract-signed"));
+            sheet.text(f.message("contract-signed"));
         }
         sheet
     }
 }
 
-fn clauses(f: &Formats, clauses: &[LocalText]) -> Part {
+fn clauses(f: &LocaleFormat, clauses: &[LocalText]) -> Section {
     let row = |(place, clause): (usize, &LocalText)| vec![(place + 1).to_string().into(), f.local(clause).into()];
     let columns = vec![(left(0.35), f.column("no")), (left(8.0), f.column("clause"))];
-    Part::table(columns, clauses.iter().enumerate().map(row).collect())
+    Section::table(columns, clauses.iter().enumerate().map(row).collect())
 }

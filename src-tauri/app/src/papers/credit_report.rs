@@ -1,142 +1,142 @@
-//! How far a firm is to be trusted with money, with the reason and the records for every point.
+//! Lays out the PDF of a credit report, with the reason and records behind every point.
 
-use super::Source;
+use super::DocumentSource;
 use super::deal::Letterhead;
-use super::format::Formats;
-use super::page::{Cell, Part, Sheet, Style, left, right};
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Sheet, Style, left, right};
 use ledger::{Hash, Time};
 use serde::Serialize;
 use systems::credit::records::Purpose;
-use systems::credit::score::Facts;
+use systems::credit::score::CreditFacts;
 use systems::shared::goods::LocalText;
 
 /// A credit report.
 #[derive(Clone, Debug)]
 pub struct CreditReport {
-    /// About whom.
+    /// The rated firm.
     pub about: Letterhead,
     /// Witnessed time of the block as of which it was made.
     pub as_of: Time,
-    /// Who asked, and what for; none: the firm itself.
-    pub asked: Option<(LocalText, Purpose)>,
-    /// Since when it traded on this ledger by then.
+    /// The inquirer and the purpose; `None` for the firm's own report.
+    pub inquirer: Option<(LocalText, Purpose)>,
+    /// When it first traded on this ledger.
     pub since: Option<Time>,
-    /// In each of its roles.
+    /// Its score in each role.
     pub scores: Vec<Score>,
 }
 
 /// A score with its reasons.
 #[derive(Clone, Debug)]
 pub struct Score {
-    /// As what.
-    pub scored: Scored,
+    /// The role it is scored in.
+    pub role: ScoredRole,
     /// 200 to 1,000.
     pub points: i32,
-    /// By which model it is reckoned.
+    /// The scoring model.
     pub model: String,
-    /// How many orders and invoices speak against the firm.
+    /// Number of orders and invoices that count against the firm.
     pub faults: u32,
-    /// Its file in numbers.
-    pub facts: Facts,
-    /// What the points are made of; they add up.
+    /// Statistics of its credit file.
+    pub facts: CreditFacts,
+    /// The components, which add up to the points.
     pub reasons: Vec<Reason>,
 }
 
-/// As what a firm is scored.
+/// The role in which a firm is scored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Scored {
-    /// It sells: does it deliver?
+pub enum ScoredRole {
+    /// As a seller, on delivery.
     Merchant,
-    /// It buys: does it pay?
+    /// As a buyer, on payment.
     Buyer,
 }
 
 /// A reason for some of the points.
 #[derive(Clone, Debug)]
 pub struct Reason {
-    /// Why.
+    /// The explanation.
     pub text: LocalText,
-    /// How many; below 0 for what speaks against the firm.
+    /// Its points; negative if it counts against the firm.
     pub points: i32,
-    /// The records that say so.
+    /// The supporting records.
     pub records: Vec<Hash>,
 }
 
 impl CreditReport {
-    pub(super) fn sheet(&self, f: &Formats, source: &Source) -> Sheet {
-        let mut sheet = source.sheet(f, "credit-report", "", &[&source.by]);
-        let asked = self.asked.as_ref().map(|(by, purpose)| {
+    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+        let mut sheet = source.new_sheet(f, "credit-report", "", &[&source.by]);
+        let asked = self.inquirer.as_ref().map(|(by, purpose)| {
             let purpose = f.choice("purpose", purpose);
-            Cell::from(f.local(by)).and(Style::Soft, purpose)
+            Cell::from(f.local(by)).and(Style::Muted, purpose)
         });
         sheet.sides([
-            f.fact("about", self.about.cell(f)),
-            f.fact("asked-by", asked.unwrap_or_default()),
+            f.labelled("about", self.about.cell(f)),
+            f.labelled("asked-by", asked.unwrap_or_default()),
         ]);
         sheet.facts(vec![
-            f.fact("trades-since", self.since.map(|since| f.day(since)).unwrap_or_default()),
-            f.fact("as-of", f.moment(self.as_of)),
+            f.labelled("trades-since", self.since.map(|since| f.day(since)).unwrap_or_default()),
+            f.labelled("as-of", f.date_time(self.as_of)),
         ]);
         for score in &self.scores {
             let points = f.count(score.points);
-            sheet.heading(f.say(
-                match score.scored {
-                    Scored::Merchant => "score-merchant",
-                    Scored::Buyer => "score-buyer",
+            sheet.heading(f.translate(
+                match score.role {
+                    ScoredRole::Merchant => "score-merchant",
+                    ScoredRole::Buyer => "score-buyer",
                 },
                 &[("points", &points)],
             ));
             let faults = f.count(score.faults);
-            sheet.text(f.say("score-model", &[("model", &score.model), ("faults", &faults)]));
+            sheet.text(f.translate("score-model", &[("model", &score.model), ("faults", &faults)]));
             sheet.facts(score.facts(f));
             sheet.table(score.table(f, source));
         }
-        sheet.heading(f.word("score-meaning"));
+        sheet.heading(f.message("score-meaning"));
         for line in ["score-reckoned", "score-elsewhere", "score-decision"] {
-            sheet.text(f.word(line));
+            sheet.text(f.message(line));
         }
         sheet
     }
 }
 
 impl Score {
-    /// Who has never traded has no file.
-    fn facts(&self, f: &Formats) -> Vec<Cell> {
+    /// A firm that has never traded has no statistics.
+    fn facts(&self, f: &LocaleFormat) -> Vec<Cell> {
         let facts = &self.facts;
         if facts.orders == 0 {
             return Vec::new();
         }
-        let settled = match self.scored {
-            Scored::Merchant => "facts.delivered",
-            Scored::Buyer => "facts.paid",
+        let settled = match self.role {
+            ScoredRole::Merchant => "facts.delivered",
+            ScoredRole::Buyer => "facts.paid",
         };
         let in_time = facts.in_time.map(|share| f.percent(share)).unwrap_or_default();
         vec![
-            f.fact("facts.orders", f.count(facts.orders)),
-            f.fact(settled, f.count(facts.settled)),
-            f.fact("facts.open", f.count(facts.open)),
-            f.fact("facts.in-time", in_time),
-            f.fact("facts.partners", f.count(facts.partners)),
+            f.labelled("facts.orders", f.count(facts.orders)),
+            f.labelled(settled, f.count(facts.settled)),
+            f.labelled("facts.open", f.count(facts.open)),
+            f.labelled("facts.in-time", in_time),
+            f.labelled("facts.partners", f.count(facts.partners)),
         ]
     }
 
-    fn table(&self, f: &Formats, source: &Source) -> Part {
+    fn table(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
         let row = |reason: &Reason| {
             vec![
                 f.local(&reason.text).into(),
-                Cell::new(Style::Soft, source.numbers(&reason.records)),
+                Cell::new(Style::Muted, source.record_numbers(&reason.records)),
                 f.count(reason.points).into(),
             ]
         };
         let mut rows: Vec<Vec<Cell>> = self.reasons.iter().map(row).collect();
-        let sum = [f.word("total"), String::new(), f.count(self.points)];
+        let sum = [f.message("total"), String::new(), f.count(self.points)];
         rows.push(sum.map(|text| Cell::new(Style::Strong, text)).to_vec());
         let columns = vec![
             (left(5.0), f.column("reason")),
             (left(2.2), f.column("records")),
             (right(0.8), f.column("points")),
         ];
-        Part::table(columns, rows).with_sums(1)
+        Section::table(columns, rows).with_sums(1)
     }
 }

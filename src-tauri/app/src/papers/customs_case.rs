@@ -1,9 +1,10 @@
-//! A customs case for the file: what is declared, where the goods come from, what the checks found, and every step with its reason.
+//! Lays out the PDF of a customs case: the declaration, the goods' origins, the findings, and every step with its
+//! reason.
 
 use super::deal::Letterhead;
-use super::format::Formats;
-use super::page::{Cell, Part, Sheet, Style, left, right};
-use super::{Said, Source};
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Sheet, Style, left, right};
+use super::{DocumentSource, SourceRecord};
 use ledger::{Hash, Subject, Time};
 use systems::customs::papers::{Named, Persons};
 use systems::customs::records::FilingLine;
@@ -17,91 +18,94 @@ use systems::view::Row;
 pub struct CustomsCase {
     /// The filing.
     pub filing: FilingView,
-    /// Who declares.
+    /// The declarant.
     pub declarant: Letterhead,
-    /// Who decides, if it has a key here.
+    /// The deciding authority, if it is on the ledger.
     pub authority: Option<Letterhead>,
     /// Number of the shipment.
     pub shipment: String,
-    /// What the lines are worth; none: whoever makes the paper does not know it.
+    /// The declared values; `None` if they are not disclosed to us.
     pub values: Option<Prices>,
-    /// Who sends and who receives, as declared; none: whoever makes the paper does not know it.
+    /// The declared exporter and consignee; `None` if they are not disclosed to us.
     pub persons: Option<Persons>,
-    /// What the checks found.
+    /// The risk findings.
     pub findings: Vec<LocalText>,
     /// Where the goods come from.
     pub origins: Vec<Origin>,
 }
 
-/// The making of a lot.
+/// The production of a lot.
 #[derive(Clone, Debug)]
 pub struct Origin {
-    /// What people call the goods.
+    /// The name of the goods.
     pub name: LocalText,
     /// Number of the lot.
     pub lot: String,
-    /// Who made it.
+    /// Its maker.
     pub maker: LocalText,
-    /// Where.
+    /// Place of production.
     pub place: Place,
-    /// When.
+    /// Time of production.
     pub at: Time,
-    /// The record that says so.
+    /// The production record.
     pub record: Hash,
 }
 
 impl CustomsCase {
-    pub(super) fn sheet(&self, f: &Formats, source: &Source) -> Sheet {
+    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
         let (filing, declaration) = (&self.filing, &self.filing.declaration);
-        let mut sheet = source.sheet(f, "customs-case", &filing.number, &[&source.by]);
+        let mut sheet = source.new_sheet(f, "customs-case", &filing.number, &[&source.by]);
         let authority = self.authority.as_ref().map(|authority| authority.cell(f));
         let status = Cell::new(Style::Strong, f.choice("filing", filing.status));
         let clock = filing.clock.as_ref();
         let gross = format!("{} kg", f.kilograms(declaration.gross_grams));
         sheet.sides([
-            f.fact("declarant", self.declarant.cell(f)),
-            f.fact("authority", authority.unwrap_or_default()),
+            f.labelled("declarant", self.declarant.cell(f)),
+            f.labelled("authority", authority.unwrap_or_default()),
         ]);
         if let Some(persons) = &self.persons {
             sheet.sides([
-                f.fact("exporter", named(persons.exporter.as_ref())),
-                f.fact("consignee", named(persons.consignee.as_ref())),
+                f.labelled("exporter", person_cell(persons.exporter.as_ref())),
+                f.labelled("consignee", person_cell(persons.consignee.as_ref())),
             ]);
         }
         sheet.facts(vec![
-            f.fact(
+            f.labelled(
                 "standing",
                 status.and(Style::Plain, filing.withdrawn.as_deref().unwrap_or_default()),
             ),
-            f.fact("regime", f.choice("regime", declaration.regime)),
-            f.fact("shipment", self.shipment.as_str()),
-            f.fact("document", declaration.transport_document.as_str()),
-            f.fact("packages", f.count(declaration.packages)),
-            f.fact("gross", gross),
-            f.fact("waited", clock.map(|clock| f.span(clock.waited)).unwrap_or_default()),
-            f.fact("held", clock.map(|clock| f.span(clock.held)).unwrap_or_default()),
-            f.fact("rules", declaration.rules.as_str()),
+            f.labelled("regime", f.choice("regime", declaration.regime)),
+            f.labelled("shipment", self.shipment.as_str()),
+            f.labelled("document", declaration.transport_document.as_str()),
+            f.labelled("packages", f.count(declaration.packages)),
+            f.labelled("gross", gross),
+            f.labelled(
+                "waited",
+                clock.map(|clock| f.duration(clock.waited)).unwrap_or_default(),
+            ),
+            f.labelled("held", clock.map(|clock| f.duration(clock.held)).unwrap_or_default()),
+            f.labelled("rules", declaration.rules.as_str()),
         ]);
-        sheet.heading(f.word("declared-goods"));
+        sheet.heading(f.message("declared-goods"));
         sheet.table(self.lines(f));
         if !self.findings.is_empty() {
-            sheet.heading(f.word("findings"));
+            sheet.heading(f.message("findings"));
             let finding = |text: &LocalText| vec![f.local(text).into()];
-            sheet.table(Part::table(
+            sheet.table(Section::table(
                 vec![(left(1.0), String::new())],
                 self.findings.iter().map(finding).collect(),
             ));
         }
         if !self.origins.is_empty() {
-            sheet.heading(f.word("origins"));
+            sheet.heading(f.message("origins"));
             sheet.table(self.origins(f, source));
         }
-        sheet.heading(f.word("course"));
-        sheet.table(self.course(f, source));
+        sheet.heading(f.message("course"));
+        sheet.table(self.history_table(f, source));
         sheet
     }
 
-    fn lines(&self, f: &Formats) -> Part {
+    fn lines(&self, f: &LocaleFormat) -> Section {
         let values = self.values.as_ref();
         let money = values.map(|values| values.currency.as_str()).unwrap_or_default();
         let row = |(place, line): (usize, &FilingLine)| {
@@ -120,8 +124,8 @@ impl CustomsCase {
             vec![
                 (place + 1).to_string().into(),
                 Cell::from(line.description.as_str())
-                    .and(Style::Soft, codes.join(", "))
-                    .and(Style::Soft, certificates),
+                    .and(Style::Muted, codes.join(", "))
+                    .and(Style::Muted, certificates),
                 line.tariff.as_str().into(),
                 f.country(&line.origin).into(),
                 f.quantity(&line.quantity),
@@ -144,11 +148,11 @@ impl CustomsCase {
         let sums = self.sums(f);
         let count = sums.len();
         rows.extend(sums);
-        Part::table(columns, rows).with_sums(count)
+        Section::table(columns, rows).with_sums(count)
     }
 
-    /// What all lines come to; freight belongs to what customs value.
-    fn sums(&self, f: &Formats) -> Vec<Vec<Cell>> {
+    /// The total rows; freight is part of the customs value.
+    fn sums(&self, f: &LocaleFormat) -> Vec<Vec<Cell>> {
         let lines = &self.filing.declaration.lines;
         let row = |name: Cell, value: Cell| {
             let mut row = vec![Cell::default(); 8];
@@ -171,15 +175,15 @@ impl CustomsCase {
         rows
     }
 
-    fn origins(&self, f: &Formats, source: &Source) -> Part {
+    fn origins(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
         let row = |origin: &Origin| {
-            let lot = f.say("lot-number", &[("number", &origin.lot)]);
+            let lot = f.translate("lot-number", &[("number", &origin.lot)]);
             vec![
-                Cell::from(f.local(&origin.name)).and(Style::Soft, lot),
+                Cell::from(f.local(&origin.name)).and(Style::Muted, lot),
                 f.local(&origin.maker).into(),
                 f.place(&origin.place).into(),
                 f.day(origin.at).into(),
-                Cell::new(Style::Soft, source.numbers(&[origin.record])),
+                Cell::new(Style::Muted, source.record_numbers(&[origin.record])),
             ]
         };
         let columns = vec![
@@ -189,27 +193,30 @@ impl CustomsCase {
             (left(1.55), f.column("when")),
             (left(0.65), f.column("records")),
         ];
-        Part::table(columns, self.origins.iter().map(row).collect())
+        Section::table(columns, self.origins.iter().map(row).collect())
     }
 
-    /// What declarant and authority have said, and why.
-    fn course(&self, f: &Formats, source: &Source) -> Part {
+    /// The table of the declarant's and the authority's actions, with reasons.
+    fn history_table(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
         let steps = source
             .records
             .iter()
-            .filter_map(|said| Some((said, said.kind.strip_prefix("customs.")?)));
-        let row = |(said, kind): (&Said, &str)| {
-            let record = said.record.to_string();
+            .filter_map(|source_record| Some((source_record, source_record.kind.strip_prefix("customs.")?)));
+        let row = |(source_record, kind): (&SourceRecord, &str)| {
+            let record = source_record.record.to_string();
             let decision = self.filing.decisions.iter().find(|decision| decision.record == record);
             let (what, why) = match decision {
-                Some(decision) => (f.choice("decision", decision.decision), reasons(f, decision)),
-                None => (f.choice("course", self.course_of(kind)), self.why(f, kind, &record)),
+                Some(decision) => (f.choice("decision", decision.decision), decision_details(f, decision)),
+                None => (
+                    f.choice("course", self.step_key(kind)),
+                    self.step_details(f, kind, &record),
+                ),
             };
             vec![
-                f.moment(said.at).into(),
-                f.local(&said.by).into(),
+                f.date_time(source_record.at).into(),
+                f.local(&source_record.by).into(),
                 Cell::new(Style::Strong, what).over(why),
-                Cell::new(Style::Soft, source.numbers(&[said.record])),
+                Cell::new(Style::Muted, source.record_numbers(&[source_record.record])),
             ]
         };
         let columns = vec![
@@ -218,11 +225,12 @@ impl CustomsCase {
             (left(4.2), f.column("what")),
             (left(0.7), f.column("records")),
         ];
-        Part::table(columns, steps.map(row).collect())
+        Section::table(columns, steps.map(row).collect())
     }
 
-    /// An answer to an appeal is called by what it says, as long as all of them say the same: which is to which the filing does not tell.
-    fn course_of<'k>(&self, kind: &'k str) -> &'k str {
+    /// Labels an answer to an appeal with its outcome only if all answers agree, since the filing does not link answers
+    /// to appeals.
+    fn step_key<'k>(&self, kind: &'k str) -> &'k str {
         let decisions = self.filing.decisions.iter();
         let mut outcomes = decisions.filter_map(|decision| decision.appeal.as_ref()?.upheld);
         let first = outcomes.next();
@@ -234,16 +242,17 @@ impl CustomsCase {
         }
     }
 
-    fn why(&self, f: &Formats, kind: &str, record: &str) -> Cell {
+    fn step_details(&self, f: &LocaleFormat, kind: &str, record: &str) -> Cell {
         let filing = &self.filing;
         let answers = filing.requests.iter().filter_map(|request| request.answer.as_ref());
         let mut supplied = answers.filter(|answer| answer.record == record);
         if let Some(answer) = supplied.next() {
-            let shown: Vec<Subject> = answer.certificates.iter().filter_map(|id| id.parse().ok()).collect();
-            return certificates(f, shown.iter()).into();
+            let supplied_certificates: Vec<Subject> =
+                answer.certificates.iter().filter_map(|id| id.parse().ok()).collect();
+            return certificates(f, supplied_certificates.iter()).into();
         }
         let amended = filing.versions.iter().find(|version| version.record == record);
-        let asked = filing
+        let requested = filing
             .requests
             .iter()
             .find(|request| request.record == record)
@@ -251,8 +260,8 @@ impl CustomsCase {
                 let until = request
                     .until
                     .parse()
-                    .map(|until| f.say("until", &[("time", &f.moment(until))]));
-                Cell::from(f.local(&request.what)).and(Style::Soft, until.unwrap_or_default())
+                    .map(|until| f.translate("until", &[("time", &f.date_time(until))]));
+                Cell::from(f.local(&request.what)).and(Style::Muted, until.unwrap_or_default())
             });
         let appeals = filing.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
         let mut appealed = appeals.filter(|appeal| appeal.record == record);
@@ -261,36 +270,36 @@ impl CustomsCase {
             .and_then(|version| version.reason.as_deref())
             .or(withdrawn)
             .map(Cell::from)
-            .or(asked)
+            .or(requested)
             .or_else(|| Some(f.local(&appealed.next()?.grounds).into()))
             .unwrap_or_default()
     }
 }
 
 /// Certificates by their numbers.
-fn certificates<'s>(f: &Formats, certificates: impl Iterator<Item = &'s Subject>) -> String {
+fn certificates<'s>(f: &LocaleFormat, certificates: impl Iterator<Item = &'s Subject>) -> String {
     let numbers: Vec<String> = certificates.map(|certificate| Row::bare(certificate).number).collect();
     match numbers.is_empty() {
         true => String::new(),
-        false => f.say("certificates", &[("numbers", &numbers.join(", "))]),
+        false => f.translate("certificates", &[("numbers", &numbers.join(", "))]),
     }
 }
 
 /// A firm or person as the declaration names it.
-fn named(who: Option<&Named>) -> Cell {
+fn person_cell(who: Option<&Named>) -> Cell {
     let Some(who) = who else {
         return Cell::default();
     };
     Cell::new(Style::Strong, who.name.as_deref().unwrap_or_default())
         .and(Style::Plain, who.address.as_deref().unwrap_or_default())
-        .and(Style::Soft, who.number.as_deref().unwrap_or_default())
-        .and(Style::Soft, who.phone.as_deref().unwrap_or_default())
+        .and(Style::Muted, who.number.as_deref().unwrap_or_default())
+        .and(Style::Muted, who.phone.as_deref().unwrap_or_default())
 }
 
-/// Why it was decided so, on which law, and what an appeal has come to.
-fn reasons(f: &Formats, decision: &FilingDecisionView) -> Cell {
+/// A decision's reason, legal basis and appeal outcome.
+fn decision_details(f: &LocaleFormat, decision: &FilingDecisionView) -> Cell {
     let cause = if decision.at_fault {
-        f.word("at-fault")
+        f.message("at-fault")
     } else {
         String::new()
     };
@@ -300,10 +309,10 @@ fn reasons(f: &Formats, decision: &FilingDecisionView) -> Cell {
         .and_then(|appeal| Some((appeal.upheld?, appeal.reason.as_ref()?)));
     let appeal = appeal.map(|(upheld, reason)| {
         let outcome = if upheld { "appeal-upheld" } else { "appeal-rejected" };
-        f.say(outcome, &[("reason", f.local(reason))])
+        f.translate(outcome, &[("reason", f.local(reason))])
     });
     Cell::from(f.local(&decision.reason))
-        .and(Style::Soft, decision.basis.as_str())
-        .and(Style::Soft, cause)
+        .and(Style::Muted, decision.basis.as_str())
+        .and(Style::Muted, cause)
         .and(Style::Plain, appeal.unwrap_or_default())
 }

@@ -1,29 +1,29 @@
-//! What quotation, order, invoice and contract have in common: who trades what with whom, for how much, and on which terms.
+//! The parts that quotation, order, invoice and contract PDFs share: parties, goods, prices and terms.
 
-use super::format::Formats;
-use super::page::{Cell, Part, Style, left, right};
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Style, left, right};
 use systems::marketplace::records::{Delivery, Periods};
 use systems::parties::records::Identifier;
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
 use systems::shared::money::Prices;
 
-/// A firm as papers name it.
+/// A firm's details as printed on documents.
 #[derive(Clone, Debug)]
 pub struct Letterhead {
     /// Its name in every language it has one.
     pub name: LocalText,
     /// Postal address.
     pub address: Option<String>,
-    /// Seat, ISO 3166-1 alpha-2.
+    /// Country of its registered office, ISO 3166-1 alpha-2.
     pub country: String,
     /// Its numbers in public registers.
     pub identifiers: Vec<Identifier>,
 }
 
-/// Goods of one kind.
+/// A line of goods.
 #[derive(Clone, Debug)]
 pub struct Goods {
-    /// What people call them.
+    /// The name of the goods.
     pub name: LocalText,
     /// The seller's own number for them.
     pub number: String,
@@ -31,7 +31,7 @@ pub struct Goods {
     pub hs: Option<String>,
     /// Country of origin, ISO 3166-1 alpha-2.
     pub origin: Option<String>,
-    /// How much.
+    /// The quantity.
     pub quantity: Quantity,
     /// Net mass of all of it.
     pub net_grams: Option<i64>,
@@ -42,32 +42,32 @@ pub struct Goods {
 pub struct Deal {
     /// Number of the order.
     pub number: String,
-    /// Who sells.
+    /// The seller.
     pub seller: Letterhead,
-    /// Who buys.
+    /// The buyer.
     pub buyer: Letterhead,
-    /// What.
+    /// The lines of goods.
     pub goods: Vec<Goods>,
-    /// Where and until when it is to come.
+    /// The place, deadline and Incoterm of delivery.
     pub delivery: Delivery,
-    /// In how many days what comes after is to be done.
+    /// The payment and withdrawal periods, in days.
     pub periods: Option<Periods>,
-    /// Prices of the goods, in their order; none: whoever makes the paper does not know them.
+    /// Prices of the goods, in line order; `None` if they are not disclosed to us.
     pub prices: Option<Prices>,
-    /// What one side has written to the other.
+    /// A note from one side to the other.
     pub note: Option<String>,
 }
 
-/// How goods travel.
+/// The transport details of a shipment.
 #[derive(Clone, Debug)]
 pub struct Transport {
     /// Number of the shipment.
     pub number: String,
-    /// Where it begins.
+    /// The origin.
     pub from: Place,
-    /// Where it ends.
+    /// The destination.
     pub to: Place,
-    /// How.
+    /// The mode of transport.
     pub mode: Option<Mode>,
     /// Number of the transport document.
     pub document: Option<String>,
@@ -78,8 +78,8 @@ pub struct Transport {
 }
 
 impl Letterhead {
-    /// Names in other languages are part of who it is: registers know a firm by one of them.
-    pub(super) fn cell(&self, f: &Formats) -> Cell {
+    /// Includes the names in other languages, since registers know a firm by one of them.
+    pub(super) fn cell(&self, f: &LocaleFormat) -> Cell {
         let own = f.local(&self.name);
         let others = self.name.texts().filter(|name| *name != own);
         let others = others.fold(Cell::new(Style::Strong, own), |cell, name| cell.and(Style::Plain, name));
@@ -90,43 +90,43 @@ impl Letterhead {
         let identifiers = self.identifiers.iter();
         identifiers.fold(cell, |cell, identifier| {
             let register = f.choice("register", identifier.scheme);
-            cell.and(Style::Soft, format!("{register} {}", identifier.value))
+            cell.and(Style::Muted, format!("{register} {}", identifier.value))
         })
     }
 }
 
 impl Deal {
     /// Seller and buyer.
-    pub(super) fn sides(&self, f: &Formats) -> [Cell; 2] {
+    pub(super) fn sides(&self, f: &LocaleFormat) -> [Cell; 2] {
         [
-            f.fact("seller", self.seller.cell(f)),
-            f.fact("buyer", self.buyer.cell(f)),
+            f.labelled("seller", self.seller.cell(f)),
+            f.labelled("buyer", self.buyer.cell(f)),
         ]
     }
 
-    /// Where the goods go, when they have to be there, and what comes after.
-    pub(super) fn terms(&self, f: &Formats) -> [Cell; 4] {
+    /// The delivery terms, deadline, and payment and withdrawal periods.
+    pub(super) fn terms(&self, f: &LocaleFormat) -> [Cell; 4] {
         let days = |days: Option<u8>| days.map(|days| f.count(days)).unwrap_or_default();
         let payment = self.periods.map(|periods| periods.payment);
         let withdrawal = self.periods.map(|periods| periods.withdrawal);
         [
-            f.fact("terms", f.terms(&self.delivery)),
-            f.fact("deliver-by", f.moment(self.delivery.by)),
-            f.fact("payment-days", days(payment)),
-            f.fact("withdrawal-days", days(withdrawal.filter(|days| *days > 0))),
+            f.labelled("terms", f.terms(&self.delivery)),
+            f.labelled("deliver-by", f.date_time(self.delivery.by)),
+            f.labelled("payment-days", days(payment)),
+            f.labelled("withdrawal-days", days(withdrawal.filter(|days| *days > 0))),
         ]
     }
 
-    /// Says that prices are missing where they are.
-    pub(super) fn without_prices(&self, f: &Formats) -> String {
+    /// A notice if the prices are missing; otherwise empty.
+    pub(super) fn missing_prices_notice(&self, f: &LocaleFormat) -> String {
         match self.prices {
             Some(_) => String::new(),
-            None => f.word("no-prices"),
+            None => f.message("no-prices"),
         }
     }
 
-    /// The goods with what they cost, and what follows from that: amounts with their names.
-    pub(super) fn table(&self, f: &Formats, rest: Vec<(Cell, i64)>) -> Part {
+    /// The table of goods and prices, followed by the labelled amounts in `rest`.
+    pub(super) fn table(&self, f: &LocaleFormat, rest: Vec<(Cell, i64)>) -> Section {
         let money = self
             .prices
             .as_ref()
@@ -134,10 +134,10 @@ impl Deal {
             .unwrap_or_default();
         let row = |(place, goods): (usize, &Goods)| {
             let price = self.prices.as_ref().and_then(|prices| prices.lines.get(place));
-            let number = f.say("item-number", &[("number", &goods.number)]);
+            let number = f.translate("item-number", &[("number", &goods.number)]);
             vec![
                 (place + 1).to_string().into(),
-                f.named(Style::Plain, &goods.name).and(Style::Soft, number),
+                f.named(Style::Plain, &goods.name).and(Style::Muted, number),
                 goods.hs.as_deref().unwrap_or_default().into(),
                 goods
                     .origin
@@ -176,14 +176,14 @@ impl Deal {
             (right(1.1), in_money("price")),
             (right(1.15), in_money("amount")),
         ];
-        Part::table(columns, rows).with_sums(count)
+        Section::table(columns, rows).with_sums(count)
     }
 
-    fn sums(&self, f: &Formats, rest: Vec<(Cell, i64)>) -> Vec<Vec<Cell>> {
+    fn sums(&self, f: &LocaleFormat, rest: Vec<(Cell, i64)>) -> Vec<Vec<Cell>> {
         let Some(prices) = &self.prices else {
             return Vec::new();
         };
-        // An amount looks like its name.
+        // An amount has the style of its label.
         let row = |(name, amount): (Cell, i64)| {
             let style = name.0.first().map_or(Style::Plain, |(style, _)| *style);
             let mut row = vec![Cell::default(); 8];
@@ -207,28 +207,28 @@ impl Deal {
 }
 
 impl Transport {
-    /// By which numbers others know it.
-    pub(super) fn facts(&self, f: &Formats) -> [Cell; 3] {
+    /// The shipment, transport document, container and seal numbers.
+    pub(super) fn facts(&self, f: &LocaleFormat) -> [Cell; 3] {
         let seals = self.seals.join(", ");
         let sealed = match (&self.container, seals.is_empty()) {
-            (None, _) => f.fact("seals", seals),
-            (Some(container), true) => f.fact("container", container.as_str()),
+            (None, _) => f.labelled("seals", seals),
+            (Some(container), true) => f.labelled("container", container.as_str()),
             (Some(container), false) => {
                 let seals = format!("{}: {seals}", f.label("seals"));
-                f.fact("container", Cell::from(container.as_str()).and(Style::Soft, seals))
+                f.labelled("container", Cell::from(container.as_str()).and(Style::Muted, seals))
             }
         };
         [
-            f.fact("shipment", self.number.as_str()),
-            f.fact("document", self.document.as_deref().unwrap_or_default()),
+            f.labelled("shipment", self.number.as_str()),
+            f.labelled("document", self.document.as_deref().unwrap_or_default()),
             sealed,
         ]
     }
 
-    /// From where to where, and how. Names of places are long.
-    pub(super) fn way(&self, f: &Formats) -> Cell {
+    /// The route and mode, in a cell of their own because place names are long.
+    pub(super) fn route(&self, f: &LocaleFormat) -> Cell {
         let way = format!("{} → {}", f.place(&self.from), f.place(&self.to));
         let mode = self.mode.map(|mode| f.choice("mode", mode)).unwrap_or_default();
-        f.fact("way", Cell::from(way).and(Style::Soft, mode))
+        f.labelled("way", Cell::from(way).and(Style::Muted, mode))
     }
 }

@@ -1,9 +1,9 @@
-//! How names and values read in each language, as the trade writes them there.
+//! Formats labels, numbers, dates and places for PDFs by each language's trade conventions.
 
 use super::page::{Cell, Style};
 use crate::gazetteer::days::whole_day;
 use crate::names;
-use crate::words::{Language, say};
+use crate::words::{Language, translate};
 use ledger::Time;
 use serde::Serialize;
 use systems::marketplace::records::Delivery;
@@ -16,31 +16,31 @@ fn minor_digits(currency: &str) -> usize {
     money::minor_digits(currency).into()
 }
 
-/// The form of a paper's language.
+/// The formatting rules of a document's language.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Formats {
+pub(super) struct LocaleFormat {
     pub(super) language: Language,
-    /// Customs of both sides read it: names stand in English too, and days as ISO 8601 writes them.
+    /// Whether customs on both sides read it: adds English labels and ISO 8601 dates.
     pub(super) for_customs: bool,
-    /// Seconds that local time is ahead of UTC at a moment.
+    /// The local offset from UTC at a given time, in seconds.
     pub(super) utc_offset: fn(Time) -> i32,
 }
 
-impl Formats {
-    /// A word of papers.
-    pub(super) fn word(&self, code: &str) -> String {
-        self.say(code, &[])
+impl LocaleFormat {
+    /// Translates a PDF message without placeholders.
+    pub(super) fn message(&self, code: &str) -> String {
+        self.translate(code, &[])
     }
 
-    /// A sentence of papers.
-    pub(super) fn say(&self, code: &str, values: &[(&str, &str)]) -> String {
-        say(self.language, &format!("paper.{code}"), values)
+    /// Translates a PDF message with placeholder values.
+    pub(super) fn translate(&self, code: &str, values: &[(&str, &str)]) -> String {
+        translate(self.language, &format!("paper.{code}"), values)
     }
 
-    /// What one of several things is called.
+    /// The translated name of an enum value.
     pub(super) fn choice(&self, of: &str, which: impl Serialize) -> String {
         let which = serde_json::to_value(which).unwrap_or_default();
-        self.word(&format!("{of}.{}", which.as_str().unwrap_or_default()))
+        self.message(&format!("{of}.{}", which.as_str().unwrap_or_default()))
     }
 
     /// The kind of a package by its code (UN/ECE Recommendation 21).
@@ -51,41 +51,41 @@ impl Formats {
         }
     }
 
-    /// The same in English, where that is wanted and not the paper's language.
+    /// The English message if it is needed in addition; otherwise empty.
     pub(super) fn english(&self, code: &str) -> String {
         match self.for_customs && self.language != Language::En {
-            true => say(Language::En, &format!("paper.{code}"), &[]),
+            true => translate(Language::En, &format!("paper.{code}"), &[]),
             false => String::new(),
         }
     }
 
-    /// A word, with the English one behind it where that is wanted.
+    /// A label, followed by the English one if needed.
     pub(super) fn label(&self, code: &str) -> String {
-        self.both(code, " · ")
+        self.bilingual(code, " · ")
     }
 
-    /// The name of a column.
+    /// A column heading.
     pub(super) fn column(&self, code: &str) -> String {
-        self.both(code, "\n")
+        self.bilingual(code, "\n")
     }
 
-    fn both(&self, code: &str, between: &str) -> String {
-        match (self.word(code), self.english(code)) {
+    fn bilingual(&self, code: &str, separator: &str) -> String {
+        match (self.message(code), self.english(code)) {
             (own, english) if english.is_empty() || english == own => own,
-            (own, english) => format!("{own}{between}{english}"),
+            (own, english) => format!("{own}{separator}{english}"),
         }
     }
 
-    /// A value with what it is called; nothing where there is no value.
-    pub(super) fn fact(&self, code: &str, value: impl Into<Cell>) -> Cell {
+    /// A value below its label; empty if there is no value.
+    pub(super) fn labelled(&self, code: &str, value: impl Into<Cell>) -> Cell {
         let value = value.into();
         match value.is_empty() {
             true => value,
-            false => Cell::new(Style::Soft, self.label(code)).over(value),
+            false => Cell::new(Style::Muted, self.label(code)).over(value),
         }
     }
 
-    /// A text in the paper's language, or in whichever there is.
+    /// A text in the document's language, or else in any.
     pub(super) fn local<'t>(&self, text: &'t LocalText) -> &'t str {
         names::in_language(text, self.language)
     }
@@ -94,13 +94,13 @@ impl Formats {
     pub(super) fn named(&self, style: Style, name: &LocalText) -> Cell {
         let own = self.local(name);
         let english = name.en.as_deref().filter(|english| self.for_customs && *english != own);
-        Cell::new(style, own).and(Style::Soft, english.unwrap_or_default())
+        Cell::new(style, own).and(Style::Muted, english.unwrap_or_default())
     }
 
-    /// Digits in groups of three. German sets a point in amounts of money alone, so that nobody puts a digit before it, and a space in
-    /// other numbers (DIN 5008:2020): there a point would be read as a decimal one abroad.
+    /// Groups digits in threes. German uses a dot only in amounts of money, to prevent tampering, and a space in other
+    /// numbers (DIN 5008:2020), where a dot would be read as a decimal point abroad.
     fn grouped(&self, digits: &str, is_money: bool) -> String {
-        let between = match self.language {
+        let separator = match self.language {
             Language::De if is_money => '.',
             Language::De => '\u{a0}',
             _ => ',',
@@ -108,7 +108,7 @@ impl Formats {
         let mut text = String::new();
         for (at, digit) in digits.chars().enumerate() {
             if at > 0 && (digits.len() - at).is_multiple_of(3) {
-                text.push(between);
+                text.push(separator);
             }
             text.push(digit);
         }
@@ -138,7 +138,7 @@ impl Formats {
         self.decimal(amount.into(), minor_digits(currency), true)
     }
 
-    /// An amount. Currencies stand as codes: ¥ and $ are several.
+    /// An amount with its currency code, since ¥ and $ are ambiguous.
     pub(super) fn money(&self, amount: i64, currency: &str) -> String {
         let amount = self.amount(amount, currency);
         match self.language {
@@ -147,7 +147,8 @@ impl Formats {
         }
     }
 
-    /// What one unit costs, with as few digits as it takes that the quantity times the price is the amount again: customs reckon it.
+    /// The unit price, with the fewest decimals for which quantity times price gives the amount again; customs check
+    /// this.
     pub(super) fn price(&self, amount: i64, quantity: &Quantity, currency: &str) -> String {
         let (amount, value) = (i128::from(amount), i128::from(quantity.value).max(1));
         let rounded = |whole: i128, part: i128| (2 * whole + part).div_euclid(2 * part);
@@ -160,13 +161,13 @@ impl Formats {
         self.decimal(price(more).0, minor_digits(currency) + more as usize, true)
     }
 
-    /// An amount of goods.
+    /// A quantity with its unit.
     pub(super) fn quantity(&self, quantity: &Quantity) -> Cell {
         let unit = format!("unit.{:?}", quantity.unit);
         let number = self.decimal(quantity.value.into(), quantity.scale.into(), false);
-        let own = self.word(&unit);
+        let own = self.message(&unit);
         let english = Some(self.english(&unit)).filter(|english| *english != own);
-        Cell::from(format!("{number} {own}")).and(Style::Soft, english.unwrap_or_default())
+        Cell::from(format!("{number} {own}")).and(Style::Muted, english.unwrap_or_default())
     }
 
     /// A mass in kilograms without the unit, which the head of its column names.
@@ -178,7 +179,7 @@ impl Formats {
         self.decimal(value.into(), scale, false)
     }
 
-    /// A share.
+    /// A percentage.
     pub(super) fn percent(&self, share: Bps) -> String {
         let (mut value, mut scale) = (share.0, 2);
         while scale > 0 && value % 10 == 0 {
@@ -194,7 +195,7 @@ impl Formats {
         time.plus_millis(i64::from((self.utc_offset)(time)) * 1000).to_string()
     }
 
-    /// The local day, as people write it.
+    /// The local date in long form.
     pub(super) fn day(&self, time: Time) -> String {
         let local = || self.wall_clock(time).get(..10).unwrap_or_default().to_owned();
         let iso = whole_day(time).map_or_else(local, |day| day.to_string());
@@ -208,14 +209,14 @@ impl Formats {
         let mut parts = iso.split('-').map(|part| part.trim_start_matches('0'));
         let mut next = || parts.next().unwrap_or_default();
         let (year, month, day) = (next(), next(), next());
-        let months = self.word("months");
+        let months = self.message("months");
         let place = month.parse::<usize>().unwrap_or_default().saturating_sub(1);
         let month = months.split(' ').nth(place).unwrap_or_default();
-        self.say("day", &[("year", year), ("month", month), ("day", day)])
+        self.translate("day", &[("year", year), ("month", month), ("day", day)])
     }
 
-    /// A moment: two sides in two zones must mean the same one, so the local time names its offset from UTC.
-    pub(super) fn moment(&self, time: Time) -> String {
+    /// A date and time with its UTC offset, so that parties in different zones read the same instant.
+    pub(super) fn date_time(&self, time: Time) -> String {
         if let Some(day) = whole_day(time) {
             return self.date(&day.to_string());
         }
@@ -227,23 +228,23 @@ impl Formats {
             minutes => format!("UTC{sign}{:02}:{:02}", minutes / 60, minutes % 60),
         };
         let (day, clock) = (text.get(..10).unwrap_or_default(), text.get(11..16).unwrap_or_default());
-        self.say("moment", &[("day", &self.date(day)), ("clock", clock), ("zone", &zone)])
+        self.translate("moment", &[("day", &self.date(day)), ("clock", clock), ("zone", &zone)])
     }
 
-    /// How long something took.
-    pub(super) fn span(&self, minutes: i64) -> String {
+    /// A duration.
+    pub(super) fn duration(&self, minutes: i64) -> String {
         let parts = [
             ("span.days", minutes / 1440),
             ("span.hours", minutes / 60 % 24),
             ("span.minutes", minutes % 60),
         ];
-        let said = parts.into_iter().filter(|(_, count)| *count > 0);
-        let said: Vec<String> = said
-            .map(|(unit, count)| self.say(unit, &[("count", &count.to_string())]))
+        let non_zero = parts.into_iter().filter(|(_, count)| *count > 0);
+        let non_zero: Vec<String> = non_zero
+            .map(|(unit, count)| self.translate(unit, &[("count", &count.to_string())]))
             .collect();
-        match said.is_empty() {
-            true => self.say("span.minutes", &[("count", "0")]),
-            false => said.join(if self.language == Language::Zh { "" } else { " " }),
+        match non_zero.is_empty() {
+            true => self.translate("span.minutes", &[("count", "0")]),
+            false => non_zero.join(if self.language == Language::Zh { "" } else { " " }),
         }
     }
 
@@ -253,7 +254,7 @@ impl Formats {
         name.map_or_else(|| code.to_owned(), |name| format!("{} ({code})", self.local(&name)))
     }
 
-    /// A place in the reader's language where it bears a code that we know, with what it was called when it was said.
+    /// A place in the reader's language if its code is known, together with the name in the record.
     pub(super) fn place(&self, place: &Place) -> String {
         let Some(code) = &place.locode else {
             return place.name.clone();
@@ -261,17 +262,17 @@ impl Formats {
         let Some(names) = places::trade_place(code).map(|known| known.names) else {
             return format!("{} ({code})", place.name);
         };
-        let (said, name) = (place.name.as_str(), self.pick(names));
-        if said.contains(name) {
-            format!("{said} ({code})")
-        } else if names.contains(&said) {
+        let (recorded, name) = (place.name.as_str(), self.pick(names));
+        if recorded.contains(name) {
+            format!("{recorded} ({code})")
+        } else if names.contains(&recorded) {
             format!("{name} ({code})")
         } else {
-            format!("{name} ({code}), {said}")
+            format!("{name} ({code}), {recorded}")
         }
     }
 
-    /// Of a text in English, Chinese and German.
+    /// Picks this language's text from English, Chinese and German.
     fn pick<'t>(&self, [en, zh, de]: [&'t str; 3]) -> &'t str {
         match self.language {
             Language::En => en,
@@ -283,6 +284,6 @@ impl Formats {
     /// Terms of delivery: `DAP Duisburg (DEDUI)`.
     pub(super) fn terms(&self, delivery: &Delivery) -> Cell {
         let terms = format!("{:?} {}", delivery.incoterm, self.place(&delivery.place));
-        Cell::from(terms).and(Style::Soft, "Incoterms 2020")
+        Cell::from(terms).and(Style::Muted, "Incoterms 2020")
     }
 }

@@ -1,10 +1,11 @@
-//! Papers for people who have no Sealroad, and for those who must have paper: as PDF, in three languages.
+//! Renders trade documents as PDF in three languages, for readers without Sealroad and for printing.
 //!
-//! Each paper is a plain value ([`Content`]) that says all it shows, and a pure function from it to a [`Sheet`](page::Sheet); what lays it
-//! out ([`layout`]) and writes it ([`pdf`]) knows nothing of trade. So equal values give equal bytes, and no paper can look anything up.
+//! Each document is a self-contained value ([`PdfContent`]) and a pure function from it to a [`Sheet`](page::Sheet);
+//! layout ([`layout`]) and output ([`writer`]) know nothing of trade. Equal values therefore give equal bytes, and
+//! rendering performs no look-ups.
 //!
-//! Only records are signed, never a paper: whoever holds a file can change it. So every page says where it comes from, and the first
-//! bears a code that leads there ([`Source::code`]). The evidence itself lies in the file only on request.
+//! Only records are signed, never a PDF, which anyone can edit. So every page names its source, and the first has a QR
+//! code that leads to it ([`DocumentSource::code`]). The evidence is embedded only on request.
 
 mod contract;
 mod credit_report;
@@ -25,230 +26,235 @@ mod text;
 pub(crate) mod values;
 
 pub use contract::Contract;
-pub use credit_report::{CreditReport, Reason, Score, Scored};
+pub use credit_report::{CreditReport, Reason, Score, ScoredRole};
 pub use customs_case::{CustomsCase, Origin};
 pub use deal::{Deal, Goods, Letterhead, Transport};
 pub use invoice::Invoice;
 pub use order_confirmation::OrderConfirmation;
 pub use packing_list::{Package, PackedGoods, PackingList};
-pub use penalties::{Claim, Penalties, Standing};
+pub use penalties::{Claim, ClaimStatus, Penalties};
 pub use quotation::Quotation;
 
 use crate::error::UserError;
 use crate::words::Language;
-use format::Formats;
+use format::LocaleFormat;
 use ledger::{Hash, Subject, Time};
-use page::{Cell, Part, Sheet, Style, left};
+use page::{Cell, Section, Sheet, Style, left};
 use systems::shared::goods::LocalText;
-use text::Faces;
+use text::FontSet;
 
-/// Most bytes of embedded evidence: many mail programs take no more than a few MiB.
-const LARGEST: usize = 2 * 1024 * 1024;
-/// How the code on a paper begins.
-pub(crate) const CODE: &str = "sealroad:";
-/// The name that evidence has inside a paper.
-const EVIDENCE: &str = "evidence.json";
+/// Maximum size of embedded evidence; many mail programs accept only a few MiB.
+const MAX_EVIDENCE_BYTES: usize = 2 * 1024 * 1024;
+/// Prefix of the text in a document's QR code.
+pub(crate) const CODE_PREFIX: &str = "sealroad:";
+/// File name of the embedded evidence.
+const EVIDENCE_FILE_NAME: &str = "evidence.json";
 
-/// A paper with all that it says.
+/// A document with all the data needed to render it.
 #[derive(Clone, Debug)]
-pub struct Paper {
-    /// Where it comes from.
-    pub source: Source,
-    /// What it says.
-    pub content: Content,
+pub struct PdfDocument {
+    /// The ledger data it is based on.
+    pub source: DocumentSource,
+    /// Its content.
+    pub content: PdfContent,
 }
 
-/// What a paper can be.
+/// The content of a document, by type.
 #[derive(Clone, Debug)]
 #[expect(clippy::large_enum_variant, reason = "there is one at a time")]
-pub enum Content {
-    /// A seller's price.
+pub enum PdfContent {
+    /// A seller's quotation.
     Quotation(Quotation),
-    /// What both have agreed on.
+    /// An order confirmation.
     OrderConfirmation(OrderConfirmation),
-    /// What is to be paid, as customs of both sides want to read it.
+    /// A commercial invoice, suitable for customs on both sides.
     Invoice(Invoice),
-    /// What is in which package.
+    /// A packing list.
     PackingList(PackingList),
-    /// Clauses in words.
+    /// A contract with its clauses as text.
     Contract(Contract),
-    /// What clauses have come to.
+    /// A statement of the penalties under a contract.
     Penalties(Penalties),
     /// A score with its reasons.
     CreditReport(CreditReport),
-    /// A declaration and all that became of it.
+    /// A customs declaration and its history.
     CustomsCase(CustomsCase),
 }
 
-/// Where a paper comes from.
+/// The ledger data that a document is based on.
 #[derive(Clone, Debug)]
-pub struct Source {
-    /// Who makes it.
+pub struct DocumentSource {
+    /// The firm that generates it.
     pub by: LocalText,
-    /// What it is about.
+    /// The subject it describes.
     pub subject: Subject,
-    /// The record that it shows, where it is one alone.
+    /// The record that it shows, if it shows a single one.
     pub record: Option<Hash>,
-    /// The network's name …
+    /// The network's name.
     pub network: String,
-    /// … and id.
+    /// The network's id.
     pub network_id: Hash,
-    /// The newest block it knows …
+    /// Height of the newest block at generation.
     pub height: u64,
-    /// … and its witnessed time, which is the paper's date.
+    /// The witnessed time of that block, which is the document's date.
     pub time: Time,
-    /// Seconds that the time zone of its maker is ahead of UTC at a moment.
+    /// The generating firm's offset from UTC at a given time, in seconds.
     pub utc_offset: fn(Time) -> i32,
     /// The records it was made from, oldest first.
-    pub records: Vec<Said>,
+    pub records: Vec<SourceRecord>,
 }
 
-/// A record that a paper rests on.
+/// A record that a document is based on.
 #[derive(Clone, Debug)]
-pub struct Said {
+pub struct SourceRecord {
     /// RecordId.
     pub record: Hash,
     /// Its kind without the form: `logistics.arrived`.
     pub kind: String,
-    /// The number of what it is about.
+    /// The number of its subject.
     pub about: String,
-    /// Who signed it.
+    /// Its author.
     pub by: LocalText,
     /// Witnessed time.
     pub at: Time,
 }
 
-/// Makes the file. `evidence` is put into it.
+/// Renders the PDF, embedding `evidence` if given.
 ///
 /// # Errors
-/// This program was built without letters, or the evidence is too large.
-pub fn make(paper: &Paper, language: Language, evidence: Option<&[u8]>) -> Result<Vec<u8>, UserError> {
-    let faces = Faces::shipped().ok_or_else(|| UserError::new("papers-no-letters"))?;
-    if evidence.is_some_and(|evidence| evidence.len() > LARGEST) {
+/// The program was built without fonts, or the evidence is too large.
+pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]>) -> Result<Vec<u8>, UserError> {
+    let fonts = FontSet::bundled().ok_or_else(|| UserError::new("papers-no-letters"))?;
+    if evidence.is_some_and(|evidence| evidence.len() > MAX_EVIDENCE_BYTES) {
         return Err(UserError::new("paper-evidence-too-large"));
     }
-    let f = paper.formats(language);
-    let sheet = paper.sheet(&f, evidence.is_some());
-    let time = f.moment(paper.source.time);
-    let foot = [
-        f.say("foot", &[("time", &time)]),
-        format!("{}\n{}", sheet.title, f.word("page")),
+    let f = document.formats(language);
+    let sheet = document.sheet(&f, evidence.is_some());
+    let time = f.date_time(document.source.time);
+    let footer = [
+        f.translate("foot", &[("time", &time)]),
+        format!("{}\n{}", sheet.title, f.message("page")),
     ];
-    let (code, shown) = (paper.source.code(), f.word("code"));
-    let frame = pdf::Frame {
+    let (code, alt_text) = (document.source.code(), f.message("code"));
+    let frame = pdf::PdfMetadata {
         language: if language == Language::Zh {
             "zh-Hans"
         } else {
             language.tag()
         },
-        time: paper.source.time,
-        code: [&code, &shown],
-        enclosed: evidence.map(|evidence| (EVIDENCE, f.word("evidence"), evidence)),
+        time: document.source.time,
+        code: [&code, &alt_text],
+        attachment: evidence.map(|evidence| (EVIDENCE_FILE_NAME, f.message("evidence"), evidence)),
     };
-    pdf::write(&sheet, &layout::pages(&sheet, &foot, faces), &frame, faces)
+    pdf::write(&sheet, &layout::paginate(&sheet, &footer, fonts), &frame, fonts)
 }
 
-impl Paper {
-    fn sheet(&self, f: &Formats, enclosed: bool) -> Sheet {
+impl PdfDocument {
+    fn sheet(&self, f: &LocaleFormat, has_evidence: bool) -> Sheet {
         let source = &self.source;
         let mut sheet = match &self.content {
-            Content::Quotation(paper) => paper.sheet(f, source),
-            Content::OrderConfirmation(paper) => paper.sheet(f, source),
-            Content::Invoice(paper) => paper.sheet(f, source),
-            Content::PackingList(paper) => paper.sheet(f, source),
-            Content::Contract(paper) => paper.sheet(f, source),
-            Content::Penalties(paper) => paper.sheet(f, source),
-            Content::CreditReport(paper) => paper.sheet(f, source),
-            Content::CustomsCase(paper) => paper.sheet(f, source),
+            PdfContent::Quotation(document) => document.sheet(f, source),
+            PdfContent::OrderConfirmation(document) => document.sheet(f, source),
+            PdfContent::Invoice(document) => document.sheet(f, source),
+            PdfContent::PackingList(document) => document.sheet(f, source),
+            PdfContent::Contract(document) => document.sheet(f, source),
+            PdfContent::Penalties(document) => document.sheet(f, source),
+            PdfContent::CreditReport(document) => document.sheet(f, source),
+            PdfContent::CustomsCase(document) => document.sheet(f, source),
         };
-        source.told(&mut sheet, f, enclosed);
+        source.append_evidence_section(&mut sheet, f, has_evidence);
         sheet
     }
 
-    fn formats(&self, language: Language) -> Formats {
-        Formats {
+    fn formats(&self, language: Language) -> LocaleFormat {
+        LocaleFormat {
             language,
-            for_customs: matches!(self.content, Content::Invoice(_) | Content::PackingList(_)),
+            for_customs: matches!(self.content, PdfContent::Invoice(_) | PdfContent::PackingList(_)),
             utc_offset: self.source.utc_offset,
         }
     }
 }
 
-impl Source {
-    /// What the code on the first page says: [`CODE`], a RecordId or subject, which the app's search finds, and the beginning of the
-    /// network's id.
+impl DocumentSource {
+    /// The text of the QR code on the first page: [`CODE_PREFIX`], a RecordId or subject that the app's search finds,
+    /// and a prefix of the network's id.
     #[must_use]
     pub fn code(&self) -> String {
         let network = self.network_id.to_string();
         let about = self
             .record
             .map_or_else(|| self.subject.to_string(), |record| record.to_string());
-        format!("{CODE}{about}?network={}", network.get(..16).unwrap_or(&network))
+        format!("{CODE_PREFIX}{about}?network={}", network.get(..16).unwrap_or(&network))
     }
 
-    /// An empty paper of this kind, for these to fill. Whoever else makes it has made a copy: nobody is to take a carrier's for the seller's.
-    fn sheet(&self, f: &Formats, kind: &str, number: &str, of: &[&LocalText]) -> Sheet {
-        let title = format!("{} {number}", f.word(kind));
-        let head = match of {
+    /// An empty sheet of this kind with the given issuers. If another firm generates it, it is marked as a copy, so
+    /// that a carrier's is not mistaken for the seller's.
+    fn new_sheet(&self, f: &LocaleFormat, kind: &str, number: &str, issuers: &[&LocalText]) -> Sheet {
+        let title = format!("{} {number}", f.message(kind));
+        let head = match issuers {
             [one] => f.local(one),
             _ => "",
         };
-        let copy = match self.is_by(of) {
+        let copy = match self.is_generated_by(issuers) {
             true => String::new(),
-            false => f.say("copy", &[("by", f.local(&self.by))]),
+            false => f.translate("copy", &[("by", f.local(&self.by))]),
         };
-        let beneath = Cell::new(Style::Soft, f.english(kind)).and(Style::Soft, copy);
-        Sheet::new(head, title.trim_end().to_owned(), beneath)
+        let subtitle = Cell::new(Style::Muted, f.english(kind)).and(Style::Muted, copy);
+        Sheet::new(head, title.trim_end().to_owned(), subtitle)
     }
 
-    /// Whether one of those whose paper it is has made it.
-    fn is_by(&self, of: &[&LocalText]) -> bool {
-        of.contains(&&self.by)
+    /// Whether one of the issuers generated the document.
+    fn is_generated_by(&self, issuers: &[&LocalText]) -> bool {
+        issuers.contains(&&self.by)
     }
 
-    /// By which numbers these records stand in the list at the end; what is not there is named by its first digits.
-    fn numbers(&self, records: &[Hash]) -> String {
-        let place = |record: &&Hash| self.records.iter().position(|said| said.record == **record);
+    /// The numbers of these records in the closing list; an unlisted record is shown by its first digits.
+    fn record_numbers(&self, records: &[Hash]) -> String {
+        let index = |record: &&Hash| {
+            self.records
+                .iter()
+                .position(|source_record| source_record.record == **record)
+        };
         let mut records: Vec<&Hash> = records.iter().collect();
-        records.sort_by_key(|record| place(record).unwrap_or(usize::MAX));
-        let number = |record: &Hash| match place(&record) {
-            Some(place) => (place + 1).to_string(),
+        records.sort_by_key(|record| index(record).unwrap_or(usize::MAX));
+        let number = |record: &Hash| match index(&record) {
+            Some(index) => (index + 1).to_string(),
             None => record.to_string().get(..8).unwrap_or_default().to_owned(),
         };
         records.into_iter().map(number).collect::<Vec<_>>().join(", ")
     }
 
-    /// The end of every paper: what it rests on, and how that is checked.
-    fn told(&self, sheet: &mut Sheet, f: &Formats, enclosed: bool) {
-        sheet.heading(f.word("evidence"));
-        sheet.text(f.word(if enclosed { "check-enclosed" } else { "check" }));
+    /// Appends the closing section: the source records and how to verify them.
+    fn append_evidence_section(&self, sheet: &mut Sheet, f: &LocaleFormat, has_evidence: bool) {
+        sheet.heading(f.message("evidence"));
+        sheet.text(f.message(if has_evidence { "check-enclosed" } else { "check" }));
         let network = self.network_id.to_string();
         let record = self.record.map(|record| record.to_string()).unwrap_or_default();
-        let block = f.say(
+        let block = f.translate(
             "block",
-            &[("height", &f.count(self.height)), ("time", &f.moment(self.time))],
+            &[("height", &f.count(self.height)), ("time", &f.date_time(self.time))],
         );
         sheet.sides([
-            f.fact("subject", Cell::new(Style::Soft, self.subject.to_string())),
-            f.fact("record", Cell::new(Style::Soft, record)),
+            f.labelled("subject", Cell::new(Style::Muted, self.subject.to_string())),
+            f.labelled("record", Cell::new(Style::Muted, record)),
         ]);
         sheet.sides([
-            f.fact("network", Cell::from(self.network.as_str()).and(Style::Soft, network)),
-            f.fact("as-of", block),
+            f.labelled("network", Cell::from(self.network.as_str()).and(Style::Muted, network)),
+            f.labelled("as-of", block),
         ]);
-        let row = |(place, said): (usize, &Said)| {
-            let what = crate::words::say(f.language, &format!("kind.{}", said.kind), &[]);
-            let about = if said.about.is_empty() {
+        let row = |(index, source_record): (usize, &SourceRecord)| {
+            let what = crate::words::translate(f.language, &format!("kind.{}", source_record.kind), &[]);
+            let about = if source_record.about.is_empty() {
                 String::new()
             } else {
                 let colon = if f.language == Language::Zh { "：" } else { ": " };
-                format!("{colon}{}", said.about)
+                format!("{colon}{}", source_record.about)
             };
             vec![
-                (place + 1).to_string().into(),
-                f.moment(said.at).into(),
-                Cell::from(f.local(&said.by)).and(Style::Soft, what + &about),
-                Cell::new(Style::Soft, said.record.to_string()),
+                (index + 1).to_string().into(),
+                f.date_time(source_record.at).into(),
+                Cell::from(f.local(&source_record.by)).and(Style::Muted, what + &about),
+                Cell::new(Style::Muted, source_record.record.to_string()),
             ]
         };
         let columns = vec![
@@ -257,6 +263,9 @@ impl Source {
             (left(2.8), f.column("said")),
             (left(2.4), f.column("record")),
         ];
-        sheet.table(Part::table(columns, self.records.iter().enumerate().map(row).collect()));
+        sheet.table(Section::table(
+            columns,
+            self.records.iter().enumerate().map(row).collect(),
+        ));
     }
 }

@@ -1,20 +1,20 @@
-//! What is in which package, by the marks that stand on them.
+//! Lays out the PDF of a packing list: the contents of each package, by its mark.
 
-use super::Source;
+use super::DocumentSource;
 use super::deal::{Letterhead, Transport};
-use super::format::Formats;
-use super::page::{Cell, Part, Sheet, Style, left, right};
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Sheet, Style, left, right};
 use ledger::Time;
 use systems::shared::goods::{LocalText, Quantity};
 
 /// A packing list.
 #[derive(Clone, Debug)]
 pub struct PackingList {
-    /// Who sends.
+    /// The consignor.
     pub consignor: Letterhead,
-    /// Who receives.
+    /// The consignee.
     pub consignee: Letterhead,
-    /// How the goods travel; the number of the shipment is the list's.
+    /// The transport details; the shipment's number is also the list's.
     pub transport: Transport,
     /// Numbers of the orders.
     pub orders: Vec<String>,
@@ -29,50 +29,50 @@ pub struct PackingList {
 /// A package.
 #[derive(Clone, Debug)]
 pub struct Package {
-    /// What stands on it.
+    /// Its shipping mark.
     pub mark: String,
     /// UN/ECE Recommendation 21 code.
     pub kind: String,
     /// Gross mass.
     pub gross_grams: Option<i64>,
-    /// What is in it.
+    /// Its contents.
     pub contents: Vec<PackedGoods>,
 }
 
 /// Goods in a package.
 #[derive(Clone, Debug)]
 pub struct PackedGoods {
-    /// What people call them.
+    /// The name of the goods.
     pub name: LocalText,
     /// The seller's own number for them, as invoices name it.
     pub number: Option<String>,
     /// Number of the lot, or of each piece.
-    pub marked: Vec<String>,
+    pub numbers: Vec<String>,
     /// Whether that is the number of a lot.
     pub is_lot: bool,
     /// Tariff code.
     pub hs: Option<String>,
-    /// How much.
+    /// The quantity.
     pub quantity: Quantity,
     /// Net mass.
     pub net_grams: Option<i64>,
 }
 
 impl PackingList {
-    pub(super) fn sheet(&self, f: &Formats, source: &Source) -> Sheet {
-        let mut sheet = source.sheet(f, "packing-list", &self.transport.number, &[&self.consignor.name]);
+    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+        let mut sheet = source.new_sheet(f, "packing-list", &self.transport.number, &[&self.consignor.name]);
         sheet.sides([
-            f.fact("consignor", self.consignor.cell(f)),
-            f.fact("consignee", self.consignee.cell(f)),
+            f.labelled("consignor", self.consignor.cell(f)),
+            f.labelled("consignee", self.consignee.cell(f)),
         ]);
         let mut facts = vec![
-            f.fact("packed", f.day(self.at)),
-            f.fact("order", self.orders.join(", ")),
-            f.fact("invoice", self.invoices.join(", ")),
+            f.labelled("packed", f.day(self.at)),
+            f.labelled("order", self.orders.join(", ")),
+            f.labelled("invoice", self.invoices.join(", ")),
         ];
         facts.extend(self.transport.facts(f));
         sheet.facts(facts);
-        sheet.sides([self.transport.way(f), Cell::default()]);
+        sheet.sides([self.transport.route(f), Cell::default()]);
         let columns = vec![
             (left(0.45), f.column("no")),
             // Wide enough for the 18 digits of an SSCC (GS1).
@@ -87,15 +87,15 @@ impl PackingList {
         let packages = self.packages.iter().enumerate();
         let mut rows: Vec<Vec<Cell>> = packages.flat_map(|(place, package)| package.rows(f, place)).collect();
         rows.push(self.sum(f));
-        sheet.table(Part::table(columns, rows).with_sums(1));
-        if source.is_by(&[&self.consignor.name]) {
+        sheet.table(Section::table(columns, rows).with_sums(1));
+        if source.is_generated_by(&[&self.consignor.name]) {
             sheet.signature(["place-and-day", "signature"].map(|name| f.label(name)));
         }
         sheet
     }
 
-    /// A mass is summed up where all of it is known.
-    fn sum(&self, f: &Formats) -> Vec<Cell> {
+    /// The total row; a mass is totalled only if all its parts are known.
+    fn sum(&self, f: &LocaleFormat) -> Vec<Cell> {
         let contents = self.packages.iter().flat_map(|package| &package.contents);
         let net: Option<i64> = contents.map(|content| content.net_grams).sum();
         let gross: Option<i64> = self.packages.iter().map(|package| package.gross_grams).sum();
@@ -103,31 +103,31 @@ impl PackingList {
             |grams: Option<i64>| Cell::new(Style::Strong, grams.map(|grams| f.kilograms(grams)).unwrap_or_default());
         let mut row = vec![Cell::default(); 8];
         row[1] = Cell::new(Style::Strong, f.label("total"));
-        let packages = format!("{}: {}", f.word("packages"), self.packages.len());
-        row[3] = Cell::new(Style::Strong, packages).and(Style::Soft, f.english("packages"));
+        let packages = format!("{}: {}", f.message("packages"), self.packages.len());
+        row[3] = Cell::new(Style::Strong, packages).and(Style::Muted, f.english("packages"));
         [row[6], row[7]] = [mass(net), mass(gross)];
         row
     }
 }
 
 impl Package {
-    fn rows(&self, f: &Formats, place: usize) -> Vec<Vec<Cell>> {
+    fn rows(&self, f: &LocaleFormat, place: usize) -> Vec<Vec<Cell>> {
         let row = |(line, content): (usize, &PackedGoods)| {
             let first = |text: String| if line == 0 { Cell::from(text) } else { Cell::default() };
-            // Also on the other lines, of which the page may be another.
-            let mark = Cell::new(if line == 0 { Style::Plain } else { Style::Soft }, self.mark.as_str());
+            // Repeated on every line, since the lines may span pages.
+            let mark = Cell::new(if line == 0 { Style::Plain } else { Style::Muted }, self.mark.as_str());
             let number = content.number.as_ref();
-            let number = number.map(|number| f.say("item-number", &[("number", number)]));
+            let number = number.map(|number| f.translate("item-number", &[("number", number)]));
             let called = if content.is_lot { "lot-number" } else { "number" };
-            let marked = f.say(called, &[("number", &content.marked.join(", "))]);
+            let marked = f.translate(called, &[("number", &content.numbers.join(", "))]);
             let gross = self.gross_grams.map(|grams| f.kilograms(grams));
             vec![
                 first((place + 1).to_string()),
                 mark,
                 first(f.package(&self.kind)),
                 f.named(Style::Plain, &content.name)
-                    .and(Style::Soft, number.unwrap_or_default())
-                    .and(Style::Soft, marked),
+                    .and(Style::Muted, number.unwrap_or_default())
+                    .and(Style::Muted, marked),
                 content.hs.as_deref().unwrap_or_default().into(),
                 f.quantity(&content.quantity),
                 content

@@ -1,49 +1,49 @@
-//! What a paper says from top to bottom. All of it is rows of cells, a paragraph one of a single cell, so that one way of laying out
-//! ([`layout`](super::layout)) does for everything.
+//! The document model for PDFs. Everything is rows of cells, a paragraph being a single cell, so one algorithm
+//! ([`layout`](super::layout)) handles all content.
 
-/// How a line of text looks.
+/// The style of a line of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Style {
-    /// What the paper is.
+    /// The document's title.
     Title,
-    /// Over a part of it.
+    /// A section heading.
     Heading,
-    /// What is looked for first.
+    /// Emphasised text.
     Strong,
-    /// All else.
+    /// Body text.
     Plain,
-    /// Names of values, and what only some need.
-    Soft,
+    /// Labels and secondary text.
+    Muted,
 }
 
 impl Style {
-    /// In points.
+    /// The font size in points.
     pub(super) const fn size(self) -> f32 {
         match self {
             Self::Title => 19.0,
             Self::Heading => 11.5,
             Self::Strong | Self::Plain => 9.0,
-            Self::Soft => 7.5,
+            Self::Muted => 7.5,
         }
     }
 
-    /// From one line to the next.
+    /// The line height.
     pub(super) const fn leading(self) -> f32 {
         match self {
             Self::Title => 25.0,
             Self::Heading => 16.0,
             Self::Strong | Self::Plain => 12.5,
-            Self::Soft => 10.5,
+            Self::Muted => 10.5,
         }
     }
 
-    /// There is one weight of each face; a heavier one is drawn with a line around the letters.
+    /// Each font has one weight, so bold is simulated by stroking the glyphs.
     pub(super) const fn is_bold(self) -> bool {
         matches!(self, Self::Title | Self::Heading | Self::Strong)
     }
 }
 
-/// Texts under each other. Empty ones are left out.
+/// Stacked lines of styled text; empty ones are omitted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Cell(pub(super) Vec<(Style, String)>);
 
@@ -52,7 +52,7 @@ impl Cell {
         Self::default().and(style, text)
     }
 
-    /// With another text beneath.
+    /// Appends a line.
     pub(super) fn and(mut self, style: Style, text: impl Into<String>) -> Self {
         let text = text.into();
         if !text.is_empty() {
@@ -61,7 +61,7 @@ impl Cell {
         self
     }
 
-    /// With what another says beneath.
+    /// Appends the lines of another cell.
     pub(super) fn over(mut self, other: impl Into<Self>) -> Self {
         self.0.extend(other.into().0);
         self
@@ -78,9 +78,9 @@ impl<T: Into<String>> From<T> for Cell {
     }
 }
 
-/// What a part is to its reader, also to one who hears it read.
+/// The semantic role of a section, also used for screen readers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum SectionKind {
     Title,
     Heading,
     Text,
@@ -90,13 +90,13 @@ pub(super) enum Kind {
 /// A column.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Column {
-    /// How wide, compared with the others.
+    /// Its relative width.
     pub(super) share: f32,
-    /// Numbers end under each other.
+    /// Whether it is right-aligned.
     pub(super) right: bool,
 }
 
-const WHOLE: Column = left(1.0);
+const FULL_WIDTH: Column = left(1.0);
 
 /// A column of texts.
 pub(super) const fn left(share: f32) -> Column {
@@ -108,20 +108,20 @@ pub(super) const fn right(share: f32) -> Column {
     Column { share, right: true }
 }
 
-/// Rows that belong together.
+/// A group of rows: a title, heading, text or table.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Part {
-    pub(super) kind: Kind,
+pub(super) struct Section {
+    pub(super) kind: SectionKind,
     pub(super) columns: Vec<Column>,
-    /// Names of columns, repeated on each page.
+    /// Column headings, repeated on each page.
     pub(super) head: Vec<Cell>,
     pub(super) rows: Vec<Vec<Cell>>,
-    /// So many of the last rows are sums, and never stand alone on a page.
+    /// Number of trailing total rows, which are never alone on a page.
     pub(super) sums: usize,
 }
 
-impl Part {
-    fn plain(kind: Kind, columns: Vec<Column>, rows: Vec<Vec<Cell>>) -> Self {
+impl Section {
+    fn plain(kind: SectionKind, columns: Vec<Column>, rows: Vec<Vec<Cell>>) -> Self {
         Self {
             kind,
             columns,
@@ -131,106 +131,115 @@ impl Part {
         }
     }
 
-    /// A table. Columns in which no row says anything are left out.
+    /// A table without the columns that are empty in every row.
     pub(super) fn table(columns: Vec<(Column, String)>, rows: Vec<Vec<Cell>>) -> Self {
-        let says = |column: usize| {
+        let is_used = |column: usize| {
             rows.iter()
                 .any(|row| row.get(column).is_some_and(|cell| !cell.is_empty()))
         };
-        let used: Vec<bool> = (0..columns.len()).map(says).collect();
-        let keep = |cells: Vec<Cell>| -> Vec<Cell> {
-            let kept = cells.into_iter().zip(&used).filter(|(_, used)| **used);
-            kept.map(|(cell, _)| cell).collect()
+        let used: Vec<bool> = (0..columns.len()).map(is_used).collect();
+        let filter_used = |cells: Vec<Cell>| -> Vec<Cell> {
+            let retained = cells.into_iter().zip(&used).filter(|(_, used)| **used);
+            retained.map(|(cell, _)| cell).collect()
         };
         let (columns, head): (Vec<Column>, Vec<Cell>) = columns
             .into_iter()
-            .map(|(column, name)| (column, Cell::new(Style::Soft, name)))
+            .map(|(column, name)| (column, Cell::new(Style::Muted, name)))
             .unzip();
         let columns = columns.into_iter().zip(&used).filter(|(_, used)| **used);
         let is_named = head.iter().any(|name| !name.is_empty());
         Self {
             columns: columns.map(|(column, _)| column).collect(),
-            head: if is_named { keep(head) } else { Vec::new() },
-            ..Self::plain(Kind::Table, Vec::new(), rows.into_iter().map(keep).collect())
+            head: if is_named { filter_used(head) } else { Vec::new() },
+            ..Self::plain(
+                SectionKind::Table,
+                Vec::new(),
+                rows.into_iter().map(filter_used).collect(),
+            )
         }
     }
 
-    /// Of whose rows so many are sums.
+    /// Marks this many trailing rows as totals.
     pub(super) fn with_sums(self, sums: usize) -> Self {
         Self { sums, ..self }
     }
 }
 
-/// A whole paper.
+/// A whole document before pagination.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Sheet {
-    /// What it is and its number: `Commercial invoice JL-2026-117`.
+    /// Its type and number: `Commercial invoice JL-2026-117`.
     pub(super) title: String,
-    pub(super) parts: Vec<Part>,
-    /// So many of them stand beside the code, which leads to the evidence.
-    pub(super) beside_code: usize,
+    pub(super) sections: Vec<Section>,
+    /// Number of leading sections that are next to the QR code.
+    pub(super) header_sections: usize,
 }
 
 impl Sheet {
-    /// A paper of this firm. What stands beneath the title says the same in another language, and who has copied it.
-    pub(super) fn new(by: &str, title: String, beneath: impl Into<Cell>) -> Self {
-        let beside = |kind, cell: Cell| {
+    /// A sheet issued by this firm. The subtitle holds the title in another language and the copy notice.
+    pub(super) fn new(by: &str, title: String, subtitle: impl Into<Cell>) -> Self {
+        let header_section = |kind, cell: Cell| {
             let rows = if cell.is_empty() { Vec::new() } else { vec![vec![cell]] };
-            Part::plain(kind, vec![left(0.84), left(0.16)], rows)
+            Section::plain(kind, vec![left(0.84), left(0.16)], rows)
         };
         let parts = vec![
-            beside(Kind::Text, Cell::new(Style::Strong, by)),
-            beside(Kind::Title, Cell::new(Style::Title, title.as_str())),
-            beside(Kind::Text, beneath.into()),
+            header_section(SectionKind::Text, Cell::new(Style::Strong, by)),
+            header_section(SectionKind::Title, Cell::new(Style::Title, title.as_str())),
+            header_section(SectionKind::Text, subtitle.into()),
         ];
         Self {
             title,
-            beside_code: parts.len(),
-            parts,
+            header_sections: parts.len(),
+            sections: parts,
         }
     }
 
     pub(super) fn heading(&mut self, text: impl Into<String>) {
         let cell = Cell::new(Style::Heading, text);
-        self.parts
-            .push(Part::plain(Kind::Heading, vec![WHOLE], vec![vec![cell]]));
+        self.sections
+            .push(Section::plain(SectionKind::Heading, vec![FULL_WIDTH], vec![vec![cell]]));
     }
 
-    /// Paragraphs; nothing where they say nothing.
+    /// Adds paragraphs unless they are empty.
     pub(super) fn text(&mut self, cell: impl Into<Cell>) {
         let cell = cell.into();
         if !cell.is_empty() {
-            self.parts.push(Part::plain(Kind::Text, vec![WHOLE], vec![vec![cell]]));
+            self.sections
+                .push(Section::plain(SectionKind::Text, vec![FULL_WIDTH], vec![vec![cell]]));
         }
     }
 
-    /// Who the paper is between, beside each other.
+    /// Adds the two parties side by side.
     pub(super) fn sides(&mut self, sides: [Cell; 2]) {
-        self.beside(2, sides.into_iter());
+        self.grid(2, sides.into_iter());
     }
 
-    /// Values with their names, beside each other; those that are not there leave no gap.
+    /// Adds labelled values in three columns, skipping empty ones.
     pub(super) fn facts(&mut self, facts: Vec<Cell>) {
-        self.beside(3, facts.into_iter());
+        self.grid(3, facts.into_iter());
     }
 
-    fn beside(&mut self, count: usize, cells: impl Iterator<Item = Cell>) {
+    fn grid(&mut self, count: usize, cells: impl Iterator<Item = Cell>) {
         let cells: Vec<Cell> = cells.filter(|cell| !cell.is_empty()).collect();
         let rows = cells.chunks(count).map(<[Cell]>::to_vec).collect();
-        self.parts.push(Part::plain(Kind::Text, vec![WHOLE; count], rows));
+        self.sections
+            .push(Section::plain(SectionKind::Text, vec![FULL_WIDTH; count], rows));
     }
 
-    /// A table that has rows.
-    pub(super) fn table(&mut self, table: Part) {
+    /// Adds a table unless it has no rows.
+    pub(super) fn table(&mut self, table: Section) {
         if !table.rows.is_empty() {
-            self.parts.push(table);
+            self.sections.push(table);
         }
     }
 
-    /// Room for hand and stamp, under these names.
+    /// Adds space for a signature and stamp under these labels.
     pub(super) fn signature(&mut self, names: [String; 2]) {
-        let room = |name: String| Cell::new(Style::Soft, name).and(Style::Plain, "\n\n\n");
-        self.parts
-            .push(Part::plain(Kind::Table, vec![WHOLE; 2], vec![names.map(room).to_vec()]));
+        let field = |name: String| Cell::new(Style::Muted, name).and(Style::Plain, "\n\n\n");
+        self.sections.push(Section::plain(
+            SectionKind::Table,
+            vec![FULL_WIDTH; 2],
+            vec![names.map(field).to_vec()],
+        ));
     }
 }

@@ -1,9 +1,9 @@
-//! What the clauses of a contract have come to: for each the reckoning, the records it rests on, and what is owed.
+//! Lays out the PDF of a statement of penalties: each clause's calculation, supporting records and amount owed.
 
-use super::Source;
+use super::DocumentSource;
 use super::deal::Letterhead;
-use super::format::Formats;
-use super::page::{Cell, Part, Sheet, Style, left, right};
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Sheet, Style, left, right};
 use ledger::{Hash, Time};
 use serde::Serialize;
 use systems::contracts::records::Side;
@@ -17,46 +17,46 @@ pub struct Penalties {
     pub contract: String,
     /// Number of its order.
     pub order: String,
-    /// Who sells.
+    /// The seller.
     pub seller: Letterhead,
-    /// Who buys.
+    /// The buyer.
     pub buyer: Letterhead,
-    /// The contract's value; none: whoever makes the paper does not know it, and sees shares alone.
+    /// The contract's value; `None` if it is not disclosed to us, in which case only percentages are shown.
     pub value: Option<Money>,
-    /// Clauses that have come to something.
+    /// The clauses with a non-zero result.
     pub claims: Vec<Claim>,
 }
 
-/// What a clause has come to.
+/// The result of a clause.
 #[derive(Clone, Debug)]
 pub struct Claim {
-    /// Place of the clause in the contract, from 1.
+    /// Number of the clause in the contract, from 1.
     pub clause: u8,
-    /// The clause in words.
+    /// The clause's text.
     pub text: LocalText,
-    /// Who owes by it.
+    /// The side that owes.
     pub debtor: Side,
-    /// Each step of the reckoning.
+    /// The steps of the calculation.
     pub steps: Vec<LocalText>,
-    /// So much was claimed before; what is said here ran up since.
-    pub before: Bps,
-    /// What it comes to, of the contract's value.
+    /// The share claimed earlier; this entry covers what has accrued since.
+    pub claimed_before: Bps,
+    /// The result, as a share of the contract's value.
     pub share: Bps,
-    /// So much of that is still to be paid.
-    pub left: Bps,
-    /// How it stands.
-    pub standing: Standing,
+    /// The share that is still unpaid.
+    pub outstanding: Bps,
+    /// Its status.
+    pub status: ClaimStatus,
     /// Last moment to dispute it, while it can be.
     pub until: Option<Time>,
     /// The records it rests on.
     pub records: Vec<Hash>,
 }
 
-/// How a claim stands.
+/// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Standing {
-    /// Nobody has claimed it yet.
+pub enum ClaimStatus {
+    /// Accrued but not claimed yet.
     Running,
     /// It can still be disputed.
     Open,
@@ -64,39 +64,40 @@ pub enum Standing {
     Due,
     /// The debtor disputes it.
     Disputed,
-    /// It is met.
+    /// It is paid.
     Met,
 }
 
 impl Penalties {
-    pub(super) fn sheet(&self, f: &Formats, source: &Source) -> Sheet {
-        let mut sheet = source.sheet(f, "penalties", &self.contract, &[&source.by]);
+    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+        let mut sheet = source.new_sheet(f, "penalties", &self.contract, &[&source.by]);
         let value = self.value.as_ref().map(|value| f.money(value.amount, &value.currency));
         sheet.sides([
-            f.fact("seller", self.seller.cell(f)),
-            f.fact("buyer", self.buyer.cell(f)),
+            f.labelled("seller", self.seller.cell(f)),
+            f.labelled("buyer", self.buyer.cell(f)),
         ]);
         sheet.facts(vec![
-            f.fact("order", self.order.as_str()),
-            f.fact("contract-value", value.unwrap_or_default()),
-            f.fact("as-of", f.moment(source.time)),
+            f.labelled("order", self.order.as_str()),
+            f.labelled("contract-value", value.unwrap_or_default()),
+            f.labelled("as-of", f.date_time(source.time)),
         ]);
         sheet.table(self.table(f));
         for claim in &self.claims {
-            sheet.heading(f.say("clause-number", &[("number", &claim.clause.to_string())]));
+            sheet.heading(f.translate("clause-number", &[("number", &claim.clause.to_string())]));
             sheet.text(f.local(&claim.text));
             let steps = claim.steps.iter();
             let steps = steps.fold(Cell::default(), |cell, step| cell.and(Style::Plain, f.local(step)));
-            let before =
-                (claim.before > Bps(0)).then(|| f.say("claimed-before", &[("share", &f.percent(claim.before))]));
+            let before = (claim.claimed_before > Bps(0))
+                .then(|| f.translate("claimed-before", &[("share", &f.percent(claim.claimed_before))]));
             sheet.text(steps.and(Style::Plain, before.unwrap_or_default()));
-            sheet.text(f.fact("records", source.numbers(&claim.records)));
+            sheet.text(f.labelled("records", source.record_numbers(&claim.records)));
         }
         sheet
     }
 
-    /// What shares of the contract's value come to; where that is not known, the shares. Amounts are rounded claim by claim, as they are paid.
-    fn amount(&self, f: &Formats, shares: &[Bps]) -> String {
+    /// The amount of these shares of the contract's value, or their percentage if the value is unknown. Each claim is
+    /// rounded separately, as it is paid.
+    fn amount(&self, f: &LocaleFormat, shares: &[Bps]) -> String {
         match &self.value {
             Some(value) => f.money(shares.iter().map(|share| share.of(value.amount)).sum(), &value.currency),
             None => f.percent(Bps(shares.iter().map(|share| share.0).sum())),
@@ -104,22 +105,23 @@ impl Penalties {
     }
 
     /// All claims, and what each side owes now.
-    fn table(&self, f: &Formats) -> Part {
+    fn table(&self, f: &LocaleFormat) -> Section {
         let row = |claim: &Claim| {
             let until = claim
                 .until
-                .map(|until| f.say("disputable", &[("time", &f.moment(until))]));
+                .map(|until| f.translate("disputable", &[("time", &f.date_time(until))]));
             vec![
-                f.say("clause-number", &[("number", &claim.clause.to_string())]).into(),
+                f.translate("clause-number", &[("number", &claim.clause.to_string())])
+                    .into(),
                 f.choice("side", claim.debtor).into(),
-                Cell::from(f.choice("claim", claim.standing)).and(Style::Soft, until.unwrap_or_default()),
+                Cell::from(f.choice("claim", claim.status)).and(Style::Muted, until.unwrap_or_default()),
                 f.percent(claim.share).into(),
-                // Where the value is not known it would say the share again.
+                // Without a value this would repeat the percentage.
                 match self.value {
                     Some(_) => self.amount(f, &[claim.share]).into(),
                     None => Cell::default(),
                 },
-                self.amount(f, &[claim.left]).into(),
+                self.amount(f, &[claim.outstanding]).into(),
             ]
         };
         let mut rows: Vec<Vec<Cell>> = self.claims.iter().map(row).collect();
@@ -137,15 +139,20 @@ impl Penalties {
             (right(1.5), f.column("amount")),
             (right(1.5), f.column("left")),
         ];
-        Part::table(columns, rows).with_sums(count)
+        Section::table(columns, rows).with_sums(count)
     }
 
-    /// What a side owes now, if anything: neither what may still be disputed nor what is.
-    fn due(&self, f: &Formats, side: Side) -> Option<Vec<Cell>> {
-        let is_due = |claim: &&Claim| claim.debtor == side && claim.standing == Standing::Due;
-        let due: Vec<Bps> = self.claims.iter().filter(is_due).map(|claim| claim.left).collect();
+    /// The row for what a side owes now, if anything, excluding disputed and still disputable claims.
+    fn due(&self, f: &LocaleFormat, side: Side) -> Option<Vec<Cell>> {
+        let is_due = |claim: &&Claim| claim.debtor == side && claim.status == ClaimStatus::Due;
+        let due: Vec<Bps> = self
+            .claims
+            .iter()
+            .filter(is_due)
+            .map(|claim| claim.outstanding)
+            .collect();
         let mut row = vec![Cell::default(); 6];
-        row[0] = Cell::new(Style::Strong, f.word("due-now"));
+        row[0] = Cell::new(Style::Strong, f.message("due-now"));
         row[1] = Cell::new(Style::Strong, f.choice("side", side));
         row[5] = Cell::new(Style::Strong, self.amount(f, &due));
         (!due.is_empty()).then_some(row)

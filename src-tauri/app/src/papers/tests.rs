@@ -1,36 +1,36 @@
-//! Papers as their readers get them.
+//! Tests the text, layout and bytes of the generated PDFs.
 
 mod case;
 mod samples;
 
 use super::layout::{self, Page};
-use super::page::{Cell, Kind, Sheet, Style};
-use super::text::Faces;
-use super::{Content, Paper, make};
+use super::page::{Cell, SectionKind, Sheet, Style};
+use super::text::FontSet;
+use super::{PdfContent, PdfDocument, render};
 use crate::words::Language;
-use samples::{paper, papers, words};
+use samples::{all_documents, document, local_text};
 use systems::shared::goods::{Quantity, Unit};
 use systems::shared::money::{Bps, Money};
 
 const LANGUAGES: [Language; 3] = [Language::En, Language::Zh, Language::De];
 
-fn sheet(paper: &Paper, language: Language) -> Sheet {
-    paper.sheet(&paper.formats(language), true)
+fn sheet(document: &PdfDocument, language: Language) -> Sheet {
+    document.sheet(&document.formats(language), true)
 }
 
-/// All that a paper says, as it is read.
-fn said(paper: &Paper, language: Language) -> String {
-    let sheet = sheet(paper, language);
+/// All the text of a document, in reading order.
+fn text_of(document: &PdfDocument, language: Language) -> String {
+    let sheet = sheet(document, language);
     let cells = sheet
-        .parts
+        .sections
         .iter()
-        .flat_map(|part| part.head.iter().chain(part.rows.iter().flatten()));
+        .flat_map(|section| section.head.iter().chain(section.rows.iter().flatten()));
     let texts: Vec<&str> = cells.flat_map(|cell| &cell.0).map(|(_, text)| text.as_str()).collect();
     texts.join("\n")
 }
 
 #[test]
-fn every_paper_says_who_what_and_how_much_in_each_language() {
+fn every_document_shows_party_title_and_amount_in_each_language() {
     let titles = [
         ["Quotation PO-2026-0117", "报价单 PO-2026-0117", "Angebot PO-2026-0117"],
         [
@@ -63,32 +63,35 @@ fn every_paper_says_who_what_and_how_much_in_each_language() {
         ["612", "612", "612"],
         ["Article 188", "2,112 kg", "2\u{a0}112 kg"],
     ];
-    for (((name, paper), title), amount) in papers(4).iter().zip(titles).zip(amounts) {
+    for (((name, document), title), amount) in all_documents(4).iter().zip(titles).zip(amounts) {
         for (place, language) in LANGUAGES.into_iter().enumerate() {
-            let said = said(paper, language);
+            let text = text_of(document, language);
             for expected in ["Müller & Söhne", title[place], amount[place]] {
-                assert!(said.contains(expected), "{name} {language:?}: {expected}\n{said}");
+                assert!(text.contains(expected), "{name} {language:?}: {expected}\n{text}");
             }
-            assert!(!said.contains("paper."), "{name} {language:?} lacks a word:\n{said}");
+            assert!(
+                !text.contains("paper."),
+                "{name} {language:?} lacks a translation:\n{text}"
+            );
         }
     }
 }
 
 #[test]
-fn equal_papers_are_equal_files_with_the_evidence_inside() {
-    // It cannot be compressed.
+fn output_is_deterministic_and_embeds_evidence() {
+    // Incompressible data.
     let evidence: Vec<u8> = (0_u32..2_000)
         .flat_map(|at| *ledger::Hash::of(&at.to_be_bytes()).as_bytes())
         .collect();
-    for ((name, paper), language) in papers(2).iter().zip(LANGUAGES.into_iter().cycle()) {
-        let made = || make(paper, language, Some(&evidence)).unwrap();
-        let file = made();
+    for ((name, document), language) in all_documents(2).iter().zip(LANGUAGES.into_iter().cycle()) {
+        let rendered = || render(document, language, Some(&evidence)).unwrap();
+        let file = rendered();
         assert!(file.starts_with(b"%PDF-1.7") && file.len() > evidence.len(), "{name}");
-        assert!(file == made(), "{name} is another file each time");
+        assert!(file == rendered(), "{name} is another file each time");
     }
-    let (_, paper) = &papers(2)[0];
-    let too_large = vec![b' '; super::LARGEST + 1];
-    let refusal = make(paper, Language::En, Some(&too_large)).unwrap_err();
+    let (_, document) = &all_documents(2)[0];
+    let too_large = vec![b' '; super::MAX_EVIDENCE_BYTES + 1];
+    let refusal = render(document, Language::En, Some(&too_large)).unwrap_err();
     assert_eq!(refusal.code, "paper-evidence-too-large");
 }
 
@@ -96,29 +99,29 @@ fn equal_papers_are_equal_files_with_the_evidence_inside() {
 fn days_and_times_are_local() {
     let mut invoice = samples::invoice(2);
     invoice.at = "2026-12-31T23:30:00.000Z".parse().unwrap();
-    let mut paper = paper(Content::Invoice(invoice));
-    paper.source.utc_offset = |_| 8 * 3600;
-    let said = said(&paper, Language::En);
+    let mut document = document(PdfContent::Invoice(invoice));
+    document.source.utc_offset = |_| 8 * 3600;
+    let text = text_of(&document, Language::En);
     for expected in ["1 January 2027 (2027-01-01)", "16 January 2027, 06:59\u{a0}UTC+08:00"] {
-        assert!(said.contains(expected), "{expected}\n{said}");
+        assert!(text.contains(expected), "{expected}\n{text}");
     }
 }
 
 #[test]
-fn letters_that_no_face_has_stop_nothing() {
+fn unsupported_characters_do_not_fail_rendering() {
     let strange = "😀 𠮷野家 شركة \u{feff}\u{202e}\u{e000}\u{0}\t\u{fe0f}e\u{301}";
     let mut penalties = samples::penalties();
     penalties.contract = strange.to_owned();
-    penalties.seller.name = words(strange, strange, strange);
-    let paper = paper(Content::Penalties(penalties));
+    penalties.seller.name = local_text(strange, strange, strange);
+    let document = document(PdfContent::Penalties(penalties));
     for language in LANGUAGES {
-        make(&paper, language, None).unwrap();
+        render(&document, language, None).unwrap();
     }
-    assert_eq!(Faces::shipped().unwrap().known("a\u{200b}b😀\tc"), "ab□ c");
+    assert_eq!(FontSet::bundled().unwrap().sanitize("a\u{200b}b😀\tc"), "ab□ c");
 }
 
 #[test]
-fn what_is_not_known_leaves_no_gap() {
+fn unknown_values_omit_their_labels_and_columns() {
     let mut invoice = samples::invoice(2);
     (invoice.amount, invoice.transport, invoice.packages) = (None, None, None);
     (invoice.deal.prices, invoice.deal.note, invoice.contract) = (None, None, None);
@@ -127,7 +130,7 @@ fn what_is_not_known_leaves_no_gap() {
         .goods
         .iter_mut()
         .for_each(|goods| (goods.hs, goods.net_grams) = (None, None));
-    let said = said(&paper(Content::Invoice(invoice)), Language::En);
+    let text = text_of(&document(PdfContent::Invoice(invoice)), Language::En);
     for gone in [
         "Unit price",
         "Amount",
@@ -137,49 +140,49 @@ fn what_is_not_known_leaves_no_gap() {
         "Contract",
         "Total",
     ] {
-        assert!(!said.contains(gone), "{gone} stands in\n{said}");
+        assert!(!text.contains(gone), "{gone} appears in\n{text}");
     }
-    let contract = |concluded| said_of_contract(concluded).contains("not yet accepted");
+    let contract = |concluded| contract_text(concluded).contains("not yet accepted");
     assert!(contract(false) && !contract(true));
 }
 
 #[test]
-fn a_pledged_invoice_names_who_is_paid_instead_of_the_seller() {
+fn pledged_invoice_names_payee_instead_of_seller() {
     let mut invoice = samples::invoice(2);
     let at_the_seller = "agreed on with the seller";
-    assert!(said(&paper(Content::Invoice(invoice.clone())), Language::En).contains(at_the_seller));
+    assert!(text_of(&document(PdfContent::Invoice(invoice.clone())), Language::En).contains(at_the_seller));
     let mut lender = samples::seller();
-    lender.name = words("Duisburg Trade Bank", "杜伊斯堡贸易银行", "Duisburger Handelsbank");
+    lender.name = local_text("Duisburg Trade Bank", "杜伊斯堡贸易银行", "Duisburger Handelsbank");
     invoice.payee = Some(lender);
-    let said = said(&paper(Content::Invoice(invoice)), Language::En);
+    let text = text_of(&document(PdfContent::Invoice(invoice)), Language::En);
     assert!(
-        said.contains("Payee\nDuisburg Trade Bank") && !said.contains(at_the_seller),
-        "{said}"
+        text.contains("Payee\nDuisburg Trade Bank") && !text.contains(at_the_seller),
+        "{text}"
     );
 }
 
 #[test]
-fn an_invoice_leads_from_the_value_of_the_order_to_what_is_to_be_paid() {
+fn invoice_reconciles_order_value_with_amount_due() {
     let mut invoice = samples::invoice(2);
     invoice.amount = Some(Money {
         amount: 2_000_000,
         currency: "EUR".to_owned(),
     });
-    let without_a_word = said(&paper(Content::Invoice(invoice.clone())), Language::En);
+    let unexplained = text_of(&document(PdfContent::Invoice(invoice.clone())), Language::En);
     let expected = "Not charged with this invoice\n−5,671.34\nThis invoice\n20,000.00";
-    assert!(without_a_word.contains(expected), "{without_a_word}");
-    invoice.taken_off = vec![(words("Deposit", "预付款", "Anzahlung"), 567_134)];
-    let said = said(&paper(Content::Invoice(invoice)), Language::En);
-    assert!(said.contains("Deposit\n−5,671.34\nThis invoice\n20,000.00"), "{said}");
+    assert!(unexplained.contains(expected), "{unexplained}");
+    invoice.deductions = vec![(local_text("Deposit", "预付款", "Anzahlung"), 567_134)];
+    let text = text_of(&document(PdfContent::Invoice(invoice)), Language::En);
+    assert!(text.contains("Deposit\n−5,671.34\nThis invoice\n20,000.00"), "{text}");
 }
 
 #[test]
-fn who_makes_a_copy_stands_on_it_and_does_not_sign() {
-    let mut paper = paper(Content::Invoice(samples::invoice(2)));
-    let own = said(&paper, Language::En);
+fn copy_names_its_maker_and_has_no_signature() {
+    let mut document = document(PdfContent::Invoice(samples::invoice(2)));
+    let own = text_of(&document, Language::En);
     assert!(own.contains("Signature and stamp") && !own.contains("Copy"), "{own}");
-    paper.source.by = samples::buyer().name;
-    let copy = said(&paper, Language::En);
+    document.source.by = samples::buyer().name;
+    let copy = text_of(&document, Language::En);
     assert!(copy.contains("Copy, made by Müller & Söhne"), "{copy}");
     assert!(
         copy.starts_with("Jilin Xuerong") && !copy.contains("Signature and stamp"),
@@ -188,31 +191,38 @@ fn who_makes_a_copy_stands_on_it_and_does_not_sign() {
 }
 
 #[test]
-fn what_ran_up_after_a_claim_says_how_much_was_claimed_before() {
-    let said = said(&paper(Content::Penalties(samples::penalties())), Language::En);
-    assert_eq!(said.matches("0.5% of it was claimed before").count(), 1, "{said}");
+fn accrual_after_claim_shows_previously_claimed_share() {
+    let text = text_of(&document(PdfContent::Penalties(samples::penalties())), Language::En);
+    assert_eq!(text.matches("0.5% of it was claimed before").count(), 1, "{text}");
 }
 
-fn said_of_contract(concluded: bool) -> String {
-    said(&paper(Content::Contract(samples::contract(concluded))), Language::En)
+fn contract_text(concluded: bool) -> String {
+    text_of(
+        &document(PdfContent::Contract(samples::contract(concluded))),
+        Language::En,
+    )
 }
 
-/// What a page says, from top to bottom.
+/// The lines of a page, from top to bottom.
 fn lines(page: &Page) -> Vec<&str> {
-    page.marks.iter().map(|mark| mark.text.trim_end()).collect()
+    page.lines.iter().map(|line| line.text.trim_end()).collect()
 }
 
 #[test]
-fn a_long_table_goes_on_under_the_same_head_and_its_sums_are_never_alone() {
-    let faces = Faces::shipped().unwrap();
+fn long_table_repeats_header_and_never_orphans_totals() {
+    let fonts = FontSet::bundled().unwrap();
     for count in (6..19).chain([60]) {
-        let sheet = sheet(&paper(Content::Invoice(samples::invoice(count))), Language::De);
-        let pages = layout::pages(&sheet, &["{page}/{pages}".to_owned(), String::new()], faces);
-        let table = sheet.parts.iter().position(|part| part.kind == Kind::Table).unwrap();
+        let sheet = sheet(&document(PdfContent::Invoice(samples::invoice(count))), Language::De);
+        let pages = layout::paginate(&sheet, &["{page}/{pages}".to_owned(), String::new()], fonts);
+        let table = sheet
+            .sections
+            .iter()
+            .position(|section| section.kind == SectionKind::Table)
+            .unwrap();
         let of_table = |page: &&Page| {
-            page.marks
+            page.lines
                 .iter()
-                .any(|mark| mark.place.is_some_and(|place| place[0] == table))
+                .any(|line| line.position.is_some_and(|place| place[0] == table))
         };
         let with_table: Vec<&Page> = pages.iter().filter(of_table).collect();
         assert!(with_table.len() > count / 14);
@@ -224,11 +234,11 @@ fn a_long_table_goes_on_under_the_same_head_and_its_sums_are_never_alone() {
         );
         for (number, page) in pages.iter().enumerate() {
             assert!(lines(page).contains(&&*format!("{}/{}", number + 1, pages.len())));
-            for mark in &page.marks {
-                let end = mark.at[0] + faces.width(&mark.text, mark.style.size());
+            for line in &page.lines {
+                let end = line.at[0] + fonts.width(&line.text, line.style.size());
                 assert!(
-                    end < layout::SIZE[0] - 38.0 && mark.at[1] < layout::SIZE[1] - 30.0,
-                    "{mark:?}"
+                    end < layout::PAGE_SIZE[0] - 38.0 && line.at[1] < layout::PAGE_SIZE[1] - 30.0,
+                    "{line:?}"
                 );
             }
         }
@@ -236,33 +246,36 @@ fn a_long_table_goes_on_under_the_same_head_and_its_sums_are_never_alone() {
 }
 
 #[test]
-fn a_heading_stands_with_what_follows_it() {
+fn heading_is_never_last_on_a_page() {
     for count in 1..16 {
-        let sheet = sheet(&paper(Content::Contract(samples::contract_on(count))), Language::En);
-        let pages = layout::pages(&sheet, &Default::default(), Faces::shipped().unwrap());
+        let sheet = sheet(
+            &document(PdfContent::Contract(samples::contract_on(count))),
+            Language::En,
+        );
+        let pages = layout::paginate(&sheet, &Default::default(), FontSet::bundled().unwrap());
         for page in pages {
             let last = page
-                .marks
+                .lines
                 .iter()
-                .filter_map(|mark| mark.place)
-                .map(|[part, ..]| part)
+                .filter_map(|line| line.position)
+                .map(|[section, ..]| section)
                 .max()
                 .unwrap();
             assert!(
-                sheet.parts[last].kind != Kind::Heading,
+                sheet.sections[last].kind != SectionKind::Heading,
                 "{count}: {:?}",
-                sheet.parts[last]
+                sheet.sections[last]
             );
         }
     }
 }
 
 #[test]
-fn a_cell_that_is_longer_than_a_page_goes_on_on_the_next() {
+fn cell_longer_than_page_continues_on_next() {
     let mut sheet = Sheet::new("", "T".to_owned(), "");
     let text: Vec<String> = (0..150).map(|line| format!("line {line}")).collect();
     sheet.text(Cell::new(Style::Plain, text.join("\n")));
-    let pages = layout::pages(&sheet, &Default::default(), Faces::shipped().unwrap());
+    let pages = layout::paginate(&sheet, &Default::default(), FontSet::bundled().unwrap());
     let found: Vec<&str> = pages
         .iter()
         .flat_map(lines)
@@ -272,22 +285,22 @@ fn a_cell_that_is_longer_than_a_page_goes_on_on_the_next() {
 }
 
 #[test]
-fn values_read_as_the_trade_writes_them() {
-    let (_, paper) = &papers(1)[0];
-    let (time, grams) = (paper.source.time, 1_234_567);
+fn values_follow_each_languages_trade_format() {
+    let (_, document) = &all_documents(1)[0];
+    let (time, grams) = (document.source.time, 1_234_567);
     let metres = |value, scale| Quantity {
         value,
         scale,
         unit: Unit::MTR,
     };
     let all = LANGUAGES.map(|language| {
-        let f = paper.formats(language);
+        let f = document.formats(language);
         [
             f.money(-123_456_789, "CNY"),
             f.money(1_234, "JPY"),
             f.kilograms(grams),
             f.percent(Bps(1_250)),
-            f.moment(time),
+            f.date_time(time),
             f.country("DE"),
             f.price(1_000, &metres(3, 0), "EUR"),
             f.price(1_000, &metres(25, 1), "EUR"),

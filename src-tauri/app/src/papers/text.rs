@@ -1,5 +1,5 @@
-//! Letters: two faces that between them have every letter of our three languages, and where a line may end (UAX #14).
-//! They write from left to right only.
+//! Fonts, shaping and line breaking (UAX #14) for PDFs. Two fonts together cover our three languages; only
+//! left-to-right text is supported.
 
 use krilla::geom::Point;
 use krilla::surface::Surface;
@@ -10,31 +10,31 @@ use std::borrow::Cow;
 use std::sync::LazyLock;
 use unicode_linebreak::{BreakOpportunity, linebreaks};
 
-/// The faces, from the packages of the UI. Empty where the program was built before those were there.
+/// The font files, from the UI's packages. Empty if the program was built before those were installed.
 #[derive(Embed)]
 #[folder = "../../ui/node_modules/@embedpdf"]
 #[include = "fonts-latin/fonts/NotoSans-Regular.ttf"]
 #[include = "fonts-sc/fonts/NotoSansHans-Regular.otf"]
 #[allow_missing = true]
-struct Files;
+struct FontFiles;
 
-static FACES: LazyLock<Option<Faces>> = LazyLock::new(|| {
-    let latin = Face::new("fonts-latin/fonts/NotoSans-Regular.ttf", script::LATIN)?;
-    let han = Face::new("fonts-sc/fonts/NotoSansHans-Regular.otf", script::HAN)?;
-    Some(Faces([latin, han]))
+static FONTS: LazyLock<Option<FontSet>> = LazyLock::new(|| {
+    let latin = LoadedFont::new("fonts-latin/fonts/NotoSans-Regular.ttf", script::LATIN)?;
+    let han = LoadedFont::new("fonts-sc/fonts/NotoSansHans-Regular.otf", script::HAN)?;
+    Some(FontSet([latin, han]))
 });
 
-struct Face {
+struct LoadedFont {
     font: Font,
     shaper: rustybuzz::Face<'static>,
-    /// Made once: making it takes longer than shaping a line.
+    /// Cached, since building it takes longer than shaping a line.
     plan: ShapePlan,
     script: Script,
 }
 
-impl Face {
+impl LoadedFont {
     fn new(name: &str, script: Script) -> Option<Self> {
-        let file: &'static [u8] = match Files::get(name)?.data {
+        let file: &'static [u8] = match FontFiles::get(name)?.data {
             Cow::Borrowed(file) => file,
             Cow::Owned(file) => file.leak(),
         };
@@ -48,9 +48,9 @@ impl Face {
         })
     }
 
-    /// How far a letter moves the pen, in parts of the size.
-    fn advance(&self, letter: char) -> Option<f32> {
-        let glyph = self.shaper.glyph_index(letter)?;
+    /// A character's advance width, in ems.
+    fn advance(&self, character: char) -> Option<f32> {
+        let glyph = self.shaper.glyph_index(character)?;
         let units = self.shaper.glyph_hor_advance(glyph).unwrap_or_default();
         Some(f32::from(units) / self.em())
     }
@@ -78,74 +78,74 @@ impl Face {
     }
 }
 
-/// The first face that has a letter draws it.
-pub(super) struct Faces([Face; 2]);
+/// A font fallback chain: the first font that has a character draws it.
+pub(super) struct FontSet([LoadedFont; 2]);
 
-impl Faces {
-    /// Those that came with the program.
-    pub(super) fn shipped() -> Option<&'static Self> {
-        FACES.as_ref()
+impl FontSet {
+    /// The fonts bundled with the program.
+    pub(super) fn bundled() -> Option<&'static Self> {
+        FONTS.as_ref()
     }
 
-    fn of(&self, letter: char) -> Option<&Face> {
-        self.0.iter().find(|face| face.advance(letter).is_some())
+    fn font_for(&self, character: char) -> Option<&LoadedFont> {
+        self.0.iter().find(|font| font.advance(character).is_some())
     }
 
-    /// A text as it can be drawn: without what nobody sees, and with a box for each letter that no face has. PDF/A refuses a whole
-    /// document for one such letter.
-    pub(super) fn known(&self, text: &str) -> String {
-        let known = |letter: char| match letter {
+    /// Removes invisible characters and replaces unsupported ones with a box. PDF/A rejects a whole document for one
+    /// missing glyph.
+    pub(super) fn sanitize(&self, text: &str) -> String {
+        let sanitized = |character: char| match character {
             '\n' => Some('\n'),
             '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' => None,
             '\u{fe00}'..='\u{fe0f}' | '\u{feff}' => None,
-            letter if letter.is_control() => Some(' '),
-            // Letters for private use mean something else in every face.
+            character if character.is_control() => Some(' '),
+            // Private-use characters differ between fonts.
             '\u{e000}'..='\u{f8ff}' | '\u{f0000}'.. => Some('□'),
-            letter => Some(self.of(letter).map_or('□', |_| letter)),
+            character => Some(self.font_for(character).map_or('□', |_| character)),
         };
-        text.chars().filter_map(known).collect()
+        text.chars().filter_map(sanitized).collect()
     }
 
-    /// Stretches of one face each; a space belongs to what stands before it.
-    fn runs<'t>(&self, text: &'t str) -> Vec<(&Face, &'t str)> {
-        let mut runs: Vec<(&Face, &'t str)> = Vec::new();
+    /// Splits a text into runs of one font each; a space joins the preceding run.
+    fn runs<'t>(&self, text: &'t str) -> Vec<(&LoadedFont, &'t str)> {
+        let mut runs: Vec<(&LoadedFont, &'t str)> = Vec::new();
         let mut start = 0;
-        for (at, letter) in text.char_indices() {
-            let end = at + letter.len_utf8();
-            let face = self.of(letter).unwrap_or(&self.0[0]);
+        for (at, character) in text.char_indices() {
+            let end = at + character.len_utf8();
+            let font = self.font_for(character).unwrap_or(&self.0[0]);
             match runs.last_mut() {
-                Some((last, run)) if letter == ' ' || std::ptr::eq(*last, face) => *run = &text[start..end],
+                Some((last, run)) if character == ' ' || std::ptr::eq(*last, font) => *run = &text[start..end],
                 _ => {
                     start = at;
-                    runs.push((face, &text[at..end]));
+                    runs.push((font, &text[at..end]));
                 }
             }
         }
         runs
     }
 
-    /// How wide a line is when it is drawn.
+    /// The width of a shaped line.
     pub(super) fn width(&self, text: &str, size: f32) -> f32 {
         let runs = self.runs(text).into_iter();
-        let glyphs = runs.flat_map(|(face, run)| face.shape(run));
+        let glyphs = runs.flat_map(|(font, run)| font.shape(run));
         glyphs.map(|glyph| glyph.x_advance * size).sum()
     }
 
-    /// Draws a line that begins there.
+    /// Draws a line at the given position.
     pub(super) fn draw(&self, surface: &mut Surface<'_>, [mut x, y]: [f32; 2], size: f32, text: &str) {
-        for (face, run) in self.runs(text) {
-            let glyphs = face.shape(run);
-            surface.draw_glyphs(Point::from_xy(x, y), &glyphs, face.font.clone(), run, size, false);
+        for (font, run) in self.runs(text) {
+            let glyphs = font.shape(run);
+            surface.draw_glyphs(Point::from_xy(x, y), &glyphs, font.font.clone(), run, size, false);
             x += glyphs.iter().map(|glyph| glyph.x_advance * size).sum::<f32>();
         }
     }
 
-    /// The lines of a text that are no wider than that. A word that is too wide alone is cut.
-    pub(super) fn lines<'t>(&self, text: &'t str, size: f32, widest: f32) -> Vec<&'t str> {
-        // Letters drawn together are never wider than one by one, but for hairs.
-        let advance = |letter: char| {
-            self.of(letter)
-                .and_then(|face| face.advance(letter))
+    /// Wraps a text to the given width, splitting any word that is too wide by itself.
+    pub(super) fn wrap<'t>(&self, text: &'t str, size: f32, max_width: f32) -> Vec<&'t str> {
+        // Shaping adds at most a negligible amount to the sum of the advances.
+        let advance = |character: char| {
+            self.font_for(character)
+                .and_then(|font| font.advance(character))
                 .unwrap_or_default()
                 * size
         };
@@ -153,17 +153,17 @@ impl Faces {
         let (mut lines, mut start, mut end, mut filled) = (Vec::new(), 0, 0, 0.0);
         for (next, how) in linebreaks(text) {
             let piece = &text[end..next];
-            if filled + wide(piece.trim_end()) > widest && end > start {
+            if filled + wide(piece.trim_end()) > max_width && end > start {
                 lines.push(&text[start..end]);
                 (start, filled) = (end, 0.0);
             }
-            if wide(piece.trim_end()) > widest {
-                for (at, letter) in piece.char_indices() {
-                    if filled + advance(letter) > widest && end + at > start {
+            if wide(piece.trim_end()) > max_width {
+                for (at, character) in piece.char_indices() {
+                    if filled + advance(character) > max_width && end + at > start {
                         lines.push(&text[start..end + at]);
                         (start, filled) = (end + at, 0.0);
                     }
-                    filled += advance(letter);
+                    filled += advance(character);
                 }
             } else {
                 filled += wide(piece);

@@ -1,13 +1,13 @@
-//! Values in every language at once, as papers write them: for sentences of the screens.
+//! Formats values in all three languages with the PDF conventions, for use in UI messages.
 
-use super::Formats;
+use super::LocaleFormat;
 use crate::words::Language;
 use systems::shared::goods::{LocalText, Place};
 use systems::shared::money::{Bps, Money};
 
-fn everywhere(value: impl Fn(&Formats) -> String) -> LocalText {
+fn in_all_languages(value: impl Fn(&LocaleFormat) -> String) -> LocalText {
     let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| {
-        Some(value(&Formats {
+        Some(value(&LocaleFormat {
             language,
             for_customs: false,
             utc_offset: |_| 0,
@@ -18,18 +18,18 @@ fn everywhere(value: impl Fn(&Formats) -> String) -> LocalText {
 
 /// An amount of money.
 pub(crate) fn money(money: &Money) -> LocalText {
-    everywhere(|f| f.money(money.amount, &money.currency))
+    in_all_languages(|f| f.money(money.amount, &money.currency))
 }
 
-/// A part of a contract's value; where that is not open to us, the share.
-pub(crate) fn part(share: Bps, value: Option<&Money>) -> LocalText {
-    everywhere(|f| match value {
+/// A share of a contract's value as an amount, or as a percentage if the value is not disclosed to us.
+pub(crate) fn share_of_value(share: Bps, value: Option<&Money>) -> LocalText {
+    in_all_languages(|f| match value {
         Some(value) => f.money(share.of(value.amount), &value.currency),
-        None => f.say("part-of-value", &[("share", &f.percent(share))]),
+        None => f.translate("part-of-value", &[("share", &f.percent(share))]),
     })
 }
 
 /// A place.
 pub(crate) fn place(place: &Place) -> LocalText {
-    everywhere(|f| f.place(place))
+    in_all_languages(|f| f.place(place))
 }

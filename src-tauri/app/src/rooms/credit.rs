@@ -1,55 +1,55 @@
-//! Credit on the screen: what a firm is worth and why, who asks after whom, who stands in for whom, and who lends.
+//! Credit use cases: scores, inquiries, guarantees and invoice financing.
 
 mod files;
 mod follows;
 pub(crate) mod paper;
 pub(crate) mod report;
 
-pub(crate) use files::Files;
-pub(crate) use follows::follows;
-pub(crate) use report::{credit, made, promise};
+pub(crate) use files::CreditFileCache;
+pub(crate) use follows::signing_effects;
+pub(crate) use report::{credit_page, deposit_model, derived_private_fields};
 
-use super::{Column, Next, Note, Owed, who};
+use super::{AvailableAction, HomeColumn, HomeNote, PendingAction, parse_party};
 use ledger::Party;
 use systems::contracts::view::ContractStage;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
-use systems::marketplace::view::InvoiceStanding;
+use systems::marketplace::view::InvoiceStatus;
 use systems::shared::money::Bps;
 use systems::view::{ContractView, CreditFileView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
 
-/// On the page of another firm's credit file.
-pub(crate) fn file(view: &CreditFileView, us: &Party) -> Vec<Next> {
+/// The actions on a firm's credit file.
+pub(crate) fn file_actions(view: &CreditFileView, us: &Party) -> Vec<AvailableAction> {
     let own = view.party == us.to_string();
     vec![("credit.inquired", own.then_some("credit.own-report"))]
 }
 
-/// On the page of a contract: whoever is no side of it can stand in for one.
-pub(crate) fn on_contract(view: &ContractView, us: &Party) -> Vec<Next> {
+/// The actions on a contract: a third party can guarantee one side.
+pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<AvailableAction> {
     let us = us.to_string();
-    let stranger = us != view.buyer && us != view.seller;
-    let runs = matches!(view.stage, ContractStage::Offered | ContractStage::Binding);
-    match stranger && runs {
+    let is_third_party = us != view.buyer && us != view.seller;
+    let is_active = matches!(view.stage, ContractStage::Offered | ContractStage::Binding);
+    match is_third_party && is_active {
         true => vec![("credit.guarantee-offered", None)],
         false => Vec::new(),
     }
 }
 
-/// On the page of an invoice: the seller can have money on it before it is due.
-pub(crate) fn on_invoice(view: &InvoiceView, us: &Party) -> Vec<Next> {
-    if view.seller != us.to_string() || view.standing == InvoiceStanding::Settled {
+/// The actions on an invoice: the seller can request financing before it is due.
+pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAction> {
+    if view.seller != us.to_string() || view.standing == InvoiceStatus::Settled {
         return Vec::new();
     }
     let refused = match view.standing {
         _ if view.pledged.is_some() => Some("credit.invoice-pledged"),
-        InvoiceStanding::Owed if !view.overdue => None,
-        InvoiceStanding::Open | InvoiceStanding::Disputed => Some("credit.invoice-not-owed"),
+        InvoiceStatus::Owed if !view.overdue => None,
+        InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),
         _ => Some("credit.invoice-over"),
     };
     vec![("credit.finance-asked", refused)]
 }
 
-/// What we may do next with an inquiry.
-pub(crate) fn inquiry(view: &InquiryView, us: &Party) -> Vec<Next> {
+/// The actions available to us on an inquiry.
+pub(crate) fn inquiry_actions(view: &InquiryView, us: &Party) -> Vec<AvailableAction> {
     let us = us.to_string();
     match view.stage {
         InquiryStage::Asked if view.about == us => {
@@ -60,8 +60,8 @@ pub(crate) fn inquiry(view: &InquiryView, us: &Party) -> Vec<Next> {
     }
 }
 
-/// With a guarantee.
-pub(crate) fn guarantee(view: &GuaranteeView, us: &Party) -> Vec<Next> {
+/// The actions available to us on a guarantee.
+pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<AvailableAction> {
     let us = us.to_string();
     let over = view.over.then_some("credit.over");
     let ended = ("credit.guarantee-released", None);
@@ -73,8 +73,8 @@ pub(crate) fn guarantee(view: &GuaranteeView, us: &Party) -> Vec<Next> {
     }
 }
 
-/// With a request for money on an invoice.
-pub(crate) fn finance(view: &FinanceView, us: &Party) -> Vec<Next> {
+/// The actions available to us on a financing request.
+pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAction> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
     let us = us.to_string();
     let (drawn, repaid, ended) = ("credit.finance-drawn", "credit.finance-repaid", "credit.finance-ended");
@@ -95,95 +95,102 @@ pub(crate) fn finance(view: &FinanceView, us: &Party) -> Vec<Next> {
     kinds.into_iter().map(|kind| (kind, None)).collect()
 }
 
-/// Whose offer was taken.
+/// The lender whose offer was accepted.
 fn lender(view: &FinanceView) -> Option<&String> {
-    let taken = view.offers.first().filter(|_| view.stage != FinanceStage::Asked);
-    taken.map(|offer| &offer.lender)
+    let accepted = view.offers.first().filter(|_| view.stage != FinanceStage::Asked);
+    accepted.map(|offer| &offer.lender)
 }
 
 /// An answer that one did:key owes another.
-fn owes(kind: &'static str, by: &str, to: &str, until: Option<&String>) -> Option<Owed> {
-    Some(Owed {
+fn pending_action(kind: &'static str, by: &str, to: &str, until: Option<&String>) -> Option<PendingAction> {
+    Some(PendingAction {
         kind,
-        by: who(by)?,
-        to: who(to)?,
+        by: parse_party(by)?,
+        to: parse_party(to)?,
         until: until.cloned(),
     })
 }
 
-pub(crate) fn inquiry_owed(view: &InquiryView) -> Vec<Owed> {
+pub(crate) fn inquiry_pending_actions(view: &InquiryView) -> Vec<PendingAction> {
     let open = view.stage == InquiryStage::Asked && !view.over;
-    let answer = owes("credit.answered", &view.about, &view.by, Some(&view.until));
+    let answer = pending_action("credit.answered", &view.about, &view.by, Some(&view.until));
     answer.into_iter().filter(|_| open).collect()
 }
 
-pub(crate) fn guarantee_owed(view: &GuaranteeView) -> Vec<Owed> {
+pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingAction> {
     let open = view.stage == GuaranteeStage::Offered && !view.over;
     let (by, to) = (&view.creditor, &view.guarantor);
-    let answer = owes("credit.guarantee-accepted", by, to, Some(&view.until));
+    let answer = pending_action("credit.guarantee-accepted", by, to, Some(&view.until));
     answer.into_iter().filter(|_| open).collect()
 }
 
-pub(crate) fn finance_owed(view: &FinanceView) -> Vec<Owed> {
+pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> {
     let (seller, due) = (&view.seller, view.due.as_ref());
     match (view.stage, lender(view)) {
         (FinanceStage::Asked, _) if view.obstacle.is_none() => {
             let offered = |lender: &&String| view.offers.iter().any(|offer| offer.lender == **lender);
             let silent = view.lenders.iter().filter(|lender| !offered(lender));
-            let silent = silent.filter_map(|lender| owes("credit.finance-offered", lender, seller, due));
+            let silent = silent.filter_map(|lender| pending_action("credit.finance-offered", lender, seller, due));
             let open = view.offers.iter().filter(|offer| !offer.over);
             let open = open.filter_map(|offer| {
                 let until = Some(&offer.until);
-                owes("credit.finance-accepted", seller, &offer.lender, until)
+                pending_action("credit.finance-accepted", seller, &offer.lender, until)
             });
             silent.chain(open).collect()
         }
-        (FinanceStage::Pledged, Some(lender)) => {
-            owes("credit.finance-drawn", lender, seller, None).into_iter().collect()
-        }
-        (FinanceStage::Sent, Some(lender)) => owes("credit.finance-drawn", seller, lender, due).into_iter().collect(),
+        (FinanceStage::Pledged, Some(lender)) => pending_action("credit.finance-drawn", lender, seller, None)
+            .into_iter()
+            .collect(),
+        (FinanceStage::Sent, Some(lender)) => pending_action("credit.finance-drawn", seller, lender, due)
+            .into_iter()
+            .collect(),
         _ => Vec::new(),
     }
 }
 
-/// Something that Home tells of what we have with another firm.
-fn note(code: &'static str, column: Column, party: &str, until: Option<&String>) -> Option<Note> {
-    Some(Note {
+/// A home page entry about our business with another firm.
+fn note(code: &'static str, column: HomeColumn, party: &str, until: Option<&String>) -> Option<HomeNote> {
+    Some(HomeNote {
         code,
         column,
-        party: who(party)?,
+        party: parse_party(party)?,
         values: Vec::new(),
         until: until.cloned(),
     })
 }
 
-/// That a report has come which we asked for.
-pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<Note> {
-    let came = view.stage == InquiryStage::Consented && view.by == us.to_string();
-    let report = note("credit-report-came", Column::Now, &view.about, view.answered.as_ref());
-    report.into_iter().filter(|_| came).collect()
+/// Notes that a report we requested has arrived.
+pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<HomeNote> {
+    let has_arrived = view.stage == InquiryStage::Consented && view.by == us.to_string();
+    let report = note(
+        "credit-report-came",
+        HomeColumn::Now,
+        &view.about,
+        view.answered.as_ref(),
+    );
+    report.into_iter().filter(|_| has_arrived).collect()
 }
 
-/// That a guarantee was called, as long as something of it is to be paid.
-pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<Note> {
+/// Notes a called guarantee while part of it is unpaid.
+pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<HomeNote> {
     let us = us.to_string();
     let called = view.calls.iter().any(|call| call.open > Bps(0));
-    let told = match (view.guarantor == us, view.creditor == us) {
-        (true, _) => note("guarantee-owed", Column::Now, &view.creditor, None),
-        (_, true) => note("guarantee-unpaid", Column::Waiting, &view.guarantor, None),
+    let entry = match (view.guarantor == us, view.creditor == us) {
+        (true, _) => note("guarantee-owed", HomeColumn::Now, &view.creditor, None),
+        (_, true) => note("guarantee-unpaid", HomeColumn::Waiting, &view.guarantor, None),
         _ => None,
     };
-    told.into_iter().filter(|_| called).collect()
+    entry.into_iter().filter(|_| called).collect()
 }
 
-/// That money lent on an invoice is not back in time.
-pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<Note> {
+/// Notes an overdue loan on an invoice.
+pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<HomeNote> {
     let us = us.to_string();
     let lender = lender(view).filter(|_| view.arrears > 0);
-    let told = lender.and_then(|lender| match (view.seller == us, *lender == us) {
-        (true, _) => note("loan-overdue", Column::Now, lender, view.due.as_ref()),
-        (_, true) => note("loan-unpaid", Column::Waiting, &view.seller, view.due.as_ref()),
+    let entry = lender.and_then(|lender| match (view.seller == us, *lender == us) {
+        (true, _) => note("loan-overdue", HomeColumn::Now, lender, view.due.as_ref()),
+        (_, true) => note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
         _ => None,
     });
-    told.into_iter().collect()
+    entry.into_iter().collect()
 }

@@ -1,4 +1,4 @@
-//! Customs on the screen: what may come next, whose word is awaited, and what only this room can be asked.
+//! Customs use cases: available actions, awaited answers and customs-specific calls.
 
 mod case;
 mod ceb;
@@ -13,23 +13,23 @@ mod papers;
 mod units;
 
 pub(crate) use case::check;
-pub(crate) use ceb::{export as messages, remember};
+pub(crate) use ceb::{export as messages, save_particulars};
 pub(crate) use draft::draft;
-pub(crate) use enclosed::made;
-pub(crate) use follows::follows;
+pub(crate) use enclosed::derived_private_fields;
+pub(crate) use follows::signing_effects;
 
-use super::{Next, Owed};
+use super::{AvailableAction, PendingAction};
 use crate::call::View;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::{detail, names};
 use ledger::Party;
 use systems::customs::formats::eu;
 use systems::customs::view::{FilingAppealView, FilingStatus};
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 use systems::view::FilingView;
 
-/// Whether nothing more is decided on it.
+/// Whether the filing has reached a final status.
 const fn has_ended(view: &FilingView) -> bool {
     matches!(
         view.status,
@@ -37,23 +37,23 @@ const fn has_ended(view: &FilingView) -> bool {
     )
 }
 
-/// Appeals that nobody has answered, oldest decision first.
+/// The unanswered appeals, oldest decision first.
 fn open_appeals(view: &FilingView) -> Vec<&FilingAppealView> {
     let appeals = view.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
     appeals.filter(|appeal| appeal.upheld.is_none()).collect()
 }
 
-/// What we may do next with a filing: who declares answers for it, and the authority decides.
-pub(crate) fn filing(view: &FilingView, us: &Party) -> Vec<Next> {
-    let unless = |good: bool, rule: &'static str| if good { None } else { Some(rule) };
+/// The actions available to us on a filing, as declarant or as authority.
+pub(crate) fn filing_actions(view: &FilingView, us: &Party) -> Vec<AvailableAction> {
+    let unless = |allowed: bool, rule: &'static str| if allowed { None } else { Some(rule) };
     if view.owner == us.to_string() {
         let undecided = view.status.is_undecided();
         let amends = undecided || view.status == FilingStatus::Held;
-        let asked = view.requests.iter().any(|request| request.open);
+        let has_request = view.requests.iter().any(|request| request.open);
         let mut decisions = view.decisions.iter();
         let appeals = decisions.any(|decision| decision.decision.holds() && decision.appeal.is_none());
         return vec![
-            ("customs.supplied", unless(asked, "customs.request-gone")),
+            ("customs.supplied", unless(has_request, "customs.request-gone")),
             ("customs.amended", unless(amends, "customs.stage")),
             ("customs.withdrawn", unless(undecided, "customs.stage")),
             ("customs.appealed", unless(appeals, "customs.appeal-unknown")),
@@ -73,50 +73,50 @@ pub(crate) fn filing(view: &FilingView, us: &Party) -> Vec<Next> {
     ]
 }
 
-/// The declarant owes answers, and the authority its word once it has them.
-pub(crate) fn owed(view: &FilingView) -> Vec<Owed> {
+/// The declarant owes answers to requests; once they are given, the authority owes a decision.
+pub(crate) fn pending_actions(view: &FilingView) -> Vec<PendingAction> {
     let (Some(authority), Ok(declarant)) = (view.declaration.authority, view.owner.parse::<Party>()) else {
         return Vec::new();
     };
-    let (authority, declarant) = (Who::Party(authority), Who::Party(declarant));
-    let ours = |kind| Owed {
+    let (authority, declarant) = (PartyRef::Party(authority), PartyRef::Party(declarant));
+    let by_authority = |kind| PendingAction {
         kind,
         by: authority.clone(),
         to: declarant.clone(),
         until: None,
     };
-    let asked = view.requests.iter().filter(|request| request.open);
-    let mut owed: Vec<Owed> = asked
-        .map(|request| Owed {
+    let open_requests = view.requests.iter().filter(|request| request.open);
+    let mut pending: Vec<PendingAction> = open_requests
+        .map(|request| PendingAction {
             kind: "customs.supplied",
             by: declarant.clone(),
             to: authority.clone(),
             until: Some(request.until.clone()),
         })
         .collect();
-    if owed.is_empty() && !has_ended(view) {
-        owed.push(ours("customs.decided"));
+    if pending.is_empty() && !has_ended(view) {
+        pending.push(by_authority("customs.decided"));
     }
     if !open_appeals(view).is_empty() {
-        owed.push(ours("customs.appeal-answered"));
+        pending.push(by_authority("customs.appeal-answered"));
     }
-    owed
+    pending
 }
 
 /// A filing by its subject.
-fn find(firm: &Firm, filing: &str) -> Result<FilingView, UserError> {
-    let subject = names::subject(filing)?;
-    match detail::view(firm, &subject)? {
+fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView, UserError> {
+    let subject = names::parse_subject(filing)?;
+    match detail::view(workspace, &subject)? {
         Some(View::Filing(view)) => Ok(*view),
         _ => Err(UserError::new("unknown-subject").at("filing").with("value", subject)),
     }
 }
 
 /// The data elements of a declaration to the EU as a file with its name; docs/customs.md describes them.
-pub(crate) fn elements(firm: &Firm, filing: &str) -> Result<(String, Vec<u8>), UserError> {
-    let view = find(firm, filing)?;
-    let (_, papers) = case::papers_of(firm, &view, &[])?;
+pub(crate) fn eu_data_elements(workspace: &Workspace, filing: &str) -> Result<(String, Vec<u8>), UserError> {
+    let view = find_filing(workspace, filing)?;
+    let (_, documents) = case::trade_documents(workspace, &view, &[])?;
     let bad = |error: serde_json::Error| UserError::new("bad-reply").with("what", error);
-    let content = serde_json::to_vec_pretty(&eu::write(&papers)?).map_err(bad)?;
+    let content = serde_json::to_vec_pretty(&eu::write(&documents)?).map_err(bad)?;
     Ok((format!("{}.json", view.number), content))
 }

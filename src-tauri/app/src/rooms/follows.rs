@@ -1,12 +1,13 @@
-//! What a signature costs, brings and sets running, in money and days, said before it is given: of what stands, and of what is open to us.
+//! Previews the effects of signing a record (costs, proceeds and deadlines) from the current state and the private
+//! fields we can read.
 
-use super::paper::confided;
+use super::paper::read_private_field;
 use super::{contracts, credit, customs, orders};
-use crate::call::{Consequence, View};
-use crate::compose::Private;
+use crate::call::{SigningEffect, View};
+use crate::compose::PrivateValues;
 use crate::detail;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::{Hash, Party, Subject, Time};
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
@@ -14,32 +15,34 @@ use systems::shared::money::{Money, Prices};
 use systems::view::{InvoiceView, OrderView};
 use systems::{Payload, State};
 
-/// What each room says of its own records. `private` are the fields that `us` is about to confide.
-pub(crate) fn follows(
-    firm: &Firm,
+/// Collects each system's preview of a payload. `private` holds the fields that `us` is about to disclose.
+pub(crate) fn preview_effects(
+    workspace: &Workspace,
     us: &Party,
     payload: &Payload,
-    private: Option<&Private>,
-) -> Result<Vec<Consequence>, UserError> {
-    let rooms = [
-        orders::follows(firm, us, payload, private)?,
-        contracts::follows(firm, us, payload, private)?,
-        credit::follows(firm, us, payload)?,
-        customs::follows(firm, payload, private)?,
-        overdue(firm, payload)?,
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>, UserError> {
+    let previews = [
+        orders::preview_effects(workspace, us, payload, private)?,
+        contracts::signing_effects(workspace, us, payload, private)?,
+        credit::signing_effects(workspace, us, payload)?,
+        customs::signing_effects(workspace, payload, private)?,
+        past_delivery_warning(workspace, payload)?,
     ];
-    Ok(rooms.concat())
+    Ok(previews.concat())
 }
 
-/// A day of delivery that is past is allowed, as trade is often written down afterwards; but nobody is to agree to it unawares.
-fn overdue(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>, UserError> {
+/// Warns of a delivery date in the past. It is allowed, because trades are often recorded afterwards.
+fn past_delivery_warning(workspace: &Workspace, payload: &Payload) -> Result<Vec<SigningEffect>, UserError> {
     let by = match payload {
         Payload::Quoted(record) => Some(record.delivery.by),
         Payload::Ordered(record) => Some(record.delivery.by),
-        Payload::OrderAccepted(record) => order(firm, &record.order)?.and_then(|order| Some(order.delivery?.by)),
+        Payload::OrderAccepted(record) => {
+            load_order(workspace, &record.order)?.and_then(|order| Some(order.delivery?.by))
+        }
         Payload::ContractOffered(record) => Some(record.by),
         Payload::ContractAccepted(record) => {
-            let entry = firm.node.expected(&record.contract)?;
+            let entry = workspace.node.pending_entry(&record.contract)?;
             match entry.as_ref().map(|entry| &*entry.state) {
                 Some(State::Contract(contract)) => Some(contract.by),
                 _ => None,
@@ -47,68 +50,68 @@ fn overdue(firm: &Firm, payload: &Payload) -> Result<Vec<Consequence>, UserError
         }
         _ => None,
     };
-    let past = by.filter(|by| *by < firm.clock.now());
-    let told = past.map(|by| line("consequence.delivery-past", []).at("by", by));
-    Ok(told.into_iter().collect())
+    let past = by.filter(|by| *by < workspace.clock.now());
+    let warning = past.map(|by| effect_message("consequence.delivery-past", []).with_time("by", by));
+    Ok(warning.into_iter().collect())
 }
 
-/// The prices that are about to be confided.
-pub(super) fn typed(private: Option<&Private>) -> Option<Prices> {
+/// The prices among the private fields about to be signed.
+pub(super) fn entered_prices(private: Option<&PrivateValues>) -> Option<Prices> {
     serde_json::from_value(private?.get("prices")?.clone()).ok()
 }
 
-/// A sentence with its values in every language.
-pub(super) fn line<const N: usize>(code: &str, values: [(&str, LocalText); N]) -> Consequence {
-    Consequence {
+/// Builds a preview message from its key and localised arguments.
+pub(super) fn effect_message<const N: usize>(code: &str, values: [(&str, LocalText); N]) -> SigningEffect {
+    SigningEffect {
         code: code.to_owned(),
         values: BTreeMap::new(),
         names: BTreeMap::from(values.map(|(name, value)| (name.to_owned(), value))),
     }
 }
 
-impl Consequence {
-    /// The same with a moment. It is passed as it is: the screen tells it by the reader's clock.
-    pub(super) fn at(mut self, name: &str, moment: Time) -> Self {
+impl SigningEffect {
+    /// Adds a time argument, unformatted: the UI shows it in the reader's time zone.
+    pub(super) fn with_time(mut self, name: &str, moment: Time) -> Self {
         self.values.insert(name.to_owned(), moment.to_string());
         self
     }
 }
 
-/// An order, also one that is signed and not confirmed yet.
-pub(super) fn order(firm: &Firm, subject: &Subject) -> Result<Option<OrderView>, UserError> {
-    Ok(match detail::view_ahead(firm, subject)? {
+/// Loads an order, including pending records.
+pub(super) fn load_order(workspace: &Workspace, subject: &Subject) -> Result<Option<OrderView>, UserError> {
+    Ok(match detail::view_with_pending(workspace, subject)? {
         Some(View::Order(order)) => Some(order),
         _ => None,
     })
 }
 
-/// What is to be paid for all of an order: the value of its contract.
-pub(super) fn total(prices: Prices) -> Money {
+/// The total of an order, which is also the value of its contract.
+pub(super) fn prices_total(prices: Prices) -> Money {
     Money {
         amount: prices.total(),
         currency: prices.currency,
     }
 }
 
-/// The same, where the prices are open to us.
-pub(super) fn price(firm: &Firm, order: &OrderView) -> Result<Option<Money>, UserError> {
+/// The total of an order, if its prices are readable.
+pub(super) fn order_total(workspace: &Workspace, order: &OrderView) -> Result<Option<Money>, UserError> {
     let record = order.prices.as_ref().and_then(|record| record.parse::<Hash>().ok());
     let Some(record) = record else { return Ok(None) };
-    Ok(confided::<Prices>(firm, &record, "prices")?.map(total))
+    Ok(read_private_field::<Prices>(workspace, &record, "prices")?.map(prices_total))
 }
 
-/// The same, of an order that is only named.
-pub(super) fn worth(firm: &Firm, subject: &Subject) -> Result<Option<Money>, UserError> {
-    match order(firm, subject)? {
-        Some(order) => price(firm, &order),
+/// Like [`order_total`], for an order given by subject.
+pub(super) fn order_total_by_subject(workspace: &Workspace, subject: &Subject) -> Result<Option<Money>, UserError> {
+    match load_order(workspace, subject)? {
+        Some(order) => order_total(workspace, &order),
         None => Ok(None),
     }
 }
 
-/// What an invoice asks for, where that is open to us.
-pub(super) fn billed(firm: &Firm, invoice: &InvoiceView) -> Result<Option<Money>, UserError> {
+/// The amount of an invoice, if it is readable.
+pub(super) fn invoice_amount(workspace: &Workspace, invoice: &InvoiceView) -> Result<Option<Money>, UserError> {
     Ok(match invoice.record.parse::<Hash>() {
-        Ok(record) => confided(firm, &record, "amount")?,
+        Ok(record) => read_private_field(workspace, &record, "amount")?,
         Err(_) => None,
     })
 }

@@ -1,32 +1,32 @@
-//! Goods on offer, certificates and reviews: what may be said next, and what had better be watched. What a firm can never say is not listed
-//! for it.
+//! Lists the available actions on listings, certificates and reviews, and the marketplace warnings for Home. Actions a
+//! firm can never take are omitted.
 
 pub(crate) mod pictures;
 
-use super::Next;
+use super::AvailableAction;
 use crate::call::HomeEntry;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::timeline::{self, Heard};
+use crate::firm::Workspace;
+use crate::timeline::{self, DecodedRecord};
 use crate::{home, names};
 use ledger::{Party, Subject, Time};
 use node::RowQuery;
 use systems::marketplace::state::ListingState;
-use systems::marketplace::view::{ClaimStanding, claims};
-use systems::shared::goods::Who;
+use systems::marketplace::view::{ClaimStatus, claims};
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::view::ProductView;
 use systems::view::{CertificateView, ListingView, ReviewView, Row};
 use systems::{Entry, State};
 
-/// Rows looked at, the newest.
-const LOOKED: u32 = 200;
-/// Records of a listing that are read, the newest: there may be a hundred thousand reviews.
-const HEARD: u32 = 500;
-/// A certificate is worth a look so long before it ends, and after: 90 days.
-const ENDING: i64 = 90 * 24 * 60 * 60 * 1000;
+/// Maximum number of rows scanned, newest first.
+const MAX_ROWS_SCANNED: u32 = 200;
+/// Maximum number of a listing's newest records that are read: it may have a hundred thousand reviews.
+const MAX_LISTING_RECORDS: u32 = 500;
+/// A certificate is flagged for 90 days before and after it expires.
+const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
 
-/// What the party we are may do next with goods on offer.
-pub(crate) fn listing(firm: &Firm, view: &ListingView, us: &Party) -> Vec<Next> {
+/// The actions available to `us` on a listing.
+pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Party) -> Vec<AvailableAction> {
     if view.seller == us.to_string() {
         let ended = !view.on_offer && !view.recalled;
         return vec![
@@ -37,51 +37,51 @@ pub(crate) fn listing(firm: &Firm, view: &ListingView, us: &Party) -> Vec<Next> 
             ),
         ];
     }
-    let mut next = Vec::new();
+    let mut actions = Vec::new();
     if view.on_offer {
-        next.extend([("marketplace.ordered", None), ("marketplace.enquired", None)]);
+        actions.extend([("marketplace.ordered", None), ("marketplace.enquired", None)]);
     }
-    if bought(firm, view, us).unwrap_or_default() {
-        next.push(("marketplace.reviewed", None));
+    if has_received_product(workspace, view, us).unwrap_or_default() {
+        actions.push(("marketplace.reviewed", None));
     }
-    next.push(("marketplace.certified", None));
-    next
+    actions.push(("marketplace.certified", None));
+    actions
 }
 
-/// Whether we have signed for goods of this kind.
-fn bought(firm: &Firm, view: &ListingView, us: &Party) -> Result<bool, UserError> {
-    for row in newest(firm, "order", us)? {
-        let entry = firm.node.entry(&names::subject(&row.subject)?)?;
-        let came = entry
+/// Whether `us` has confirmed receipt of the listed product.
+fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool, UserError> {
+    for row in newest_created_by(workspace, "order", us)? {
+        let entry = workspace.node.entry(&names::parse_subject(&row.subject)?)?;
+        let received = entry
             .as_ref()
             .and_then(|entry| entry.state.order())
             .is_some_and(|order| {
-                let mut lines = order.lines.iter().zip(order.came);
-                *order.buyer == Who::Party(*us)
-                    && lines.any(|(line, came)| *came > 0 && line.product.as_str() == view.product)
+                let mut lines = order.lines.iter().zip(order.received_amounts);
+                *order.buyer == PartyRef::Party(*us)
+                    && lines.any(|(line, received)| *received > 0 && line.product.as_str() == view.product)
             });
-        if came {
+        if received {
             return Ok(true);
         }
     }
     Ok(false)
 }
 
-/// What a party founded of a type, newest first.
-fn newest(firm: &Firm, of: &str, by: &Party) -> Result<Vec<Row>, UserError> {
+/// The subjects of one type that a party created, newest first.
+fn newest_created_by(workspace: &Workspace, subject_type: &str, by: &Party) -> Result<Vec<Row>, UserError> {
     let query = RowQuery {
-        types: vec![of.to_owned()],
+        type_filter: vec![subject_type.to_owned()],
         by: by.to_string(),
         sort: "at".to_owned(),
         descending: true,
-        limit: LOOKED,
+        limit: MAX_ROWS_SCANNED,
         ..RowQuery::default()
     };
-    Ok(firm.node.rows(&query)?.rows)
+    Ok(workspace.node.rows(&query)?.rows)
 }
 
-/// What the party we are may do next with a certificate.
-pub(crate) fn certificate(view: &CertificateView, us: &Party) -> Vec<Next> {
+/// The actions available to `us` on a certificate.
+pub(crate) fn certificate_actions(view: &CertificateView, us: &Party) -> Vec<AvailableAction> {
     let revoked = view.revoked.as_ref().map(|_| "marketplace.already-ended");
     match view.issuer == us.to_string() {
         true => vec![("marketplace.certificate-revoked", revoked)],
@@ -89,8 +89,8 @@ pub(crate) fn certificate(view: &CertificateView, us: &Party) -> Vec<Next> {
     }
 }
 
-/// What the party we are may do next with a review.
-pub(crate) fn review(view: &ReviewView, us: &Party) -> Vec<Next> {
+/// The actions available to `us` on a review.
+pub(crate) fn review_actions(view: &ReviewView, us: &Party) -> Vec<AvailableAction> {
     let seller = view.listing.parse::<Subject>().ok().and_then(|listing| listing.owner());
     match seller == Some(*us) {
         true => vec![(
@@ -101,8 +101,8 @@ pub(crate) fn review(view: &ReviewView, us: &Party) -> Vec<Next> {
     }
 }
 
-/// What the marketplace lets us do with a product: who made it offers it, others certify it.
-pub(crate) fn product(view: &ProductView, ours: bool) -> Option<Next> {
+/// The marketplace action on a product: its owner may list it, others may certify it.
+pub(crate) fn product_action(view: &ProductView, ours: bool) -> Option<AvailableAction> {
     match (ours, &view.listing) {
         (true, None) => Some(("marketplace.listed", None)),
         (true, Some(_)) => None,
@@ -110,54 +110,55 @@ pub(crate) fn product(view: &ProductView, ours: bool) -> Option<Next> {
     }
 }
 
-/// Of the records of a listing the one that holds its page, and the newest; oldest first.
-pub(crate) fn heard(
-    firm: &Firm,
+/// The record with a listing's page and the listing's newest records, oldest first.
+pub(crate) fn listing_history(
+    workspace: &Workspace,
     subject: &Subject,
     entry: &Entry,
     listing: &ListingState,
-) -> Result<Vec<Heard>, UserError> {
-    let first = entry.count.saturating_sub(u64::from(HEARD));
-    let newest = firm.node.history(subject, first, HEARD)?;
+) -> Result<Vec<DecodedRecord>, UserError> {
+    let first = entry.count.saturating_sub(u64::from(MAX_LISTING_RECORDS));
+    let newest = workspace.node.history(subject, first, MAX_LISTING_RECORDS)?;
     let page = match newest.iter().any(|stored| stored.record.id() == listing.page) {
         true => None,
-        false => firm.node.record(&listing.page)?,
+        false => workspace.node.record(&listing.page)?,
     };
-    page.into_iter().chain(newest).map(timeline::hear).collect()
+    page.into_iter().chain(newest).map(timeline::decode).collect()
 }
 
-/// Certificates on our goods that end soon or have just ended, and pages of ours with claims that their evidence bears out no longer.
-pub(crate) fn watched(firm: &Firm, now: Time) -> Result<Vec<HomeEntry>, UserError> {
-    let us = firm.acting().party;
-    let [from, to] = [-ENDING, ENDING].map(|millis| now.plus_millis(millis).to_string());
+/// Home entries for certificates of our goods that expire soon or just expired, and for our listings with claims that
+/// their evidence no longer supports.
+pub(crate) fn home_warnings(workspace: &Workspace, now: Time) -> Result<Vec<HomeEntry>, UserError> {
+    let us = workspace.identity().party;
+    let [from, to] = [-EXPIRY_WARNING_MILLIS, EXPIRY_WARNING_MILLIS].map(|millis| now.plus_millis(millis).to_string());
     let mut found = Vec::new();
     let covering = RowQuery {
-        types: vec!["certificate".to_owned()],
+        type_filter: vec!["certificate".to_owned()],
         text: us.to_string(),
-        // Those that will have ended by then, the last first.
+        // Certificates that will have expired by then, latest first.
         chip: "expired".to_owned(),
         now: to.clone(),
         sort: "due".to_owned(),
         descending: true,
-        limit: LOOKED,
+        limit: MAX_ROWS_SCANNED,
         ..RowQuery::default()
     };
-    for row in firm.node.rows(&covering)?.rows {
+    for row in workspace.node.rows(&covering)?.rows {
         let ends = row.due.clone().filter(|due| (&from..=&to).contains(&due));
-        // Who issued it is no party to the goods.
-        if ends.is_some() && names::subject(&row.subject)?.owner() != Some(us) {
+        // Skip certificates we issued: the issuer does not own the goods.
+        if ends.is_some() && names::parse_subject(&row.subject)?.owner() != Some(us) {
             found.push(home::entry("cover-ending", Some(row), ends, &[]));
         }
     }
-    let lookup = |subject: &Subject| firm.state(subject);
-    for row in newest(firm, "listing", &us)? {
-        let subject = names::subject(&row.subject)?;
+    let lookup = |subject: &Subject| workspace.state(subject);
+    for row in newest_created_by(workspace, "listing", &us)? {
+        let subject = names::parse_subject(&row.subject)?;
         let state = lookup(&subject);
         let Some(State::Listing(listing)) = state.as_deref() else {
             continue;
         };
         let claims = claims(&subject, listing, now, &lookup);
-        let lost = claims.iter().filter(|claim| is_lost(claim.standing)).count();
+        let lost = claims.iter().filter(|claim| is_unsupported(claim.standing)).count();
         if lost > 0 && listing.is_on_offer() {
             found.push(home::entry(
                 "claims-lost",
@@ -170,10 +171,10 @@ pub(crate) fn watched(firm: &Firm, now: Time) -> Result<Vec<HomeEntry>, UserErro
     Ok(found)
 }
 
-/// Whether the evidence once bore it out, or shows otherwise.
-const fn is_lost(standing: ClaimStanding) -> bool {
+/// Whether the claim's evidence has lapsed or contradicts it.
+const fn is_unsupported(claim_status: ClaimStatus) -> bool {
     matches!(
-        standing,
-        ClaimStanding::Expired | ClaimStanding::Revoked | ClaimStanding::Contradicted
+        claim_status,
+        ClaimStatus::Expired | ClaimStatus::Revoked | ClaimStatus::Contradicted
     )
 }

@@ -1,4 +1,4 @@
-//! What the screens of each room need beside its views: what we may do next, whose word is awaited, and what only this room can be asked.
+//! Use cases of each business system: available actions, awaited answers, home page notes and system-specific calls.
 
 pub(crate) mod contracts;
 pub(crate) mod credit;
@@ -9,48 +9,48 @@ pub(crate) mod orders;
 pub(crate) mod paper;
 mod unread;
 
-pub(crate) use follows::follows;
-pub(crate) use unread::unread;
+pub(crate) use follows::preview_effects;
+pub(crate) use unread::unread_amount_error;
 
-use crate::call::{OwedAnswer, View};
-use crate::compose::Private;
+use crate::call::{AwaitedAnswer, View};
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::Party;
 use systems::Payload;
-use systems::shared::goods::{LocalText, Who};
+use systems::shared::goods::{LocalText, PartyRef};
 
-/// Private fields that nobody types.
-pub(crate) fn made(firm: &Firm, payload: &Payload) -> Result<Private, UserError> {
-    let mut made = credit::made(firm, payload)?;
-    made.extend(customs::made(firm, payload)?);
-    Ok(made)
+/// Private fields that are derived rather than entered by the user.
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+    let mut fields = credit::derived_private_fields(workspace, payload)?;
+    fields.extend(customs::derived_private_fields(workspace, payload)?);
+    Ok(fields)
 }
 
-/// Who is meant by a did:key of a view.
-fn who(party: &str) -> Option<Who> {
-    party.parse().ok().map(Who::Party)
+/// Parses a did:key from a view.
+fn parse_party(party: &str) -> Option<PartyRef> {
+    party.parse().ok().map(PartyRef::Party)
 }
 
-/// A kind that may be said next, with the rule that keeps us from it.
-pub(crate) type Next = (&'static str, Option<&'static str>);
+/// A record kind that can be submitted next, with the rule that blocks it, if any.
+pub(crate) type AvailableAction = (&'static str, Option<&'static str>);
 
-/// An answer that somebody waits for. Home lists it where it is ours to give, and with the others where we wait for it.
-pub(crate) struct Owed {
-    /// The kind that gives it.
+/// An answer that one party awaits from another. Home lists it under the actions required or awaited.
+pub(crate) struct PendingAction {
+    /// The record kind of the answer.
     pub(crate) kind: &'static str,
-    /// Who is to give it.
-    pub(crate) by: Who,
-    /// Who waits for it.
-    pub(crate) to: Who,
-    /// Until when, RFC 3339.
+    /// The party that must answer.
+    pub(crate) by: PartyRef,
+    /// The waiting party.
+    pub(crate) to: PartyRef,
+    /// The deadline, RFC 3339.
     pub(crate) until: Option<String>,
 }
 
-impl Owed {
-    /// As the page of its subject tells it.
-    pub(crate) fn told(self) -> OwedAnswer {
-        OwedAnswer {
+impl PendingAction {
+    /// Converts it to the reply type of the detail page.
+    pub(crate) fn into_reply(self) -> AwaitedAnswer {
+        AwaitedAnswer {
             kind: self.kind.to_owned(),
             by: self.by,
             to: self.to,
@@ -59,65 +59,69 @@ impl Owed {
     }
 }
 
-/// Something that Home tells though nobody waits for a word of ours.
-pub(crate) struct Note {
-    /// Code of its sentence, under `home.entries`.
+/// A home page entry that is not an awaited answer.
+pub(crate) struct HomeNote {
+    /// Its message code, under `home.entries`.
     pub(crate) code: &'static str,
-    /// Where it stands.
-    pub(crate) column: Column,
-    /// With whom we have it: `party` in the sentence.
-    pub(crate) party: Who,
-    /// Other values of the sentence.
+    /// The column it appears in.
+    pub(crate) column: HomeColumn,
+    /// The counterparty: `party` in the message.
+    pub(crate) party: PartyRef,
+    /// The message's other placeholder values.
     pub(crate) values: Vec<(&'static str, LocalText)>,
-    /// Until when, RFC 3339.
+    /// The deadline, RFC 3339.
     pub(crate) until: Option<String>,
 }
 
 /// A column of Home.
-pub(crate) enum Column {
-    /// What needs us now.
+pub(crate) enum HomeColumn {
+    /// Action required from us.
     Now,
-    /// What others have to do.
+    /// Waiting for others.
     Waiting,
-    /// What had better be watched.
+    /// To be watched.
     Watch,
 }
 
-/// What the party we are may do next with a subject of these rooms.
-pub(crate) fn actions(view: &View, us: &Party) -> Vec<Next> {
+/// The actions available to our party on a subject of these systems.
+pub(crate) fn actions(view: &View, us: &Party) -> Vec<AvailableAction> {
     match view {
-        View::Certificate(view) => marketplace::certificate(view, us),
-        View::Review(view) => marketplace::review(view, us),
-        View::Order(view) => [orders::order(view, us), contracts::on_order(view, us)].concat(),
-        View::Invoice(view) => [orders::invoice(view, us), credit::on_invoice(view, us)].concat(),
-        View::Contract(view) => [contracts::contract(view, us), credit::on_contract(view, us)].concat(),
-        View::Filing(view) => customs::filing(view, us),
-        View::Inquiry(view) => credit::inquiry(view, us),
-        View::Guarantee(view) => credit::guarantee(view, us),
-        View::Finance(view) => credit::finance(view, us),
-        View::Credit(view) => credit::file(view, us),
+        View::Certificate(view) => marketplace::certificate_actions(view, us),
+        View::Review(view) => marketplace::review_actions(view, us),
+        View::Order(view) => [orders::order_actions(view, us), contracts::order_actions(view, us)].concat(),
+        View::Invoice(view) => [orders::invoice_actions(view, us), credit::invoice_actions(view, us)].concat(),
+        View::Contract(view) => [
+            contracts::contract_actions(view, us),
+            credit::contract_actions(view, us),
+        ]
+        .concat(),
+        View::Filing(view) => customs::filing_actions(view, us),
+        View::Inquiry(view) => credit::inquiry_actions(view, us),
+        View::Guarantee(view) => credit::guarantee_actions(view, us),
+        View::Finance(view) => credit::finance_actions(view, us),
+        View::Credit(view) => credit::file_actions(view, us),
         _ => Vec::new(),
     }
 }
 
-/// The answers that are awaited on a subject of these rooms.
-pub(crate) fn owed(view: &View) -> Vec<Owed> {
+/// The answers awaited on a subject of these systems.
+pub(crate) fn pending_actions(view: &View) -> Vec<PendingAction> {
     match view {
-        View::Order(view) => orders::order_owed(view),
-        View::Invoice(view) => orders::invoice_owed(view),
-        View::Contract(view) => contracts::owed(view),
-        View::Filing(view) => customs::owed(view),
-        View::Inquiry(view) => credit::inquiry_owed(view),
-        View::Guarantee(view) => credit::guarantee_owed(view),
-        View::Finance(view) => credit::finance_owed(view),
+        View::Order(view) => orders::order_pending_actions(view),
+        View::Invoice(view) => orders::invoice_pending_actions(view),
+        View::Contract(view) => contracts::pending_actions(view),
+        View::Filing(view) => customs::pending_actions(view),
+        View::Inquiry(view) => credit::inquiry_pending_actions(view),
+        View::Guarantee(view) => credit::guarantee_pending_actions(view),
+        View::Finance(view) => credit::finance_pending_actions(view),
         _ => Vec::new(),
     }
 }
 
-/// What else Home tells the party we are of a subject of these rooms.
-pub(crate) fn notes(view: &View, us: &Party) -> Vec<Note> {
+/// Our party's other home page entries for a subject of these systems.
+pub(crate) fn home_notes(view: &View, us: &Party) -> Vec<HomeNote> {
     match view {
-        View::Contract(view) => contracts::notes(view, us),
+        View::Contract(view) => contracts::home_notes(view, us),
         View::Inquiry(view) => credit::inquiry_notes(view, us),
         View::Guarantee(view) => credit::guarantee_notes(view, us),
         View::Finance(view) => credit::finance_notes(view, us),

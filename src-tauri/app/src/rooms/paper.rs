@@ -1,41 +1,45 @@
-//! One call for all papers: each room fills its own from what its screens show.
+//! Exports a subject as a PDF. Each system builds the content from the same views that its screens show.
 
-use crate::call::{Exported, PaperKind, View};
+use crate::call::{ExportReply, PdfKind, View};
 use crate::error::UserError;
-use crate::export::Findings;
-use crate::firm::Firm;
-use crate::papers::{self, Content, Letterhead, Paper, Said, Source};
+use crate::export::DisclosureScan;
+use crate::firm::Workspace;
+use crate::papers::{self, DocumentSource, Letterhead, PdfContent, PdfDocument, SourceRecord};
 use crate::{App, desks, detail, export, names, private, settings, sign, timeline};
 use ledger::{Hash, Opening, Subject, Time};
 use serde::de::DeserializeOwned;
 use serde_json::json;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 use systems::view::PartyView;
 
-/// Records, and the private fields of each that a paper shows.
-pub(crate) type Shown = Vec<(Hash, Vec<&'static str>)>;
+/// Record ids, each with the private fields that the PDF shows.
+pub(crate) type ShownFields = Vec<(Hash, Vec<&'static str>)>;
 
-/// A paper as its room fills it.
-pub(crate) struct Filled {
-    /// What it says.
-    pub(crate) content: Content,
-    /// The record that it shows, where it is one alone.
+/// The content that a system builds for a PDF, with its source records.
+pub(crate) struct PdfData {
+    /// The content to render.
+    pub(crate) content: PdfContent,
+    /// The record that the PDF shows, if it shows exactly one.
     pub(crate) record: Option<Hash>,
-    /// The records it rests on.
-    pub(crate) rests_on: Shown,
+    /// The records that the content is based on.
+    pub(crate) source_records: ShownFields,
 }
 
-/// A firm as papers name it.
-pub(crate) fn letterhead(firm: &Firm, who: &Who) -> Result<Letterhead, UserError> {
-    letterhead_at(firm, who, None)
+/// A firm's current letterhead.
+pub(crate) fn letterhead(workspace: &Workspace, who: &PartyRef) -> Result<Letterhead, UserError> {
+    letterhead_at(workspace, who, None)
 }
 
-/// As it was when a document was issued.
-pub(crate) fn letterhead_at(firm: &Firm, who: &Who, issued: Option<Time>) -> Result<Letterhead, UserError> {
-    let known = crate::amendment::view_at(firm, &names::subject_of(who), issued)?;
+/// A firm's letterhead as of the time a document was issued.
+pub(crate) fn letterhead_at(
+    workspace: &Workspace,
+    who: &PartyRef,
+    issued: Option<Time>,
+) -> Result<Letterhead, UserError> {
+    let known = crate::amendment::view_at(workspace, &names::subject_of(who), issued)?;
     let Some(View::Party(PartyView { profile, .. }) | View::Partner(PartyView { profile, .. })) = known else {
         return Ok(Letterhead {
-            name: names::who(firm, who)?,
+            name: names::display_name(workspace, who)?,
             address: None,
             country: String::new(),
             identifiers: Vec::new(),
@@ -49,127 +53,146 @@ pub(crate) fn letterhead_at(firm: &Firm, who: &Who, issued: Option<Time>) -> Res
     })
 }
 
-/// What a private field of a record says, where it is open to us and says what it should.
-pub(crate) fn confided<T: DeserializeOwned>(firm: &Firm, record: &Hash, name: &str) -> Result<Option<T>, UserError> {
-    let value = private::of(firm, record)?.remove(name);
+/// Deserialises a private field of a record; `None` if it is not disclosed to us or is malformed.
+pub(crate) fn read_private_field<T: DeserializeOwned>(
+    workspace: &Workspace,
+    record: &Hash,
+    name: &str,
+) -> Result<Option<T>, UserError> {
+    let value = private::readable_fields(workspace, record)?.remove(name);
     Ok(value.and_then(|value| serde_json::from_value(value).ok()))
 }
 
-/// Nothing that the paper could show has been said yet.
-pub(crate) fn too_early() -> UserError {
+/// The error for a PDF whose source records do not exist yet.
+pub(crate) fn too_early_error() -> UserError {
     UserError::new("paper-too-early")
 }
 
-/// The own number of a subject.
-pub(crate) fn number(subject: &str) -> Result<String, UserError> {
-    Ok(systems::view::Row::bare(&names::subject(subject)?).number)
+/// The owner-assigned number of a subject.
+pub(crate) fn subject_number(subject: &str) -> Result<String, UserError> {
+    Ok(systems::view::Row::bare(&names::parse_subject(subject)?).number)
 }
 
-/// Makes a paper about a subject; its evidence is embedded only on request.
-pub(crate) fn make(
+/// Exports a PDF about a subject. Its evidence is embedded only on request.
+pub(crate) fn export_pdf(
     app: &App,
-    kind: PaperKind,
+    kind: PdfKind,
     subject: &str,
     language: &str,
     embed: Option<bool>,
-) -> Result<Exported, UserError> {
-    let firm = app.firm()?;
-    let (subject, language) = (names::subject(subject)?, settings::language(language)?);
+) -> Result<ExportReply, UserError> {
+    let workspace = app.workspace()?;
+    let (subject, language) = (names::parse_subject(subject)?, settings::parse_language(language)?);
     let unknown = || UserError::new("unknown-subject").at("subject").with("value", &subject);
-    let filled = fill(&firm, kind, &detail::view(&firm, &subject)?.ok_or_else(unknown)?)?;
+    let pdf_data = build_pdf_data(
+        &workspace,
+        kind,
+        &detail::view(&workspace, &subject)?.ok_or_else(unknown)?,
+    )?;
     let evidence = if embed == Some(true) {
-        Some(evidence(&firm, &subject, &filled)?)
+        Some(build_evidence(&workspace, &subject, &pdf_data)?)
     } else {
-        export::sound(&firm, &subject)?;
+        export::verify_subject(&workspace, &subject)?;
         None
     };
-    let mut findings = Findings::default();
-    let paper = Paper {
-        source: source(&firm, &subject, &filled, &mut findings)?,
-        content: filled.content,
+    let mut findings = DisclosureScan::default();
+    let document = PdfDocument {
+        source: source_list(&workspace, &subject, &pdf_data, &mut findings)?,
+        content: pdf_data.content,
     };
-    let file = papers::make(&paper, language, evidence.as_deref())?;
-    findings.pdf(&paper);
-    evidence.iter().for_each(|evidence| findings.json(evidence));
+    let file = papers::render(&document, language, evidence.as_deref())?;
+    findings.scan_pdf(&document);
+    evidence.iter().for_each(|evidence| findings.scan_json(evidence));
     let (kind, name) = (json!(kind), export::file_name(&subject, "pdf"));
     let name = format!("{}-{name}", kind.as_str().unwrap_or_default());
-    export::exported(&firm, name, &file, findings)
+    export::export_reply(&workspace, name, &file, findings)
 }
 
-/// The evidence of a paper, with the private fields opened that the paper shows.
-fn evidence(firm: &Firm, subject: &Subject, filled: &Filled) -> Result<Vec<u8>, UserError> {
+/// Builds a PDF's evidence, opening the private fields that the PDF shows.
+fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) -> Result<Vec<u8>, UserError> {
     let mut openings = Vec::new();
-    for (record, shown) in &filled.rests_on {
-        let open = private::openings(firm, record)?.into_iter();
+    for (record, shown) in &pdf_data.source_records {
+        let open = private::openings(workspace, record)?.into_iter();
         openings.extend(open.filter(|opening| shown.contains(&opening.name.as_str())));
     }
     openings.sort_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
-    match export::evidence(&firm.node, subject, openings) {
+    match export::evidence(&workspace.node, subject, openings) {
         Err(error) if error.code == "node.unknown" => Err(UserError::new("paper-evidence-too-large")),
         evidence => evidence,
     }
 }
 
-/// Seconds that a time zone is ahead of UTC at a moment.
-fn offset_in(zone: &impl chrono::TimeZone, time: Time) -> i32 {
+/// A time zone's offset from UTC at `time`, in seconds.
+fn utc_offset_seconds(zone: &impl chrono::TimeZone, time: Time) -> i32 {
     let utc = chrono::DateTime::from_timestamp_millis(time.millis());
     utc.map_or(0, |utc| {
         utc.with_timezone(zone).fixed_offset().offset().local_minus_utc()
     })
 }
 
-/// Which room fills which paper about what.
-fn fill(firm: &Firm, kind: PaperKind, view: &View) -> Result<Filled, UserError> {
+/// Dispatches to the system that builds this kind of PDF for this view.
+fn build_pdf_data(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<PdfData, UserError> {
     use super::contracts::paper as contracts;
     use super::credit::paper as credit;
     use super::customs::paper as customs;
     use super::orders::paper as orders;
     match (kind, view) {
-        (PaperKind::Quotation, View::Order(order)) => orders::quotation(firm, order),
-        (PaperKind::OrderConfirmation, View::Order(order)) => orders::confirmation(firm, order),
-        (PaperKind::Invoice, View::Invoice(invoice)) => orders::invoice(firm, invoice),
-        (PaperKind::PackingList, View::Shipment(shipment)) => orders::packing_list(firm, shipment),
-        (PaperKind::Contract, View::Contract(contract)) => contracts::contract(firm, contract),
-        (PaperKind::Penalties, View::Contract(contract)) => contracts::penalties(firm, contract),
-        (PaperKind::CreditReport, View::Inquiry(inquiry)) => credit::answered(firm, inquiry),
-        (PaperKind::CreditReport, View::Credit(file)) => credit::own(firm, file),
-        (PaperKind::CustomsCase, View::Filing(filing)) => customs::case(firm, filing),
+        (PdfKind::Quotation, View::Order(order)) => orders::quotation(workspace, order),
+        (PdfKind::OrderConfirmation, View::Order(order)) => orders::confirmation(workspace, order),
+        (PdfKind::Invoice, View::Invoice(invoice)) => orders::invoice(workspace, invoice),
+        (PdfKind::PackingList, View::Shipment(shipment)) => orders::packing_list(workspace, shipment),
+        (PdfKind::Contract, View::Contract(contract)) => contracts::contract(workspace, contract),
+        (PdfKind::Penalties, View::Contract(contract)) => contracts::penalties(workspace, contract),
+        (PdfKind::CreditReport, View::Inquiry(inquiry)) => credit::inquiry_report(workspace, inquiry),
+        (PdfKind::CreditReport, View::Credit(file)) => credit::own_report(workspace, file),
+        (PdfKind::CustomsCase, View::Filing(filing)) => customs::case_pdf(workspace, filing),
         _ => Err(UserError::new("paper-of-another").at("subject")),
     }
 }
 
-/// The list of records at the end of a paper; what it names goes into `findings`.
-fn source(firm: &Firm, subject: &Subject, filled: &Filled, findings: &mut Findings) -> Result<Source, UserError> {
-    let head = firm.node.head().ok_or_else(too_early)?;
+/// Builds the list of source records at the end of a PDF and adds the subjects it names to `findings`.
+fn source_list(
+    workspace: &Workspace,
+    subject: &Subject,
+    pdf_data: &PdfData,
+    findings: &mut DisclosureScan,
+) -> Result<DocumentSource, UserError> {
+    let head = workspace.node.head().ok_or_else(too_early_error)?;
     let mut records = Vec::new();
-    for (record, _) in &filled.rests_on {
-        if let Some(stored) = firm.node.record(record)? {
-            let heard = timeline::hear(stored)?;
-            let record = &heard.stored.record;
-            // Who reads of a shipment wants to hear that it was packed, not which pieces were.
-            let own = !systems::only_hears(subject) && sign::subjects(&heard.payload, record.party()).contains(subject);
-            let about = if own { subject.clone() } else { desks::about(record)? };
-            findings.subject(&about);
-            records.push(Said {
+    for (record, _) in &pdf_data.source_records {
+        if let Some(stored) = workspace.node.record(record)? {
+            let decoded = timeline::decode(stored)?;
+            let record = &decoded.stored.record;
+            // Attribute a record to the PDF's subject where possible: a shipment's reader wants to see that it was
+            // packed, not which items were.
+            let own = !systems::is_sink(subject)
+                && sign::written_subjects(&decoded.payload, record.party()).contains(subject);
+            let about = if own {
+                subject.clone()
+            } else {
+                desks::main_subject(record)?
+            };
+            findings.add_subject(&about);
+            records.push(SourceRecord {
                 record: record.id(),
                 kind: record.kind().without_form().to_owned(),
-                about: names::row(firm, &about)?.number,
-                by: names::party(firm, record.party())?,
-                at: heard.stored.time,
+                about: names::row(workspace, &about)?.number,
+                by: names::party_name(workspace, record.party())?,
+                at: decoded.stored.time,
             });
         }
     }
-    records.sort_by_key(|said| said.at);
-    let genesis = firm.node.genesis();
-    Ok(Source {
-        by: names::party(firm, &firm.acting().party)?,
+    records.sort_by_key(|entry| entry.at);
+    let genesis = workspace.node.genesis();
+    Ok(DocumentSource {
+        by: names::party_name(workspace, &workspace.identity().party)?,
         subject: subject.clone(),
-        record: filled.record,
+        record: pdf_data.record,
         network: genesis.name().to_owned(),
-        network_id: firm.node.network(),
+        network_id: workspace.node.network(),
         height: head.height,
         time: head.time,
-        utc_offset: |time| offset_in(&chrono::Local, time),
+        utc_offset: |time| utc_offset_seconds(&chrono::Local, time),
         records,
     })
 }
@@ -177,8 +200,8 @@ fn source(firm: &Firm, subject: &Subject, filled: &Filled, findings: &mut Findin
 #[cfg(test)]
 mod tests {
     #[test]
-    fn the_offset_is_that_of_the_zone_at_the_moment_printed() {
-        let hours = |time: &str| super::offset_in(&chrono_tz::Europe::Berlin, time.parse().unwrap()) / 3600;
+    fn utc_offset_follows_daylight_saving_at_printed_time() {
+        let hours = |time: &str| super::utc_offset_seconds(&chrono_tz::Europe::Berlin, time.parse().unwrap()) / 3600;
         assert_eq!(hours("2026-03-29T00:59:59.000Z"), 1);
         assert_eq!(hours("2026-03-29T01:00:00.000Z"), 2);
     }

@@ -1,6 +1,6 @@
-//! The story as data (`assets/sample`): who takes part, what each says and when, and what is left for the user to do.
+//! Parses the sample story in `assets/sample`: its parties, their timed steps, and the steps left for the guided tour.
 
-use crate::compose::Private;
+use crate::compose::PrivateValues;
 use crate::error::UserError;
 use ledger::Time;
 use serde::Deserialize;
@@ -16,42 +16,42 @@ const DAY: i64 = 24 * 60 * MINUTE;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Step {
-    /// Code of the step, for the thread a user follows.
+    /// Message code of the step in the guided tour.
     #[serde(default)]
     pub(crate) code: String,
-    /// The subject whose records tell whether the step was taken, in the thread.
+    /// In the tour, the subject whose history shows whether the step was taken.
     #[serde(default)]
     pub(super) about: String,
-    /// What it begins at, where `about` comes into being by it.
+    /// The subject to start from, if this step creates `about`.
     #[serde(default)]
     pub(super) from: Option<String>,
-    /// Whose shoes: the name of the key.
+    /// Name of the signing key.
     pub(crate) r#as: String,
-    /// Days from the day of loading and local time: `-3 18:00`; empty for now.
+    /// Day offset from the day of loading and local time, as in `-3 18:00`; empty for now.
     #[serde(default)]
     pub(super) at: String,
-    /// Local offset.
+    /// UTC offset of the local time.
     pub(super) zone: String,
-    /// Kind.
+    /// Record kind.
     pub(crate) say: String,
-    /// Body with the placeholders that [`Teller`](super::teller::Teller) fills in.
+    /// Body with the placeholders that [`ScriptResolver`](super::script::ScriptResolver) fills in.
     pub(super) body: Value,
     /// Private fields by name, with the same placeholders.
     #[serde(default)]
-    pub(super) private: Private,
+    pub(super) private: PrivateValues,
     /// Name under which later steps find the record.
     #[serde(default)]
     pub(super) name: Option<String>,
-    /// Said while no validator is in reach: two firms agree on this and on the steps beside it that are so too.
+    /// Signed while no validator is reachable: two firms exchange this step and adjacent `apart` steps directly.
     #[serde(default)]
     pub(crate) apart: bool,
-    /// Types of the subjects that this one record must move, whoever they belong to.
+    /// Types of the subjects that this record must change, regardless of their owner.
     #[serde(default)]
     pub(crate) moves: Vec<String>,
 }
 
 impl Step {
-    /// It has no time of its own.
+    /// Whether the step has no scripted time and happens now.
     pub(crate) const fn is_today(&self) -> bool {
         self.at.is_empty()
     }
@@ -73,26 +73,26 @@ impl fmt::Display for Step {
 pub(crate) struct Story {
     /// Name of the network.
     pub(super) network: String,
-    /// The piece whose journey the demonstration proves.
+    /// The serialised item whose journey the demo proves.
     pub(super) travelled: String,
     /// Names of the parties' root keys.
     pub(super) parties: Vec<String>,
-    /// What has happened until yesterday, in the order of time.
+    /// The steps up to yesterday, in chronological order.
     #[serde(skip)]
     pub(crate) steps: Vec<Step>,
-    /// What is to be done today.
+    /// Today's steps, which form the guided tour.
     #[serde(skip)]
     pub(crate) thread: Vec<Step>,
 }
 
 impl Story {
-    /// Just before anything happens.
-    pub(crate) fn begins(&self, today: Time) -> Result<Time, UserError> {
-        let first = self.steps.first().map(|step| moment(&step.at, &step.zone, today));
+    /// One minute before the first step.
+    pub(crate) fn start_time(&self, today: Time) -> Result<Time, UserError> {
+        let first = self.steps.first().map(|step| resolve_time(&step.at, &step.zone, today));
         Ok(first.unwrap_or(Ok(today))?.plus_millis(-MINUTE))
     }
 
-    /// What has happened, day by day.
+    /// The past steps, grouped by day.
     pub(super) fn days(&self) -> impl Iterator<Item = &[Step]> {
         self.steps.chunk_by(Step::is_on_day_of)
     }
@@ -105,16 +105,16 @@ macro_rules! asset {
 }
 
 static STORY: LazyLock<Result<Story, String>> = LazyLock::new(|| {
-    let mut story: Story = read(asset!("story"))?;
+    let mut story: Story = parse_json(asset!("story"))?;
     for part in [asset!("goods"), asset!("trade")] {
-        story.steps.extend(read::<Vec<Step>>(part)?);
+        story.steps.extend(parse_json::<Vec<Step>>(part)?);
     }
-    story.steps.sort_by_key(|step| minutes(&step.at, &step.zone));
-    story.thread = read(asset!("thread"))?;
+    story.steps.sort_by_key(|step| offset_minutes(&step.at, &step.zone));
+    story.thread = parse_json(asset!("thread"))?;
     Ok(story)
 });
 
-fn read<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+fn parse_json<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_str(text).map_err(|error| error.to_string())
 }
 
@@ -124,8 +124,8 @@ pub(crate) fn story() -> Result<&'static Story, UserError> {
         .map_err(|what| UserError::new("bad-sample").with("what", what))
 }
 
-/// Names of the parties' root keys; the first is whose shoes one wears at the beginning, and it runs the validator.
-pub(crate) fn roots() -> Vec<&'static str> {
+/// Names of the parties' root keys. The first is the initial identity and runs the validator.
+pub(crate) fn root_key_names() -> Vec<&'static str> {
     story()
         .map(|story| story.parties.iter().map(String::as_str).collect())
         .unwrap_or_default()
@@ -135,20 +135,20 @@ pub(crate) fn midnight(now: Time) -> Time {
     now.plus_millis(-now.millis().rem_euclid(DAY))
 }
 
-/// `-3 18:00` in the zone `+01:00`, in minutes from midnight UTC of the day of loading.
-fn minutes(at: &str, zone: &str) -> Option<i64> {
-    let of = |text: &str| -> Option<i64> {
+/// Converts a time like `-3 18:00` in a zone like `+01:00` to minutes from midnight UTC of the day of loading.
+fn offset_minutes(at: &str, zone: &str) -> Option<i64> {
+    let parse_minutes = |text: &str| -> Option<i64> {
         let (hours, minutes) = text.split_once(':')?;
         Some(hours.parse::<i64>().ok()? * 60 + minutes.parse::<i64>().ok()?)
     };
     let (day, clock) = at.split_once(' ')?;
-    let offset = of(zone.trim_start_matches(['+', '-']))?;
+    let offset = parse_minutes(zone.trim_start_matches(['+', '-']))?;
     let offset = if zone.starts_with('-') { -offset } else { offset };
-    Some(day.parse::<i64>().ok()? * 24 * 60 + of(clock)? - offset)
+    Some(day.parse::<i64>().ok()? * 24 * 60 + parse_minutes(clock)? - offset)
 }
 
-/// As [`minutes`], counted from `today` (midnight UTC).
-pub(super) fn moment(at: &str, zone: &str, today: Time) -> Result<Time, UserError> {
-    let minutes = minutes(at, zone).ok_or_else(|| UserError::new("bad-sample").with("what", at))?;
+/// Like [`offset_minutes`], but as an absolute time counted from `today` (midnight UTC).
+pub(super) fn resolve_time(at: &str, zone: &str, today: Time) -> Result<Time, UserError> {
+    let minutes = offset_minutes(at, zone).ok_or_else(|| UserError::new("bad-sample").with("what", at))?;
     Ok(today.plus_millis(minutes * MINUTE))
 }

@@ -1,84 +1,84 @@
-//! The thread that a user follows: what is left of the story, step by step, in the shoes of whose step it is.
+//! Finds the next step of the guided tour: the rest of the sample story, which the user signs as each party in turn.
 
 use super::story::{Step, story};
-use super::{Loaded, teller};
-use crate::compose::Private;
+use super::{LoadState, script_resolver};
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::{Party, Record, Subject, Time};
 use systems::{Payload, State};
 
-/// Records of one subject that are looked through: more than the story and whoever plays with it say of one.
-const MOST: u32 = 1_000;
+/// Maximum records scanned per subject; more than the story and an experimenting user will write.
+const MAX_RECORDS_SCANNED: u32 = 1_000;
 
-/// A step of the thread that the user is to take.
-pub(crate) struct Next {
-    /// Code for words.
+/// A step of the guided tour for the user to take.
+pub(crate) struct TourStep {
+    /// Message code of the step.
     pub(crate) code: &'static str,
-    /// The party whose step it is.
+    /// The party that takes the step.
     pub(crate) party: Party,
-    /// What the step says, if taken now …
+    /// The step's payload, if taken now.
     pub(crate) payload: Payload,
-    /// … and what of it to some only.
-    pub(crate) private: Private,
-    /// What it begins at.
+    /// The step's private fields.
+    pub(crate) private: PrivateValues,
+    /// The subject to start from.
     pub(crate) from: Subject,
-    /// Its place, from 1 …
-    pub(crate) place: usize,
-    /// … of so many.
-    pub(crate) of: usize,
+    /// Position in the tour, from 1.
+    pub(crate) position: usize,
+    /// Total number of steps.
+    pub(crate) total: usize,
 }
 
-/// The next step of the thread; none outside the sample and when the story has come to its end.
-pub(crate) fn next_step(firm: &Firm) -> Result<Option<Next>, UserError> {
-    if !firm.is_sample() {
+/// The next tour step; `None` outside the sample or once the tour is complete.
+pub(crate) fn next_step(workspace: &Workspace) -> Result<Option<TourStep>, UserError> {
+    if !workspace.is_sample() {
         return Ok(None);
     }
-    // A sample that an earlier version made has another story.
-    let Some(loaded) = Loaded::of(firm)? else {
+    // A sample created by an earlier version has a different story.
+    let Some(loaded) = LoadState::read(workspace)? else {
         return Ok(None);
     };
-    let mut teller = teller(firm, loaded.today, loaded.records);
-    let thread = &story()?.thread;
-    for (taken, step) in thread.iter().enumerate() {
-        let (about, party) = (teller.subject(&step.about)?, teller.party(&step.r#as)?);
-        if let Some(record) = taken_by(firm, step, &about, &party, loaded.height)? {
-            teller.note(step, &record);
+    let mut resolver = script_resolver(workspace, loaded.today, loaded.records);
+    let tour = &story()?.thread;
+    for (taken, step) in tour.iter().enumerate() {
+        let (about, party) = (resolver.subject(&step.about)?, resolver.party(&step.r#as)?);
+        if let Some(record) = find_step_record(workspace, step, &about, &party, loaded.height)? {
+            resolver.register_record(step, &record);
             continue;
         }
-        let (payload, private) = teller.said(step, now(firm, &about)?)?;
-        let from = step.from.as_ref().map(|from| teller.subject(from));
-        return Ok(Some(Next {
+        let (payload, private) = resolver.build_payload(step, effective_now(workspace, &about)?)?;
+        let from = step.from.as_ref().map(|from| resolver.subject(from));
+        return Ok(Some(TourStep {
             code: &step.code,
             party,
             payload,
             private,
             from: from.transpose()?.unwrap_or(about),
-            place: taken + 1,
-            of: thread.len(),
+            position: taken + 1,
+            total: tour.len(),
         }));
     }
     Ok(None)
 }
 
-/// The newest record of this kind that the party has said of the subject since the sample was loaded.
-fn taken_by(
-    firm: &Firm,
+/// The party's newest record of the step's kind on the subject since the sample was loaded.
+fn find_step_record(
+    workspace: &Workspace,
     step: &Step,
     about: &Subject,
     party: &Party,
-    loaded: u64,
+    loaded_height: u64,
 ) -> Result<Option<Record>, UserError> {
-    let history = firm.node.history(about, 0, MOST)?.into_iter().rev();
-    let mut since = history.take_while(|stored| stored.height > loaded);
+    let history = workspace.node.history(about, 0, MAX_RECORDS_SCANNED)?.into_iter().rev();
+    let mut since = history.take_while(|stored| stored.height > loaded_height);
     let taken = since.find(|stored| stored.record.kind().as_str() == step.say && stored.record.party() == party);
     Ok(taken.map(|stored| stored.record))
 }
 
-/// The clock of the sample never runs behind what has happened to a shipment.
-fn now(firm: &Firm, about: &Subject) -> Result<Time, UserError> {
-    let now = firm.clock.now();
-    let last = match firm.node.entry(about)?.as_ref().map(|entry| entry.state.as_ref()) {
+/// The current time, but never earlier than a shipment's last event.
+fn effective_now(workspace: &Workspace, about: &Subject) -> Result<Time, UserError> {
+    let now = workspace.clock.now();
+    let last = match workspace.node.entry(about)?.as_ref().map(|entry| entry.state.as_ref()) {
         Some(State::Shipment(shipment)) => shipment.last,
         _ => None,
     };

@@ -1,15 +1,15 @@
 //! The application identifiers (AIs) of the GS1 General Specifications, section 3.2, with the length of their data.
 //!
-//! Only what is needed to split a scan is kept. No AI is the beginning of another.
+//! Only the data needed to split a scan is listed. No AI is a prefix of another.
 
 /// The data that follows an AI.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Format {
     /// Digits only.
     pub(super) numeric: bool,
-    /// Fewest characters.
+    /// Minimum length.
     pub(super) min: usize,
-    /// Most characters.
+    /// Maximum length.
     pub(super) max: usize,
 }
 
@@ -94,7 +94,7 @@ const FORMATS: &[(Format, &str)] = &[
 /// Trade and logistic measures of six digits. A fourth digit of the AI, 0 to 5, places the decimal point.
 const MEASURES: &str = "310-316 320-337 340-357 360-369";
 
-fn listed(list: &str, ai: &str) -> bool {
+fn list_contains(list: &str, ai: &str) -> bool {
     list.split(' ').any(|range| {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
         first.len() == ai.len() && (first..=last).contains(&ai)
@@ -107,16 +107,16 @@ pub(super) fn format(ai: &str) -> Option<Format> {
         return None;
     }
     if let Some((measure, "0" | "1" | "2" | "3" | "4" | "5")) = ai.split_at_checked(3)
-        && listed(MEASURES, measure)
+        && list_contains(MEASURES, measure)
     {
         return Some(digits(6, 6));
     }
-    let found = FORMATS.iter().find(|(_, list)| listed(list, ai));
+    let found = FORMATS.iter().find(|(_, list)| list_contains(list, ai));
     found.map(|(format, _)| *format)
 }
 
-/// The AI that a text begins with.
-pub(super) fn leading(text: &str) -> Option<(&str, Format)> {
+/// The AI at the start of a text.
+pub(super) fn leading_ai(text: &str) -> Option<(&str, Format)> {
     (2..=4).find_map(|length| {
         let ai = text.get(..length)?;
         Some((ai, format(ai)?))
@@ -125,7 +125,7 @@ pub(super) fn leading(text: &str) -> Option<(&str, Format)> {
 
 impl Format {
     /// Whether a value has this format.
-    pub(super) fn fits(self, value: &str) -> bool {
+    pub(super) fn matches(self, value: &str) -> bool {
         let allowed = |byte: u8| byte.is_ascii_digit() || !self.numeric && byte.is_ascii_graphic();
         (self.min..=self.max).contains(&value.len()) && value.bytes().all(allowed)
     }

@@ -1,4 +1,4 @@
-//! The syntaxes of a GS1 label: element strings, bracketed or raw (General Specifications, 7.8), Digital Link URIs and EPC URNs.
+//! Parses GS1 labels: element strings, bracketed or raw (General Specifications, 7.8), Digital Link URIs and EPC URNs.
 
 use super::ai;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -6,7 +6,7 @@ use systems::shared::codes::{DigitalLink, Gtin, Sscc};
 
 /// ASCII 29, which ends data of variable length.
 const SEPARATOR: char = '\u{1d}';
-/// What scanners and people write where the separator cannot be typed.
+/// Substitutes that scanners and users write when the separator cannot be typed.
 const SEPARATOR_NAMES: [&str; 4] = ["<GS>", "{GS}", "[GS]", "␝"];
 /// Symbology identifiers (ISO/IEC 15424) that announce GS1 element strings.
 const GS1_SYMBOLOGIES: [&str; 5] = ["]C1", "]e0", "]d2", "]Q3", "]J1"];
@@ -56,7 +56,7 @@ pub(crate) fn without_symbology(text: &str) -> &str {
 }
 
 impl Label {
-    /// Reads a label in any syntax. `None` for other text, and for a label that gives one AI two values.
+    /// Parses a label in any syntax. `None` for other text, and for a label that gives one AI two values.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let data = SEPARATOR_NAMES
             .iter()
@@ -67,13 +67,13 @@ impl Label {
         let data = data.replace('（', "(").replace('）', ")");
         let data = data.trim_matches(SEPARATOR);
         let label = if data.starts_with('(') {
-            Self::new(bracketed(data)?)?
-        } else if let Some(elements) = link(data).or_else(|| urn(data)) {
+            Self::new(parse_bracketed(data)?)?
+        } else if let Some(elements) = parse_digital_link(data).or_else(|| parse_epc_urn(data)) {
             Self::new(elements)?
         } else {
             let announced = GS1_SYMBOLOGIES.iter().any(|mark| text.starts_with(mark));
-            // Many plain numbers begin like an AI: only a key with its check digit tells a label from them.
-            Self::new(raw(data)?).filter(|label| announced || label.has_valid_key())?
+            // Many plain numbers begin like an AI, so require a key with a valid check digit.
+            Self::new(parse_raw(data)?).filter(|label| announced || label.has_valid_key())?
         };
         Some(label)
     }
@@ -128,20 +128,20 @@ impl Label {
     }
 }
 
-/// The AI in brackets that a text begins with, and what follows it.
-fn opening(text: &str) -> Option<(&str, ai::Format, &str)> {
+/// Splits a leading bracketed AI from the rest of the text.
+fn split_bracketed_ai(text: &str) -> Option<(&str, ai::Format, &str)> {
     let inner = text.strip_prefix('(')?;
-    let (ai, format) = ai::leading(inner)?;
+    let (ai, format) = ai::leading_ai(inner)?;
     Some((ai, format, inner.strip_prefix(ai)?.strip_prefix(')')?))
 }
 
 /// `(01)…(10)…`. A bracket that opens no AI belongs to the value. Lengths are not checked: the brackets delimit the values.
-fn bracketed(mut rest: &str) -> Option<Elements> {
+fn parse_bracketed(mut rest: &str) -> Option<Elements> {
     let mut elements = Vec::new();
     while !rest.is_empty() {
-        let (ai, format, data) = opening(rest)?;
+        let (ai, format, data) = split_bracketed_ai(rest)?;
         let mut brackets = data.match_indices('(').map(|(at, _)| at);
-        let end = brackets.find(|at| data.get(*at..).and_then(opening).is_some());
+        let end = brackets.find(|at| data.get(*at..).and_then(split_bracketed_ai).is_some());
         let (value, next) = data.split_at_checked(end.unwrap_or(data.len()))?;
         let mut value = value.replace(SEPARATOR, "").trim().to_owned();
         if format.numeric {
@@ -154,17 +154,17 @@ fn bracketed(mut rest: &str) -> Option<Elements> {
 }
 
 /// `01…10…`, as a scanner sends it.
-fn raw(mut rest: &str) -> Option<Elements> {
+fn parse_raw(mut rest: &str) -> Option<Elements> {
     let mut elements = Vec::new();
     while !rest.is_empty() {
-        let (ai, format) = ai::leading(rest)?;
+        let (ai, format) = ai::leading_ai(rest)?;
         let data = rest.strip_prefix(ai)?;
         let end = if format.min == format.max {
             format.max
         } else {
             data.find(SEPARATOR).unwrap_or(data.len())
         };
-        let (value, next) = data.split_at_checked(end).filter(|(value, _)| format.fits(value))?;
+        let (value, next) = data.split_at_checked(end).filter(|(value, _)| format.matches(value))?;
         elements.push((ai.to_owned(), value.to_owned()));
         rest = next.trim_start_matches(SEPARATOR);
     }
@@ -182,12 +182,12 @@ fn link_path(segments: &[&str]) -> Option<Elements> {
     let pair = |pair: &[&str]| link_element(pair.first()?, pair.get(1)?);
     let (key, value) = pair(segments)?;
     let short_gtin = key == "01" && Gtin::parse(&value).is_ok();
-    let opens = PRIMARY_KEYS.contains(&key.as_str()) && (short_gtin || ai::format(&key)?.fits(&value));
+    let opens = PRIMARY_KEYS.contains(&key.as_str()) && (short_gtin || ai::format(&key)?.matches(&value));
     opens.then(|| segments.chunks(2).map(pair).collect())?
 }
 
 /// A Digital Link on any domain. QR codes often carry it in capitals, which take less space; values keep their case.
-fn link(text: &str) -> Option<Elements> {
+fn parse_digital_link(text: &str) -> Option<Elements> {
     let (scheme, rest) = text.split_once("://")?;
     if !scheme.eq_ignore_ascii_case("https") && !scheme.eq_ignore_ascii_case("http") {
         return None;
@@ -195,7 +195,7 @@ fn link(text: &str) -> Option<Elements> {
     let rest = rest.split('#').next()?;
     let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
     let segments: Vec<&str> = path.trim_end_matches('/').split('/').collect();
-    // A key has at most three qualifiers, so it stands among the last eight segments.
+    // A key has at most three qualifiers, so it is among the last eight segments.
     let mut starts = segments.len().saturating_sub(8).max(1)..segments.len();
     let mut elements = starts.find_map(|start| link_path(segments.get(start..)?))?;
     let attributes = query.split('&').filter_map(|pair| pair.split_once('='));
@@ -204,7 +204,7 @@ fn link(text: &str) -> Option<Elements> {
     Some(elements)
 }
 
-fn urn(text: &str) -> Option<Elements> {
+fn parse_epc_urn(text: &str) -> Option<Elements> {
     let link = DigitalLink::parse(text).ok()?;
     let elements = link.elements().map(|(ai, value)| (ai.to_owned(), value.to_owned()));
     Some(elements.collect())

@@ -1,50 +1,50 @@
-//! From a label to the most specific subject it names.
+//! Resolves a GS1 label to the subjects it identifies, most specific first.
 
 use super::label::{Label, escape};
 use crate::call::UnknownGoods;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;
 use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 
-/// Rows with one number that are looked through.
-const CANDIDATES: u32 = 100;
+/// Maximum search results examined for one number.
+const MAX_CANDIDATES: u32 = 100;
 
-/// What the ledger holds of a code.
+/// The ledger subjects that match a scanned code.
 #[derive(Default)]
-pub(crate) struct Resolved {
-    /// The subjects it names, the most specific first: shipment of the package, piece, lot, product.
+pub(crate) struct ResolvedCode {
+    /// Matching subjects, most specific first: the package's shipment, item, lot, product.
     pub(crate) known: Vec<Subject>,
-    /// The lot or piece it names of a known product, if the ledger has none such.
+    /// The lot or item on the label, if its product is known but it is not on the ledger.
     pub(crate) unknown: Option<UnknownGoods>,
 }
 
-impl Resolved {
-    /// The subject that the code stands for. A product never stands in for an unknown lot or piece.
+impl ResolvedCode {
+    /// The subject that the code identifies. A product is never substituted for an unknown lot or item.
     pub(crate) fn exact(&self) -> Option<&Subject> {
         self.known.first().filter(|_| self.unknown.is_none())
     }
 }
 
 /// Looks up everything that a label names.
-pub(crate) fn resolve(firm: &Firm, label: &Label) -> Result<Resolved, UserError> {
-    let mut resolved = Resolved::default();
+pub(crate) fn resolve(workspace: &Workspace, label: &Label) -> Result<ResolvedCode, UserError> {
+    let mut resolved = ResolvedCode::default();
     if let Some(sscc) = label.sscc() {
-        resolved.known.extend(shipment(firm, sscc)?);
+        resolved.known.extend(find_shipment(workspace, sscc)?);
     }
     let Some(gtin) = label.gtin() else { return Ok(resolved) };
-    let products = claims(firm, &format!("gs1:01/{gtin}"))?;
+    let products = code_claimants(workspace, &format!("gs1:01/{gtin}"))?;
     let piece = label
         .serial()
-        .map(|serial| piece(firm, gtin, serial))
+        .map(|serial| find_item(workspace, gtin, serial))
         .transpose()?
         .flatten();
     let lot = label
         .lot()
-        .map(|number| lot(firm, &products, number))
+        .map(|number| find_lot(workspace, &products, number))
         .transpose()?
         .flatten();
     let missing = match (label.serial(), label.lot()) {
@@ -64,12 +64,12 @@ pub(crate) fn resolve(firm: &Firm, label: &Label) -> Result<Resolved, UserError>
     Ok(resolved)
 }
 
-/// The subjects that claim a public code, the first claim first.
-fn claims(firm: &Firm, code: &str) -> Result<Vec<Subject>, UserError> {
+/// The subjects that claim a public code, earliest claim first.
+fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>, UserError> {
     let Ok(code) = code.parse::<Subject>() else {
         return Ok(Vec::new());
     };
-    let entry = firm.node.entry(&code)?;
+    let entry = workspace.node.entry(&code)?;
     Ok(match entry.as_ref().map(|entry| &*entry.state) {
         Some(State::Code(code)) => code.claims.iter().map(|claim| claim.subject.clone()).collect(),
         _ => Vec::new(),
@@ -77,8 +77,8 @@ fn claims(firm: &Firm, code: &str) -> Result<Vec<Subject>, UserError> {
 }
 
 /// The one shipment that has a package with this mark.
-fn shipment(firm: &Firm, sscc: &str) -> Result<Option<Subject>, UserError> {
-    let mut rows = firm.node.search(sscc, CANDIDATES)?;
+fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>, UserError> {
+    let mut rows = workspace.node.search(sscc, MAX_CANDIDATES)?;
     rows.retain(|row| row.r#type == "shipment");
     Ok(match rows.as_slice() {
         [row] => row.subject.parse().ok(),
@@ -86,33 +86,34 @@ fn shipment(firm: &Firm, sscc: &str) -> Result<Option<Subject>, UserError> {
     })
 }
 
-/// The piece with this serial number, unless a correction says that it was never made.
-fn piece(firm: &Firm, gtin: &str, serial: &str) -> Result<Option<Subject>, UserError> {
-    let first = claims(firm, &format!("gs1:01/{gtin}/21/{}", escape(serial)))?
+/// The item with this serial number, unless a correction voided it.
+fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<Subject>, UserError> {
+    let first = code_claimants(workspace, &format!("gs1:01/{gtin}/21/{}", escape(serial)))?
         .into_iter()
         .next();
-    Ok(first.filter(|piece| !matches!(firm.state(piece).as_deref(), Some(State::Serial(state)) if state.void)))
+    Ok(first.filter(|piece| !matches!(workspace.state(piece).as_deref(), Some(State::Serial(state)) if state.void)))
 }
 
-/// Lots have no public code. The product's owner is asked first, then whoever else has made a lot of that product.
-fn lot(firm: &Firm, products: &[Subject], number: &str) -> Result<Option<Subject>, UserError> {
-    let rows = firm.node.search(number, CANDIDATES)?;
+/// Finds a lot by number, since lots have no public code: first the product owner's, then any other party's lot of that
+/// product.
+fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result<Option<Subject>, UserError> {
+    let rows = workspace.node.search(number, MAX_CANDIDATES)?;
     let numbered = rows.iter().filter(|row| row.r#type == "lot" && row.number == number);
     let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
     Ok(products.iter().find_map(|product| {
         let own = product.owner().and_then(|owner| Subject::owned("lot", &owner, number).ok());
         own.into_iter().chain(others.iter().cloned()).find(|lot| {
-            matches!(firm.state(lot).as_deref(), Some(State::Lot(state)) if !state.void && state.links.contains(product))
+            matches!(workspace.state(lot).as_deref(), Some(State::Lot(state)) if !state.void && state.links.contains(product))
         })
     }))
 }
 
-/// The recalls that stand on these subjects or on anything they come from, each once, a subject's own before inherited ones.
-pub(crate) fn recalls(firm: &Firm, subjects: &[Subject]) -> Result<Vec<RecallView>, UserError> {
+/// The deduplicated recalls of these subjects and their ancestors, a subject's own before inherited ones.
+pub(crate) fn recalls(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<RecallView>, UserError> {
     let mut recalls = Vec::new();
     for subject in subjects {
-        recalls.extend(crate::recalls::own(firm, subject)?);
-        let inherited = crate::recalls::inherited(firm, subject)?.into_iter();
+        recalls.extend(crate::recalls::direct(workspace, subject)?);
+        let inherited = crate::recalls::inherited(workspace, subject)?.into_iter();
         recalls.extend(inherited.map(|(_, recall)| recall));
     }
     let mut seen = BTreeSet::new();

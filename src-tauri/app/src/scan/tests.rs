@@ -1,11 +1,11 @@
-//! The syntaxes of labels, and the table of AIs against GS1's own.
+//! Tests GS1 label parsing and compares the AI table with the GS1 syntax dictionary.
 
 use super::Label;
 use super::ai::{self, Format};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-fn read(text: &str) -> Option<String> {
+fn parse_elements(text: &str) -> Option<String> {
     let elements = Label::parse(text)?.elements.into_iter();
     Some(
         elements
@@ -28,20 +28,20 @@ fn every_syntax_gives_the_same_elements() {
         "http://brand.example/01/09521000000018?10=A%2F1&17=271231",
     ] {
         assert_eq!(
-            read(text).as_deref(),
+            parse_elements(text).as_deref(),
             Some("01=09521000000018 10=A/1 17=271231"),
             "{text}"
         );
     }
-    assert_eq!(read("(10)A(1)(21)b").as_deref(), Some("10=A(1) 21=b"));
+    assert_eq!(parse_elements("(10)A(1)(21)b").as_deref(), Some("10=A(1) 21=b"));
     assert_eq!(
-        read("urn:epc:id:sgtin:9521000.000001.S5").as_deref(),
+        parse_elements("urn:epc:id:sgtin:9521000.000001.S5").as_deref(),
         Some("01=09521000000018 21=S5")
     );
 }
 
 #[test]
-fn other_text_is_no_label() {
+fn rejects_text_that_is_not_a_label() {
     for text in [
         "",
         "10234",
@@ -53,7 +53,7 @@ fn other_text_is_no_label() {
         "https://brand.example/01/about",
         "https://brand.example/01/09521000000018/21",
     ] {
-        assert_eq!(read(text), None, "{text}");
+        assert_eq!(parse_elements(text), None, "{text}");
     }
 }
 
@@ -64,8 +64,8 @@ fn dictionary_format(line: &str) -> Format {
         min: 0,
         max: 0,
     };
-    let words = line.split('#').next().unwrap().split_whitespace();
-    for component in words.filter(|word| word.starts_with(['N', 'X', 'Y', 'Z', '['])) {
+    let components = line.split('#').next().unwrap().split_whitespace();
+    for component in components.filter(|word| word.starts_with(['N', 'X', 'Y', 'Z', '['])) {
         let shape = component.split(',').next().unwrap().trim_matches(['[', ']']);
         let length: usize = shape[1..].trim_start_matches('.').parse().unwrap();
         format.numeric &= shape.starts_with('N');
@@ -78,7 +78,7 @@ fn dictionary_format(line: &str) -> Format {
 }
 
 #[test]
-fn the_table_has_exactly_the_identifiers_of_the_gs1_syntax_dictionary() {
+fn ai_table_matches_gs1_syntax_dictionary() {
     let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: the table of application identifiers was not compared");
         return;
@@ -105,7 +105,7 @@ fn the_table_has_exactly_the_identifiers_of_the_gs1_syntax_dictionary() {
         let value = "7".repeat(format.max);
         let end = if format.min == format.max { "" } else { "\u{1d}" };
         let both = Some(format!("{ai}={value} 21=S"));
-        assert_eq!(read(&format!("]C1{ai}{value}{end}21S")), both);
-        assert_eq!(read(&format!("({ai}){value}(21)S")), both);
+        assert_eq!(parse_elements(&format!("]C1{ai}{value}{end}21S")), both);
+        assert_eq!(parse_elements(&format!("({ai}){value}(21)S")), both);
     }
 }

@@ -1,18 +1,18 @@
-//! What makes two spellings one word: case, umlauts, endings, hyphens.
+//! Tokenises and stems tariff search terms, ignoring case, umlauts, inflections and hyphens.
 
-/// The words of a text. A word ends at whatever is neither letter nor digit, and where Chinese begins or ends; umlauts are written as
-/// their vowel, however they were typed (`Wäsche`, `Waesche`).
-pub(super) fn words(text: &str) -> Vec<String> {
-    let mut words = Vec::new();
+/// Splits a text at non-alphanumeric characters and at the boundaries of Chinese script. Umlauts become their base
+/// vowel, however they were typed (`Wäsche`, `Waesche`).
+pub(super) fn tokenize(text: &str) -> Vec<String> {
+    let mut tokens = Vec::new();
     let mut word = String::new();
     for letter in text.to_lowercase().replace('ß', "ss").replace(['\'', '’'], "").chars() {
         let last = word.chars().next_back();
         if letter == 'e' && matches!(last, Some('a' | 'o' | 'u')) {
             continue;
         }
-        let apart = !letter.is_alphanumeric() || last.is_some_and(|last| is_chinese(last) != is_chinese(letter));
-        if apart && !word.is_empty() {
-            words.push(std::mem::take(&mut word));
+        let is_boundary = !letter.is_alphanumeric() || last.is_some_and(|last| is_chinese(last) != is_chinese(letter));
+        if is_boundary && !word.is_empty() {
+            tokens.push(std::mem::take(&mut word));
         }
         if letter.is_alphanumeric() {
             word.push(match letter {
@@ -24,16 +24,16 @@ pub(super) fn words(text: &str) -> Vec<String> {
         }
     }
     if !word.is_empty() {
-        words.push(word);
+        tokens.push(word);
     }
-    words
+    tokens
 }
 
 fn is_chinese(letter: char) -> bool {
     letter >= '\u{2e80}'
 }
 
-/// Endings of English and German, and how much must be left before them.
+/// English and German suffixes, each with the minimum length of the remaining stem.
 const ENDINGS: [(&str, usize); 8] = [
     ("ern", 4),
     ("er", 4),
@@ -45,7 +45,7 @@ const ENDINGS: [(&str, usize); 8] = [
     ("y", 3),
 ];
 
-/// A word without its endings, roughly: `lamps`, `Lampe` and `Lampen` are one.
+/// Rough stemming: `lamps`, `Lampe` and `Lampen` share one stem.
 pub(super) fn stem(word: &str) -> &str {
     let dative = word.strip_suffix('n').filter(|rest| rest.ends_with("el"));
     let mut stem = dative.unwrap_or(word);
@@ -58,11 +58,11 @@ pub(super) fn stem(word: &str) -> &str {
 fn without_ending(word: &str) -> Option<&str> {
     ENDINGS
         .into_iter()
-        .find_map(|(ending, least)| word.strip_suffix(ending).filter(|rest| rest.len() >= least))
+        .find_map(|(ending, min_length)| word.strip_suffix(ending).filter(|rest| rest.len() >= min_length))
 }
 
-/// The names in a list of them (`Koffer, Taschen`, `箱包、背包`), without what stands in brackets.
-pub(super) fn names(list: &str) -> impl Iterator<Item = &str> {
+/// Splits a list of names (`Koffer, Taschen`, `箱包、背包`), skipping text in brackets.
+pub(super) fn split_names(list: &str) -> impl Iterator<Item = &str> {
     let outside = list.split(['(', ')', '（', '）']).step_by(2);
     let names = outside.flat_map(|part| part.split([',', '、', '，']));
     names.map(str::trim).filter(|name| !name.is_empty())

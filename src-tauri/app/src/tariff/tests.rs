@@ -1,6 +1,6 @@
-//! What people type, and the code that must be among the first five.
+//! Tests tariff search: for typical queries the expected HS code must be among the first five results.
 
-use super::list::LIST;
+use super::list::NOMENCLATURE;
 use super::*;
 use crate::Language::{De, En, Zh};
 use serde_json::json;
@@ -79,7 +79,7 @@ const SEARCHES: &[(Language, &str, &str)] = &[
 ];
 
 #[test]
-fn what_people_type_is_found() {
+fn typical_queries_find_expected_code() {
     let mut missed = Vec::new();
     for (language, text, code) in SEARCHES {
         let found: Vec<String> = search(text, *language, 5).into_iter().map(|line| line.code).collect();
@@ -91,32 +91,32 @@ fn what_people_type_is_found() {
 }
 
 #[test]
-fn what_is_nowhere_is_not_guessed() {
+fn unknown_queries_return_nothing() {
     for text in ["", " . ", "Handtuchhalter", "999999", "007", "§"] {
         assert!(search(text, En, 5).is_empty(), "{text}");
     }
 }
 
 #[test]
-fn a_line_is_shown_in_the_languages_there_are() {
-    let cover = name("6302210000").unwrap();
+fn line_has_text_in_available_languages() {
+    let cover = lookup("6302210000").unwrap();
     assert_eq!(cover.code, "630221");
     assert_eq!(cover.chapter.zh.as_deref(), Some("其他纺织制品及旧衣物"));
     assert!(cover.heading.de.unwrap().starts_with("Bettwäsche"));
     assert_eq!(cover.subheading.unwrap().de, None);
     // Where a heading is not divided, its name is that of its one subheading.
-    let flask = name("961700").unwrap();
+    let flask = lookup("961700").unwrap();
     assert_eq!(flask.subheading.unwrap().zh, flask.heading.zh);
-    assert!(name("9617").unwrap().subheading.is_none());
-    assert!(name("96").is_none() && name("961799").is_none());
-    // The word of the trade that led to a line stands beside it.
+    assert!(lookup("9617").unwrap().subheading.is_none());
+    assert!(lookup("96").is_none() && lookup("961799").is_none());
+    // The matching trade term is returned with the line.
     assert_eq!(search("保温杯", Zh, 1)[0].word.as_deref(), Some("保温杯"));
 }
 
 #[test]
-fn every_code_of_the_list_is_one_for_the_rules() {
+fn rules_accept_every_listed_code() {
     let kind = "supply-chain.product-defined.1".parse().unwrap();
-    for line in LIST.lines.iter().filter(|line| line.code.len() == 6) {
+    for line in NOMENCLATURE.lines.iter().filter(|line| line.code.len() == 6) {
         let product = json!({ "number": "P", "name": { "en": "Thing" }, "unit": "H87", "hs": line.code });
         assert!(
             systems::Payload::parse(&kind, &product.to_string()).is_ok(),
@@ -127,18 +127,18 @@ fn every_code_of_the_list_is_one_for_the_rules() {
 }
 
 #[test]
-fn the_files_hold_together() {
-    assert!(LIST.lines.is_sorted_by_key(|line| line.code));
-    assert_eq!(LIST.lines.len(), 1_228 + 5_612);
-    for name in &LIST.names {
+fn reference_files_are_consistent() {
+    assert!(NOMENCLATURE.lines.is_sorted_by_key(|line| line.code));
+    assert_eq!(NOMENCLATURE.lines.len(), 1_228 + 5_612);
+    for name in &NOMENCLATURE.names {
         for code in &name.codes {
-            let first = LIST.lines.partition_point(|line| line.code < *code);
-            let known = LIST.lines.get(first).map(|line| line.code.starts_with(code));
+            let first = NOMENCLATURE.lines.partition_point(|line| line.code < *code);
+            let known = NOMENCLATURE.lines.get(first).map(|line| line.code.starts_with(code));
             assert_eq!(known, Some(true), "{} leads to {code}, which is nowhere", name.whole);
         }
     }
-    for line in &LIST.lines {
-        let TariffLine { heading, chapter, .. } = LIST.show(line, None);
+    for line in &NOMENCLATURE.lines {
+        let TariffLine { heading, chapter, .. } = NOMENCLATURE.to_tariff_line(line, None);
         for text in [heading, chapter] {
             assert!(
                 text.en.is_some() && text.zh.is_some() && text.de.is_some(),

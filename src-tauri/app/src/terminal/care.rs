@@ -1,19 +1,19 @@
-//! `sealroad fsck | network id | backup | restore`: looking after a ledger.
+//! `sealroad fsck | network id | backup | restore`: ledger maintenance commands.
 
-use super::door::{self, Door};
-use super::{Desk, print_json, read};
+use super::door::{self, Client};
+use super::{CliContext, print_json, read_file};
 use crate::error::UserError;
-use crate::terminal::output::{answer, aside};
+use crate::terminal::output::{errln, outln};
 use crate::{sample, storage};
 use node::{DataFolder, Invitation};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-/// Where a firm that was founded from the terminal has its passphrase (see `door`).
-const KEPT: &str = "terminal-passphrase";
-/// What one says about a file that is damaged or missing.
-const FILES: [(&str, &str); 6] = [
+/// The passphrase file of a ledger created from the CLI (see `client`).
+const PASSPHRASE_FILE: &str = "terminal-passphrase";
+/// The advice message for each damaged or missing file.
+const FSCK_ADVICE: [(&str, &str); 6] = [
     ("ledger.db", "terminal.fsck-do.ledger.db"),
     ("votes.db", "terminal.fsck-do.votes.db"),
     ("keys.sealed", "terminal.fsck-do.keys.sealed"),
@@ -22,70 +22,70 @@ const FILES: [(&str, &str); 6] = [
     ("documents", "terminal.fsck-do.documents"),
 ];
 
-/// Checks everything stored, whatever of it is damaged or missing.
-pub(super) fn fsck(desk: &Desk, json: bool) -> Result<u8, UserError> {
-    let folder = desk.folder()?;
-    let report = if DataFolder::running(&folder).is_some() {
-        Door::open(desk)?.call::<Value>(json!({ "call": "fsck" }))
+/// Checks all stored data, even if parts are damaged or missing.
+pub(super) fn fsck(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let folder = context.folder()?;
+    let report = if DataFolder::running_instance(&folder).is_some() {
+        Client::open(context)?.call::<Value>(json!({ "call": "fsck" }))
     } else {
-        fsck_closed(desk, &folder)
+        fsck_closed(context, &folder)
     };
     let report = report.map_err(|error| match error.code.as_str() {
-        "first-run" => no_ledger(&folder),
+        "first-run" => no_ledger_error(&folder),
         _ => error,
     })?;
     let clean = report.get("clean").and_then(Value::as_bool).unwrap_or(false);
     if json {
         print_json(&report)?;
     } else {
-        tell(desk, &report, clean);
+        print_fsck_report(context, &report, clean);
     }
     Ok(u8::from(!clean))
 }
 
-fn no_ledger(folder: &Path) -> UserError {
+fn no_ledger_error(folder: &Path) -> UserError {
     UserError::new("node.no-ledger").with("folder", folder.display())
 }
 
-fn fsck_closed(desk: &Desk, folder: &Path) -> Result<Value, UserError> {
-    let place = storage::ledger_in(folder).ok_or_else(|| no_ledger(folder))?;
+fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value, UserError> {
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     let passphrase = if place == folder {
-        let kept = || std::fs::read_to_string(folder.join(KEPT)).ok();
-        door::given(desk)?.or_else(kept)
+        let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
+        door::supplied_passphrase(context)?.or_else(stored)
     } else {
         Some(sample::PASSPHRASE.to_owned())
     };
     let passphrase = passphrase.as_deref().map(str::trim);
     let report = if is_read_only(&place) {
-        let copy = Copy::of(desk, &place)?;
+        let copy = FolderCopy::create(context, &place)?;
         storage::fsck_closed(&copy.0, passphrase)
     } else {
-        // Nobody writes meanwhile.
+        // The lock prevents concurrent writes.
         let _lock = DataFolder::open(folder)?;
         storage::fsck_closed(&place, passphrase)
     };
     serde_json::to_value(report?).map_err(|error| UserError::new("bad-reply").with("what", error))
 }
 
-/// The way to a ledger that exists. Nothing is made where there is none; one that cannot be written is read from a copy.
-pub(super) fn door(desk: &Desk) -> Result<(Door, Option<Copy>), UserError> {
-    let folder = desk.folder()?;
-    exists(&folder)?;
+/// Opens a client for an existing ledger, without creating one. A read-only folder is opened through a temporary copy.
+pub(super) fn open_existing(context: &CliContext) -> Result<(Client, Option<FolderCopy>), UserError> {
+    let folder = context.folder()?;
+    ensure_ledger_exists(&folder)?;
     if !is_read_only(&folder) {
-        return Ok((Door::open(desk)?, None));
+        return Ok((Client::open(context)?, None));
     }
-    let copy = Copy::of(desk, &folder)?;
+    let copy = FolderCopy::create(context, &folder)?;
     let data = Some(copy.0.clone());
-    let there = Desk {
-        language: desk.language,
+    let copy_context = CliContext {
+        language: context.language,
         data,
-        passphrase_file: desk.passphrase_file.clone(),
+        passphrase_file: context.passphrase_file.clone(),
     };
-    Ok((Door::open(&there)?, Some(copy)))
+    Ok((Client::open(&copy_context)?, Some(copy)))
 }
 
-fn exists(folder: &Path) -> Result<(), UserError> {
-    let place = storage::ledger_in(folder).ok_or_else(|| no_ledger(folder))?;
+fn ensure_ledger_exists(folder: &Path) -> Result<(), UserError> {
+    let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     if place.join("ledger.db").exists() {
         Ok(())
     } else {
@@ -93,7 +93,7 @@ fn exists(folder: &Path) -> Result<(), UserError> {
     }
 }
 
-/// Whether nothing can be written in a folder, so that nobody can change it either.
+/// Whether a folder is read-only, in which case no other process can change it either.
 fn is_read_only(folder: &Path) -> bool {
     let lock = folder.join("lock");
     let opened = std::fs::OpenOptions::new()
@@ -109,11 +109,11 @@ fn is_read_only(folder: &Path) -> bool {
     })
 }
 
-/// A copy of a data folder that cannot be written, for this user alone, until it is dropped.
-pub(super) struct Copy(PathBuf);
+/// A temporary copy of a read-only data folder, private to this user and deleted on drop.
+pub(super) struct FolderCopy(PathBuf);
 
-impl Copy {
-    fn of(desk: &Desk, folder: &Path) -> Result<Self, UserError> {
+impl FolderCopy {
+    fn create(context: &CliContext, folder: &Path) -> Result<Self, UserError> {
         let name = format!("sealroad-{}", hex::encode(node::random::<8>()?));
         let copy = Self(std::env::temp_dir().join(name));
         let mut builder = std::fs::DirBuilder::new();
@@ -122,29 +122,29 @@ impl Copy {
         builder
             .create(&copy.0)
             .map_err(|error| UserError::file(&copy.0, &error))?;
-        aside!(
+        errln!(
             "{}",
-            desk.say("terminal.read-only", &[("folder", &folder.display().to_string())])
+            context.translate("terminal.read-only", &[("folder", &folder.display().to_string())])
         );
         copy_all(folder, &copy.0)?;
         Ok(copy)
     }
 }
 
-impl Drop for Copy {
+impl Drop for FolderCopy {
     fn drop(&mut self) {
-        // Left over in the folder for temporary files, it is the system's to remove.
+        // On failure the operating system cleans up its temporary folder.
         let _left = std::fs::remove_dir_all(&self.0);
     }
 }
 
-/// Copies what a ledger is read from.
+/// Recursively copies the files needed to read a ledger.
 fn copy_all(from: &Path, to: &Path) -> Result<(), UserError> {
     let failed = |error: std::io::Error| UserError::file(from, &error);
     for entry in std::fs::read_dir(from).map_err(failed)? {
         let entry = entry.map_err(failed)?;
         let (name, path) = (entry.file_name(), entry.path());
-        if ["lock", "backups", KEPT].iter().any(|other| name == *other) {
+        if ["lock", "backups", PASSPHRASE_FILE].iter().any(|other| name == *other) {
             continue;
         }
         let target = to.join(&name);
@@ -160,7 +160,7 @@ fn copy_all(from: &Path, to: &Path) -> Result<(), UserError> {
     Ok(())
 }
 
-fn tell(desk: &Desk, report: &Value, clean: bool) {
+fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
     let text = |value: &Value, name: &str| match value.get(name) {
         Some(Value::String(text)) => text.clone(),
         Some(Value::Null) | None => String::new(),
@@ -172,12 +172,12 @@ fn tell(desk: &Desk, report: &Value, clean: bool) {
     } else {
         "terminal.fsck-faults"
     };
-    answer!(
+    outln!(
         "{}",
-        desk.say(code, &[("height", &height), ("root", &text(report, "root"))])
+        context.translate(code, &[("height", &height), ("root", &text(report, "root"))])
     );
     for fault in report.get("faults").and_then(Value::as_array).into_iter().flatten() {
-        answer!(
+        outln!(
             "  {} {} {} {}",
             text(fault, "file"),
             text(fault, "height"),
@@ -185,42 +185,42 @@ fn tell(desk: &Desk, report: &Value, clean: bool) {
             text(fault, "what")
         );
     }
-    for (file, what_to_do) in FILES {
+    for (file, advice) in FSCK_ADVICE {
         let is_of = |fault: &Value| fault.get("file").and_then(Value::as_str) == Some(file);
         if report
             .get("faults")
             .and_then(Value::as_array)
             .is_some_and(|faults| faults.iter().any(is_of))
         {
-            answer!("{}", desk.say(what_to_do, &[]));
+            outln!("{}", context.translate(advice, &[]));
         }
     }
 }
 
-/// Prints the network's id; that of an invitation can be compared before anybody joins with it.
-pub(super) fn network_id(desk: &Desk, invitation: Option<&Path>) -> Result<u8, UserError> {
+/// Prints the network id of the ledger, or of an invitation so that it can be compared before joining.
+pub(super) fn network_id(context: &CliContext, invitation: Option<&Path>) -> Result<u8, UserError> {
     if let Some(file) = invitation {
-        answer!("{}", Invitation::parse(&read(file)?)?.genesis.network());
+        outln!("{}", Invitation::parse(&read_file(file)?)?.genesis.network());
         return Ok(0);
     }
-    let (door, _copy) = door(desk)?;
-    door.readable()?;
-    let session: Value = door.call(json!({ "call": "session" }))?;
+    let (client, _copy) = open_existing(context)?;
+    client.ensure_readable()?;
+    let session: Value = client.call(json!({ "call": "session" }))?;
     let id = session
         .pointer("/network/network")
         .and_then(Value::as_str)
         .ok_or_else(|| UserError::new("first-run"))?;
-    answer!("{id}");
+    outln!("{id}");
     Ok(0)
 }
 
 /// Writes a backup.
-pub(super) fn backup(desk: &Desk, out: Option<&Path>) -> Result<u8, UserError> {
-    exists(&desk.folder()?)?;
-    let door = Door::open(desk)?;
-    door.readable()?;
-    let made: Value = door.call(json!({ "call": "backup" }))?;
-    let path = made
+pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8, UserError> {
+    ensure_ledger_exists(&context.folder()?)?;
+    let client = Client::open(context)?;
+    client.ensure_readable()?;
+    let written: Value = client.call(json!({ "call": "backup" }))?;
+    let path = written
         .get("path")
         .and_then(Value::as_str)
         .ok_or_else(|| UserError::new("bad-reply"))?;
@@ -231,7 +231,7 @@ pub(super) fn backup(desk: &Desk, out: Option<&Path>) -> Result<u8, UserError> {
         }
         None => path.to_owned(),
     };
-    answer!("{}", desk.say("terminal.backup-written", &[("path", &path)]));
+    outln!("{}", context.translate("terminal.backup-written", &[("path", &path)]));
     Ok(0)
 }
 
@@ -249,20 +249,21 @@ fn move_folder(from: &Path, to: &Path) -> Result<(), UserError> {
     std::fs::remove_dir_all(from).map_err(failed)
 }
 
-/// Puts a backup into a folder without a ledger. With the person's word that nothing later was signed it confirms again.
-pub(super) fn restore(desk: &Desk, file: &Path, nothing_later: bool) -> Result<u8, UserError> {
-    let folder = desk.folder()?;
-    let held = DataFolder::hold(&folder)?;
+/// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
+/// later was signed.
+pub(super) fn restore(context: &CliContext, file: &Path, nothing_later: bool) -> Result<u8, UserError> {
+    let folder = context.folder()?;
+    let held = DataFolder::open_for_restore(&folder)?;
     node::restore(file, held.path(), None)?;
     drop(held);
     if nothing_later {
-        let door = Door::open(desk)?;
-        door.ready(desk, false)?;
-        door.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
+        let client = Client::open(context)?;
+        client.ensure_ready(context, false)?;
+        client.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
     }
-    answer!(
+    outln!(
         "{}",
-        desk.say("terminal.restored", &[("folder", &folder.display().to_string())])
+        context.translate("terminal.restored", &[("folder", &folder.display().to_string())])
     );
     Ok(0)
 }

@@ -1,22 +1,22 @@
-//! `sealroad contract replay`: what a contract has come to, reckoned again record by record.
+//! `sealroad contract replay`: re-evaluates a contract record by record and compares the result with the ledger.
 
 use super::govern::{list, text};
-use super::{Desk, care, print_json};
+use super::{CliContext, care, print_json};
 use crate::error::UserError;
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use crate::words;
 use clap::Subcommand;
 use serde_json::{Value, json};
 
-/// What to do.
+/// Contract subcommands.
 #[derive(Debug, Subcommand)]
-pub(super) enum Contract {
-    /// Reckon a contract again from its records alone: exit 0 when the ledger holds the same, 1 when it does not.
+pub(super) enum ContractCommand {
+    /// Re-evaluate a contract from its records alone: exit 0 if the ledger holds the same state, 1 if not.
     Replay {
         /// The contract: `contract:did:key:…:NUMBER`.
         id: String,
-        /// What its clauses had come to at this height; without it at the newest. A desktop that keeps no header of it answers as of the
-        /// contract's last record before it, and names that height.
+        /// Evaluate the clauses at this height; defaults to the newest. A desktop without that header uses the
+        /// contract's last earlier record and prints its height.
         #[arg(long, value_name = "HEIGHT")]
         height: Option<u32>,
         /// Print JSON.
@@ -25,53 +25,55 @@ pub(super) enum Contract {
     },
 }
 
-/// Carries it out.
-pub(super) fn contract(desk: &Desk, command: &Contract) -> Result<u8, UserError> {
-    let Contract::Replay { id, height, json } = command;
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    let replay: Value = door.call(json!({ "call": "contract-replay", "contract": id, "height": height }))?;
+/// Runs a contract subcommand.
+pub(super) fn run(context: &CliContext, command: &ContractCommand) -> Result<u8, UserError> {
+    let ContractCommand::Replay { id, height, json } = command;
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let replay: Value = client.call(json!({ "call": "contract-replay", "contract": id, "height": height }))?;
     if *json {
         print_json(&replay)?;
     } else {
-        tell(desk, &replay);
+        print_replay(context, &replay);
     }
     Ok(u8::from(replay.get("equal") != Some(&Value::Bool(true))))
 }
 
-fn tell(desk: &Desk, replay: &Value) {
+fn print_replay(context: &CliContext, replay: &Value) {
     for record in list(replay, "records") {
         let kind = text(record, "kind");
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
-        let what = words::say(desk.language, &format!("kind.{kind}"), &[]);
+        let kind_label = words::translate(context.language, &format!("kind.{kind}"), &[]);
         let [height, time, id] = ["height", "time", "record"].map(|name| text(record, name));
-        answer!("{height}  {time}  {what}  {id}");
+        outln!("{height}  {time}  {kind_label}  {id}");
         for (place, value) in record.get("changed").and_then(Value::as_object).into_iter().flatten() {
-            answer!("    {place} = {value}");
+            outln!("    {place} = {value}");
         }
     }
     let [height, time, state, ledger] = ["height", "time", "state", "ledger"].map(|name| text(replay, name));
-    let as_of = desk.say("terminal.replay-as-of", &[("height", &height), ("time", &time)]);
-    answer!("{as_of}");
-    tell_clauses(desk, replay.get("contract").unwrap_or(replay));
+    let as_of = context.translate("terminal.replay-as-of", &[("height", &height), ("time", &time)]);
+    outln!("{as_of}");
+    print_clauses(context, replay.get("contract").unwrap_or(replay));
     let code = match state == ledger {
         true => "terminal.replay-equal",
         false => "terminal.replay-differs",
     };
-    let equal = desk.say(code, &[("state", &state), ("ledger", &ledger)]);
-    answer!("{equal}");
+    let equal = context.translate(code, &[("state", &state), ("ledger", &ledger)]);
+    outln!("{equal}");
 }
 
-/// What each clause of a contract has come to, and how.
-pub(super) fn tell_clauses(desk: &Desk, contract: &Value) {
+/// Prints each clause of a contract with its calculation.
+pub(super) fn print_clauses(context: &CliContext, contract: &Value) {
     for (place, clause) in list(contract, "clauses").enumerate() {
-        answer!("{}. {}", place + 1, in_language(desk, clause.get("text")));
+        outln!("{}. {}", place + 1, in_language(context, clause.get("text")));
         for line in clause.get("now").into_iter().flat_map(|now| list(now, "lines")) {
-            answer!("    {}", in_language(desk, Some(line)));
+            outln!("    {}", in_language(context, Some(line)));
         }
     }
 }
 
-fn in_language(desk: &Desk, words: Option<&Value>) -> String {
-    words.map(|words| text(words, desk.language.tag())).unwrap_or_default()
+fn in_language(context: &CliContext, localized: Option<&Value>) -> String {
+    localized
+        .map(|localized| text(localized, context.language.tag()))
+        .unwrap_or_default()
 }

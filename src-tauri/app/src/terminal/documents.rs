@@ -1,32 +1,32 @@
-//! `sealroad documents`: which documents records name, how much of each is here, and a readable copy.
+//! `sealroad documents`: lists the documents attached to records with their download status, and saves readable copies.
 
-use super::door::{self, Door};
+use super::door::{self, Client};
 use super::govern::{list, text};
 use super::network::AsJson;
-use super::{Desk, care, print_json};
+use super::{CliContext, care, print_json};
 use crate::error::UserError;
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
-/// What to do.
+/// Document subcommands.
 #[derive(Debug, Subcommand)]
-pub(super) enum Documents {
-    /// The documents that records name, newest first: ours, and those that other firms' desktops opened to us.
+pub(super) enum DocumentsCommand {
+    /// List the documents attached to records, newest first: your own and those that other firms disclosed to you.
     List(AsJson),
-    /// Open a document and write it as a file that is readable; nothing is written over.
-    Save(Save),
+    /// Save a readable copy of a document; never overwrites a file.
+    Save(SaveArgs),
 }
 
-/// Of a copy.
+/// Arguments of `documents save`.
 #[derive(Debug, Args)]
-pub(super) struct Save {
-    /// The record that names it.
+pub(super) struct SaveArgs {
+    /// The record that the document is attached to.
     record: String,
-    /// Its name there: `document.1`.
+    /// The document's name in that record: `document.1`.
     place: String,
-    /// File or folder to write; without it the downloads folder.
+    /// File or folder to write; defaults to the downloads folder.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Print JSON.
@@ -34,18 +34,18 @@ pub(super) struct Save {
     json: bool,
 }
 
-/// Carries it out.
-pub(super) fn documents(desk: &Desk, command: &Documents) -> Result<u8, UserError> {
+/// Runs a document subcommand.
+pub(super) fn run(context: &CliContext, command: &DocumentsCommand) -> Result<u8, UserError> {
     match command {
-        Documents::List(AsJson { json }) => show(desk, *json),
-        Documents::Save(save) => copy(desk, save),
+        DocumentsCommand::List(AsJson { json }) => print_list(context, *json),
+        DocumentsCommand::Save(save) => save_copy(context, save),
     }
 }
 
-fn show(desk: &Desk, as_json: bool) -> Result<u8, UserError> {
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    let page: Value = door.call(json!({ "call": "documents" }))?;
+fn print_list(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let page: Value = client.call(json!({ "call": "documents" }))?;
     if as_json {
         return print_json(&page).map(|()| 0);
     }
@@ -53,16 +53,16 @@ fn show(desk: &Desk, as_json: bool) -> Result<u8, UserError> {
     for line in list(&page, "documents") {
         any = true;
         let (have, of) = (number(line, "have"), number(line, "of"));
-        let standing = match text(line, "standing").as_str() {
-            "here" => desk.say("terminal.document-here", &[]),
-            "coming" => desk.say("terminal.document-coming", &[("have", &have), ("of", &of)]),
-            _ => desk.say("terminal.document-awaited", &[]),
+        let status = match text(line, "standing").as_str() {
+            "here" => context.translate("terminal.document-here", &[]),
+            "coming" => context.translate("terminal.document-coming", &[("have", &have), ("of", &of)]),
+            _ => context.translate("terminal.document-awaited", &[]),
         };
         let (record, place, name) = (text(line, "record"), text(line, "place"), text(line, "name"));
-        answer!("{record} {place}  {name}  {}  {standing}", number(line, "size"));
+        outln!("{record} {place}  {name}  {}  {status}", number(line, "size"));
     }
     if !any {
-        answer!("{}", desk.say("terminal.documents-none", &[]));
+        outln!("{}", context.translate("terminal.documents-none", &[]));
     }
     Ok(0)
 }
@@ -71,19 +71,22 @@ fn number(line: &Value, name: &str) -> String {
     line.get(name).and_then(Value::as_u64).unwrap_or_default().to_string()
 }
 
-fn copy(desk: &Desk, save: &Save) -> Result<u8, UserError> {
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    if let Door::Here(app) = &door {
-        door::unlock_if_known(desk, app)?;
+fn save_copy(context: &CliContext, save: &SaveArgs) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    if let Client::Local(app) = &client {
+        door::unlock_if_known(context, app)?;
     }
     let out = save.out.as_deref().map(std::path::absolute).transpose();
     let out = out.map_err(|error| UserError::new("file-error").with("path", "").with("what", error))?;
     let call = json!({ "call": "document-save", "record": save.record, "place": save.place, "to": out });
-    let made: Value = door.call(call)?;
+    let saved: Value = client.call(call)?;
     if save.json {
-        return print_json(&made).map(|()| 0);
+        return print_json(&saved).map(|()| 0);
     }
-    answer!("{}", desk.say("terminal.written", &[("path", &text(&made, "path"))]));
+    outln!(
+        "{}",
+        context.translate("terminal.written", &[("path", &text(&saved, "path"))])
+    );
     Ok(0)
 }

@@ -1,9 +1,10 @@
-//! To the ledger of a folder: opened here, or asked where a running instance has it open.
+//! The CLI's client for a ledger: it calls the application in process, or over HTTP if a running instance has the
+//! folder open.
 
-use super::Desk;
+use super::CliContext;
 use crate::alliance;
 use crate::error::UserError;
-use crate::terminal::output::aside;
+use crate::terminal::output::errln;
 use crate::{App, Options};
 use node::{DataFolder, Invitation, KeyLock};
 use serde::de::DeserializeOwned;
@@ -12,22 +13,22 @@ use std::io::{IsTerminal as _, Write as _};
 use std::path::Path;
 use std::time::Duration;
 
-/// A firm that is founded from the terminal keeps its passphrase here, readable by its user only, as a server keeps its host
-/// key: whoever has the folder has the keys. The window never does this.
+/// A ledger created from the CLI stores its passphrase in this file, readable only by its owner, like a server's host
+/// key: access to the folder gives access to the keys. The desktop UI never does this.
 const PASSPHRASE_FILE: &str = "terminal-passphrase";
-/// Nothing is sealed with fewer characters (`set-up`).
-const SHORTEST_PASSPHRASE: usize = 8;
-/// How long a running instance may take to say that it is there.
-const PATIENCE: Duration = Duration::from_secs(10);
+/// Minimum passphrase length, as `set-up` enforces it.
+const MIN_PASSPHRASE_CHARS: usize = 8;
+/// Timeout for the liveness probe of a running instance.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Environment variable with the passphrase.
-const PASSPHRASE: &str = "SEALROAD_PASSPHRASE";
+const PASSPHRASE_ENV: &str = "SEALROAD_PASSPHRASE";
 
-/// A way to make calls.
-pub(super) enum Door {
+/// Makes API calls, locally or to a running instance.
+pub(super) enum Client {
     /// The folder is open in this process.
-    Here(Box<App>),
-    /// A running instance answers.
-    There {
+    Local(Box<App>),
+    /// A running instance has the folder open.
+    Remote {
         /// Its address.
         url: String,
         /// Its token.
@@ -35,19 +36,20 @@ pub(super) enum Door {
     },
 }
 
-impl Door {
+impl Client {
     /// Opens the folder, or finds the instance that uses it.
-    pub(super) fn open(desk: &Desk) -> Result<Self, UserError> {
-        let folder = desk.folder()?;
+    pub(super) fn open(context: &CliContext) -> Result<Self, UserError> {
+        let folder = context.folder()?;
         match App::open(Options {
             data: Some(folder.clone()),
         }) {
-            Ok(app) => Ok(Self::Here(Box::new(app))),
-            Err(error) if error.code == "node.in-use" => match DataFolder::running(&folder) {
+            Ok(app) => Ok(Self::Local(Box::new(app))),
+            Err(error) if error.code == "node.in-use" => match DataFolder::running_instance(&folder) {
                 Some((url, token)) => {
-                    // One that has stopped would be waited for for ever; how long a real call may take nobody knows.
-                    let _session = ask(&url, &token, &json!({ "call": "session" }), Some(PATIENCE))?;
-                    Ok(Self::There { url, token })
+                    // Probe with a timeout to detect a hung instance. Real calls have none, since their duration is
+                    // unbounded.
+                    let _session = call_remote(&url, &token, &json!({ "call": "session" }), Some(PROBE_TIMEOUT))?;
+                    Ok(Self::Remote { url, token })
                 }
                 None => Err(error),
             },
@@ -55,11 +57,11 @@ impl Door {
         }
     }
 
-    /// One call.
+    /// Makes one call and deserialises the reply.
     pub(super) fn call<T: DeserializeOwned>(&self, request: Value) -> Result<T, UserError> {
         let reply = match self {
-            Self::Here(app) => app.call(request),
-            Self::There { url, token } => ask(url, token, &request, None)?,
+            Self::Local(app) => app.call(request),
+            Self::Remote { url, token } => call_remote(url, token, &request, None)?,
         };
         let bad = |error: serde_json::Error| UserError::new("bad-reply").with("what", error);
         match reply {
@@ -68,16 +70,16 @@ impl Door {
         }
     }
 
-    /// Makes the ledger ready: unlocked, and founded if there is none and `found` allows it. True if it was founded with a
-    /// passphrase that is now kept beside it.
-    pub(super) fn ready(&self, desk: &Desk, found: bool) -> Result<bool, UserError> {
+    /// Unlocks the ledger, or creates it if there is none and `create` is set. Returns true if it was created with a
+    /// generated passphrase stored in the folder.
+    pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool, UserError> {
         let session: Value = self.call(json!({ "call": "session" }))?;
-        let folder = desk.folder()?;
+        let folder = context.folder()?;
         match session.get("stage").and_then(Value::as_str) {
-            Some("first-run") if found => self.found(desk, &folder),
+            Some("first-run") if create => self.create_ledger(context, &folder),
             Some("first-run") => Err(UserError::new("first-run")),
             Some("locked") => {
-                let passphrase = passphrase(desk, &folder)?;
+                let passphrase = obtain_passphrase(context, &folder)?;
                 self.call::<Value>(json!({ "call": "unlock", "passphrase": passphrase }))
                     .map(|_| false)
             }
@@ -86,7 +88,7 @@ impl Door {
     }
 
     /// Makes sure that there is a ledger to read; its keys may stay locked.
-    pub(super) fn readable(&self) -> Result<(), UserError> {
+    pub(super) fn ensure_readable(&self) -> Result<(), UserError> {
         let session: Value = self.call(json!({ "call": "session" }))?;
         if session.get("stage").and_then(Value::as_str) == Some("first-run") {
             return Err(UserError::new("first-run"));
@@ -94,11 +96,11 @@ impl Door {
         Ok(())
     }
 
-    /// Founds a ledger for a firm without a name yet; its profile can be changed later.
-    fn found(&self, desk: &Desk, folder: &Path) -> Result<bool, UserError> {
-        let given = given(desk)?;
-        let keeps = given.is_none();
-        let passphrase = given.map_or_else(|| kept(&folder.join(PASSPHRASE_FILE)), Ok)?;
+    /// Creates a ledger with a placeholder profile, which can be changed later.
+    fn create_ledger(&self, context: &CliContext, folder: &Path) -> Result<bool, UserError> {
+        let supplied = supplied_passphrase(context)?;
+        let is_generated = supplied.is_none();
+        let passphrase = supplied.map_or_else(|| load_or_generate_passphrase(&folder.join(PASSPHRASE_FILE)), Ok)?;
         let profile = json!({
             "name": { "en": "My firm", "zh": "我的公司", "de": "Meine Firma" },
             "country": "CN",
@@ -106,13 +108,13 @@ impl Door {
             "roles": ["exporter"],
         });
         self.call::<Value>(json!({ "call": "set-up", "profile": profile, "passphrase": passphrase }))
-            .map(|_| keeps)
+            .map(|_| is_generated)
     }
 }
 
-/// Unlocks without asking, if the passphrase is at hand.
-pub(super) fn unlock_if_known(desk: &Desk, app: &App) -> Result<(), UserError> {
-    let known = known(desk, app.folder().path())?;
+/// Unlocks without prompting, if the passphrase is available.
+pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<(), UserError> {
+    let known = known_passphrase(context, app.folder().path())?;
     let session = app.call(json!({ "call": "session" })).unwrap_or_default();
     if let (Some(passphrase), Some("locked")) = (known, session.get("stage").and_then(Value::as_str)) {
         let unlocked = app.call(json!({ "call": "unlock", "passphrase": passphrase }));
@@ -121,72 +123,74 @@ pub(super) fn unlock_if_known(desk: &Desk, app: &App) -> Result<(), UserError> {
     Ok(())
 }
 
-/// The passphrase, if it was given or is kept in the folder.
-fn known(desk: &Desk, folder: &Path) -> Result<Option<String>, UserError> {
-    let kept = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
-    Ok(given(desk)?.or_else(kept).map(|text| text.trim().to_owned()))
+/// The passphrase, if it was supplied or is stored in the folder.
+fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>, UserError> {
+    let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
+    Ok(supplied_passphrase(context)?
+        .or_else(stored)
+        .map(|text| text.trim().to_owned()))
 }
 
-/// Where the ledger is gone, and its invitation and its keys are not, it is founded again to be fetched from the others.
-pub(super) fn refound(desk: &Desk) -> Result<(), UserError> {
-    let path = desk.folder()?;
+/// Recreates a lost ledger from its remaining invitation and keys, so that it can sync from the other nodes.
+pub(super) fn recreate_lost_ledger(context: &CliContext) -> Result<(), UserError> {
+    let path = context.folder()?;
     if path.join("ledger.db").exists() || !path.exists() {
         return Ok(());
     }
-    // Opening it also finishes a restore that was cut short at its end, which may bring the invitation.
+    // Opening also completes an interrupted restore, which may supply the invitation.
     let folder = DataFolder::open(&path)?;
-    if Invitation::of_folder(&path)?.is_none() {
+    if Invitation::load(&path)?.is_none() {
         return Ok(());
     }
-    let lock = known(desk, &path)?.map(KeyLock::Passphrase);
-    if alliance::refound(&folder, &node::Desk::open(&folder)?, lock.as_ref())? {
-        aside!("{}", desk.say("terminal.refounded", &[]));
+    let lock = known_passphrase(context, &path)?.map(KeyLock::Passphrase);
+    if alliance::recreate_lost_ledger(&folder, &node::LocalStore::open(&folder)?, lock.as_ref())? {
+        errln!("{}", context.translate("terminal.refounded", &[]));
     }
     Ok(())
 }
 
-/// The passphrase as this command was given it: in a file, else in the environment.
-pub(super) fn given(desk: &Desk) -> Result<Option<String>, UserError> {
-    let Some(path) = &desk.passphrase_file else {
-        return Ok(std::env::var(PASSPHRASE).ok());
+/// The passphrase from `--passphrase-file`, else from the environment.
+pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>, UserError> {
+    let Some(path) = &context.passphrase_file else {
+        return Ok(std::env::var(PASSPHRASE_ENV).ok());
     };
     let text = std::fs::read_to_string(path).map_err(|error| UserError::file(path, &error))?;
     Ok(Some(text.trim_end_matches(['\r', '\n']).to_owned()))
 }
 
-/// What new keys in a folder are sealed with: the passphrase given, else one that is kept beside them.
-pub(super) fn lock(desk: &Desk, folder: &Path) -> Result<KeyLock, UserError> {
-    Ok(KeyLock::Passphrase(new_passphrase(desk, folder)?))
+/// The lock for new keys in a folder: the supplied passphrase, else one stored next to them.
+pub(super) fn new_key_lock(context: &CliContext, folder: &Path) -> Result<KeyLock, UserError> {
+    Ok(KeyLock::Passphrase(new_passphrase(context, folder)?))
 }
 
-/// As [`lock`], the passphrase itself. Whoever gave none is told where the new one lies.
-pub(super) fn new_passphrase(desk: &Desk, folder: &Path) -> Result<String, UserError> {
-    if let Some(passphrase) = given(desk)? {
+/// Like [`new_key_lock`], but returns the passphrase. Prints the location of a newly generated one.
+pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<String, UserError> {
+    if let Some(passphrase) = supplied_passphrase(context)? {
         return Ok(passphrase);
     }
     let path = folder.join(PASSPHRASE_FILE);
     let is_new = !path.exists();
-    let passphrase = kept(&path)?;
+    let passphrase = load_or_generate_passphrase(&path)?;
     if is_new {
         let path = path.display().to_string();
-        aside!("{}", desk.say("terminal.passphrase-kept", &[("path", &path)]));
+        errln!("{}", context.translate("terminal.passphrase-kept", &[("path", &path)]));
     }
     Ok(passphrase)
 }
 
-/// The passphrase: as given, from the terminal's own file, else asked for.
-fn passphrase(desk: &Desk, folder: &Path) -> Result<String, UserError> {
-    if let Some(passphrase) = given(desk)? {
+/// The passphrase as supplied, else from the CLI's passphrase file, else from a prompt.
+fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String, UserError> {
+    if let Some(passphrase) = supplied_passphrase(context)? {
         return Ok(passphrase);
     }
-    if let Ok(kept) = std::fs::read_to_string(folder.join(PASSPHRASE_FILE)) {
-        return Ok(kept.trim().to_owned());
+    if let Ok(stored) = std::fs::read_to_string(folder.join(PASSPHRASE_FILE)) {
+        return Ok(stored.trim().to_owned());
     }
     if !std::io::stdin().is_terminal() {
         return Err(UserError::new("locked"));
     }
-    // Where the question cannot be shown, the answer may still come.
-    let _unheard = write!(std::io::stderr(), "{} ", desk.say("terminal.passphrase", &[]));
+    // Read the input even if the prompt cannot be shown.
+    let _ignored = write!(std::io::stderr(), "{} ", context.translate("terminal.passphrase", &[]));
     let failed = |error: std::io::Error| UserError::new("file-error").with("path", "stdin").with("what", error);
     std::io::stderr().flush().map_err(failed)?;
     let mut line = String::new();
@@ -194,12 +198,12 @@ fn passphrase(desk: &Desk, folder: &Path) -> Result<String, UserError> {
     Ok(line.trim_end_matches(['\r', '\n']).to_owned())
 }
 
-/// The passphrase that an interrupted founding kept, or a new one, kept.
-fn kept(path: &Path) -> Result<String, UserError> {
+/// Reads the passphrase file left by an interrupted set-up, or generates and stores a new passphrase.
+fn load_or_generate_passphrase(path: &Path) -> Result<String, UserError> {
     let failed = |error: std::io::Error| UserError::file(path, &error);
     match std::fs::read_to_string(path) {
-        Ok(kept) if kept.trim().chars().count() >= SHORTEST_PASSPHRASE => return Ok(kept.trim().to_owned()),
-        // It ended in the middle of a word: nothing was ever sealed with it.
+        Ok(stored) if stored.trim().chars().count() >= MIN_PASSPHRASE_CHARS => return Ok(stored.trim().to_owned()),
+        // The file is truncated, so nothing was ever sealed with it.
         Ok(_) => std::fs::remove_file(path).map_err(failed)?,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
         Err(error) => return Err(failed(error)),
@@ -220,25 +224,30 @@ fn kept(path: &Path) -> Result<String, UserError> {
     Ok(passphrase)
 }
 
-/// Asks a running instance over its loopback address.
-fn ask(url: &str, token: &str, request: &Value, patience: Option<Duration>) -> Result<Result<Value, Value>, UserError> {
+/// Sends a call to a running instance over its loopback address.
+fn call_remote(
+    url: &str,
+    token: &str,
+    request: &Value,
+    timeout: Option<Duration>,
+) -> Result<Result<Value, Value>, UserError> {
     let failed = |error: reqwest::Error| UserError::new("instance-silent").with("what", error);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
         .map_err(|error| UserError::new("no-thread").with("what", error))?;
     runtime.block_on(async {
-        // Even a client that speaks no TLS is built with the cryptography that node brings.
-        node::net::install_cryptography();
+        // Building a client needs the node's crypto provider, even without TLS.
+        node::net::install_crypto_provider();
         let mut builder = reqwest::Client::builder().no_proxy();
-        if let Some(patience) = patience {
-            builder = builder.timeout(patience);
+        if let Some(timeout) = timeout {
+            builder = builder.timeout(timeout);
         }
         let client = builder.build().map_err(failed)?;
         let address = format!("{}/call", url.trim_end_matches('/'));
         let answer = client
             .post(address)
-            .header(super::serve::TOKEN, token)
+            .header(super::serve::TOKEN_HEADER, token)
             .json(request)
             .send()
             .await

@@ -1,26 +1,26 @@
-//! `sealroad status` and the votes: who keeps the ledger, who belongs, who validates.
+//! `sealroad status` and the governance commands: votes on members, validators and rule sets.
 
-use super::door::Door;
-use super::{Desk, care, print_json, read};
+use super::door::Client;
+use super::{CliContext, care, print_json, read_file};
 use crate::alliance;
 use crate::error::UserError;
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use clap::Args;
 use serde_json::{Map, Value, json};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-/// How long the others' decision is waited for.
-pub(super) const DECISION: Duration = Duration::from_secs(10);
-/// How often is asked for it.
-pub(super) const LOOK: Duration = Duration::from_millis(100);
+/// How long to wait for a record to be confirmed.
+pub(super) const DECISION_TIMEOUT: Duration = Duration::from_secs(10);
+/// Polling interval while waiting.
+pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// A vote on a party.
+/// Arguments of a vote on a party.
 #[derive(Debug, Args)]
-pub(super) struct Member {
+pub(super) struct MemberVoteArgs {
     /// did:key of the party.
     party: String,
-    /// Why; everybody can read it.
+    /// The reason; visible to all members.
     #[arg(long)]
     reason: String,
     /// Print JSON.
@@ -28,23 +28,24 @@ pub(super) struct Member {
     json: bool,
 }
 
-/// A change of the validators, or a vote on one.
+/// Arguments that propose a validator set change or vote on one.
 #[derive(Debug, Args)]
 #[command(group = clap::ArgGroup::new("what").required(true).multiple(true))]
-pub(super) struct Change {
-    /// Take in the validator of this seat, with the weight given, else 1; to be repeated. Where it sits is noted as by `network know`.
+pub(super) struct ValidatorChangeArgs {
+    /// Add the validator in this validator file, with the weight given, else 1; repeatable. Its address is saved as by
+    /// `network know`.
     #[arg(long, value_name = "SEAT.json", group = "what")]
     add: Vec<PathBuf>,
-    /// Take out the validator with this vote key; to be repeated.
+    /// Remove the validator with this vote key; repeatable.
     #[arg(long, value_name = "KEY", group = "what")]
     remove: Vec<String>,
-    /// KEY=W gives a validator another weight, W alone is that of those added; to be repeated.
+    /// KEY=W changes a validator's weight; W alone is the weight of those added; repeatable.
     #[arg(long, value_name = "KEY=W", group = "what")]
     weight: Vec<String>,
     /// Vote on this proposal.
     #[arg(long, num_args = 2, value_names = ["PROPOSAL", "yes|no"], conflicts_with_all = ["add", "remove", "weight"], group = "what")]
     vote: Vec<String>,
-    /// Why; everybody can read it.
+    /// The reason; visible to all members.
     #[arg(long, default_value = "")]
     reason: String,
     /// Print JSON.
@@ -53,40 +54,40 @@ pub(super) struct Change {
 }
 
 /// Prints our own party.
-pub(super) fn party(desk: &Desk) -> Result<u8, UserError> {
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    let session: Value = door.call(json!({ "call": "session" }))?;
-    answer!("{}", text(&session, "party"));
+pub(super) fn print_party(context: &CliContext) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let session: Value = client.call(json!({ "call": "session" }))?;
+    outln!("{}", text(&session, "party"));
     Ok(0)
 }
 
-/// Prints how far the ledger is, who keeps it and who is in reach.
-pub(super) fn status(desk: &Desk, json: bool) -> Result<u8, UserError> {
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    let page: Value = door.call(json!({ "call": "network" }))?;
+/// Prints the ledger's height, its validators and which of them are reachable.
+pub(super) fn status(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let page: Value = client.call(json!({ "call": "network" }))?;
     if json {
         print_json(&page)?;
     } else {
-        tell(desk, &page);
+        print_status(context, &page);
     }
     Ok(0)
 }
 
-/// Approves the newest rule set for our validator, and prints how far the upgrade is.
-pub(super) fn approve_rules(desk: &Desk, json: bool) -> Result<u8, UserError> {
-    let door = Door::open(desk)?;
-    door.ready(desk, false)?;
-    let page: Value = door.call(json!({ "call": "approve-rules" }))?;
+/// Approves the newest rule set for our validator and prints the upgrade's progress.
+pub(super) fn approve_rules(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let page: Value = client.call(json!({ "call": "approve-rules" }))?;
     match json {
         true => print_json(&page["rules"])?,
-        false => print_rules(desk, &page),
+        false => print_rules(context, &page),
     }
     Ok(0)
 }
 
-fn print_rules(desk: &Desk, page: &Value) {
+fn print_rules(context: &CliContext, page: &Value) {
     // A node that still runs the first release has no rule sets to report.
     let Some(rules) = page.get("rules") else { return };
     let (current, newest) = (text(rules, "current"), text(rules, "newest"));
@@ -95,7 +96,10 @@ fn print_rules(desk: &Desk, page: &Value) {
         (false, true) => "terminal.rules-approved",
         (false, false) => "terminal.rules-available",
     };
-    answer!("{}", desk.say(code, &[("current", &current), ("newest", &newest)]));
+    outln!(
+        "{}",
+        context.translate(code, &[("current", &current), ("newest", &newest)])
+    );
 }
 
 pub(super) fn text(value: &Value, name: &str) -> String {
@@ -110,22 +114,22 @@ pub(super) fn list<'a>(value: &'a Value, name: &str) -> impl Iterator<Item = &'a
     value.get(name).and_then(Value::as_array).into_iter().flatten()
 }
 
-/// Any language of a name.
-fn name(desk: &Desk, value: &Value) -> String {
+/// A name in the CLI's language, falling back to any other.
+fn localized_name(context: &CliContext, value: &Value) -> String {
     let names = value.get("name");
     let in_language = |language: &str| names.and_then(|names| names.get(language)).and_then(Value::as_str);
-    let ours = match desk.language {
+    let preferred = match context.language {
         crate::Language::En => "en",
         crate::Language::Zh => "zh",
         crate::Language::De => "de",
     };
-    let mut known = [ours, "en", "zh", "de"].into_iter().filter_map(in_language);
+    let mut known = [preferred, "en", "zh", "de"].into_iter().filter_map(in_language);
     known.next().unwrap_or_default().to_owned()
 }
 
-fn tell(desk: &Desk, page: &Value) {
-    let say = |code: &str, values: &[(&str, &str)]| answer!("{}", desk.say(code, values));
-    say(
+fn print_status(context: &CliContext, page: &Value) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
+    print_message(
         "terminal.status",
         &[
             ("name", &text(page, "name")),
@@ -135,18 +139,18 @@ fn tell(desk: &Desk, page: &Value) {
         ],
     );
     match page.get("catching_up") {
-        Some(of) => say(
+        Some(of) => print_message(
             "terminal.status-catching-up",
             &[("height", &text(page, "height")), ("of", &of.to_string())],
         ),
-        None if page.get("height") == Some(&json!(0)) => say("terminal.status-no-block", &[]),
+        None if page.get("height") == Some(&json!(0)) => print_message("terminal.status-no-block", &[]),
         None => {}
     }
     if let Some(halt) = page.get("halted").and_then(Value::as_str) {
-        answer!("{}", desk.say(halt, &[]));
+        outln!("{}", context.translate(halt, &[]));
     }
     let quorum = page.get("quorum").cloned().unwrap_or_default();
-    say(
+    print_message(
         "terminal.status-quorum",
         &[
             ("weight", &text(&quorum, "weight")),
@@ -156,10 +160,10 @@ fn tell(desk: &Desk, page: &Value) {
     );
     for validator in list(page, "validators") {
         let agreed = validator.get("agreed").and_then(Value::as_bool).unwrap_or(false);
-        answer!(
+        outln!(
             "  {} {}  {}  {}",
             if agreed { "✓" } else { "–" },
-            name(desk, validator),
+            localized_name(context, validator),
             text(validator, "weight"),
             text(validator, "key")
         );
@@ -172,19 +176,19 @@ fn tell(desk: &Desk, page: &Value) {
             ("yes", &yes),
             ("no", &no),
         ];
-        say("terminal.status-proposal", &values);
+        print_message("terminal.status-proposal", &values);
     }
-    print_rules(desk, page);
-    tell_members(desk, page);
+    print_rules(context, page);
+    print_members(context, page);
     for peer in list(page, "peers") {
-        tell_peer(desk, peer);
+        print_peer(context, peer);
     }
 }
 
-fn tell_members(desk: &Desk, page: &Value) {
+fn print_members(context: &CliContext, page: &Value) {
     if let Some(pending) = page.get("pending").and_then(Value::as_array) {
         let count = pending.len().to_string();
-        answer!("{}", desk.say("terminal.status-pending", &[("count", &count)]));
+        outln!("{}", context.translate("terminal.status-pending", &[("count", &count)]));
     }
     for member in list(page, "members") {
         let code = match text(member, "standing").as_str() {
@@ -193,26 +197,26 @@ fn tell_members(desk: &Desk, page: &Value) {
             "authority" => "terminal.member-authority",
             _ => "terminal.member-proposed",
         };
-        answer!(
+        outln!(
             "  {}  {}  {}",
-            desk.say(code, &[]),
-            name(desk, member),
+            context.translate(code, &[]),
+            localized_name(context, member),
             text(member, "party")
         );
     }
 }
 
-fn tell_peer(desk: &Desk, peer: &Value) {
+fn print_peer(context: &CliContext, peer: &Value) {
     let seen = peer.get("seen").and_then(Value::as_u64);
     let seen = seen.map_or_else(
-        || desk.say("terminal.peer-unseen", &[]),
-        |seconds| desk.say("terminal.peer-seen", &[("seconds", &seconds.to_string())]),
+        || context.translate("terminal.peer-unseen", &[]),
+        |seconds| context.translate("terminal.peer-seen", &[("seconds", &seconds.to_string())]),
     );
     let refusals = ["refused_by_us", "refused_by_them"].map(|side| match peer.get(side).and_then(Value::as_object) {
-        Some(codes) if !codes.is_empty() => format!("  {side}: {}", counts(codes)),
+        Some(codes) if !codes.is_empty() => format!("  {side}: {}", format_counts(codes)),
         _ => String::new(),
     });
-    answer!(
+    outln!(
         "  {}  {}  {seen}{}",
         text(peer, "name"),
         text(peer, "key"),
@@ -220,67 +224,67 @@ fn tell_peer(desk: &Desk, peer: &Value) {
     );
 }
 
-fn counts(codes: &Map<String, Value>) -> String {
+fn format_counts(codes: &Map<String, Value>) -> String {
     let each: Vec<String> = codes.iter().map(|(code, times)| format!("{code} {times}")).collect();
     each.join(", ")
 }
 
-/// Votes on a party and tells where it stands then.
-pub(super) fn vote_on(desk: &Desk, member: &Member, standing: &str) -> Result<u8, UserError> {
-    let door = Door::open(desk)?;
-    door.ready(desk, false)?;
-    let body = json!({ "party": member.party, "standing": standing, "reason": member.reason });
-    let said = say(&door, json!({ "kind": "alliance.member-voted.1", "body": body }))?;
+/// Votes on a party's membership and prints the vote's status.
+pub(super) fn vote_on_member(context: &CliContext, member: &MemberVoteArgs, membership: &str) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let body = json!({ "party": member.party, "standing": membership, "reason": member.reason });
+    let receipt = submit(&client, json!({ "kind": "alliance.member-voted.1", "body": body }))?;
     if member.json {
-        print_json(&said)?;
+        print_json(&receipt)?;
     } else {
-        tell_said(desk, &said);
+        print_receipt(context, &receipt);
     }
     Ok(0)
 }
 
-pub(super) fn tell_said(desk: &Desk, said: &Value) {
-    let code = if text(said, "status") == "confirmed" {
+pub(super) fn print_receipt(context: &CliContext, receipt: &Value) {
+    let code = if text(receipt, "status") == "confirmed" {
         "terminal.vote-confirmed"
     } else {
         "terminal.vote-signed"
     };
-    answer!("{}", desk.say(code, &[("record", &text(said, "record"))]));
+    outln!("{}", context.translate(code, &[("record", &text(receipt, "record"))]));
 }
 
-/// Proposes another set, or votes on a proposal.
-pub(super) fn change(desk: &Desk, change: &Change) -> Result<u8, UserError> {
-    let door = Door::open(desk)?;
-    door.ready(desk, false)?;
+/// Proposes a validator set change, or votes on a proposal.
+pub(super) fn change_validators(context: &CliContext, change: &ValidatorChangeArgs) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
     let payload = match change.vote.as_slice() {
-        [proposal, word] => {
-            let approve = match word.as_str() {
+        [proposal, choice] => {
+            let approve = match choice.as_str() {
                 "yes" => true,
                 "no" => false,
                 _ => {
                     return Err(UserError::new("unknown-choice")
-                        .with("value", word)
+                        .with("value", choice)
                         .with("expected", "yes, no"));
                 }
             };
             json!({ "kind": "alliance.validators-voted.1", "body": { "proposal": proposal, "approve": approve } })
         }
         _ => {
-            let changes = changes(&door, change)?;
+            let changes = build_changes(&client, change)?;
             json!({ "kind": "alliance.validators-proposed.1", "body": { "changes": changes, "reason": change.reason } })
         }
     };
-    let said = say(&door, payload)?;
+    let receipt = submit(&client, payload)?;
     if change.json {
-        print_json(&said)?;
+        print_json(&receipt)?;
     } else {
-        tell_said(desk, &said);
+        print_receipt(context, &receipt);
     }
     Ok(0)
 }
 
-fn changes(door: &Door, change: &Change) -> Result<Vec<Value>, UserError> {
-    let page: Value = door.call(json!({ "call": "network" }))?;
+fn build_changes(client: &Client, change: &ValidatorChangeArgs) -> Result<Vec<Value>, UserError> {
+    let page: Value = client.call(json!({ "call": "network" }))?;
     let operator = |key: &str| -> Result<Value, UserError> {
         let found = list(&page, "validators").find(|validator| text(validator, "key") == key);
         let party = found.and_then(|validator| validator.get("party")).cloned();
@@ -299,10 +303,11 @@ fn changes(door: &Door, change: &Change) -> Result<Vec<Value>, UserError> {
         }
     }
     for path in &change.add {
-        let seat = alliance::parse_seat(&read(path)?)?;
-        let sits = json!({ "addresses": seat.addresses, "name": seat.name, "node": seat.node.to_string() });
+        let descriptor = alliance::parse_validator_file(&read_file(path)?)?;
+        let location =
+            json!({ "addresses": descriptor.addresses, "name": descriptor.name, "node": descriptor.node.to_string() });
         changes.push(json!({
-            "key": seat.vote.to_string(), "party": seat.party.to_string(), "weight": added, "seat": sits,
+            "key": descriptor.vote.to_string(), "party": descriptor.party.to_string(), "weight": added, "seat": location,
         }));
     }
     for key in &change.remove {
@@ -312,24 +317,24 @@ fn changes(door: &Door, change: &Change) -> Result<Vec<Value>, UserError> {
     Ok(changes)
 }
 
-/// Says it, and waits a while for the others' decision. → record, status, and what the ledger then says of members and proposals.
-pub(super) fn say(door: &Door, payload: Value) -> Result<Value, UserError> {
-    let until = Instant::now() + DECISION;
-    // An operator registers by itself when its validator first runs with the others; until then it cannot vote.
-    while Instant::now() < until && door.call::<Value>(json!({ "call": "session" }))?["party_view"].is_null() {
-        std::thread::sleep(LOOK);
+/// Reviews and signs a payload and waits briefly for confirmation. Returns the record id and its status.
+pub(super) fn submit(client: &Client, payload: Value) -> Result<Value, UserError> {
+    let until = Instant::now() + DECISION_TIMEOUT;
+    // An operator registers automatically when its validator first joins the others; it cannot vote before that.
+    while Instant::now() < until && client.call::<Value>(json!({ "call": "session" }))?["party_view"].is_null() {
+        std::thread::sleep(POLL_INTERVAL);
     }
-    let review: Value = door.call(json!({ "call": "review", "payloads": [payload] }))?;
-    sign(door, &review)
+    let review: Value = client.call(json!({ "call": "review", "payloads": [payload] }))?;
+    sign_review(client, &review)
 }
 
-/// Signs what was reviewed, unless a rule would be broken, and waits a while for the others' decision.
-pub(super) fn sign(door: &Door, review: &Value) -> Result<Value, UserError> {
+/// Signs a review unless it has problems, and waits briefly for confirmation.
+pub(super) fn sign_review(client: &Client, review: &Value) -> Result<Value, UserError> {
     if let Some(problem) = list(review, "problems").next() {
         let problem = serde_json::from_value(problem.clone());
         return Err(problem.map_err(|error| UserError::new("bad-reply").with("what", error))?);
     }
-    let signed: Value = door.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
+    let signed: Value = client.call(json!({ "call": "sign", "review": text(review, "review"), "draft": null }))?;
     let first = |place: &str| {
         signed
             .pointer(place)
@@ -338,10 +343,10 @@ pub(super) fn sign(door: &Door, review: &Value) -> Result<Value, UserError> {
             .to_owned()
     };
     let (record, mut status) = (first("/records/0/0"), first("/records/0/1"));
-    let until = Instant::now() + DECISION;
+    let until = Instant::now() + DECISION_TIMEOUT;
     while status != "confirmed" && Instant::now() < until {
-        std::thread::sleep(LOOK);
-        let detail: Value = door.call(json!({ "call": "record", "id": record }))?;
+        std::thread::sleep(POLL_INTERVAL);
+        let detail: Value = client.call(json!({ "call": "record", "id": record }))?;
         status = detail
             .pointer("/entry/status")
             .and_then(Value::as_str)

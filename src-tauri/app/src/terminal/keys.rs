@@ -1,13 +1,13 @@
-//! `sealroad keys`: who may speak for the firm, the printed kit, and coming back with it.
+//! `sealroad keys`: manages signing authority, the printed recovery kit, and recovery with it.
 
-use super::door::{self, Door};
+use super::door::{self, Client};
 use super::govern::{self, text};
 use super::network::AsJson;
-use super::{Desk, care, keys_told as told, print_json, read};
+use super::{CliContext, care, keys_told as told, print_json, read_file};
 use crate::error::UserError;
 use crate::keys::phrase;
 use crate::settings;
-use crate::terminal::output::aside;
+use crate::terminal::output::errln;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
@@ -15,22 +15,23 @@ use std::path::PathBuf;
 use std::time::Instant;
 use zeroize::Zeroizing;
 
-/// Most bytes of words that are read: 24 of eight letters and what stands around them, or the text of a QR code.
-const WORDS: u64 = 4096;
+/// Maximum bytes read for a recovery phrase: 24 words of eight letters with separators, or the text of a QR code.
+const MAX_PHRASE_BYTES: u64 = 4096;
 
-/// What to do.
+/// Key subcommands.
 #[derive(Debug, Subcommand)]
-pub(super) enum Keys {
-    /// Who may speak for the firm, which kit stands, and what this installation's key is.
+pub(super) enum KeysCommand {
+    /// Show the firm's authorised keys, its current recovery kit, and this installation's key.
     Show(AsJson),
-    /// The printed recovery kit.
+    /// Manage the printed recovery kit.
     Kit {
         #[command(subcommand)]
-        command: Kit,
+        command: KitCommand,
     },
-    /// Come back with the printed kit, whose words are read from standard input: a fresh root key is made here and the old one ends.
-    Recover(Recover),
-    /// Work from this machine for a firm that is on a network already: makes a key and shows it, to be granted a mandate.
+    /// Recover with the printed kit, whose words are read from standard input: a new root key is created here and
+    /// replaces the old one.
+    Recover(RecoverArgs),
+    /// Join an existing firm from this machine: creates a key and shows it, so that it can be granted a mandate.
     Join {
         /// The network's invitation.
         file: PathBuf,
@@ -41,62 +42,63 @@ pub(super) enum Keys {
         #[arg(long)]
         json: bool,
     },
-    /// Let another key speak for the firm from the next block on.
-    Grant(Grant),
-    /// End the mandate of a key from the next block on.
+    /// Authorise another key to sign for the firm from the next block on.
+    Grant(GrantArgs),
+    /// Revoke the mandate of a key from the next block on.
     Revoke {
         /// did:key.
         key: String,
         #[command(flatten)]
-        why: Why,
+        why: RevocationArgs,
     },
-    /// Put a new key of this installation in the place of the root key we have.
-    ReplaceRoot(Why),
+    /// Replace the current root key with a new key of this installation.
+    ReplaceRoot(RevocationArgs),
 }
 
-/// About the printed kit.
+/// Recovery kit subcommands.
 #[derive(Debug, Subcommand)]
-pub(super) enum Kit {
-    /// Make one and write its page; its secret stands there and nowhere else.
+pub(super) enum KitCommand {
+    /// Create a kit and write its recovery sheet, the only copy of its secret.
     Make {
-        /// File or folder to write; without it the downloads folder.
+        /// File or folder to write; defaults to the downloads folder.
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
         /// Print JSON.
         #[arg(long)]
         json: bool,
     },
-    /// Type its words back, on standard input: do they give our kit?
+    /// Check that the words typed on standard input match the kit.
     Try(AsJson),
-    /// Name the kit that was made here last, once it was tried; the one before ends.
+    /// Activate the kit last created here, once it has been checked; it replaces the previous one.
     Name(AsJson),
-    /// Delete the page where it was written.
+    /// Delete the file of the recovery sheet.
     Forget(AsJson),
 }
 
-/// Of a recovery.
+/// Arguments of `keys recover`.
 #[derive(Debug, Args)]
-pub(super) struct Recover {
+pub(super) struct RecoverArgs {
     #[command(flatten)]
-    why: Why,
-    /// Join the network of this invitation first, where there is no ledger yet.
+    why: RevocationArgs,
+    /// Join the network of this invitation first, if there is no ledger yet.
     #[arg(long, value_name = "FILE")]
     invitation: Option<PathBuf>,
-    /// did:key of the firm; the text of the kit's QR code says it too.
+    /// did:key of the firm; the kit's QR code also contains it.
     #[arg(long)]
     party: Option<String>,
-    /// My word that this restored ledger signed nothing after its backup was made.
+    /// Confirm that this restored ledger signed nothing after its backup was made.
     #[arg(long)]
     nothing_later: bool,
 }
 
-/// Why, and since when.
+/// The reason for ending a key, and since when it may be compromised.
 #[derive(Debug, Args)]
-pub(super) struct Why {
-    /// Why; everybody can read it.
+pub(super) struct RevocationArgs {
+    /// The reason; visible to all members.
     #[arg(long)]
     reason: String,
-    /// The key may have been somebody else's since then (2026-11-22T02:00:00.000Z): what it signed since is marked.
+    /// The key may have been compromised since this time (2026-11-22T02:00:00.000Z); records it signed since then are
+    /// flagged.
     #[arg(long, value_name = "TIME")]
     suspected_since: Option<String>,
     /// Print JSON.
@@ -104,21 +106,21 @@ pub(super) struct Why {
     json: bool,
 }
 
-/// Of a mandate.
+/// Arguments of `keys grant`.
 #[derive(Debug, Args)]
-pub(super) struct Grant {
+pub(super) struct GrantArgs {
     /// did:key.
     key: String,
-    /// What people call it: "Clerk 2", "Scanner gate 4"; no personal names, it stands in clear.
+    /// A label such as "Clerk 2" or "Scanner gate 4"; it is public, so use no personal names.
     #[arg(long)]
     label: String,
-    /// Which kinds: `*`, `logistics.*`, `logistics.departed`; to be repeated.
+    /// Permitted record kinds: `*`, `logistics.*`, `logistics.departed`; repeatable.
     #[arg(long, required = true)]
     kind: Vec<String>,
     /// A machine's key, not a person's.
     #[arg(long)]
     device: bool,
-    /// Until when (2027-11-22T00:00:00.000Z); without it until revoked.
+    /// Expiry time (2027-11-22T00:00:00.000Z); by default valid until revoked.
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
     /// Print JSON.
@@ -126,131 +128,140 @@ pub(super) struct Grant {
     json: bool,
 }
 
-/// Carries it out.
-pub(super) fn keys(desk: &Desk, command: Keys) -> Result<u8, UserError> {
+/// Runs a key subcommand.
+pub(super) fn run(context: &CliContext, command: KeysCommand) -> Result<u8, UserError> {
     match command {
-        Keys::Show(AsJson { json }) => show(desk, json),
-        Keys::Kit { command } => kit(desk, &command),
-        Keys::Recover(recover) => come_back(desk, &recover),
-        Keys::Join { file, party, json } => join(desk, &file, &party, json),
-        Keys::Grant(grant) => {
+        KeysCommand::Show(AsJson { json }) => show(context, json),
+        KeysCommand::Kit { command } => run_kit(context, &command),
+        KeysCommand::Recover(recover) => run_recover(context, &recover),
+        KeysCommand::Join { file, party, json } => join(context, &file, &party, json),
+        KeysCommand::Grant(grant) => {
             let mut kinds = grant.kind.clone();
             kinds.sort();
             kinds.dedup();
             let holder = if grant.device { "device" } else { "clerk" };
             let body = json!({ "key": grant.key, "label": grant.label, "holder": holder, "kinds": kinds });
-            say(
-                desk,
+            submit(
+                context,
                 "parties.mandate-granted.1",
-                with(body, "until", grant.until.as_deref()),
+                with_optional_member(body, "until", grant.until.as_deref()),
                 grant.json,
             )
         }
-        Keys::Revoke { key, why } => say(desk, "parties.mandate-revoked.1", because(&key, &why), why.json),
-        Keys::ReplaceRoot(why) => {
-            let door = ready(desk)?;
-            let next: Value = door.call(json!({ "call": "next-root" }))?;
-            let body = because(&text(&next, "key"), &why);
-            drop(door);
-            say(desk, "parties.root-replaced.1", body, why.json)
+        KeysCommand::Revoke { key, why } => submit(
+            context,
+            "parties.mandate-revoked.1",
+            revocation_body(&key, &why),
+            why.json,
+        ),
+        KeysCommand::ReplaceRoot(why) => {
+            let client = open_unlocked(context)?;
+            let next: Value = client.call(json!({ "call": "next-root" }))?;
+            let body = revocation_body(&text(&next, "key"), &why);
+            drop(client);
+            submit(context, "parties.root-replaced.1", body, why.json)
         }
     }
 }
 
-fn with(mut body: Value, name: &str, value: Option<&str>) -> Value {
+fn with_optional_member(mut body: Value, name: &str, value: Option<&str>) -> Value {
     if let (Some(value), Some(members)) = (value, body.as_object_mut()) {
         members.insert(name.to_owned(), json!(value));
     }
     body
 }
 
-fn because(key: &str, why: &Why) -> Value {
+fn revocation_body(key: &str, why: &RevocationArgs) -> Value {
     let body = json!({ "key": key, "reason": why.reason });
-    with(body, "suspected_since", why.suspected_since.as_deref())
+    with_optional_member(body, "suspected_since", why.suspected_since.as_deref())
 }
 
-fn ready(desk: &Desk) -> Result<Door, UserError> {
-    let door = Door::open(desk)?;
-    door.ready(desk, false)?;
-    Ok(door)
+fn open_unlocked(context: &CliContext) -> Result<Client, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    Ok(client)
 }
 
-fn say(desk: &Desk, kind: &str, body: Value, as_json: bool) -> Result<u8, UserError> {
-    let door = ready(desk)?;
-    let said = govern::say(&door, json!({ "kind": kind, "body": body }))?;
-    tell_said(desk, &said, as_json)
+fn submit(context: &CliContext, kind: &str, body: Value, as_json: bool) -> Result<u8, UserError> {
+    let client = open_unlocked(context)?;
+    let receipt = govern::submit(&client, json!({ "kind": kind, "body": body }))?;
+    print_receipt(context, &receipt, as_json)
 }
 
-fn tell_said(desk: &Desk, said: &Value, as_json: bool) -> Result<u8, UserError> {
+fn print_receipt(context: &CliContext, receipt: &Value, as_json: bool) -> Result<u8, UserError> {
     if as_json {
-        print_json(said)?;
+        print_json(receipt)?;
     } else {
-        govern::tell_said(desk, said);
+        govern::print_receipt(context, receipt);
     }
     Ok(0)
 }
 
-fn tell(value: &Value, as_json: bool, tell: impl FnOnce(&Value)) -> Result<u8, UserError> {
+fn print_output(value: &Value, as_json: bool, print_text: impl FnOnce(&Value)) -> Result<u8, UserError> {
     if as_json {
         print_json(value)?;
     } else {
-        tell(value);
+        print_text(value);
     }
     Ok(0)
 }
 
-fn show(desk: &Desk, as_json: bool) -> Result<u8, UserError> {
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    if let Door::Here(app) = &door {
-        door::unlock_if_known(desk, app)?;
+fn show(context: &CliContext, as_json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    if let Client::Local(app) = &client {
+        door::unlock_if_known(context, app)?;
     }
-    let page: Value = door.call(json!({ "call": "keys" }))?;
-    tell(&page, as_json, |page| told::page(desk, page))
+    let page: Value = client.call(json!({ "call": "keys" }))?;
+    print_output(&page, as_json, |page| told::print_keys(context, page))
 }
 
-fn kit(desk: &Desk, command: &Kit) -> Result<u8, UserError> {
-    let door = ready(desk)?;
+fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8, UserError> {
+    let client = open_unlocked(context)?;
     match command {
-        Kit::Make { out, json } => {
+        KitCommand::Make { out, json } => {
             let out = out.as_deref().map(std::path::absolute).transpose();
             let out = out.map_err(|error| UserError::new("file-error").with("path", "").with("what", error))?;
-            let language = desk.language.tag();
-            let made: Value = door.call(json!({ "call": "kit-make", "to": out, "language": language }))?;
-            tell(&made, *json, |made| told::made(desk, made))
+            let language = context.language.tag();
+            let created: Value = client.call(json!({ "call": "kit-make", "to": out, "language": language }))?;
+            print_output(&created, *json, |created| told::print_kit_created(context, created))
         }
-        Kit::Try(AsJson { json }) => {
-            let words = typed(desk)?;
-            let tried: Value = door.call(json!({ "call": "kit-try", "words": *words }))?;
-            tell(&tried, *json, |tried| told::tried(desk, tried))
+        KitCommand::Try(AsJson { json }) => {
+            let recovery_phrase = read_phrase(context)?;
+            let tried: Value = client.call(json!({ "call": "kit-try", "words": *recovery_phrase }))?;
+            print_output(&tried, *json, |tried| told::print_kit_verified(context, tried))
         }
-        Kit::Name(AsJson { json }) => {
-            let page: Value = door.call(json!({ "call": "keys" }))?;
+        KitCommand::Name(AsJson { json }) => {
+            let page: Value = client.call(json!({ "call": "keys" }))?;
             let key = page
                 .pointer("/new_kit/key")
                 .ok_or_else(|| UserError::new("keys.no-new-kit"))?;
             let body = json!({ "key": key });
-            let said = govern::say(&door, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
-            tell_said(desk, &said, *json)
+            let receipt = govern::submit(&client, json!({ "kind": "parties.recovery-named.1", "body": body }))?;
+            print_receipt(context, &receipt, *json)
         }
-        Kit::Forget(AsJson { json }) => {
-            let page: Value = door.call(json!({ "call": "kit-forget" }))?;
-            tell(&page, *json, |page| told::page(desk, page))
+        KitCommand::Forget(AsJson { json }) => {
+            let page: Value = client.call(json!({ "call": "kit-forget" }))?;
+            print_output(&page, *json, |page| told::print_keys(context, page))
         }
     }
 }
 
-/// The words, from standard input: as many lines as it takes.
-fn typed(desk: &Desk) -> Result<Zeroizing<String>, UserError> {
+/// Reads the recovery phrase from standard input, over any number of lines.
+fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>, UserError> {
     let failed = |error: std::io::Error| UserError::new("file-error").with("path", "stdin").with("what", error);
-    let mut typed = Zeroizing::new(String::with_capacity(WORDS as usize));
+    let mut typed = Zeroizing::new(String::with_capacity(MAX_PHRASE_BYTES as usize));
     let stdin = std::io::stdin();
     if !stdin.is_terminal() {
-        stdin.lock().take(WORDS).read_to_string(&mut typed).map_err(failed)?;
+        stdin
+            .lock()
+            .take(MAX_PHRASE_BYTES)
+            .read_to_string(&mut typed)
+            .map_err(failed)?;
         return Ok(typed);
     }
-    aside!("{}", desk.say("terminal.kit-type", &[]));
-    while typed.split_whitespace().count() < phrase::COUNT && (typed.len() as u64) < WORDS {
+    errln!("{}", context.translate("terminal.kit-type", &[]));
+    while typed.split_whitespace().count() < phrase::WORD_COUNT && (typed.len() as u64) < MAX_PHRASE_BYTES {
         let before = typed.len();
         stdin.lock().read_line(&mut typed).map_err(failed)?;
         if typed[before..].trim().is_empty() {
@@ -260,57 +271,62 @@ fn typed(desk: &Desk) -> Result<Zeroizing<String>, UserError> {
     Ok(typed)
 }
 
-fn join(desk: &Desk, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8, UserError> {
-    let door = Door::open(desk)?;
-    enter(desk, &door, file, party)?;
-    let page: Value = door.call(json!({ "call": "keys" }))?;
-    tell(&page, as_json, |page| told::ours(desk, page))
+fn join(context: &CliContext, file: &std::path::Path, party: &str, as_json: bool) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    join_with_invitation(context, &client, file, party)?;
+    let page: Value = client.call(json!({ "call": "keys" }))?;
+    print_output(&page, as_json, |page| told::print_own_key_with_qr(context, page))
 }
 
-fn enter(desk: &Desk, door: &Door, file: &std::path::Path, party: &str) -> Result<(), UserError> {
-    let folder = desk.folder()?;
-    let passphrase = door::new_passphrase(desk, &folder)?;
-    let invitation = settings::encode(&read(file)?);
-    door.call::<Value>(
+fn join_with_invitation(
+    context: &CliContext,
+    client: &Client,
+    file: &std::path::Path,
+    party: &str,
+) -> Result<(), UserError> {
+    let folder = context.folder()?;
+    let passphrase = door::new_passphrase(context, &folder)?;
+    let invitation = settings::encode_base64(&read_file(file)?);
+    client.call::<Value>(
         json!({ "call": "join-firm", "invitation": invitation, "party": party, "passphrase": passphrase }),
     )?;
     Ok(())
 }
 
-fn come_back(desk: &Desk, recover: &Recover) -> Result<u8, UserError> {
-    let words = typed(desk)?;
-    let read = phrase::read(&words)?;
-    let door = Door::open(desk)?;
-    let session: Value = door.call(json!({ "call": "session" }))?;
+fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8, UserError> {
+    let recovery_phrase = read_phrase(context)?;
+    let read = phrase::parse(&recovery_phrase)?;
+    let client = Client::open(context)?;
+    let session: Value = client.call(json!({ "call": "session" }))?;
     if text(&session, "stage") == "first-run" {
         let file = recover.invitation.as_ref().ok_or_else(|| UserError::new("first-run"))?;
-        let of = read.of.map(|(_, party)| party.to_string());
+        let of = read.owner.map(|(_, party)| party.to_string());
         let party = recover
             .party
             .clone()
             .or(of)
             .ok_or_else(|| UserError::new("keys.which-firm"))?;
-        enter(desk, &door, file, &party)?;
-    } else if let Door::Here(app) = &door {
-        match door::unlock_if_known(desk, app) {
-            // Then new keys are made.
+        join_with_invitation(context, &client, file, &party)?;
+    } else if let Client::Local(app) = &client {
+        match door::unlock_if_known(context, app) {
+            // Recovery then creates new keys.
             Err(error) if ["node.wrong-passphrase", "node.no-keys"].contains(&error.code.as_str()) => {}
             other => other?,
         }
     }
-    // A light node hears of its own firm first.
-    let until = Instant::now() + govern::DECISION;
-    while Instant::now() < until && door.call::<Value>(json!({ "call": "keys" }))?["root"].is_null() {
-        std::thread::sleep(govern::LOOK);
+    // A light node must first sync its own firm's records.
+    let until = Instant::now() + govern::DECISION_TIMEOUT;
+    while Instant::now() < until && client.call::<Value>(json!({ "call": "keys" }))?["root"].is_null() {
+        std::thread::sleep(govern::POLL_INTERVAL);
     }
-    let passphrase = door::new_passphrase(desk, &desk.folder()?)?;
-    let review: Value = door.call(json!({
-        "call": "recover", "words": *words, "reason": recover.why.reason,
+    let passphrase = door::new_passphrase(context, &context.folder()?)?;
+    let review: Value = client.call(json!({
+        "call": "recover", "words": *recovery_phrase, "reason": recover.why.reason,
         "suspected_since": recover.why.suspected_since, "passphrase": passphrase,
     }))?;
     if recover.nothing_later {
-        door.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
+        client.call::<Value>(json!({ "call": "confirm-votes-lost" }))?;
     }
-    let said = govern::sign(&door, &review)?;
-    tell_said(desk, &said, recover.why.json)
+    let receipt = govern::sign_review(&client, &review)?;
+    print_receipt(context, &receipt, recover.why.json)
 }

@@ -1,17 +1,17 @@
-//! How `sealroad keys` words what it found.
+//! Formats the text output of `sealroad keys`.
 
-use super::Desk;
+use super::CliContext;
 use super::govern::{list, text};
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use qrcode::QrCode;
 use qrcode::render::unicode;
 use serde_json::Value;
 
-/// All keys.
-pub(super) fn page(desk: &Desk, page: &Value) {
-    let say = |code: &str, values: &[(&str, &str)]| answer!("{}", desk.say(code, values));
+/// Prints all keys of the firm.
+pub(super) fn print_keys(context: &CliContext, page: &Value) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     match page.get("root").filter(|root| !root.is_null()) {
-        Some(root) => say(
+        Some(root) => print_message(
             "terminal.keys-root",
             &[
                 ("fingerprint", &text(root, "fingerprint")),
@@ -19,54 +19,54 @@ pub(super) fn page(desk: &Desk, page: &Value) {
                 ("key", &text(root, "key")),
             ],
         ),
-        None => say("keys.party-unseen", &[]),
+        None => print_message("keys.party-unseen", &[]),
     }
-    kit(desk, page);
+    print_kits(context, page);
     for key in list(page, "keys") {
-        let standing = match text(key, "standing").as_str() {
+        let status = match text(key, "standing").as_str() {
             "in-force" => "terminal.keys-in-force",
             "expiring" => "terminal.keys-expiring",
             "expired" => "terminal.keys-expired",
             _ => "terminal.keys-revoked",
         };
         let (until, revoked) = (text(key, "until"), text(key, "revoked"));
-        let standing = desk.say(standing, &[("until", &until), ("revoked", &revoked)]);
+        let status = context.translate(status, &[("until", &until), ("revoked", &revoked)]);
         let kinds: Vec<&str> = list(key, "kinds").filter_map(Value::as_str).collect();
-        answer!(
-            "  {}  {}  {standing}  {}",
+        outln!(
+            "  {}  {}  {status}  {}",
             text(key, "label"),
             kinds.join(","),
             text(key, "key")
         );
         let since = text(key, "suspected_since");
         if !since.is_empty() {
-            say("terminal.keys-suspected", &[("since", &since)]);
+            print_message("terminal.keys-suspected", &[("since", &since)]);
         }
         if is_doubtful(key) {
-            say("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
+            print_message("terminal.keys-doubtful", &[("key", &text(key, "key"))]);
         }
     }
     for pending in list(page, "pending") {
         let values = [("kind", &*text(pending, "kind")), ("record", &text(pending, "record"))];
-        say("terminal.keys-pending", &values);
+        print_message("terminal.keys-pending", &values);
     }
-    own(desk, page);
+    print_own_key(context, page);
 }
 
-/// Whether a thief of the root key may have given it.
+/// Whether it may have been issued with a stolen root key.
 fn is_doubtful(line: &Value) -> bool {
     line.get("doubtful").and_then(Value::as_bool).unwrap_or(false)
 }
 
-fn kit(desk: &Desk, page: &Value) {
-    let say = |code: &str, values: &[(&str, &str)]| answer!("{}", desk.say(code, values));
+fn print_kits(context: &CliContext, page: &Value) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     for (place, untried, tried) in [
         ("kit", "terminal.kit-untried", "terminal.kit-stands"),
         ("new_kit", "terminal.kit-new-untried", "terminal.kit-new"),
     ] {
         let Some(kit) = page.get(place).filter(|kit| !kit.is_null()) else {
             if place == "kit" {
-                say("terminal.kit-none", &[]);
+                print_message("terminal.kit-none", &[]);
             }
             continue;
         };
@@ -77,57 +77,60 @@ fn kit(desk: &Desk, page: &Value) {
             ("named", &text(kit, "named")),
             ("tried", &when),
         ];
-        say(code, &values);
+        print_message(code, &values);
         if is_doubtful(kit) {
-            say("terminal.kit-doubtful", &[]);
+            print_message("terminal.kit-doubtful", &[]);
         }
         let file = text(kit, "file");
         if !file.is_empty() {
-            say("terminal.kit-file", &[("path", &file)]);
+            print_message("terminal.kit-file", &[("path", &file)]);
         }
     }
 }
 
-fn own(desk: &Desk, page: &Value) {
-    let Some(ours) = page.get("ours").filter(|ours| !ours.is_null()) else {
+fn print_own_key(context: &CliContext, page: &Value) {
+    let Some(own_key) = page.get("ours").filter(|own_key| !own_key.is_null()) else {
         return;
     };
-    let code = match text(ours, "standing").as_str() {
+    let code = match text(own_key, "standing").as_str() {
         "root" => "terminal.keys-ours-root",
         "granted" => "terminal.keys-ours-granted",
         "ended" => "terminal.keys-ours-ended",
         _ => "terminal.keys-ours-waiting",
     };
     let values = [
-        ("fingerprint", &*text(ours, "fingerprint")),
-        ("key", &text(ours, "key")),
+        ("fingerprint", &*text(own_key, "fingerprint")),
+        ("key", &text(own_key, "key")),
     ];
-    answer!("{}", desk.say(code, &values));
+    outln!("{}", context.translate(code, &values));
 }
 
-/// The key made here, as text and as a QR code for whoever grants.
-pub(super) fn ours(desk: &Desk, page: &Value) {
-    let key = page.get("ours").map(|ours| text(ours, "key")).unwrap_or_default();
+/// Prints this installation's key as text and as a QR code, for the person who grants its mandate.
+pub(super) fn print_own_key_with_qr(context: &CliContext, page: &Value) {
+    let key = page.get("ours").map(|own_key| text(own_key, "key")).unwrap_or_default();
     if let Ok(code) = QrCode::new(&key) {
-        answer!("{}", code.render::<unicode::Dense1x2>().build());
+        outln!("{}", code.render::<unicode::Dense1x2>().build());
     }
-    own(desk, page);
+    print_own_key(context, page);
 }
 
-/// A kit that was made.
-pub(super) fn made(desk: &Desk, made: &Value) {
-    let path = made.get("file").map(|file| text(file, "path")).unwrap_or_default();
-    let values = [("path", &*path), ("fingerprint", &text(made, "fingerprint"))];
-    answer!("{}", desk.say("terminal.kit-made", &values));
+/// Prints the file and fingerprint of a new kit.
+pub(super) fn print_kit_created(context: &CliContext, created: &Value) {
+    let path = created.get("file").map(|file| text(file, "path")).unwrap_or_default();
+    let values = [("path", &*path), ("fingerprint", &text(created, "fingerprint"))];
+    outln!("{}", context.translate("terminal.kit-made", &values));
 }
 
-/// Words that are right.
-pub(super) fn tried(desk: &Desk, tried: &Value) {
+/// Prints that the recovery phrase is correct.
+pub(super) fn print_kit_verified(context: &CliContext, tried: &Value) {
     let named = tried.get("named").and_then(Value::as_bool).unwrap_or(false);
     let code = if named {
         "terminal.kit-good"
     } else {
         "terminal.kit-good-new"
     };
-    answer!("{}", desk.say(code, &[("fingerprint", &text(tried, "fingerprint"))]));
+    outln!(
+        "{}",
+        context.translate(code, &[("fingerprint", &text(tried, "fingerprint"))])
+    );
 }

@@ -1,4 +1,4 @@
-//! `sealroad`, the same application without a window. Forms and exit codes of the commands are fixed: scripts rely on them.
+//! The `sealroad` command line. Command syntax and exit codes are stable, because scripts rely on them.
 
 pub mod bench;
 mod bring;
@@ -23,9 +23,9 @@ mod story;
 mod validator;
 mod verify;
 
-use crate::alliance::Part;
+use crate::alliance::NodeOptions;
 use crate::error::UserError;
-use crate::terminal::output::{answer, aside};
+use crate::terminal::output::{errln, outln};
 use crate::words::{self, Language};
 use clap::{Parser, Subcommand};
 use serde::Serialize;
@@ -37,13 +37,13 @@ use std::process::ExitCode;
 #[derive(Debug, Parser)]
 #[command(name = "sealroad", version, about)]
 struct Arguments {
-    /// Language of messages; without it that of the environment.
+    /// Language of messages; defaults to that of the environment.
     #[arg(long, global = true, value_enum)]
     lang: Option<Language>,
     /// The ledger's folder; it need not exist.
     #[arg(long, global = true, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// File with the passphrase of the keys; without it SEALROAD_PASSPHRASE counts.
+    /// File with the passphrase of the keys; defaults to SEALROAD_PASSPHRASE.
     #[arg(long, global = true, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
     #[command(subcommand)]
@@ -52,16 +52,16 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Found a fresh sample network, play the whole journey, write evidence.json and anchor.json.
+    /// Create a sample network, run the whole journey, and write evidence.json and anchor.json.
     Demo {
-        /// Where to write.
+        /// Output folder.
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
-        /// Tell the journey step by step.
+        /// Print the journey step by step.
         #[arg(long)]
         play: bool,
     },
-    /// The user interface in a browser on this machine; prints one JSON line {url, token}.
+    /// Serve the user interface to a browser on this machine; prints one JSON line {url, token}.
     Serve {
         /// Port; 0 for any.
         #[arg(long, default_value_t = 0)]
@@ -69,9 +69,9 @@ enum Command {
     },
     /// Check an evidence file: exit 0 accepted, 3 consistent, 1 refused, 2 unreadable.
     Verify {
-        /// The file.
+        /// The evidence file.
         file: PathBuf,
-        /// The network it must be of.
+        /// Trust file (anchor) of the network that the evidence must belong to.
         #[arg(long, value_name = "FILE")]
         anchor: Option<PathBuf>,
         /// Refuse evidence older than this height.
@@ -81,96 +81,98 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Check everything stored: exit 0 clean, 1 not, 2 when it cannot be checked.
+    /// Check the integrity of all stored data: exit 0 clean, 1 faults found, 2 cannot be checked.
     Fsck {
         /// Print JSON.
         #[arg(long)]
         json: bool,
     },
-    /// Mend what `fsck` finds: from what is left, and from the other validators. Exit 0 clean, 1 not, 2 when nothing could be tried.
+    /// Repair what `fsck` finds, from intact local data and other validators: exit 0 clean, 1 faults remain, 2 cannot
+    /// be attempted.
     Repair {
         /// Print JSON.
         #[arg(long)]
         json: bool,
     },
     /// Import a file: exit 0 all rows good, 1 some refused, 2 unreadable.
-    Import(bulk::Import),
+    Import(bulk::ImportArgs),
     /// Write an empty workbook to fill in and import.
-    Template(bulk::Template),
-    /// Write a file to hand to somebody.
-    Export(bulk::Export),
-    /// The network of the ledger: found one, join one, see who keeps it, vote.
+    Template(bulk::TemplateArgs),
+    /// Export a file to share.
+    Export(bulk::ExportArgs),
+    /// Create or join a network, list its validators, and vote.
     Network {
         #[command(subcommand)]
-        command: network::Network,
+        command: network::NetworkCommand,
     },
-    /// Documents that records name: which there are, and a readable copy.
+    /// List the documents attached to records, or save a readable copy.
     Documents {
         #[command(subcommand)]
-        command: documents::Documents,
+        command: documents::DocumentsCommand,
     },
-    /// What contracts have come to.
+    /// Evaluate contracts.
     Contract {
         #[command(subcommand)]
-        command: contract::Contract,
+        command: contract::ContractCommand,
     },
-    /// What a record moved in all rooms.
-    Moved(moved::Moved),
-    /// What firms are worth on credit.
+    /// Show the effects of a record across all systems.
+    Moved(moved::EffectsArgs),
+    /// Assess the creditworthiness of firms.
     Credit {
         #[command(subcommand)]
-        command: credit::Credit,
+        command: credit::CreditCommand,
     },
-    /// Papers for customs: what contradicts itself in them, and tariff numbers.
+    /// Check trade documents for inconsistencies and look up tariff codes.
     Customs {
         #[command(subcommand)]
-        command: customs::Customs,
+        command: customs::CustomsCommand,
     },
-    /// Papers as China's customs take them.
+    /// Work with documents in the format of China Customs.
     Ceb {
         #[command(subcommand)]
-        command: customs::Ceb,
+        command: customs::CebCommand,
     },
-    /// The firm's keys: who may speak, the printed recovery kit, coming back after a loss.
+    /// Manage the firm's keys: signing authority, the printed recovery kit, and recovery after a loss.
     Keys {
         #[command(subcommand)]
-        command: keys::Keys,
+        command: keys::KeysCommand,
     },
     /// Run a validator in the foreground; prints one JSON line {url, party, node, listen, height} when it is ready.
     Validator {
-        /// Port for the other nodes, instead of the one its seat says; 0 for any.
+        /// Port for the other nodes, instead of the one in its validator file; 0 for any.
         #[arg(long)]
         port: Option<u16>,
-        /// Keep tables and search too, for whoever looks at it in a browser.
+        /// Also maintain tables and the search index, for use in a browser.
         #[arg(long)]
         views: bool,
-        /// Your word, for a validator whose votes are lost, that it signed nothing later than what the others have.
+        /// For a validator that lost its votes: confirm that it signed nothing later than what the others have.
         #[arg(long)]
         nothing_later: bool,
     },
-    /// How far the ledger is, who keeps it and who is in reach.
+    /// Show the ledger's height, its validators and which of them are reachable.
     Status {
         /// Print JSON.
         #[arg(long)]
         json: bool,
     },
-    /// Write a backup and read it back.
+    /// Write a backup and verify it.
     Backup {
-        /// Folder to write, which must not exist; none: into `backups` of the data folder.
+        /// Folder to write, which must not exist; defaults to one in `backups` of the data folder.
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
-    /// Put a backup into a folder that has no ledger.
+    /// Restore a backup into a folder that has no ledger.
     Restore {
         /// The backup's folder.
         folder: PathBuf,
-        /// My word that this ledger signed nothing after the backup was made; without it the ledger can only be read.
+        /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
         #[arg(long)]
         nothing_later: bool,
     },
-    /// Tell one trade through all rooms on a fresh alliance of four validators: exit 0 when every record moved what it must.
+    /// Run one trade through all systems on a fresh alliance of four validators: exit 0 if every record had its
+    /// expected effects.
     Story {
-        /// Keep it in this folder: each validator's ledger, evidence.json of the contract, and anchor.json.
+        /// Save the result in this folder: each validator's ledger, evidence.json of the contract, and anchor.json.
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
         /// Print JSON.
@@ -178,13 +180,13 @@ enum Command {
         json: bool,
     },
     /// Simulate a network whose validators, clocks and links fail: exit 0 when nothing was found, 1 otherwise.
-    Sim(sim::Simulation),
-    /// Measure.
-    Bench(bench::Bench),
+    Sim(sim::SimArgs),
+    /// Run a benchmark.
+    Bench(bench::BenchArgs),
 }
 
-/// What every command needs.
-pub(crate) struct Desk {
+/// The global options that every command receives.
+pub(crate) struct CliContext {
     /// Language of messages.
     pub(crate) language: Language,
     /// `--data`, if given.
@@ -193,10 +195,10 @@ pub(crate) struct Desk {
     pub(crate) passphrase_file: Option<PathBuf>,
 }
 
-impl Desk {
-    /// The sentence for a code.
-    pub(crate) fn say(&self, code: &str, values: &[(&str, &str)]) -> String {
-        words::say(self.language, code, values)
+impl CliContext {
+    /// Translates a message code.
+    pub(crate) fn translate(&self, code: &str, values: &[(&str, &str)]) -> String {
+        words::translate(self.language, code, values)
     }
 
     /// The data folder.
@@ -210,89 +212,89 @@ impl Desk {
 pub fn run() -> ExitCode {
     let arguments = Arguments::parse();
     if let Some(language) = arguments.lang {
-        language.choose();
+        language.set_override();
     }
-    let language = arguments.lang.unwrap_or_else(Language::of_environment);
-    let desk = Desk {
+    let language = arguments.lang.unwrap_or_else(Language::from_environment);
+    let context = CliContext {
         language,
         data: arguments.data,
         passphrase_file: arguments.passphrase_file,
     };
     let outcome = match arguments.command {
-        Command::Demo { out, play } => demo::demo(&desk, &out, play),
-        Command::Serve { port } => serve::serve(&desk, port),
+        Command::Demo { out, play } => demo::run(&context, &out, play),
+        Command::Serve { port } => serve::serve(&context, port),
         Command::Verify {
             file,
             anchor,
             not_before,
             json,
-        } => verify::verify(&desk, &file, anchor.as_deref(), not_before, json),
-        Command::Fsck { json } => care::fsck(&desk, json),
-        Command::Repair { json } => repair::repair(&desk, json),
-        Command::Import(import) => bulk::import(&desk, &import),
-        Command::Template(template) => bulk::template(&desk, &template),
-        Command::Export(export) => bulk::export(&desk, &export),
-        Command::Network { command } => network::network(&desk, command),
-        Command::Documents { command } => documents::documents(&desk, &command),
-        Command::Contract { command } => contract::contract(&desk, &command),
-        Command::Moved(of) => moved::moved(&desk, &of),
-        Command::Credit { command } => credit::credit(&desk, &command),
-        Command::Customs { command } => customs::customs(&desk, &command),
-        Command::Ceb { command } => customs::ceb(&desk, &command),
-        Command::Keys { command } => keys::keys(&desk, command),
+        } => verify::run(&context, &file, anchor.as_deref(), not_before, json),
+        Command::Fsck { json } => care::fsck(&context, json),
+        Command::Repair { json } => repair::run(&context, json),
+        Command::Import(import) => bulk::import(&context, &import),
+        Command::Template(template) => bulk::template(&context, &template),
+        Command::Export(export) => bulk::export(&context, &export),
+        Command::Network { command } => network::run(&context, command),
+        Command::Documents { command } => documents::run(&context, &command),
+        Command::Contract { command } => contract::run(&context, &command),
+        Command::Moved(args) => moved::run(&context, &args),
+        Command::Credit { command } => credit::run(&context, &command),
+        Command::Customs { command } => customs::run(&context, &command),
+        Command::Ceb { command } => customs::run_ceb(&context, &command),
+        Command::Keys { command } => keys::run(&context, command),
         Command::Validator {
             port,
             views,
             nothing_later,
-        } => validator::validator(&desk, Part { port, views }, nothing_later),
-        Command::Status { json } => govern::status(&desk, json),
-        Command::Backup { out } => care::backup(&desk, out.as_deref()),
-        Command::Restore { folder, nothing_later } => care::restore(&desk, &folder, nothing_later),
-        Command::Story { out, json } => story::story(&desk, out.as_deref(), json),
+        } => validator::run(&context, NodeOptions { port, views }, nothing_later),
+        Command::Status { json } => govern::status(&context, json),
+        Command::Backup { out } => care::backup(&context, out.as_deref()),
+        Command::Restore { folder, nothing_later } => care::restore(&context, &folder, nothing_later),
+        Command::Story { out, json } => story::run(&context, out.as_deref(), json),
         Command::Sim(simulation) => sim::simulate(&simulation),
-        Command::Bench(bench) if bench.what == "validator" => bench::validator(&bench),
-        Command::Bench(bench) => measure(&bench),
+        Command::Bench(bench) if bench.what == "validator" => bench::run_validator(&bench),
+        Command::Bench(bench) => run_bench(&bench),
     };
-    match outcome.and_then(|code| output::heard().map(|()| code)) {
+    match outcome.and_then(|code| output::check_written().map(|()| code)) {
         Ok(code) => ExitCode::from(code),
         Err(error) => {
-            aside!("sealroad: {}", error.words(desk.language));
+            errln!("sealroad: {}", error.message(context.language));
             ExitCode::from(2)
         }
     }
 }
 
-/// A folder of our own that is deleted when we are done.
-pub(crate) struct Temporary(pub(crate) PathBuf);
+/// A temporary folder that is deleted on drop.
+pub(crate) struct TempFolder(pub(crate) PathBuf);
 
-impl Temporary {
-    pub(crate) fn make() -> Result<Self, UserError> {
+impl TempFolder {
+    pub(crate) fn create() -> Result<Self, UserError> {
         let path = std::env::temp_dir().join(format!("sealroad-{}", hex::encode(node::random::<8>()?)));
         Ok(Self(path))
     }
 }
 
-impl Drop for Temporary {
+impl Drop for TempFolder {
     fn drop(&mut self) {
-        // Left over in the system's temporary folder, it is deleted by the system.
-        let _left = std::fs::remove_dir_all(&self.0);
+        // On failure the operating system cleans up its temporary folder.
+        let _ignored = std::fs::remove_dir_all(&self.0);
     }
 }
 
 /// Prints a value as one line of JSON.
 pub(crate) fn print_json(value: &impl Serialize) -> Result<(), UserError> {
     let text = serde_json::to_string(value).map_err(|error| UserError::new("bad-reply").with("what", error))?;
-    answer!("{text}");
+    outln!("{text}");
     Ok(())
 }
 
-/// Largest file that is read: what a document may have, and more than any evidence (`limits::EVIDENCE_BYTES`).
-const LARGEST_FILE: u64 = 64 * 1024 * 1024;
+/// Maximum size of an input file: the limit for a document, and more than any evidence (`limits::EVIDENCE_BYTES`).
+const MAX_FILE_BYTES: u64 = 64 * 1024 * 1024;
 
 /// Reads a whole file of at most 64 MiB.
-pub(crate) fn read(path: &Path) -> Result<Vec<u8>, UserError> {
-    let bytes = read_up_to(path, LARGEST_FILE)?;
-    if bytes.len() as u64 > LARGEST_FILE {
+pub(crate) fn read_file(path: &Path) -> Result<Vec<u8>, UserError> {
+    let bytes = read_up_to(path, MAX_FILE_BYTES)?;
+    if bytes.len() as u64 > MAX_FILE_BYTES {
         return Err(UserError::new("file-large")
             .with("path", path.display())
             .with("expected", "64 MiB"));
@@ -300,17 +302,17 @@ pub(crate) fn read(path: &Path) -> Result<Vec<u8>, UserError> {
     Ok(bytes)
 }
 
-/// Reads a file, but not more than `most` bytes and one: of what never ends (`/dev/zero`) too much is known soon enough.
-pub(crate) fn read_up_to(path: &Path, most: u64) -> Result<Vec<u8>, UserError> {
+/// Reads at most `max_bytes + 1` bytes, so that an endless input (`/dev/zero`) is detected as too large.
+pub(crate) fn read_up_to(path: &Path, max_bytes: u64) -> Result<Vec<u8>, UserError> {
     let mut bytes = Vec::new();
     let file = std::fs::File::open(path);
-    let read = file.and_then(|file| file.take(most + 1).read_to_end(&mut bytes));
+    let read = file.and_then(|file| file.take(max_bytes + 1).read_to_end(&mut bytes));
     read.map_err(|error| UserError::file(path, &error))?;
     Ok(bytes)
 }
 
-/// Writes a whole file, or leaves what stood there. To what is no file (a pipe, a device) it just writes.
-pub(crate) fn write(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
+/// Writes a file atomically. A pipe or device is written to directly.
+pub(crate) fn write_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
     let failed = |error: std::io::Error| UserError::file(path, &error);
     if path.exists() && !path.is_file() {
         return std::fs::write(path, bytes).map_err(failed);
@@ -322,18 +324,18 @@ pub(crate) fn write(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
         .and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()))
         .and_then(|()| std::fs::rename(&draft, path));
     written.map_err(|error| {
-        // Half a file is of no use; where it cannot be taken away either, its name says what it is.
-        let _left = std::fs::remove_file(&draft);
+        // Remove the partial file; if that fails, its `.part` suffix identifies it.
+        let _ignored = std::fs::remove_file(&draft);
         failed(error)
     })
 }
 
-fn measure(bench: &bench::Bench) -> Result<u8, UserError> {
+fn run_bench(bench: &bench::BenchArgs) -> Result<u8, UserError> {
     let measured = bench::run(bench)?;
     if bench.json {
         print_json(&measured)?;
     } else {
-        answer!("{measured:#}");
+        outln!("{measured:#}");
     }
     Ok(0)
 }

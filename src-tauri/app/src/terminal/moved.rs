@@ -1,50 +1,57 @@
-//! `sealroad moved`: what one record moved in all rooms, and what was said in answer to it.
+//! `sealroad moved`: prints the effects of a record across all systems, and those of the responses to it.
 
 use super::govern::{list, text};
-use super::{Desk, care, print_json};
+use super::{CliContext, care, print_json};
 use crate::error::UserError;
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use clap::Args;
 use serde_json::{Value, json};
 
-/// Which record.
+/// Arguments of `sealroad moved`.
 #[derive(Debug, Args)]
-pub(super) struct Moved {
-    /// Its id.
+pub(super) struct EffectsArgs {
+    /// The record's id.
     record: String,
     /// Print JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// Tells it.
-pub(super) fn moved(desk: &Desk, of: &Moved) -> Result<u8, UserError> {
-    let (door, _copy) = care::door(desk)?;
-    door.readable()?;
-    let seen: Value = door.call(json!({ "call": "consequences", "record": of.record }))?;
-    if of.json {
+/// Runs `sealroad moved`.
+pub(super) fn run(context: &CliContext, args: &EffectsArgs) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let seen: Value = client.call(json!({ "call": "consequences", "record": args.record }))?;
+    if args.json {
         print_json(&seen)?;
         return Ok(0);
     }
-    tell(desk, &seen);
+    print_effects(context, &seen);
     for answer in list(&seen, "followed") {
         let record = answer.get("record").unwrap_or(answer);
-        let kind = record.get("payload").map(|said| text(said, "kind")).unwrap_or_default();
+        let kind = record
+            .get("payload")
+            .map(|payload| text(payload, "kind"))
+            .unwrap_or_default();
         let kind = kind.trim_end_matches(|c: char| c == '.' || c.is_ascii_digit());
-        answer!("{}  {}", desk.say(&format!("kind.{kind}"), &[]), text(record, "id"));
-        tell(desk, answer);
+        outln!(
+            "{}  {}",
+            context.translate(&format!("kind.{kind}"), &[]),
+            text(record, "id")
+        );
+        print_effects(context, answer);
     }
     Ok(0)
 }
 
-fn tell(desk: &Desk, of: &Value) {
-    for moved in list(of, "moved") {
+fn print_effects(context: &CliContext, effects: &Value) {
+    for moved in list(effects, "moved") {
         let (row, took) = (moved.get("row").unwrap_or(moved), text(moved, "took"));
-        let how = desk.say(&["terminal.moved.", &took].concat(), &[]);
-        answer!("    {}  {how}", text(row, "subject"));
+        let how = context.translate(&["terminal.moved.", &took].concat(), &[]);
+        outln!("    {}  {how}", text(row, "subject"));
         for change in list(moved, "changes").filter(|_| took == "changed") {
             let [what, before, after] = ["what", "before", "after"].map(|name| text(change, name));
-            answer!("        {what}: {before} → {after}");
+            outln!("        {what}: {before} → {after}");
         }
     }
 }

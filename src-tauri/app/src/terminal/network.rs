@@ -1,59 +1,60 @@
-//! `sealroad network`: founding a ledger of several, joining one, and letting others in.
+//! `sealroad network`: creates an alliance, joins one, and invites or admits others.
 
-use super::door::Door;
-use super::{Desk, bring, care, door, govern, print_json, read, write};
-use crate::alliance::founding::As;
+use super::door::Client;
+use super::{CliContext, bring, care, door, govern, print_json, read_file, write_file};
+use crate::alliance::founding::JoinAs;
 use crate::alliance::{self, founding};
 use crate::error::UserError;
 use crate::settings;
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use clap::{Args, Subcommand, ValueEnum};
-use node::{DataFolder, Invitation, Seat};
+use node::{DataFolder, Invitation, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::net::{Ipv4Addr, TcpListener};
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use systems::parties::records::{Profile, Role};
 
-/// Port of the first validator where none is given.
-const PORT: u16 = 4747;
+/// Default port of the first validator.
+const DEFAULT_PORT: u16 = 4747;
 
-/// Where free ports are looked for: what systems give to outgoing connections begins above (Linux 32768, RFC 6335 49152), and one of
-/// those would be taken while a validator is stopped.
-const LISTENING: RangeInclusive<u16> = 10_000..=32_000;
-/// How many are tried at most.
-const TRIES: usize = 1_000;
+/// Range searched for free ports. It is below the ephemeral ports (Linux 32768, RFC 6335 49152), which an outgoing
+/// connection could take while a validator is stopped.
+const LISTEN_PORT_RANGE: RangeInclusive<u16> = 10_000..=32_000;
+/// Maximum number of ports tried.
+const MAX_PORT_ATTEMPTS: usize = 1_000;
 
-/// What to do.
+/// Network subcommands.
 #[derive(Debug, Subcommand)]
-pub(super) enum Network {
+pub(super) enum NetworkCommand {
     /// Print the network's id.
     Id {
-        /// Of this invitation instead of our ledger.
+        /// Use this invitation instead of the ledger.
         invitation: Option<PathBuf>,
     },
-    /// Print our own party, which validators admit.
+    /// Print your own party id, which validators need to admit you.
     Party,
-    /// Found a network: all validators on this machine, or of seats that firms made with `network seat`.
-    New(New),
-    /// Open our own ledger to others, who may then join it and validate too; there is no way back.
+    /// Create a network: with all validators on this machine, or from validator files made with `network seat`.
+    New(NewNetworkArgs),
+    /// Open your own ledger to others, who may then join it and validate too; this cannot be undone.
     Open {
-        /// Where others reach this machine.
+        /// The address at which others reach this machine.
         #[arg(long, value_name = "HOST:PORT")]
         address: String,
     },
-    /// Make the keys of a validator of ours, where they are missing, and the seat to hand to the founders, or to an operator.
-    Seat(Sit),
+    /// Create your validator's keys if they are missing, and the validator file to give to the founders or an operator.
+    Seat(ValidatorFileArgs),
     /// Join the network of an invitation: as the validator whose keys are in the data folder, else as a member.
-    Join(Join),
-    /// Say products and lots of a ledger that we kept alone anew on this one, each record with where it was said first.
-    Bring(bring::Bring),
-    /// Note where a validator sits that was voted in, or that moved; it counts within seconds, and in our invitations.
+    Join(JoinArgs),
+    /// Migrate products and lots from a solo ledger to this one; each record keeps its provenance.
+    Bring(bring::MigrateArgs),
+    /// Save the address of a validator that was added or has moved; it takes effect within seconds, also in your
+    /// invitations.
     Know {
-        /// Its seat.
+        /// Its validator file.
         seat: PathBuf,
     },
-    /// Who keeps the ledger and who is in reach.
+    /// Show the validators and which of them are reachable.
     Status(AsJson),
     /// Write the invitation that others join with, and show it as a QR code.
     Invite {
@@ -69,18 +70,18 @@ pub(super) enum Network {
         /// The invitation.
         file: PathBuf,
     },
-    /// Vote that a party may speak on this ledger; more than a third of the validators' weight admits it.
+    /// Vote to admit a party to this ledger; it takes more than a third of the validators' weight.
     Admit {
         #[command(flatten)]
-        member: govern::Member,
+        member: govern::MemberVoteArgs,
         /// As an authority, which can hold goods; that takes more than two thirds.
         #[arg(long)]
         authority: bool,
     },
-    /// Vote that a party shall speak no more; more than two thirds of the validators' weight suspend it.
-    Suspend(govern::Member),
+    /// Vote to suspend a party; it takes more than two thirds of the validators' weight.
+    Suspend(govern::MemberVoteArgs),
     /// Propose another validator set, or vote on a proposal; more than two thirds of the weight decide.
-    SetValidators(govern::Change),
+    SetValidators(govern::ValidatorChangeArgs),
     /// Approve the newest rule set, after a backup; it comes into force once more than two thirds of the weight have approved.
     ApproveRules(AsJson),
 }
@@ -93,25 +94,25 @@ pub(super) struct AsJson {
     pub(super) json: bool,
 }
 
-/// Of a new network.
+/// Arguments of `network new`.
 #[derive(Debug, Args)]
-pub(super) struct New {
-    /// Its name.
+pub(super) struct NewNetworkArgs {
+    /// The network's name.
     #[arg(long)]
     name: String,
-    /// Found so many validators on this machine, 1 to 40.
+    /// Create this many validators on this machine, 1 to 40.
     #[arg(long, value_name = "N", conflicts_with = "seat", value_parser = clap::value_parser!(u16).range(1..=40))]
     validators: Option<u16>,
-    /// The seat of a founder; to be repeated.
+    /// The validator file of a founder; repeatable.
     #[arg(long, value_name = "FILE")]
     seat: Vec<PathBuf>,
     /// Folder to write: invitation.json, and with --validators a folder for each.
     #[arg(long, value_name = "DIR")]
     dir: PathBuf,
     /// Port of the first validator on this machine, the others follow; 0 for any free ones.
-    #[arg(long, default_value_t = PORT)]
+    #[arg(long, default_value_t = DEFAULT_PORT)]
     port: u16,
-    /// Where the validators' operators are seated, ISO 3166-1 alpha-2.
+    /// Country of the validators' operators, ISO 3166-1 alpha-2.
     #[arg(long, value_name = "XX", default_value = "CN")]
     country: String,
     /// Print JSON.
@@ -119,42 +120,42 @@ pub(super) struct New {
     json: bool,
 }
 
-/// Of a seat.
+/// Arguments of `network seat`.
 #[derive(Debug, Args)]
-pub(super) struct Sit {
-    /// What people call the validator.
+pub(super) struct ValidatorFileArgs {
+    /// The validator's display name.
     #[arg(long)]
     name: String,
-    /// Where other nodes reach it.
+    /// The address at which other nodes reach it.
     #[arg(long, value_name = "HOST:PORT")]
     address: String,
-    /// File to write; without it the seat is printed.
+    /// File to write; by default the validator file is printed.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
 
-/// Of one who joins.
+/// Arguments of `network join`.
 #[derive(Debug, Args)]
-pub(super) struct Join {
+pub(super) struct JoinArgs {
     /// The invitation.
     file: PathBuf,
     /// The firm's name.
     #[arg(long)]
     name: String,
-    /// Where it is seated, ISO 3166-1 alpha-2.
+    /// The firm's country, ISO 3166-1 alpha-2.
     #[arg(long, value_name = "XX")]
     country: String,
-    /// What it does in trade.
-    #[arg(long, value_enum, default_value_t = Trade::Exporter)]
-    role: Trade,
+    /// The firm's role in trade.
+    #[arg(long, value_enum, default_value_t = RoleArg::Exporter)]
+    role: RoleArg,
     /// Print JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// Roles as the terminal names them.
+/// The values of `--role`.
 #[derive(Clone, Copy, Debug, ValueEnum)]
-enum Trade {
+enum RoleArg {
     Manufacturer,
     Exporter,
     Buyer,
@@ -164,106 +165,120 @@ enum Trade {
     Inspector,
 }
 
-impl From<Trade> for Role {
-    fn from(trade: Trade) -> Self {
+impl From<RoleArg> for Role {
+    fn from(trade: RoleArg) -> Self {
         match trade {
-            Trade::Manufacturer => Self::Manufacturer,
-            Trade::Exporter => Self::Exporter,
-            Trade::Buyer => Self::Buyer,
-            Trade::Carrier => Self::Carrier,
-            Trade::Forwarder => Self::Forwarder,
-            Trade::Warehouse => Self::Warehouse,
-            Trade::Inspector => Self::Inspector,
+            RoleArg::Manufacturer => Self::Manufacturer,
+            RoleArg::Exporter => Self::Exporter,
+            RoleArg::Buyer => Self::Buyer,
+            RoleArg::Carrier => Self::Carrier,
+            RoleArg::Forwarder => Self::Forwarder,
+            RoleArg::Warehouse => Self::Warehouse,
+            RoleArg::Inspector => Self::Inspector,
         }
     }
 }
 
-/// Carries it out.
-pub(super) fn network(desk: &Desk, command: Network) -> Result<u8, UserError> {
+/// Runs a network subcommand.
+pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8, UserError> {
     match command {
-        Network::Id { invitation } => care::network_id(desk, invitation.as_deref()),
-        Network::Party => govern::party(desk),
-        Network::New(new) => found(desk, &new),
-        Network::Open { address } => open(desk, &address),
-        Network::Seat(sit) => seat(desk, &sit),
-        Network::Join(join) => enter(desk, &join),
-        Network::Bring(asked) => bring::bring(desk, &asked),
-        Network::Know { seat } => know(desk, &seat),
-        Network::Status(AsJson { json }) => govern::status(desk, json),
-        Network::Invite { out, json } => invite(desk, &out, json),
-        Network::Trust { file } => trust(desk, &file),
-        Network::Admit { member, authority } => {
-            govern::vote_on(desk, &member, if authority { "authority" } else { "admitted" })
+        NetworkCommand::Id { invitation } => care::network_id(context, invitation.as_deref()),
+        NetworkCommand::Party => govern::print_party(context),
+        NetworkCommand::New(new) => create_network(context, &new),
+        NetworkCommand::Open { address } => open_to_others(context, &address),
+        NetworkCommand::Seat(args) => write_validator_file(context, &args),
+        NetworkCommand::Join(join) => join_network(context, &join),
+        NetworkCommand::Bring(args) => bring::run(context, &args),
+        NetworkCommand::Know { seat: path } => save_validator_address(context, &path),
+        NetworkCommand::Status(AsJson { json }) => govern::status(context, json),
+        NetworkCommand::Invite { out, json } => invite(context, &out, json),
+        NetworkCommand::Trust { file } => trust(context, &file),
+        NetworkCommand::Admit { member, authority } => {
+            govern::vote_on_member(context, &member, if authority { "authority" } else { "admitted" })
         }
-        Network::Suspend(member) => govern::vote_on(desk, &member, "suspended"),
-        Network::ApproveRules(AsJson { json }) => govern::approve_rules(desk, json),
-        Network::SetValidators(change) => govern::change(desk, &change),
+        NetworkCommand::Suspend(member) => govern::vote_on_member(context, &member, "suspended"),
+        NetworkCommand::ApproveRules(AsJson { json }) => govern::approve_rules(context, json),
+        NetworkCommand::SetValidators(change) => govern::change_validators(context, &change),
     }
 }
 
-fn found(desk: &Desk, new: &New) -> Result<u8, UserError> {
+fn create_network(context: &CliContext, new: &NewNetworkArgs) -> Result<u8, UserError> {
     let file = new.dir.join("invitation.json");
-    let told = match new.validators {
-        Some(count) => found_here(desk, new, count, &file)?,
+    let created = match new.validators {
+        Some(count) => create_local_validators(context, new, count, &file)?,
         None => {
-            let seats = new.seat.iter().map(|path| alliance::parse_seat(&read(path)?));
-            let invitation = founding::found(&new.name, seats.collect::<Result<_, _>>()?)?;
+            let descriptors = new
+                .seat
+                .iter()
+                .map(|path| alliance::parse_validator_file(&read_file(path)?));
+            let invitation = founding::create_network(&new.name, descriptors.collect::<Result<_, _>>()?)?;
             std::fs::create_dir_all(&new.dir).map_err(|error| UserError::file(&new.dir, &error))?;
-            write(&file, invitation.to_text().as_bytes())?;
+            write_file(&file, invitation.to_text().as_bytes())?;
             Vec::new()
         }
     };
-    let network = Invitation::parse(&read(&file)?)?.genesis.network().to_string();
+    let network = Invitation::parse(&read_file(&file)?)?.genesis.network().to_string();
     if new.json {
-        print_json(&json!({ "network": network, "invitation": file, "validators": told }))?;
+        print_json(&json!({ "network": network, "invitation": file, "validators": created }))?;
     } else {
         let path = file.display().to_string();
-        answer!(
+        outln!(
             "{}",
-            desk.say("terminal.network-founded", &[("network", &network), ("path", &path)])
+            context.translate("terminal.network-founded", &[("network", &network), ("path", &path)])
         );
-        for validator in &told {
+        for validator in &created {
             let text = |name: &str| validator.get(name).and_then(Value::as_str).unwrap_or_default();
-            answer!("  {}  {}  {}", text("folder"), text("address"), text("party"));
+            outln!("  {}  {}  {}", text("folder"), text("address"), text("party"));
         }
     }
     Ok(0)
 }
 
-/// One operator for each validator, all on this machine: to try an alliance, or for one firm with several computers to come.
-fn found_here(desk: &Desk, new: &New, count: u16, file: &Path) -> Result<Vec<Value>, UserError> {
+/// Creates all validators on this machine, each with its own operator: for a trial alliance, or for one firm that will
+/// move them to several computers.
+fn create_local_validators(
+    context: &CliContext,
+    new: &NewNetworkArgs,
+    count: u16,
+    file: &Path,
+) -> Result<Vec<Value>, UserError> {
     let role = Role::Warehouse;
     let mut folders = Vec::new();
-    let mut seats: Vec<Seat> = Vec::new();
-    for (number, port) in (1..=count).zip(ports(new.port, count)?) {
+    let mut descriptors: Vec<ValidatorDescriptor> = Vec::new();
+    for (number, port) in (1..=count).zip(allocate_ports(new.port, count)?) {
         let path = new.dir.join(format!("validator-{number}"));
         let folder = DataFolder::open(&path)?;
         if folder.has_ledger() {
             return Err(UserError::new("already-founded"));
         }
         let name = format!("{} {number}", new.name);
-        let lock = door::lock(desk, &path)?;
-        seats.push(founding::seat(&folder, &lock, &name, &format!("127.0.0.1:{port}"))?);
-        folders.push((folder, lock, founding::profile(&name, &new.country, role)));
+        let lock = door::new_key_lock(context, &path)?;
+        descriptors.push(founding::create_validator(
+            &folder,
+            &lock,
+            &name,
+            &format!("127.0.0.1:{port}"),
+        )?);
+        folders.push((folder, lock, founding::minimal_profile(&name, &new.country, role)));
     }
-    let invitation = founding::found(&new.name, seats)?;
-    let mut told = Vec::new();
-    for ((folder, lock, profile), seat) in folders.iter().zip(&invitation.seats) {
-        let kept = node::Desk::open(folder)?;
-        let party = founding::join(folder, &kept, lock, &invitation, As::New(profile))?;
-        told.push(json!({
-            "name": seat.name,
+    let invitation = founding::create_network(&new.name, descriptors)?;
+    let mut created = Vec::new();
+    for ((folder, lock, profile), descriptor) in folders.iter().zip(&invitation.seats) {
+        let local_store = node::LocalStore::open(folder)?;
+        let party = founding::join(folder, &local_store, lock, &invitation, JoinAs::New(profile))?;
+        created.push(json!({
+            "name": descriptor.name,
             "folder": folder.path(),
-            "address": seat.addresses.first(),
+            "address": descriptor.addresses.first(),
             "party": party.to_string(),
         }));
     }
-    write(file, invitation.to_text().as_bytes())?;
-    Ok(told)
+    write_file(file, invitation.to_text().as_bytes())?;
+    Ok(created)
 }
 
-/// Ports for validators on this machine: from `first` on, or such as are free now.
-pub(super) fn ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
+/// Ports for validators on this machine: consecutive from `first`, or currently free ones if `first` is 0.
+pub(super) fn allocate_ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
     let failed = |error: std::io::Error| UserError::new("no-port").with("port", first).with("what", error);
     if first != 0 {
         let last = first.checked_add(count - 1).ok_or_else(|| {
@@ -272,14 +287,15 @@ pub(super) fn ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
         })?;
         return Ok((first..=last).collect());
     }
-    // All are held until all are known, or one would be given twice.
+    // Hold every listener until all ports are chosen, so that none is picked twice.
     let mut held: Vec<TcpListener> = Vec::new();
-    for _ in 0..TRIES {
+    for _ in 0..MAX_PORT_ATTEMPTS {
         if held.len() >= usize::from(count) {
             break;
         }
-        let port = LISTENING.start() + u16::from_be_bytes(node::random()?) % (LISTENING.end() - LISTENING.start());
-        // One that is taken is passed over.
+        let port = LISTEN_PORT_RANGE.start()
+            + u16::from_be_bytes(node::random()?) % (LISTEN_PORT_RANGE.end() - LISTEN_PORT_RANGE.start());
+        // Skip a port that is in use.
         held.extend(TcpListener::bind((Ipv4Addr::LOCALHOST, port)));
     }
     if held.len() < usize::from(count) {
@@ -290,91 +306,91 @@ pub(super) fn ports(first: u16, count: u16) -> Result<Vec<u16>, UserError> {
         .collect()
 }
 
-fn open(desk: &Desk, address: &str) -> Result<u8, UserError> {
-    let way = Door::open(desk)?;
-    way.ready(desk, false)?;
-    way.call::<Value>(json!({ "call": "open-to-others", "address": address }))?;
-    answer!("{}", desk.say("terminal.opened", &[("address", address)]));
+fn open_to_others(context: &CliContext, address: &str) -> Result<u8, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    client.call::<Value>(json!({ "call": "open-to-others", "address": address }))?;
+    outln!("{}", context.translate("terminal.opened", &[("address", address)]));
     Ok(0)
 }
 
-/// A seat on a ledger that is here already, whether somebody works with it or not.
-fn seat_here(desk: &Desk, sit: &Sit) -> Result<String, UserError> {
-    let way = Door::open(desk)?;
-    way.ready(desk, false)?;
-    let made: Value = way.call(json!({ "call": "seat-make", "name": sit.name, "address": sit.address }))?;
-    let content = made.get("content").and_then(Value::as_str).unwrap_or_default();
-    let text = String::from_utf8(settings::decode(content, "seat")?);
+/// Creates the validator file for an existing ledger, whether or not an instance has it open.
+fn validator_file_from_ledger(context: &CliContext, args: &ValidatorFileArgs) -> Result<String, UserError> {
+    let client = Client::open(context)?;
+    client.ensure_ready(context, false)?;
+    let exported: Value = client.call(json!({ "call": "seat-make", "name": args.name, "address": args.address }))?;
+    let content = exported.get("content").and_then(Value::as_str).unwrap_or_default();
+    let text = String::from_utf8(settings::decode_base64(content, "seat")?);
     text.map_err(|error| UserError::new("bad-reply").with("what", error))
 }
 
-fn seat(desk: &Desk, sit: &Sit) -> Result<u8, UserError> {
-    let data = desk.folder()?;
+fn write_validator_file(context: &CliContext, args: &ValidatorFileArgs) -> Result<u8, UserError> {
+    let data = context.folder()?;
     let text = if data.join("ledger.db").exists() {
-        seat_here(desk, sit)?
+        validator_file_from_ledger(context, args)?
     } else {
         let folder = DataFolder::open(data)?;
-        let lock = door::lock(desk, folder.path())?;
-        founding::paper(&founding::seat(&folder, &lock, &sit.name, &sit.address)?)?
+        let lock = door::new_key_lock(context, folder.path())?;
+        founding::descriptor_json(&founding::create_validator(&folder, &lock, &args.name, &args.address)?)?
     };
-    match &sit.out {
+    match &args.out {
         Some(out) => {
-            write(out, text.as_bytes())?;
-            answer!(
+            write_file(out, text.as_bytes())?;
+            outln!(
                 "{}",
-                desk.say("terminal.written", &[("path", &out.display().to_string())])
+                context.translate("terminal.written", &[("path", &out.display().to_string())])
             );
         }
-        None => answer!("{text}"),
+        None => outln!("{text}"),
     }
     Ok(0)
 }
 
-fn know(desk: &Desk, path: &Path) -> Result<u8, UserError> {
-    let seat = alliance::parse_seat(&read(path)?)?;
-    let name = seat.name.clone();
-    alliance::remember(&desk.folder()?, seat)?;
-    answer!("{}", desk.say("terminal.seat-noted", &[("name", &name)]));
+fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8, UserError> {
+    let descriptor = alliance::parse_validator_file(&read_file(path)?)?;
+    let name = descriptor.name.clone();
+    alliance::save_validator(&context.folder()?, descriptor)?;
+    outln!("{}", context.translate("terminal.seat-noted", &[("name", &name)]));
     Ok(0)
 }
 
-fn enter(desk: &Desk, join: &Join) -> Result<u8, UserError> {
-    let invitation = Invitation::parse(&read(&join.file)?)?;
-    let profile: Profile = founding::profile(&join.name, &join.country, join.role.into());
-    let folder = DataFolder::open(desk.folder()?)?;
-    let kept = node::Desk::open(&folder)?;
-    let lock = door::lock(desk, folder.path())?;
-    let party = founding::join(&folder, &kept, &lock, &invitation, As::New(&profile))?.to_string();
+fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8, UserError> {
+    let invitation = Invitation::parse(&read_file(&join.file)?)?;
+    let profile: Profile = founding::minimal_profile(&join.name, &join.country, join.role.into());
+    let folder = DataFolder::open(context.folder()?)?;
+    let local_store = node::LocalStore::open(&folder)?;
+    let lock = door::new_key_lock(context, folder.path())?;
+    let party = founding::join(&folder, &local_store, &lock, &invitation, JoinAs::New(&profile))?.to_string();
     let network = invitation.genesis.network().to_string();
     if join.json {
         print_json(&json!({ "party": party, "network": network, "folder": folder.path() }))?;
     } else {
         let name = invitation.genesis.name();
-        answer!(
+        outln!(
             "{}",
-            desk.say("terminal.joined", &[("network", name), ("party", &party)])
+            context.translate("terminal.joined", &[("network", name), ("party", &party)])
         );
     }
     Ok(0)
 }
 
-fn trust(desk: &Desk, file: &Path) -> Result<u8, UserError> {
-    let (way, _copy) = care::door(desk)?;
-    way.readable()?;
-    let invitation = settings::encode(&read(file)?);
-    let page: Value = way.call(json!({ "call": "trust", "invitation": invitation }))?;
+fn trust(context: &CliContext, file: &Path) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let invitation = settings::encode_base64(&read_file(file)?);
+    let page: Value = client.call(json!({ "call": "trust", "invitation": invitation }))?;
     let height = page.get("height").map(Value::to_string).unwrap_or_default();
-    answer!("{}", desk.say("terminal.trusted", &[("height", &height)]));
+    outln!("{}", context.translate("terminal.trusted", &[("height", &height)]));
     Ok(0)
 }
 
-fn invite(desk: &Desk, out: &Path, json: bool) -> Result<u8, UserError> {
-    let (way, _copy) = care::door(desk)?;
-    way.readable()?;
-    let invited: Value = way.call(json!({ "call": "invite" }))?;
+fn invite(context: &CliContext, out: &Path, json: bool) -> Result<u8, UserError> {
+    let (client, _copy) = care::open_existing(context)?;
+    client.ensure_readable()?;
+    let invited: Value = client.call(json!({ "call": "invite" }))?;
     let content = invited.pointer("/file/content").and_then(Value::as_str);
     let content = content.ok_or_else(|| UserError::new("bad-reply"))?;
-    write(out, &settings::decode(content, "invitation")?)?;
+    write_file(out, &settings::decode_base64(content, "invitation")?)?;
     let qr = invited.get("qr").and_then(Value::as_str);
     if json {
         return print_json(&json!({ "path": out, "qr": qr })).map(|()| 0);
@@ -382,13 +398,13 @@ fn invite(desk: &Desk, out: &Path, json: bool) -> Result<u8, UserError> {
     match qr {
         Some(qr) => {
             let until = invited.get("qr_until").and_then(Value::as_str).unwrap_or_default();
-            answer!("{qr}\n{}", desk.say("terminal.qr-until", &[("until", until)]));
+            outln!("{qr}\n{}", context.translate("terminal.qr-until", &[("until", until)]));
         }
-        None => answer!("{}", desk.say("terminal.no-qr", &[])),
+        None => outln!("{}", context.translate("terminal.no-qr", &[])),
     }
-    answer!(
+    outln!(
         "{}",
-        desk.say("terminal.written", &[("path", &out.display().to_string())])
+        context.translate("terminal.written", &[("path", &out.display().to_string())])
     );
     Ok(0)
 }

@@ -1,47 +1,47 @@
-//! What the terminal program says. Unlike `println!` it does not panic when nobody reads any more.
+//! Writes CLI output. Unlike `println!`, it does not panic on a closed pipe.
 
 use crate::error::UserError;
 use std::fmt::Arguments;
 use std::io::{ErrorKind, Write, stderr, stdout};
 use std::sync::Mutex;
 
-/// Why something said did not arrive: a full disk behind `> file`, say.
-static LOST: Mutex<Option<String>> = Mutex::new(None);
+/// The first error from writing to standard output, such as a full disk behind `> file`.
+static WRITE_ERROR: Mutex<Option<String>> = Mutex::new(None);
 
-/// A line of the answer. Whoever read enough (`| head -1`) may stop reading: that is no error.
-macro_rules! answer {
-    ($($words:tt)*) => { $crate::terminal::output::line(format_args!($($words)*)) };
+/// Prints a line to standard output. A closed pipe (`| head -1`) is not an error.
+macro_rules! outln {
+    ($($words:tt)*) => { $crate::terminal::output::write_stdout(format_args!($($words)*)) };
 }
 
-/// A line beside the answer: errors, progress, questions.
-macro_rules! aside {
-    ($($words:tt)*) => { $crate::terminal::output::beside(format_args!($($words)*)) };
+/// Prints a line to standard error: errors, progress, prompts.
+macro_rules! errln {
+    ($($words:tt)*) => { $crate::terminal::output::write_stderr(format_args!($($words)*)) };
 }
 
-pub(crate) use {answer, aside};
+pub(crate) use {errln, outln};
 
-pub(crate) fn line(words: Arguments<'_>) {
+pub(crate) fn write_stdout(message: Arguments<'_>) {
     let mut out = stdout().lock();
-    match writeln!(out, "{words}").and_then(|()| out.flush()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => lost(error.to_string()),
+    match writeln!(out, "{message}").and_then(|()| out.flush()) {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => record_write_error(error.to_string()),
         _ => {}
     }
 }
 
-pub(crate) fn beside(words: Arguments<'_>) {
-    // Where errors cannot be told, there is nobody to tell that to; the exit code remains.
-    let _unheard = writeln!(stderr(), "{words}");
+pub(crate) fn write_stderr(message: Arguments<'_>) {
+    // A failure to write to standard error cannot be reported; the exit code remains.
+    let _ignored = writeln!(stderr(), "{message}");
 }
 
-fn lost(reason: String) {
-    if let Ok(mut lost) = LOST.lock() {
+fn record_write_error(reason: String) {
+    if let Ok(mut lost) = WRITE_ERROR.lock() {
         lost.get_or_insert(reason);
     }
 }
 
-/// The error, if part of the answer was lost.
-pub(crate) fn heard() -> Result<(), UserError> {
-    match LOST.lock().ok().and_then(|mut lost| lost.take()) {
+/// Fails if part of the output could not be written.
+pub(crate) fn check_written() -> Result<(), UserError> {
+    match WRITE_ERROR.lock().ok().and_then(|mut lost| lost.take()) {
         Some(reason) => Err(UserError::new("output-lost").with("what", reason)),
         None => Ok(()),
     }

@@ -1,72 +1,73 @@
-//! `sealroad repair`: mending a ledger.
+//! `sealroad repair`: repairs a damaged ledger and prints the report.
 
-use super::{Desk, print_json};
+use super::{CliContext, print_json};
 use crate::alliance;
 use crate::error::UserError;
 use crate::storage;
-use crate::terminal::output::{answer, aside};
-use node::{DataFolder, Fault, Invitation, Repaired, Seat};
+use crate::terminal::output::{errln, outln};
+use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 
-/// How often it is told how far it is.
-const TELL: Duration = Duration::from_secs(1);
+/// Interval between progress messages.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Mends the ledger of the data folder, or the sample's in it, which nobody may have open.
-pub(super) fn repair(desk: &Desk, json: bool) -> Result<u8, UserError> {
-    let data = desk.folder()?;
-    let papers = Invitation::of_folder(&data)?;
-    let place = match papers {
+/// Repairs the ledger in the data folder, or the sample's inside it. It must not be in use.
+pub(super) fn run(context: &CliContext, json: bool) -> Result<u8, UserError> {
+    let data = context.folder()?;
+    let invitation = Invitation::load(&data)?;
+    let place = match invitation {
         Some(_) => Some(data.clone()),
-        None => storage::ledger_in(&data),
+        None => storage::find_ledger_folder(&data),
     };
     let place = place.ok_or_else(|| UserError::new("node.no-ledger").with("folder", data.display()))?;
     let folder = DataFolder::open(&place)?;
     let mut last = Instant::now();
-    // Asked for only where the ledger itself does not say; a desk that is damaged too says nothing.
-    let whole = node::Desk::open(&folder).map(|desk| alliance::keeps_whole(&folder, &desk));
-    let light = papers.is_some() && matches!(whole, Ok(Ok(false)));
+    // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.
+    let whole = node::LocalStore::open(&folder).map(|context| alliance::is_full_node(&folder, &context));
+    let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
     let report = node::repair(&folder, light, &mut |height, of| {
-        if last.elapsed() >= TELL || height == of {
+        if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
             let values = [("height", &*height.to_string()), ("of", &*of.to_string())];
-            aside!("{}", desk.say("terminal.repair-block", &values));
+            errln!("{}", context.translate("terminal.repair-block", &values));
         }
     })?;
-    let seats = papers.map_or_else(Vec::new, |papers| papers.seats);
+    let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
     if json {
-        print_json(&told(&report, &seats))?;
+        print_json(&report_json(&report, &descriptors))?;
     } else {
-        tell(desk, &report, &seats);
+        print_report(context, &report, &descriptors);
     }
     Ok(u8::from(!report.after.clean))
 }
 
-/// What people call a validator, else its key.
-fn name(seats: &[Seat], key: &ledger::PublicKey) -> String {
-    let seat = seats.iter().find(|seat| seat.node == *key);
-    seat.map_or_else(|| key.to_string(), |seat| seat.name.clone())
+/// A validator's display name, else its key.
+fn validator_name(descriptors: &[ValidatorDescriptor], key: &ledger::PublicKey) -> String {
+    let descriptor = descriptors.iter().find(|descriptor| descriptor.node == *key);
+    descriptor.map_or_else(|| key.to_string(), |descriptor| descriptor.name.clone())
 }
 
-fn fault(fault: &Fault) -> Value {
+fn fault_json(fault: &FsckFault) -> Value {
     json!({
         "file": fault.file,
         "height": fault.height,
         "record": fault.record.map(|record| record.to_string()),
         "place": fault.place,
-        "what": fault.what,
+        "what": fault.description,
     })
 }
 
-fn told(report: &Repaired, seats: &[Seat]) -> Value {
-    let faults = |faults: &[Fault]| faults.iter().map(fault).collect::<Vec<_>>();
-    let mended = report.mended.iter().map(|mended| {
-        let records: Vec<String> = mended.records.iter().map(ToString::to_string).collect();
-        json!({ "height": mended.height, "from": name(seats, &mended.from), "records": records })
+fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor]) -> Value {
+    let faults = |faults: &[FsckFault]| faults.iter().map(fault_json).collect::<Vec<_>>();
+    let repaired = report.repaired_blocks.iter().map(|repaired| {
+        let records: Vec<String> = repaired.records.iter().map(ToString::to_string).collect();
+        json!({ "height": repaired.height, "from": validator_name(descriptors, &repaired.from), "records": records })
     });
-    let given = report.given.iter();
-    let given =
-        given.map(|(key, blocks)| json!({ "from": name(seats, key), "node": key.to_string(), "blocks": blocks }));
+    let fetched = report.blocks_by_peer.iter();
+    let fetched = fetched.map(
+        |(key, blocks)| json!({ "from": validator_name(descriptors, key), "node": key.to_string(), "blocks": blocks }),
+    );
     json!({
         "before": faults(&report.before),
         "after": faults(&report.after.faults),
@@ -74,80 +75,86 @@ fn told(report: &Repaired, seats: &[Seat]) -> Value {
         "height": report.after.height,
         "root": report.after.root.to_string(),
         "rebuilt": report.rebuilt,
-        "begun_again": report.begun_again,
-        "mended": mended.collect::<Vec<_>>(),
-        "given": given.collect::<Vec<_>>(),
-        "same": report.same,
-        "lost": report.lost,
-        "votes_anew": report.votes_anew,
-        "unmended": report.unmended.map(|why| json!({ "code": why.code(), "height": why.height() })),
-        "aside": report.aside,
+        "begun_again": report.light_reset,
+        "mended": repaired.collect::<Vec<_>>(),
+        "given": fetched.collect::<Vec<_>>(),
+        "same": report.head_unchanged,
+        "lost": report.lost_records,
+        "votes_anew": report.votes_reset,
+        "unmended": report.failure.map(|why| json!({ "code": why.code(), "height": why.height() })),
+        "aside": report.quarantine,
     })
 }
 
-fn tell(desk: &Desk, report: &Repaired, seats: &[Seat]) {
-    let say = |code: &str, values: &[(&str, &str)]| answer!("{}", desk.say(code, values));
+fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[ValidatorDescriptor]) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     if !report.before.is_empty() {
-        say("terminal.repair-found", &[]);
+        print_message("terminal.repair-found", &[]);
     }
     for fault in &report.before {
-        tell_fault(fault);
+        print_fault(fault);
     }
-    for mended in &report.mended {
+    for repaired in &report.repaired_blocks {
         let values = [
-            ("height", &*mended.height.to_string()),
-            ("name", &*name(seats, &mended.from)),
+            ("height", &*repaired.height.to_string()),
+            ("name", &*validator_name(descriptors, &repaired.from)),
         ];
-        say("terminal.repair-mended", &values);
-        for record in &mended.records {
-            answer!("  {record}");
+        print_message("terminal.repair-mended", &values);
+        for record in &repaired.records {
+            outln!("  {record}");
         }
     }
-    for (key, blocks) in &report.given {
-        say(
+    for (key, blocks) in &report.blocks_by_peer {
+        print_message(
             "terminal.repair-given",
-            &[("name", &name(seats, key)), ("count", &blocks.to_string())],
+            &[
+                ("name", &validator_name(descriptors, key)),
+                ("count", &blocks.to_string()),
+            ],
         );
     }
-    if report.begun_again {
-        say("terminal.repair-begun-again", &[]);
+    if report.light_reset {
+        print_message("terminal.repair-begun-again", &[]);
     }
-    if report.votes_anew {
-        say("terminal.repair-votes", &[]);
+    if report.votes_reset {
+        print_message("terminal.repair-votes", &[]);
     }
-    if report.lost > 0 {
-        say("terminal.repair-lost", &[("count", &report.lost.to_string())]);
+    if report.lost_records > 0 {
+        print_message("terminal.repair-lost", &[("count", &report.lost_records.to_string())]);
     }
-    if let Some(why) = report.unmended {
+    if let Some(why) = report.failure {
         let height = why.height().map(|height| height.to_string()).unwrap_or_default();
-        say(why.code(), &[("height", &height)]);
+        print_message(why.code(), &[("height", &height)]);
     }
-    tell_end(desk, report);
+    print_outcome(context, report);
 }
 
-fn tell_end(desk: &Desk, report: &Repaired) {
-    let say = |code: &str, values: &[(&str, &str)]| answer!("{}", desk.say(code, values));
+fn print_outcome(context: &CliContext, report: &RepairReport) {
+    let print_message = |code: &str, values: &[(&str, &str)]| outln!("{}", context.translate(code, values));
     let (height, root) = (report.after.height.to_string(), report.after.root.to_string());
-    match report.same {
-        Some(true) => say("terminal.repair-same", &[("root", &root)]),
-        Some(false) => say("terminal.repair-other", &[]),
+    match report.head_unchanged {
+        Some(true) => print_message("terminal.repair-same", &[("root", &root)]),
+        Some(false) => print_message("terminal.repair-other", &[]),
         None => {}
     }
     if report.after.clean {
-        say("terminal.fsck-clean", &[("height", &height), ("root", &root)]);
-    } else if report.unmended.is_none() {
-        say("terminal.fsck-faults", &[("height", &height), ("root", &root)]);
+        print_message("terminal.fsck-clean", &[("height", &height), ("root", &root)]);
+    } else if report.failure.is_none() {
+        print_message("terminal.fsck-faults", &[("height", &height), ("root", &root)]);
         for fault in &report.after.faults {
-            tell_fault(fault);
+            print_fault(fault);
         }
     }
-    if let Some(aside) = &report.aside {
-        say("terminal.repair-aside", &[("folder", &aside.display().to_string())]);
+    if let Some(saved_folder) = &report.quarantine {
+        print_message(
+            "terminal.repair-aside",
+            &[("folder", &saved_folder.display().to_string())],
+        );
     }
 }
 
-fn tell_fault(fault: &Fault) {
+fn print_fault(fault: &FsckFault) {
     let height = fault.height.map(|height| height.to_string()).unwrap_or_default();
     let record = fault.record.map(|record| record.to_string()).unwrap_or_default();
-    answer!("  {} {height} {record} {}", fault.file, fault.what);
+    outln!("  {} {height} {record} {}", fault.file, fault.description);
 }

@@ -1,11 +1,11 @@
-//! `sealroad serve`: the user interface on this machine's loopback address, for a browser.
+//! `sealroad serve`: serves the user interface to a browser on the loopback address.
 //!
-//! Who may ask: whoever has the one-time token that is printed. A page elsewhere that lets its name point to 127.0.0.1
-//! (DNS rebinding) is kept out by the `Host` header, and never learns the token.
+//! Requests need the one-time token that is printed at start. The `Host` check blocks DNS rebinding (a foreign name
+//! that resolves to 127.0.0.1), so such a page never learns the token.
 
-use super::{Desk, print_json};
+use super::{CliContext, print_json};
 use crate::error::UserError;
-use crate::terminal::output::aside;
+use crate::terminal::output::errln;
 use crate::{App, Options};
 use axum::Router;
 use axum::body::to_bytes;
@@ -31,72 +31,73 @@ use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Semaphore, broadcast};
 
 /// The header that carries the token.
-pub(super) const TOKEN: &str = "x-sealroad-token";
-/// Largest request: a file of 64 MiB as base64, and something around it.
-const LARGEST: usize = 96 * 1024 * 1024;
+pub(super) const TOKEN_HEADER: &str = "x-sealroad-token";
+/// Maximum request size: a 64 MiB file as base64, plus overhead.
+const MAX_REQUEST_BYTES: usize = 96 * 1024 * 1024;
 
-/// Connections at once; a browser needs about seven.
-const CONNECTIONS: usize = 128;
-/// A connection whose next request has not begun within this time is closed; a browser opens another.
-const HEADERS_WITHIN: Duration = Duration::from_secs(30);
-/// A request whose body has not come within this time is given up: 96 MiB from the same machine take a second.
-const BODY_WITHIN: Duration = Duration::from_secs(60);
-/// How long nothing is accepted after accepting failed.
-const BREATH: Duration = Duration::from_millis(100);
+/// Maximum concurrent connections; a browser needs about seven.
+const MAX_CONNECTIONS: usize = 128;
+/// Timeout for the headers of the next request. The connection is then closed, and a browser opens another.
+const HEADER_TIMEOUT: Duration = Duration::from_secs(30);
+/// Timeout for a request body; 96 MiB over loopback take about a second.
+const BODY_TIMEOUT: Duration = Duration::from_secs(60);
+/// Back-off after a failed `accept`.
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
-/// What the pages may load, as `tauri.conf.json` says it for the window: there calls go over `ipc:`, here to ourselves; and
-/// nobody may frame us.
+/// The content security policy. It matches `tauri.conf.json`, except that calls go to this origin instead of `ipc:` and
+/// framing is forbidden.
 const POLICY: &str = "default-src 'self'; connect-src 'self'; img-src 'self' data: blob:; font-src 'self' data:; \
     style-src 'self' 'unsafe-inline'; object-src 'none'; frame-src 'none'; base-uri 'none'; form-action 'none'; \
     frame-ancestors 'none'";
-/// The stranger's page says its own policy, stricter and with the hash of its script; only what a page cannot say itself is added.
-const STRANGERS_POLICY: &str = "frame-ancestors 'none'";
-/// The stranger's page.
-const STRANGERS_PAGE: &str = "verify.html";
-/// What a browser asks for that was told of no icon.
+/// The verifier page declares its own stricter policy with its script's hash; this adds only what a page cannot declare
+/// itself.
+const VERIFIER_POLICY: &str = "frame-ancestors 'none'";
+/// The standalone verifier page for third parties.
+const VERIFIER_PAGE: &str = "verify.html";
+/// The icon that browsers request by default.
 const ICON: &str = "favicon.ico";
 
-/// The built user interface. Empty when it was not built; then the terminal commands work all the same.
+/// The embedded UI build. Empty if the UI was not built; the CLI commands still work.
 #[derive(Embed)]
 #[folder = "../../ui/dist"]
 #[allow_missing = true]
-struct Page;
+struct UiAssets;
 
 #[derive(Clone)]
-struct Served {
+struct ServerState {
     app: Arc<App>,
     token: Arc<str>,
     events: broadcast::Sender<Value>,
 }
 
-/// Serves until told to end.
-pub(super) fn serve(desk: &Desk, port: u16) -> Result<u8, UserError> {
-    super::door::refound(desk)?;
-    let app = Arc::new(App::open_to_mend(Options {
-        data: Some(desk.folder()?),
+/// Serves until terminated.
+pub(super) fn serve(context: &CliContext, port: u16) -> Result<u8, UserError> {
+    super::door::recreate_lost_ledger(context)?;
+    let app = Arc::new(App::open_repairable(Options {
+        data: Some(context.folder()?),
     })?);
-    super::door::unlock_if_known(desk, &app)?;
-    stay(app, port, |_, url, token| Ok(json!({ "url": url, "token": token })))
+    super::door::unlock_if_known(context, &app)?;
+    serve_app(app, port, |_, url, token| Ok(json!({ "url": url, "token": token })))
 }
 
-/// What is printed when an instance can be asked, given its address and token.
-type Ready = fn(&App, &str, &str) -> Result<Value, UserError>;
+/// Builds the line printed once the server is ready, from its address and token.
+type ReadyLine = fn(&App, &str, &str) -> Result<Value, UserError>;
 
-/// Answers on this machine's loopback until told to end.
-pub(super) fn stay(app: Arc<App>, port: u16, ready: Ready) -> Result<u8, UserError> {
+/// Serves `app` on the loopback address until terminated.
+pub(super) fn serve_app(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
         .build()
         .map_err(|error| UserError::new("no-thread").with("what", error))?;
     let ended = runtime.block_on(run(Arc::clone(&app), port, ready));
-    // Calls under way run to their end; only then is the ledger closed, which waits for threads of its own.
+    // Let running calls finish before closing the ledger, which joins its own threads.
     drop(runtime);
     drop(app);
     ended
 }
 
-async fn run(app: Arc<App>, port: u16, ready: Ready) -> Result<u8, UserError> {
+async fn run(app: Arc<App>, port: u16, ready: ReadyLine) -> Result<u8, UserError> {
     let failed = |error: std::io::Error| UserError::new("no-port").with("port", port).with("what", error);
     let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port))
         .await
@@ -106,27 +107,27 @@ async fn run(app: Arc<App>, port: u16, ready: Ready) -> Result<u8, UserError> {
     let (events, _) = broadcast::channel(256);
     let sender = events.clone();
     app.subscribe(Box::new(move |event| {
-        // Nobody listens: fine.
-        let _unheard = sender.send(event);
+        // Having no subscriber is fine.
+        let _ignored = sender.send(event);
     }));
     let url = format!("http://127.0.0.1:{}", address.port());
     let terminated = termination().map_err(failed)?;
     let line = ready(&app, &url, &token)?;
     app.folder().announce(&url, &token)?;
-    let served = Served {
+    let state = ServerState {
         app,
         token: Arc::clone(&token),
         events,
     };
     let router = Router::new()
         .route("/call", post(call))
-        .route("/events", get(events_of))
-        .fallback(get(page))
-        .layer(middleware::from_fn_with_state(address, only_our_name))
-        .with_state(served);
+        .route("/events", get(stream_events))
+        .fallback(get(serve_asset))
+        .layer(middleware::from_fn_with_state(address, guard_host_and_origin))
+        .with_state(state);
     print_json(&line)?;
-    aside!("{url}/?token={token}");
-    // Calls under way run to their end on threads of their own, which the runtime waits for; event streams just end.
+    errln!("{url}/?token={token}");
+    // Running calls finish on blocking threads, which the runtime waits for; event streams are dropped.
     tokio::select! {
         () = accept(listener, router) => {}
         () = terminated => {}
@@ -136,15 +137,15 @@ async fn run(app: Arc<App>, port: u16, ready: Ready) -> Result<u8, UserError> {
     Ok(0)
 }
 
-/// Takes connections for ever, each for itself.
+/// Accepts connections forever, serving each in its own task.
 async fn accept(listener: tokio::net::TcpListener, router: Router) {
-    let places = Arc::new(Semaphore::new(CONNECTIONS));
-    while let Ok(place) = Arc::clone(&places).acquire_owned().await {
+    let slots = Arc::new(Semaphore::new(MAX_CONNECTIONS));
+    while let Ok(slot) = Arc::clone(&slots).acquire_owned().await {
         let stream = match listener.accept().await {
             Ok((stream, _)) => stream,
             Err(_) => {
-                // It broke off while it waited, or this process has no file handles left: others will end.
-                tokio::time::sleep(BREATH).await;
+                // The client disconnected, or we are out of file descriptors until other connections close.
+                tokio::time::sleep(ACCEPT_BACKOFF).await;
                 continue;
             }
         };
@@ -152,16 +153,16 @@ async fn accept(listener: tokio::net::TcpListener, router: Router) {
         tokio::spawn(async move {
             let connection = http1::Builder::new()
                 .timer(TokioTimer::new())
-                .header_read_timeout(HEADERS_WITHIN)
+                .header_read_timeout(HEADER_TIMEOUT)
                 .serve_connection(TokioIo::new(stream), service);
-            // Whoever is too slow or speaks no HTTP is gone.
+            // Timeouts and protocol errors just close the connection.
             let _ended = connection.await;
-            drop(place);
+            drop(slot);
         });
     }
 }
 
-/// SIGTERM, where there is one. It is waited for from before the address is printed.
+/// Resolves on SIGTERM. The handler is installed before the address is printed.
 #[cfg(unix)]
 fn termination() -> std::io::Result<impl Future<Output = ()>> {
     let mut signal = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
@@ -175,8 +176,12 @@ fn termination() -> std::io::Result<impl Future<Output = ()>> {
     Ok(std::future::pending())
 }
 
-/// Lets only requests through that were sent to our loopback address under its own name.
-async fn only_our_name(State(address): State<SocketAddr>, request: axum::extract::Request, next: Next) -> Response {
+/// Rejects requests whose `Host` or `Origin` is not our loopback address, and adds the security headers.
+async fn guard_host_and_origin(
+    State(address): State<SocketAddr>,
+    request: axum::extract::Request,
+    next: Next,
+) -> Response {
     let names = [
         format!("127.0.0.1:{}", address.port()),
         format!("localhost:{}", address.port()),
@@ -187,16 +192,16 @@ async fn only_our_name(State(address): State<SocketAddr>, request: axum::extract
     if second.is_some() || !host.is_some_and(|host| names.iter().any(|name| name == host)) {
         return (StatusCode::FORBIDDEN, "wrong host").into_response();
     }
-    // A page elsewhere says where it comes from when it writes to us.
+    // Browsers send `Origin` with cross-site writes.
     let ours = |origin: &str| names.iter().any(|name| origin.strip_prefix("http://") == Some(name));
     let origin = request.headers().get(header::ORIGIN);
     if origin.is_some_and(|origin| !origin.to_str().is_ok_and(ours)) {
         return (StatusCode::FORBIDDEN, "wrong origin").into_response();
     }
-    let stranger = request.uri().path().trim_start_matches('/') == STRANGERS_PAGE;
+    let is_verifier = request.uri().path().trim_start_matches('/') == VERIFIER_PAGE;
     let mut response = next.run(request).await;
     let headers = response.headers_mut();
-    let policy = if stranger { STRANGERS_POLICY } else { POLICY };
+    let policy = if is_verifier { VERIFIER_POLICY } else { POLICY };
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
@@ -204,19 +209,19 @@ async fn only_our_name(State(address): State<SocketAddr>, request: axum::extract
     let ours = HeaderValue::from_static("same-origin");
     headers.insert("cross-origin-opener-policy", ours.clone());
     headers.insert("cross-origin-resource-policy", ours);
-    // Answers hold a firm's affairs, and a page may be another one after an update.
+    // Replies are confidential, and pages may change with an update.
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     response
 }
 
-/// Compares all of it however early it differs, so that time tells nothing.
-fn is_token(served: &Served, given: &str) -> bool {
-    let (given, token) = (given.as_bytes(), served.token.as_bytes());
-    given.len() == token.len() && given.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
+/// Compares the token in constant time.
+fn is_token(state: &ServerState, presented: &str) -> bool {
+    let (presented, token) = (presented.as_bytes(), state.token.as_bytes());
+    presented.len() == token.len() && presented.iter().zip(token).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }
 
-/// The body did not come, or is larger than 96 MiB.
-fn too_much(error: &UserError) -> Response {
+/// The response for a body that timed out or exceeds 96 MiB.
+fn payload_too_large(error: &UserError) -> Response {
     (StatusCode::PAYLOAD_TOO_LARGE, axum::Json(json!(error))).into_response()
 }
 
@@ -228,21 +233,24 @@ fn forbidden() -> Response {
         .into_response()
 }
 
-/// Nothing of the body is taken from whoever has not the token.
-async fn call(State(served): State<Served>, request: axum::extract::Request) -> Response {
-    let given = request.headers().get(TOKEN).and_then(|value| value.to_str().ok());
-    if !is_token(&served, given.unwrap_or_default()) {
+/// Handles an API call. The token is checked before any of the body is read.
+async fn call(State(state): State<ServerState>, request: axum::extract::Request) -> Response {
+    let presented = request
+        .headers()
+        .get(TOKEN_HEADER)
+        .and_then(|value| value.to_str().ok());
+    if !is_token(&state, presented.unwrap_or_default()) {
         return forbidden();
     }
-    let body = match tokio::time::timeout(BODY_WITHIN, to_bytes(request.into_body(), LARGEST)).await {
+    let body = match tokio::time::timeout(BODY_TIMEOUT, to_bytes(request.into_body(), MAX_REQUEST_BYTES)).await {
         Ok(Ok(body)) => body,
-        Ok(Err(error)) => return too_much(&UserError::new("bad-call").with("what", error)),
-        Err(late) => return too_much(&UserError::new("bad-call").with("what", late)),
+        Ok(Err(error)) => return payload_too_large(&UserError::new("bad-call").with("what", error)),
+        Err(late) => return payload_too_large(&UserError::new("bad-call").with("what", late)),
     };
     let answered = tokio::task::spawn_blocking(move || {
         let request =
             serde_json::from_slice(&body).map_err(|error| json!(UserError::new("bad-call").with("what", error)))?;
-        served.app.call(request)
+        state.app.call(request)
     });
     match answered.await {
         Ok(Ok(reply)) => axum::Json(reply).into_response(),
@@ -255,22 +263,22 @@ async fn call(State(served): State<Served>, request: axum::extract::Request) -> 
 }
 
 /// Changes, as server-sent events. A browser cannot set a header here, so the token is in the query.
-async fn events_of(State(served): State<Served>, uri: Uri) -> Response {
-    let given = uri
+async fn stream_events(State(state): State<ServerState>, uri: Uri) -> Response {
+    let presented = uri
         .query()
         .unwrap_or_default()
         .split('&')
         .find_map(|pair| pair.strip_prefix("token="));
-    if !is_token(&served, given.unwrap_or_default()) {
+    if !is_token(&state, presented.unwrap_or_default()) {
         return forbidden();
     }
-    let mut events = served.events.subscribe();
+    let mut events = state.events.subscribe();
     let (sender, receiver) = unbounded_channel();
     tokio::spawn(async move {
         loop {
             let event = match events.recv().await {
                 Ok(event) => event,
-                // It reads afresh whatever it missed.
+                // A `session` event makes the client reload everything it missed.
                 Err(broadcast::error::RecvError::Lagged(_)) => json!({ "event": "session" }),
                 Err(broadcast::error::RecvError::Closed) => break,
             };
@@ -279,14 +287,14 @@ async fn events_of(State(served): State<Served>, uri: Uri) -> Response {
             }
         }
     });
-    Sse::new(Changes(receiver))
+    Sse::new(EventStream(receiver))
         .keep_alive(axum::response::sse::KeepAlive::default())
         .into_response()
 }
 
-struct Changes(UnboundedReceiver<Value>);
+struct EventStream(UnboundedReceiver<Value>);
 
-impl Stream for Changes {
+impl Stream for EventStream {
     type Item = Result<Event, Infallible>;
 
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
@@ -296,20 +304,20 @@ impl Stream for Changes {
     }
 }
 
-/// A file of the user interface; paths without one are pages of it.
-async fn page(uri: Uri) -> Response {
+/// Serves a UI asset; paths without a file extension get `index.html`.
+async fn serve_asset(uri: Uri) -> Response {
     let path = uri.path().trim_start_matches('/');
     if path == ICON {
         let icon: &'static [u8] = include_bytes!("../../../../icons/icon.ico");
         return ([(header::CONTENT_TYPE, media_type(path))], icon).into_response();
     }
-    let found = Page::get(path).map(|file| (path, file));
+    let found = UiAssets::get(path).map(|file| (path, file));
     let asks_for_file = path.rsplit('/').next().is_some_and(|last| last.contains('.'));
     let found = found.or_else(|| {
         if asks_for_file {
             None
         } else {
-            Page::get("index.html").map(|file| ("index.html", file))
+            UiAssets::get("index.html").map(|file| ("index.html", file))
         }
     });
     match found {
@@ -344,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn the_browser_may_load_what_the_window_may() {
+    fn browser_csp_matches_window_csp() {
         let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tauri.conf.json")).unwrap();
         let window: Value = serde_json::from_str(&text).unwrap();
         let mut window = directives(window.pointer("/app/security/csp").unwrap().as_str().unwrap());

@@ -1,34 +1,34 @@
-//! `sealroad verify`: is this evidence true?
+//! `sealroad verify`: verifies an evidence file and prints the verdict.
 
-use super::contract::tell_clauses;
-use super::{Desk, print_json, read, read_up_to};
+use super::contract::print_clauses;
+use super::{CliContext, print_json, read_file, read_up_to};
 use crate::error::UserError;
 use crate::names;
 use crate::settings;
-use crate::terminal::output::{answer, aside};
-use crate::verify::{contract, held, recalls, report_json};
+use crate::terminal::output::{errln, outln};
+use crate::verify::{contract, recalls, report_json, verified_evidence};
 use ledger::{Evidence, Report, Trust, Verdict};
 use serde_json::json;
 use std::path::Path;
 use systems::supply_chain::records::Hazard;
 
-/// Checks a file. What is trusted is given with `--anchor`; no network is trusted because it lies on this machine.
-pub(super) fn verify(
-    desk: &Desk,
+/// Verifies a file. Only the network given with `--anchor` is trusted, never one merely stored on this machine.
+pub(super) fn run(
+    context: &CliContext,
     file: &Path,
     anchor: Option<&Path>,
     not_before: Option<u64>,
     json: bool,
 ) -> Result<u8, UserError> {
     let trust = match anchor {
-        Some(path) => Trust::Expect(settings::parse_anchor(&read(path)?)?),
+        Some(path) => Trust::Expect(settings::parse_anchor(&read_file(path)?)?),
         None => Trust::Nothing,
     };
-    // A file that is not there has the same answer as an empty one: unreadable.
+    // A missing file gets the same verdict as an empty one: unreadable.
     let bytes = match read_up_to(file, ledger::limits::EVIDENCE_BYTES as u64) {
         Ok(bytes) => bytes,
         Err(error) => {
-            aside!("sealroad: {}", error.words(desk.language));
+            errln!("sealroad: {}", error.message(context.language));
             Vec::new()
         }
     };
@@ -36,71 +36,77 @@ pub(super) fn verify(
     if json {
         print_json(&report_json(&report)?)?;
     } else {
-        let evidence = held(&report, &bytes);
+        let evidence = verified_evidence(&report, &bytes);
         if let Some(evidence) = &evidence {
-            tell_recalls(desk, evidence);
+            print_recalls(context, evidence);
         }
         let about = evidence.as_ref().map(|evidence| evidence.about.to_string());
-        tell(desk, &report, about.as_deref());
+        print_report(context, &report, about.as_deref());
         if let Some(contract) = evidence.as_ref().and_then(contract) {
-            tell_clauses(desk, &json!(contract));
+            print_clauses(context, &json!(contract));
         }
     }
     Ok(report.verdict().exit_code())
 }
 
-/// Recalls that stand on any goods of the file, before all else: whoever holds the goods must act on them.
-fn tell_recalls(desk: &Desk, evidence: &Evidence) {
+/// Prints recalls of any goods in the file. They come first, because the holder must act on them.
+fn print_recalls(context: &CliContext, evidence: &Evidence) {
     for (recall, goods) in recalls(evidence) {
-        answer!("{}", desk.say("verify.recalled", &[("goods", &goods.join(", "))]));
+        outln!(
+            "{}",
+            context.translate("verify.recalled", &[("goods", &goods.join(", "))])
+        );
         let hazard = match recall.hazard {
             Hazard::Serious => "verify.hazard.serious",
             Hazard::Other => "verify.hazard.other",
             Hazard::Quality => "verify.hazard.quality",
         };
-        answer!("  {}", desk.say(hazard, &[]));
-        let told = [&recall.reason, &recall.instruction].map(|text| names::in_language(text, desk.language));
-        if told == ["", ""] {
-            answer!("  {}", desk.say("verify.recalled-unshown", &[]));
+        outln!("  {}", context.translate(hazard, &[]));
+        let texts = [&recall.reason, &recall.instruction].map(|text| names::in_language(text, context.language));
+        if texts == ["", ""] {
+            outln!("  {}", context.translate("verify.recalled-unshown", &[]));
         }
-        for sentence in told.into_iter().filter(|sentence| !sentence.is_empty()) {
-            answer!("  {sentence}");
+        for sentence in texts.into_iter().filter(|sentence| !sentence.is_empty()) {
+            outln!("  {sentence}");
         }
-        let record = desk.say("verify.recalled-record", &[("record", &recall.record)]);
-        answer!("  {record}");
+        let record = context.translate("verify.recalled-record", &[("record", &recall.record)]);
+        outln!("  {record}");
     }
 }
 
-/// The verdict in words.
-pub(super) fn tell(desk: &Desk, report: &Report, about: Option<&str>) {
+/// Prints the verdict and the individual checks.
+pub(super) fn print_report(context: &CliContext, report: &Report, about: Option<&str>) {
     let verdict = match report.verdict() {
         Verdict::Accepted => "verify.accepted",
         Verdict::Consistent => "verify.consistent",
         Verdict::Refused => "verify.refused",
         Verdict::Unreadable => "verify.unreadable",
     };
-    answer!(
+    outln!(
         "{}",
-        desk.say(verdict, &[("network", report.network().unwrap_or_default())])
+        context.translate(verdict, &[("network", report.network().unwrap_or_default())])
     );
     if let Some(about) = about {
-        answer!("{}", desk.say("verify.about", &[("subject", about)]));
+        outln!("{}", context.translate("verify.about", &[("subject", about)]));
     }
     if let Some(as_of) = report.as_of() {
         let (height, time) = (as_of.height.to_string(), as_of.time.to_string());
-        answer!("{}", desk.say("verify.as-of", &[("height", &height), ("time", &time)]));
+        outln!(
+            "{}",
+            context.translate("verify.as-of", &[("height", &height), ("time", &time)])
+        );
     }
     for check in report.checks() {
-        let name = desk.say(&format!("verify.check.{}", check.name.replace(' ', "-")), &[]);
+        let name = context.translate(&format!("verify.check.{}", check.name.replace(' ', "-")), &[]);
         let mark = if check.passed { "✓" } else { "✗" };
         match &check.reason {
-            Some(reason) => answer!("  {mark} {name}: {reason}"),
-            None => answer!("  {mark} {name}"),
+            Some(reason) => outln!("  {mark} {name}: {reason}"),
+            None => outln!("  {mark} {name}"),
         }
     }
     for gap in report.not_proved() {
         let code = serde_json::to_value(gap).ok();
         let code = code.as_ref().and_then(|code| code.as_str()).unwrap_or_default();
-        answer!("  · {}", desk.say(&format!("verify.not-proved.{code}"), &[]));
+        outln!("  · {}", context.translate(&format!("verify.not-proved.{code}"), &[]));
     }
 }

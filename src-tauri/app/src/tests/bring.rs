@@ -1,25 +1,25 @@
-//! Coming to an alliance with what stands on a ledger of one's own.
+//! Tests migrating products and lots from a solo ledger to an alliance.
 
-use super::calls::{Folder, LOOK, ask, firm, product, profile, refused};
-use crate::alliance::{Part, founding};
+use super::calls::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
+use crate::alliance::{NodeOptions, founding};
 use crate::{App, Options};
 use ledger::Subject;
-use node::{DataFolder, Desk, KeyLock};
+use node::{DataFolder, KeyLock, LocalStore};
 use serde_json::{Value, json};
 
-/// Signs one thing that must be allowed.
-fn say(app: &App, kind: &str, body: &Value) {
+/// Signs a record that must be valid.
+fn sign_record(app: &App, kind: &str, body: &Value) {
     let payload = json!({ "kind": kind, "body": body });
-    let review = ask(app, json!({ "call": "review", "payloads": [payload] }));
+    let review = call_ok(app, json!({ "call": "review", "payloads": [payload] }));
     assert_eq!(review["problems"], json!([]), "{payload}");
-    ask(
+    call_ok(
         app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
 }
 
-fn own(app: &App, kind: &str, number: &str) -> String {
-    let party = ask(app, json!({ "call": "session" }))["party"]
+fn own_subject(app: &App, kind: &str, number: &str) -> String {
+    let party = call_ok(app, json!({ "call": "session" }))["party"]
         .as_str()
         .unwrap()
         .parse()
@@ -35,40 +35,41 @@ fn at() -> Value {
     json!({ "time": "2026-01-05T08:00:00.000Z", "zone": "+08:00" })
 }
 
-fn lot(app: &App, number: &str, of: &str, count: i64) {
+fn make_lot(app: &App, number: &str, of: &str, count: i64) {
     let body = json!({
-        "number": number, "product": own(app, "product", of), "quantity": pieces(count), "net_grams": count * 7,
+        "number": number, "product": own_subject(app, "product", of), "quantity": pieces(count), "net_grams": count * 7,
         "place": { "name": "Changchun", "country": "CN" }, "at": at(), "origin": "CN",
     });
-    say(app, "supply-chain.lot-made.1", &body);
+    sign_record(app, "supply-chain.lot-made.1", &body);
 }
 
-/// Of 100 pieces of L-1 forty went into twenty of L-2 and one was singled out; P-3 is recalled, and L-3 is of it.
-fn worked_alone(folder: &Folder) -> Value {
-    let app = firm(folder);
+/// Fills a solo ledger and returns its anchor. Of L-1's 100 pieces, 40 became 20 of L-2 and one was serialised; P-3 is
+/// recalled, and L-3 is a lot of it.
+fn fill_solo_ledger(folder: &TestFolder) -> Value {
+    let app = app_with_firm(folder);
     for number in ["P-1", "P-2", "P-3"] {
         let product = product(number);
-        say(&app, product["kind"].as_str().unwrap(), &product["body"]);
+        sign_record(&app, product["kind"].as_str().unwrap(), &product["body"]);
     }
-    lot(&app, "L-1", "P-1", 100);
-    lot(&app, "L-3", "P-3", 5);
-    lot(&app, "L-4", "P-1", 7);
+    make_lot(&app, "L-1", "P-1", 100);
+    make_lot(&app, "L-3", "P-3", 5);
+    make_lot(&app, "L-4", "P-1", 7);
     let place = json!({ "name": "Changchun" });
     let processed = json!({
-        "inputs": [{ "lot": own(&app, "lot", "L-1"), "quantity": pieces(40) }],
-        "outputs": [{ "number": "L-2", "product": own(&app, "product", "P-2"), "quantity": pieces(20) }],
+        "inputs": [{ "lot": own_subject(&app, "lot", "L-1"), "quantity": pieces(40) }],
+        "outputs": [{ "number": "L-2", "product": own_subject(&app, "product", "P-2"), "quantity": pieces(20) }],
         "place": place, "at": at(),
     });
-    say(&app, "supply-chain.processed.1", &processed);
+    sign_record(&app, "supply-chain.processed.1", &processed);
     let single = json!({
-        "serial": "1", "product": own(&app, "product", "P-1"), "lot": own(&app, "lot", "L-1"), "place": place, "at": at(),
+        "serial": "1", "product": own_subject(&app, "product", "P-1"), "lot": own_subject(&app, "lot", "L-1"), "place": place, "at": at(),
     });
-    say(&app, "supply-chain.serial-made.1", &single);
+    sign_record(&app, "supply-chain.serial-made.1", &single);
     let recall = json!({
-        "about": [own(&app, "product", "P-3")], "hazard": "serious", "reason": { "en": "Dye" }, "instruction": { "en": "Stop" },
+        "about": [own_subject(&app, "product", "P-3")], "hazard": "serious", "reason": { "en": "Dye" }, "instruction": { "en": "Stop" },
     });
-    say(&app, "supply-chain.recalled.1", &recall);
-    ask(
+    sign_record(&app, "supply-chain.recalled.1", &recall);
+    call_ok(
         &app,
         json!({ "call": "export", "subject": null, "record": null, "as": "anchor" }),
     )["content"]
@@ -76,34 +77,34 @@ fn worked_alone(folder: &Folder) -> Value {
 }
 
 /// An alliance of which we are the first validator.
-fn alliance(folder: &Folder) -> App {
+fn alliance(folder: &TestFolder) -> App {
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let own = DataFolder::open(&folder.0).unwrap();
-    let seat = founding::seat(&own, &lock, "First", "127.0.0.1:1").unwrap();
-    let invitation = founding::found("Rail lane", vec![seat]).unwrap();
-    let desk = Desk::open(&own).unwrap();
+    let descriptor = founding::create_validator(&own, &lock, "First", "127.0.0.1:1").unwrap();
+    let invitation = founding::create_network("Rail lane", vec![descriptor]).unwrap();
+    let local_store = LocalStore::open(&own).unwrap();
     let profile = serde_json::from_value(profile()).unwrap();
-    founding::join(&own, &desk, &lock, &invitation, founding::As::New(&profile)).unwrap();
-    drop((own, desk));
-    let part = Part {
+    founding::join(&own, &local_store, &lock, &invitation, founding::JoinAs::New(&profile)).unwrap();
+    drop((own, local_store));
+    let node_options = NodeOptions {
         port: Some(0),
         views: true,
     };
     let options = Options {
         data: Some(folder.0.clone()),
     };
-    let app = App::open_as(options, part).unwrap();
-    ask(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
-    while ask(&app, json!({ "call": "session" }))["party_view"].is_null() {
-        std::thread::sleep(LOOK);
+    let app = App::open_with(options, node_options).unwrap();
+    call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+    while call_ok(&app, json!({ "call": "session" }))["party_view"].is_null() {
+        std::thread::sleep(POLL_INTERVAL);
     }
     app
 }
 
-/// Asks until nothing is unsent.
-fn settle(app: &App) {
-    while ask(app, json!({ "call": "session" }))["unsent"] != 0 {
-        std::thread::sleep(LOOK);
+/// Waits until the outbox is empty.
+fn wait_for_empty_outbox(app: &App) {
+    while call_ok(app, json!({ "call": "session" }))["unsent"] != 0 {
+        std::thread::sleep(POLL_INTERVAL);
     }
 }
 
@@ -115,12 +116,12 @@ fn states(page: &Value) -> Vec<(&str, &str)> {
 }
 
 #[test]
-fn goods_of_a_ledger_of_ones_own_come_along_once_with_their_evidence() {
-    let (old, new) = (Folder::new(), Folder::new());
-    let anchor = worked_alone(&old);
+fn solo_goods_migrate_once_with_their_evidence() {
+    let (old, new) = (TestFolder::new(), TestFolder::new());
+    let anchor = fill_solo_ledger(&old);
     let app = alliance(&new);
-    let look = json!({ "call": "bring-look", "folder": old.0 });
-    let page = ask(&app, look.clone());
+    let preview = json!({ "call": "bring-look", "folder": old.0 });
+    let page = call_ok(&app, preview.clone());
     let expected = [
         ("L-1", "ready"),
         ("L-2", "ready"),
@@ -132,48 +133,51 @@ fn goods_of_a_ledger_of_ones_own_come_along_once_with_their_evidence() {
     ];
     assert_eq!(states(&page), expected);
     assert_eq!(page["lines"][1]["along"], json!(["P-1", "P-2", "L-1"]));
-    let bring = |subjects: &Value| {
-        let done = ask(&app, json!({ "call": "bring", "folder": old.0, "subjects": subjects }));
+    let migrate = |subjects: &Value| {
+        let done = call_ok(&app, json!({ "call": "bring", "folder": old.0, "subjects": subjects }));
         assert_eq!(done["refused"], json!([]));
-        settle(&app);
+        wait_for_empty_outbox(&app);
         done["records"].clone()
     };
     // Two products, the lot it was made of, and the processing.
-    assert_eq!(bring(&json!([page["lines"][1]["row"]["subject"]])), 4);
-    // What is here is passed over, and the rest follows: as after a stop.
-    assert_eq!(bring(&json!([])), 1);
-    assert_eq!(bring(&json!([])), 0);
-    assert_eq!(states(&ask(&app, look))[..2], [("L-1", "here"), ("L-2", "here")]);
+    assert_eq!(migrate(&json!([page["lines"][1]["row"]["subject"]])), 4);
+    // Already migrated records are skipped, as when resuming after an interruption.
+    assert_eq!(migrate(&json!([])), 1);
+    assert_eq!(migrate(&json!([])), 0);
+    assert_eq!(states(&call_ok(&app, preview))[..2], [("L-1", "here"), ("L-2", "here")]);
 
-    let lot = ask(&app, json!({ "call": "open", "subject": own(&app, "lot", "L-1") }));
+    let lot = call_ok(
+        &app,
+        json!({ "call": "open", "subject": own_subject(&app, "lot", "L-1") }),
+    );
     assert_eq!(lot["view"]["made"], pieces(99));
     assert_eq!(lot["row"]["quantity"], pieces(59));
     let entry = &lot["timeline"][0];
     let body = &entry["payload"]["body"];
     assert_eq!(body["net_grams"], 693);
-    let file = ask(
+    let file = call_ok(
         &app,
         json!({ "call": "export", "subject": null, "record": entry["id"], "as": "first-evidence" }),
     );
-    let verdict = ask(
+    let verdict = call_ok(
         &app,
         json!({ "call": "verify", "file": file["content"], "anchor": anchor, "not_before": null }),
     );
     assert_eq!(verdict["report"]["verdict"], "accepted", "{verdict}");
     let product = json!({ "call": "export", "subject": null, "record": body["brought"]["record"], "as": "vc" });
-    assert_eq!(refused(&app, product), "unknown-record");
+    assert_eq!(call_error_code(&app, product), "unknown-record");
 }
 
 #[test]
-fn only_what_was_kept_alone_comes_and_only_to_an_alliance() {
-    let (old, new) = (Folder::new(), Folder::new());
-    let app = firm(&old);
-    let look = |folder: &Folder| json!({ "call": "bring-look", "folder": folder.0 });
-    assert_eq!(refused(&app, look(&new)), "not-in-an-alliance");
+fn migrates_only_from_solo_ledger_to_alliance() {
+    let (old, new) = (TestFolder::new(), TestFolder::new());
+    let app = app_with_firm(&old);
+    let preview = |folder: &TestFolder| json!({ "call": "bring-look", "folder": folder.0 });
+    assert_eq!(call_error_code(&app, preview(&new)), "not-in-an-alliance");
     let joined = alliance(&new);
-    assert_eq!(refused(&joined, look(&old)), "node.in-use");
-    assert_eq!(refused(&joined, look(&new)), "bring-not-alone");
+    assert_eq!(call_error_code(&joined, preview(&old)), "node.in-use");
+    assert_eq!(call_error_code(&joined, preview(&new)), "bring-not-alone");
     let nowhere = json!({ "call": "bring-look", "folder": "/nowhere" });
-    assert_eq!(refused(&joined, nowhere), "node.no-ledger");
+    assert_eq!(call_error_code(&joined, nowhere), "node.no-ledger");
     assert!(!std::path::Path::new("/nowhere").exists());
 }

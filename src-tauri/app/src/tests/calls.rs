@@ -1,4 +1,5 @@
-//! First run, the sample company and its thread, drafts, review and signature, verification.
+//! Tests first run, the sample company and its tour, drafts, signing and verification, and provides the shared test
+//! helpers.
 
 use crate::{App, Options};
 use serde_json::{Value, json};
@@ -6,13 +7,13 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
-/// How often is looked whether something has happened.
-pub const LOOK: Duration = Duration::from_millis(5);
+/// Polling interval.
+pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// A folder that is deleted at the end.
-pub struct Folder(pub PathBuf);
+pub struct TestFolder(pub PathBuf);
 
-impl Folder {
+impl TestFolder {
     pub fn new() -> Self {
         let path = std::env::temp_dir().join(format!("sealroad-app-{}", hex::encode(node::random::<8>().unwrap())));
         Self(path)
@@ -26,39 +27,39 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TestFolder {
     fn drop(&mut self) {
         std::fs::remove_dir_all(&self.0).unwrap_or_default();
     }
 }
 
 /// A call that must succeed.
-pub fn ask(app: &App, request: Value) -> Value {
+pub fn call_ok(app: &App, request: Value) -> Value {
     app.call(request.clone())
         .unwrap_or_else(|error| panic!("{request}: {error}"))
 }
 
 /// The code of a call that must fail.
-pub fn refused(app: &App, request: Value) -> String {
+pub fn call_error_code(app: &App, request: Value) -> String {
     app.call(request).unwrap_err()["code"].as_str().unwrap().to_owned()
 }
 
 /// The first party of the sample with this role.
-pub fn in_role(app: &App, role: &str) -> String {
-    let session = ask(app, json!({ "call": "session" }));
-    let mut shoes = session["shoes"].as_array().unwrap().iter();
-    let shoe = shoes.find(|shoe| shoe["profile"]["roles"].as_array().unwrap().contains(&json!(role)));
-    shoe.unwrap()["party"].as_str().unwrap().to_owned()
+pub fn party_with_role(app: &App, role: &str) -> String {
+    let session = call_ok(app, json!({ "call": "session" }));
+    let mut identities = session["shoes"].as_array().unwrap().iter();
+    let identity = identities.find(|identity| identity["profile"]["roles"].as_array().unwrap().contains(&json!(role)));
+    identity.unwrap()["party"].as_str().unwrap().to_owned()
 }
 
 pub fn profile() -> Value {
     json!({ "name": { "en": "Test firm" }, "country": "DE", "identifiers": [], "roles": ["exporter"] })
 }
 
-/// A folder with our own firm.
-pub fn firm(folder: &Folder) -> App {
+/// Opens an application and sets up a firm on a solo ledger.
+pub fn app_with_firm(folder: &TestFolder) -> App {
     let app = folder.open();
-    ask(
+    call_ok(
         &app,
         json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse" }),
     );
@@ -71,13 +72,13 @@ pub fn product(number: &str) -> Value {
 
 #[test]
 fn first_run_set_up_lock_and_unlock() {
-    let folder = Folder::new();
+    let folder = TestFolder::new();
     let app = folder.open();
-    assert_eq!(ask(&app, json!({ "call": "session" }))["stage"], "first-run");
-    assert_eq!(refused(&app, json!({ "call": "home" })), "first-run");
+    assert_eq!(call_ok(&app, json!({ "call": "session" }))["stage"], "first-run");
+    assert_eq!(call_error_code(&app, json!({ "call": "home" })), "first-run");
     let short = json!({ "call": "set-up", "profile": profile(), "passphrase": "short" });
-    assert_eq!(refused(&app, short), "passphrase-short");
-    let session = ask(
+    assert_eq!(call_error_code(&app, short), "passphrase-short");
+    let session = call_ok(
         &app,
         json!({ "call": "set-up", "profile": profile(), "passphrase": "correct horse" }),
     );
@@ -87,21 +88,21 @@ fn first_run_set_up_lock_and_unlock() {
     assert_eq!(session["locked"], false);
     drop(app);
     let app = folder.open();
-    let locked = ask(&app, json!({ "call": "session" }));
+    let locked = call_ok(&app, json!({ "call": "session" }));
     assert_eq!((&locked["stage"], &locked["locked"]), (&json!("locked"), &json!(true)));
     assert_eq!(
-        refused(&app, json!({ "call": "unlock", "passphrase": "wrong horse!" })),
+        call_error_code(&app, json!({ "call": "unlock", "passphrase": "wrong horse!" })),
         "node.wrong-passphrase"
     );
     assert_eq!(
-        ask(&app, json!({ "call": "unlock", "passphrase": "correct horse" }))["stage"],
+        call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }))["stage"],
         "ready"
     );
 }
 
 #[test]
 fn two_starts_on_one_folder_give_a_clear_error() {
-    let folder = Folder::new();
+    let folder = TestFolder::new();
     let _first = folder.open();
     let second = App::open(Options {
         data: Some(folder.0.clone()),
@@ -111,25 +112,28 @@ fn two_starts_on_one_folder_give_a_clear_error() {
 
 #[test]
 fn unknown_calls_and_unknown_members_are_refused() {
-    let folder = Folder::new();
+    let folder = TestFolder::new();
     let app = folder.open();
-    assert_eq!(refused(&app, json!({ "call": "nothing" })), "bad-call");
-    assert_eq!(refused(&app, json!({ "call": "session", "more": 1 })), "bad-call");
+    assert_eq!(call_error_code(&app, json!({ "call": "nothing" })), "bad-call");
+    assert_eq!(
+        call_error_code(&app, json!({ "call": "session", "more": 1 })),
+        "bad-call"
+    );
 }
 
 #[test]
-fn a_draft_is_kept_reviewed_signed_and_gone() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let draft = ask(
+fn draft_is_saved_reviewed_signed_and_removed() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let draft = call_ok(
         &app,
         json!({ "call": "save-draft", "id": null, "form": { "number": "P" }, "kind": "supply-chain.product-defined" }),
     );
-    assert_eq!(ask(&app, json!({ "call": "drafts" })).as_array().unwrap().len(), 1);
+    assert_eq!(call_ok(&app, json!({ "call": "drafts" })).as_array().unwrap().len(), 1);
     let bad = json!({ "kind": "supply-chain.product-defined.1", "body": { "number": "", "name": { "en": "Thing" }, "unit": "H87" } });
-    let checked = ask(&app, json!({ "call": "check", "payload": bad }));
+    let checked = call_ok(&app, json!({ "call": "check", "payload": bad }));
     assert_eq!(checked["problems"][0]["field"], "number");
-    let review = ask(
+    let review = call_ok(
         &app,
         json!({ "call": "review", "payloads": [product("P-1"), product("P-2")] }),
     );
@@ -141,11 +145,11 @@ fn a_draft_is_kept_reviewed_signed_and_gone() {
             .contains("\"number\":\"P-1\"")
     );
     let sign = json!({ "call": "sign", "review": review["review"], "draft": draft["id"] });
-    let signed = ask(&app, sign.clone());
+    let signed = call_ok(&app, sign.clone());
     assert_eq!(signed["records"][1][1], "confirmed");
-    assert_eq!(refused(&app, sign), "review-gone");
-    assert_eq!(ask(&app, json!({ "call": "drafts" })), json!([]));
-    let record = ask(&app, json!({ "call": "record", "id": signed["records"][0][0] }));
+    assert_eq!(call_error_code(&app, sign), "review-gone");
+    assert_eq!(call_ok(&app, json!({ "call": "drafts" })), json!([]));
+    let record = call_ok(&app, json!({ "call": "record", "id": signed["records"][0][0] }));
     let steps: Vec<_> = record["proof"]
         .as_array()
         .unwrap()
@@ -163,10 +167,10 @@ fn a_draft_is_kept_reviewed_signed_and_gone() {
         ]
     );
     // The second of the same number breaks a rule, and nothing is signed.
-    let again = ask(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
+    let again = call_ok(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
     assert_eq!(again["problems"][0]["code"], "shared.already-exists");
     assert_eq!(
-        refused(
+        call_error_code(
             &app,
             json!({ "call": "sign", "review": again["review"], "draft": null })
         ),
@@ -174,9 +178,9 @@ fn a_draft_is_kept_reviewed_signed_and_gone() {
     );
 }
 
-pub fn sample(folder: &Folder) -> App {
+pub fn app_with_sample(folder: &TestFolder) -> App {
     let app = folder.open();
-    let session = ask(&app, json!({ "call": "load-sample" }));
+    let session = call_ok(&app, json!({ "call": "load-sample" }));
     assert_eq!(
         (&session["sample"], &session["simulated_clock"]),
         (&json!(true), &json!(true))
@@ -186,7 +190,7 @@ pub fn sample(folder: &Folder) -> App {
 }
 
 pub fn table(app: &App, table: &str, chip: &str) -> Value {
-    ask(
+    call_ok(
         app,
         json!({ "call": "list", "table": table, "text": "", "chip": chip, "sort": "number", "descending": false, "offset": 0, "limit": 100 }),
     )
@@ -194,8 +198,8 @@ pub fn table(app: &App, table: &str, chip: &str) -> Value {
 
 #[test]
 fn the_sample_fills_every_table() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     for (name, least) in [
         ("products", 3),
         ("lots", 12),
@@ -207,7 +211,7 @@ fn the_sample_fills_every_table() {
         assert!(total >= least, "{name}: {total}");
     }
     assert_eq!(table(&app, "lots", "recalled")["total"], 1);
-    let home = ask(&app, json!({ "call": "home" }));
+    let home = call_ok(&app, json!({ "call": "home" }));
     assert_eq!(home["thread"]["code"], "thread.arrive");
     let watched: Vec<_> = home["watch"]
         .as_array()
@@ -220,16 +224,19 @@ fn the_sample_fills_every_table() {
         "{watched:?}"
     );
     assert_eq!(home["waiting"][0]["code"], "offer-unanswered");
-    assert_eq!(refused(&app, json!({ "call": "load-sample" })), "already-founded");
+    assert_eq!(
+        call_error_code(&app, json!({ "call": "load-sample" })),
+        "already-founded"
+    );
 }
 
 #[test]
 fn every_row_opens_and_traces() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     for name in ["products", "lots", "items", "shipments", "parties"] {
         for row in table(&app, name, "all")["rows"].as_array().unwrap() {
-            let detail = ask(&app, json!({ "call": "open", "subject": row["subject"] }));
+            let detail = call_ok(&app, json!({ "call": "open", "subject": row["subject"] }));
             assert_eq!(detail["row"]["subject"], row["subject"]);
             assert!(!detail["timeline"].as_array().unwrap().is_empty());
         }
@@ -241,7 +248,7 @@ fn every_row_opens_and_traces() {
         .find(|row| row["number"] == "DC-1101")
         .unwrap()["subject"]
         .clone();
-    let trace = ask(&app, json!({ "call": "trace", "subject": lot }));
+    let trace = call_ok(&app, json!({ "call": "trace", "subject": lot }));
     let steps: Vec<i64> = trace["nodes"]
         .as_array()
         .unwrap()
@@ -255,9 +262,9 @@ fn every_row_opens_and_traces() {
 }
 
 #[test]
-fn anything_is_found_by_words_codes_and_scanned_labels() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+fn search_finds_text_codes_and_scanned_labels() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     let item = &table(&app, "items", "all")["rows"][0];
     let code = item["code"].as_str().unwrap();
     let parts: Vec<&str> = code.split('/').collect();
@@ -269,43 +276,43 @@ fn anything_is_found_by_words_codes_and_scanned_labels() {
         (format!("(01){}(21){}", parts[1], parts[3]), "digital-link"),
         (format!("]C101{}21{}", parts[1], parts[3]), "digital-link"),
     ] {
-        let found = ask(&app, json!({ "call": "search", "text": text, "limit": 10 }));
+        let found = call_ok(&app, json!({ "call": "search", "text": text, "limit": 10 }));
         assert_eq!(
             (found["read_as"].as_str().unwrap(), &found["exact"]),
             (read_as, &item["subject"]),
             "{text}"
         );
-        let verdict = ask(&app, json!({ "call": "verify-code", "code": text }));
+        let verdict = call_ok(&app, json!({ "call": "verify-code", "code": text }));
         assert_eq!(verdict["report"]["verdict"], "accepted");
     }
     let printed = format!(
         "sealroad:{}?network=00aa11bb22cc33dd",
         item["subject"].as_str().unwrap()
     );
-    let found = ask(&app, json!({ "call": "search", "text": printed, "limit": 10 }));
+    let found = call_ok(&app, json!({ "call": "search", "text": printed, "limit": 10 }));
     assert_eq!(found["exact"], item["subject"]);
-    let gtin = ask(&app, json!({ "call": "search", "text": parts[1], "limit": 10 }));
+    let gtin = call_ok(&app, json!({ "call": "search", "text": parts[1], "limit": 10 }));
     assert_eq!(gtin["read_as"], "gtin");
     assert!(gtin["exact"].as_str().unwrap().starts_with("product:"));
-    let words = ask(&app, json!({ "call": "search", "text": "被套", "limit": 10 }));
-    assert!(!words["rows"].as_array().unwrap().is_empty());
+    let by_text = call_ok(&app, json!({ "call": "search", "text": "被套", "limit": 10 }));
+    assert!(!by_text["rows"].as_array().unwrap().is_empty());
 }
 
 #[test]
 fn a_label_on_a_package_leads_to_its_shipment() {
-    let folder = Folder::new();
-    let app = sample(&folder);
-    app.firm().unwrap().node.views_ready();
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    app.workspace().unwrap().node.wait_for_views();
     let shipments = table(&app, "shipments", "all");
     let marked = shipments["rows"].as_array().unwrap().iter().find_map(|row| {
-        let shipment = ask(&app, json!({ "call": "open", "subject": row["subject"] }));
+        let shipment = call_ok(&app, json!({ "call": "open", "subject": row["subject"] }));
         let mark = shipment["view"]["packages"][0]["mark"].as_str()?.to_owned();
         Some((row["subject"].clone(), mark))
     });
     let (shipment, mark) = marked.unwrap();
     let found = |app: &App| {
         for label in ["", "00", "(00)", "]C100"].map(|before| format!("{before}{mark}")) {
-            let found = ask(app, json!({ "call": "search", "text": label, "limit": 2 }));
+            let found = call_ok(app, json!({ "call": "search", "text": label, "limit": 2 }));
             assert_eq!(
                 (&found["read_as"], &found["exact"]),
                 (&json!("sscc"), &shipment),
@@ -314,43 +321,43 @@ fn a_label_on_a_package_leads_to_its_shipment() {
         }
     };
     found(&app);
-    // Tables made anew from the ledger know it too.
+    // Views rebuilt from the ledger find it too.
     drop(app);
     std::fs::remove_file(folder.0.join("sample/views.db")).unwrap();
     let app = folder.open();
-    app.firm().unwrap().node.views_ready();
+    app.workspace().unwrap().node.wait_for_views();
     found(&app);
 }
 
-/// The steps of the sample's thread until the goods are delivered.
-pub const DELIVERED: usize = 4;
+/// Number of tour steps until the goods are delivered.
+pub const STEPS_TO_DELIVERY: usize = 4;
 
-/// Takes so many steps of the sample's thread, each in the shoes of whose turn it is; their codes.
-pub fn follow_the_thread(app: &App, most: usize) -> Vec<String> {
-    review_the_thread(app, most, |_, _| ())
+/// Takes up to `max_steps` tour steps, each as its party, and returns their codes.
+pub fn follow_tour(app: &App, max_steps: usize) -> Vec<String> {
+    follow_tour_with_review(app, max_steps, |_, _| ())
 }
 
-/// The same; `look` is shown the review of each step before it is signed.
-pub fn review_the_thread(app: &App, most: usize, mut look: impl FnMut(&str, &Value)) -> Vec<String> {
+/// Like [`follow_tour`], passing each step's review to `inspect` before signing.
+pub fn follow_tour_with_review(app: &App, max_steps: usize, mut inspect: impl FnMut(&str, &Value)) -> Vec<String> {
     let mut steps = Vec::new();
-    while steps.len() < most {
-        let thread = ask(app, json!({ "call": "home" }))["thread"].clone();
-        if thread.is_null() {
+    while steps.len() < max_steps {
+        let tour = call_ok(app, json!({ "call": "home" }))["thread"].clone();
+        if tour.is_null() {
             break;
         }
-        steps.push(thread["code"].as_str().unwrap().to_owned());
-        ask(app, json!({ "call": "step-into", "party": thread["values"]["shoes"] }));
-        let body: Value = serde_json::from_str(thread["values"]["body"].as_str().unwrap()).unwrap();
-        let payload = json!({ "kind": format!("{}.1", thread["values"]["kind"].as_str().unwrap()), "body": body });
-        let private = thread["values"]["private"].as_str().unwrap_or("{}");
+        steps.push(tour["code"].as_str().unwrap().to_owned());
+        call_ok(app, json!({ "call": "step-into", "party": tour["values"]["shoes"] }));
+        let body: Value = serde_json::from_str(tour["values"]["body"].as_str().unwrap()).unwrap();
+        let payload = json!({ "kind": format!("{}.1", tour["values"]["kind"].as_str().unwrap()), "body": body });
+        let private = tour["values"]["private"].as_str().unwrap_or("{}");
         let private: Value = serde_json::from_str(private).unwrap();
-        let review = ask(
+        let review = call_ok(
             app,
             json!({ "call": "review", "payloads": [payload], "private": [private] }),
         );
         assert_eq!(review["problems"], json!([]), "{steps:?}");
-        look(thread["code"].as_str().unwrap(), &review);
-        ask(
+        inspect(tour["code"].as_str().unwrap(), &review);
+        call_ok(
             app,
             json!({ "call": "sign", "review": review["review"], "draft": null }),
         );
@@ -359,62 +366,62 @@ pub fn review_the_thread(app: &App, most: usize, mut look: impl FnMut(&str, &Val
 }
 
 #[test]
-fn the_thread_leads_to_delivery_and_its_evidence_verifies() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+fn tour_reaches_delivery_and_evidence_verifies() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     let expected = || {
         let shipments = table(&app, "shipments", "all");
         let mut rows = shipments["rows"].as_array().unwrap().iter();
         rows.find(|row| row["number"] == "JL-0117").unwrap()["expected"].clone()
     };
     assert!(expected().is_string());
-    let steps = follow_the_thread(&app, DELIVERED);
+    let steps = follow_tour(&app, STEPS_TO_DELIVERY);
     assert_eq!(
         steps,
         ["thread.arrive", "thread.offer", "thread.accept", "thread.deliver"]
     );
-    app.firm().unwrap().node.views_ready();
-    assert_eq!(expected(), Value::Null, "what is there is not expected");
+    app.workspace().unwrap().node.wait_for_views();
+    assert_eq!(expected(), Value::Null, "a delivered shipment has no ETA");
     let item = table(&app, "items", "all")["rows"][0]["subject"].clone();
-    let file = ask(
+    let file = call_ok(
         &app,
         json!({ "call": "export", "subject": item, "record": null, "as": "evidence" }),
     );
-    let anchor = ask(
+    let anchor = call_ok(
         &app,
         json!({ "call": "export", "subject": null, "record": null, "as": "anchor" }),
     );
     let verify = |app: &App, anchor: &Value| {
-        ask(
+        call_ok(
             app,
             json!({ "call": "verify", "file": file["content"], "anchor": anchor, "not_before": null }),
         )
     };
     let verdict = verify(&app, &Value::Null);
     assert_eq!(verdict["report"]["verdict"], "accepted");
-    agrees_with_the_ledger(&app, &verdict);
-    ask(&app, json!({ "call": "leave-sample" }));
-    assert_eq!(ask(&app, json!({ "call": "session" }))["stage"], "first-run");
+    assert_timeline_matches_ledger(&app, &verdict);
+    call_ok(&app, json!({ "call": "leave-sample" }));
+    assert_eq!(call_ok(&app, json!({ "call": "session" }))["stage"], "first-run");
     assert_eq!(verify(&app, &Value::Null)["report"]["verdict"], "consistent");
     assert_eq!(verify(&app, &anchor["content"])["report"]["verdict"], "accepted");
-    ask(&app, json!({ "call": "pin-network", "anchor": anchor["content"] }));
+    call_ok(&app, json!({ "call": "pin-network", "anchor": anchor["content"] }));
     assert_eq!(verify(&app, &Value::Null)["report"]["verdict"], "accepted");
 }
 
-/// What the file tells is what the ledger tells: who bears it out, on whose behalf it was said, what was corrected.
-fn agrees_with_the_ledger(app: &App, verdict: &Value) {
-    let mut told = BTreeMap::new();
+/// Asserts that the evidence's timeline equals the ledger's, including confirmations, representation and corrections.
+fn assert_timeline_matches_ledger(app: &App, verdict: &Value) {
+    let mut ledger_lines = BTreeMap::new();
     for name in ["lots", "items", "shipments"] {
         for row in table(app, name, "all")["rows"].as_array().unwrap() {
-            let detail = ask(app, json!({ "call": "open", "subject": row["subject"] }));
+            let detail = call_ok(app, json!({ "call": "open", "subject": row["subject"] }));
             for line in detail["timeline"].as_array().unwrap() {
-                told.insert(line["id"].as_str().unwrap().to_owned(), line.clone());
+                ledger_lines.insert(line["id"].as_str().unwrap().to_owned(), line.clone());
             }
         }
     }
     let lines = verdict["timeline"].as_array().unwrap();
     for line in lines {
-        let ours = &told[line["id"].as_str().unwrap()];
+        let ours = &ledger_lines[line["id"].as_str().unwrap()];
         assert_eq!(line, ours);
     }
     for kind in ["logistics.handover-offered.1", "logistics.handover-accepted.1"] {
@@ -424,31 +431,31 @@ fn agrees_with_the_ledger(app: &App, verdict: &Value) {
 }
 
 #[test]
-fn the_sample_opens_again_with_everything_in_it() {
-    let folder = Folder::new();
-    let app = sample(&folder);
-    let height = ask(&app, json!({ "call": "session" }))["height"].clone();
+fn reopened_sample_retains_all_data() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    let height = call_ok(&app, json!({ "call": "session" }))["height"].clone();
     drop(app);
     let app = folder.open();
-    let session = ask(&app, json!({ "call": "session" }));
+    let session = call_ok(&app, json!({ "call": "session" }));
     assert_eq!((&session["stage"], &session["height"]), (&json!("ready"), &height));
-    let review = ask(&app, json!({ "call": "review", "payloads": [product("NEW")] }));
-    ask(
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("NEW")] }));
+    call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
-    assert_eq!(ask(&app, json!({ "call": "fsck" }))["clean"], true);
-    let backup = ask(&app, json!({ "call": "backup" }));
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
+    let backup = call_ok(&app, json!({ "call": "backup" }));
     assert!(backup["size"].as_u64().unwrap() > 0);
-    assert!(ask(&app, json!({ "call": "about" }))["last_backup"].is_string());
+    assert!(call_ok(&app, json!({ "call": "about" }))["last_backup"].is_string());
     assert!(
-        ask(&app, json!({ "call": "blocks", "below": null, "limit": 5 }))["blocks"]
+        call_ok(&app, json!({ "call": "blocks", "below": null, "limit": 5 }))["blocks"]
             .as_array()
             .unwrap()
             .len()
             == 5
     );
-    let records = ask(
+    let records = call_ok(
         &app,
         json!({ "call": "records", "from": "2026-01-01T00:00:00+08:00", "to": null, "height": null, "offset": 0, "limit": 500 }),
     );
@@ -458,16 +465,16 @@ fn the_sample_opens_again_with_everything_in_it() {
 #[test]
 fn exports_are_read_back_by_their_own_readers() {
     use base64::Engine as _;
-    let folder = Folder::new();
-    let app = sample(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     let item = table(&app, "items", "all")["rows"][0]["subject"].clone();
     let bytes = |kind: &str| {
-        let made = ask(
+        let exported = call_ok(
             &app,
             json!({ "call": "export", "subject": item, "record": null, "as": kind }),
         );
         base64::engine::general_purpose::STANDARD
-            .decode(made["content"].as_str().unwrap())
+            .decode(exported["content"].as_str().unwrap())
             .unwrap()
     };
     let document = systems::supply_chain::formats::epcis::parse(&bytes("epcis"), 1 << 24).unwrap();

@@ -1,6 +1,6 @@
-//! Exported credentials, verified by `@digitalbazaar/vc`, which knows nothing of Sealroad. Needs Node.js and `npm ci` in `ui`.
+//! Verifies exported credentials with the independent library `@digitalbazaar/vc`. Needs Node.js and `npm ci` in `ui`.
 
-use super::calls::{Folder, ask, firm, product, refused, sample, table};
+use super::calls::{TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, product, table};
 use crate::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -9,7 +9,7 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 /// Whether the outside library accepts each of them.
-fn verified(credentials: &[Value]) -> Vec<bool> {
+fn verify_externally(credentials: &[Value]) -> Vec<bool> {
     let script = concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/../../ui/src/verify/tests/verify-credentials.mjs"
@@ -22,27 +22,29 @@ fn verified(credentials: &[Value]) -> Vec<bool> {
     serde_json::from_slice(&node.wait_with_output().unwrap().stdout).unwrap()
 }
 
-fn export(subject: &Value, record: &Value, form: &str) -> Value {
+fn export_call(subject: &Value, record: &Value, form: &str) -> Value {
     json!({ "call": "export", "subject": subject, "record": record, "as": form })
 }
 
-fn bytes(app: &App, call: Value) -> Vec<u8> {
-    STANDARD.decode(ask(app, call)["content"].as_str().unwrap()).unwrap()
+fn exported_bytes(app: &App, call: Value) -> Vec<u8> {
+    STANDARD
+        .decode(call_ok(app, call)["content"].as_str().unwrap())
+        .unwrap()
 }
 
 fn credential(app: &App, subject: &Value, record: &Value) -> Value {
-    serde_json::from_slice(&bytes(app, export(subject, record, "credential"))).unwrap()
+    serde_json::from_slice(&exported_bytes(app, export_call(subject, record, "credential"))).unwrap()
 }
 
 fn sign(app: &App, payload: &Value) -> Value {
-    let review = ask(app, json!({ "call": "review", "payloads": [payload] }));
+    let review = call_ok(app, json!({ "call": "review", "payloads": [payload] }));
     let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
-    ask(app, sign)["records"][0][0].clone()
+    call_ok(app, sign)["records"][0][0].clone()
 }
 
-/// The mandate of the issuer, as the credential's own evidence proves it to somebody who has the anchor.
-fn mandate(app: &App, credential: &Value) -> Value {
-    let (evidence, firm) = (&credential["evidence"][0], app.firm().unwrap());
+/// The issuer's mandate, as the credential's own evidence proves it against the anchor.
+fn issuer_mandate(app: &App, credential: &Value) -> Value {
+    let (evidence, firm) = (&credential["evidence"][0], app.workspace().unwrap());
     let (_, encoded) = evidence["id"].as_str().unwrap().split_once(',').unwrap();
     let file = STANDARD.decode(encoded).unwrap();
     let report = ledger::verify(&file, &ledger::Trust::Expect(firm.node.anchor()), None);
@@ -54,18 +56,18 @@ fn mandate(app: &App, credential: &Value) -> Value {
     keys.find(|one| one["key"] == credential["issuer"]).unwrap().clone()
 }
 
-/// Makes this desktop one that does not hold a key.
+/// Removes a key from the keystore.
 fn remove_key(app: &App, key: &Value) {
-    let firm = app.firm().unwrap();
-    let mut ours = crate::keys::ours(&firm).into_iter();
+    let firm = app.workspace().unwrap();
+    let mut ours = crate::keys::local_keys(&firm).into_iter();
     let (name, _) = ours.find(|(_, public)| json!(public) == *key).unwrap();
     firm.keys().as_mut().unwrap().take(&name).unwrap();
 }
 
 #[test]
-fn credentials_verify_outside_after_a_key_change_and_from_a_clerk() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn credentials_verify_after_key_change_and_from_clerk() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let record = sign(&app, &product("P-1"));
     let subject = table(&app, "products", "all")["rows"][0]["subject"].clone();
     let mut all = Vec::new();
@@ -74,23 +76,31 @@ fn credentials_verify_outside_after_a_key_change_and_from_a_clerk() {
             credential(&app, &subject, &Value::Null),
             credential(&app, &Value::Null, &record),
         ] {
-            let mandate = mandate(&app, &one);
+            let mandate = issuer_mandate(&app, &one);
             assert_eq!((&one["issuer"], &mandate["holder"]), (key, &holder));
             assert_eq!(mandate["revoked"], Value::Null);
             all.push(one);
         }
     };
-    issued_by(&ask(&app, json!({ "call": "session" }))["party"], Value::Null);
-    let root = ask(&app, json!({ "call": "next-root" }))["key"].clone();
+    issued_by(&call_ok(&app, json!({ "call": "session" }))["party"], Value::Null);
+    let root = call_ok(&app, json!({ "call": "next-root" }))["key"].clone();
     let body = json!({ "key": root, "reason": "yearly" });
     sign(&app, &json!({ "kind": "parties.root-replaced.1", "body": body }));
     issued_by(&root, Value::Null);
-    let clerk = json!(app.firm().unwrap().keys().as_mut().unwrap().make("clerk").unwrap());
+    let clerk = json!(
+        app.workspace()
+            .unwrap()
+            .keys()
+            .as_mut()
+            .unwrap()
+            .get_or_create("clerk")
+            .unwrap()
+    );
     let body = json!({ "key": clerk, "label": "Clerk 2", "holder": "clerk", "kinds": ["supply-chain.*"] });
     sign(&app, &json!({ "kind": "parties.mandate-granted.1", "body": body }));
     remove_key(&app, &root);
     issued_by(&clerk, json!("clerk"));
-    assert_eq!(verified(&all), [true; 6]);
+    assert_eq!(verify_externally(&all), [true; 6]);
     let alterations = [
         ("/credentialSubject/record/body/number", json!("P-2")),
         ("/credentialSubject/height", json!(1)),
@@ -103,32 +113,35 @@ fn credentials_verify_outside_after_a_key_change_and_from_a_clerk() {
         *copy.pointer_mut(path).unwrap() = value;
         copy
     });
-    assert_eq!(verified(&altered), [false; 5]);
+    assert_eq!(verify_externally(&altered), [false; 5]);
     // Only the replaced founding key is left here.
     remove_key(&app, &clerk);
     assert_eq!(
-        refused(&app, export(&subject, &Value::Null, "credential")),
+        call_error_code(&app, export_call(&subject, &Value::Null, "credential")),
         "export-no-mandate"
     );
 }
 
 #[test]
-fn credentials_of_every_type_of_subject_verify_outside() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+fn credentials_of_every_subject_type_verify_externally() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     let all = ["products", "lots", "items", "shipments", "orders"].map(|name| {
         let subject = table(&app, name, "all")["rows"][0]["subject"].clone();
         credential(&app, &subject, &Value::Null)
     });
-    assert_eq!(verified(&all), [true; 5]);
+    assert_eq!(verify_externally(&all), [true; 5]);
 }
 
 #[test]
-fn the_form_vc_of_a_record_is_still_the_record_and_needs_no_key() {
-    let folder = Folder::new();
-    let record = sign(&firm(&folder), &product("P-1"));
+fn vc_export_of_record_is_the_record_and_needs_no_key() {
+    let folder = TestFolder::new();
+    let record = sign(&app_with_firm(&folder), &product("P-1"));
     let locked = folder.open();
-    let file = bytes(&locked, export(&Value::Null, &record, "vc"));
+    let file = exported_bytes(&locked, export_call(&Value::Null, &record, "vc"));
     assert_eq!(json!(ledger::Record::parse(&file).unwrap().id()), record);
-    assert_eq!(refused(&locked, export(&Value::Null, &record, "credential")), "locked");
+    assert_eq!(
+        call_error_code(&locked, export_call(&Value::Null, &record, "credential")),
+        "locked"
+    );
 }

@@ -1,68 +1,69 @@
-//! Credit by calls: a report that only who asked reads and can make again, and money on an invoice at the amount that stands on it.
+//! Tests credit reports, which only the inquirer can read and recompute, and invoice financing at the invoiced amount.
 
-use super::calls::{Folder, ask, refused, sample, table};
+use super::calls::{TestFolder, app_with_sample, call_error_code, call_ok, table};
 use crate::call::View;
-use crate::papers::Content;
+use crate::papers::PdfContent;
 use crate::rooms::orders;
 use crate::{App, detail};
 use serde_json::{Value, json};
 
 const LATER: &str = "2099-01-01T00:00:00.000Z";
 
-/// The sample company: a seller, a buyer, and two who have nothing to do with their trade.
-struct Firms {
+/// Fixture: the sample's seller and buyer, plus a lender and a third party outside their trade.
+struct CreditFixture {
     app: App,
     seller: String,
     buyer: String,
     lender: String,
-    stranger: String,
-    _folder: Folder,
+    third_party: String,
+    _folder: TestFolder,
 }
 
-impl Firms {
+impl CreditFixture {
     fn new() -> Self {
-        let folder = Folder::new();
-        let app = sample(&folder);
-        let shoes = ask(&app, json!({ "call": "session" }))["shoes"].clone();
-        let [seller, stranger, lender, buyer] = [0, 1, 2, 3].map(|at| shoes[at]["party"].as_str().unwrap().to_owned());
+        let folder = TestFolder::new();
+        let app = app_with_sample(&folder);
+        let identities = call_ok(&app, json!({ "call": "session" }))["shoes"].clone();
+        let [seller, third_party, lender, buyer] =
+            [0, 1, 2, 3].map(|at| identities[at]["party"].as_str().unwrap().to_owned());
         Self {
             app,
             seller,
             buyer,
             lender,
-            stranger,
+            third_party,
             _folder: folder,
         }
     }
 
-    /// Asks in the shoes of a party.
-    fn ask(&self, party: &str, call: Value) -> Value {
-        ask(&self.app, json!({ "call": "step-into", "party": party }));
-        ask(&self.app, call)
+    /// Makes a call as `party`.
+    fn call_as(&self, party: &str, call: Value) -> Value {
+        call_ok(&self.app, json!({ "call": "step-into", "party": party }));
+        call_ok(&self.app, call)
     }
 
-    /// Says something; gives its line as its author sees it.
-    fn say(&self, party: &str, kind: &str, body: &Value, private: &Value) -> Value {
+    /// Signs a record as `party` and returns its entry as the author sees it.
+    fn sign_as(&self, party: &str, kind: &str, body: &Value, private: &Value) -> Value {
         let payload = json!({ "kind": format!("{kind}.1"), "body": body });
         let review = json!({ "call": "review", "payloads": [payload], "private": [private] });
-        let review = self.ask(party, review);
+        let review = self.call_as(party, review);
         assert_eq!(review["problems"], json!([]), "{kind}");
         let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
-        let signed = ask(&self.app, sign);
+        let signed = call_ok(&self.app, sign);
         self.record(party, &signed["records"][0][0])
     }
 
     fn record(&self, party: &str, id: &Value) -> Value {
-        self.ask(party, json!({ "call": "record", "id": id }))["entry"].clone()
+        self.call_as(party, json!({ "call": "record", "id": id }))["entry"].clone()
     }
 
     fn credit(&self, party: &str, about: &str) -> Value {
-        self.ask(party, json!({ "call": "credit", "about": about }))
+        self.call_as(party, json!({ "call": "credit", "about": about }))
     }
 
-    /// What can be done next on a page, with the rule that keeps from it.
-    fn next(&self, party: &str, subject: &str) -> Vec<(String, Value)> {
-        let page = self.ask(party, json!({ "call": "open", "subject": subject }));
+    /// The actions on a subject's page, each with the rule that blocks it, if any.
+    fn actions(&self, party: &str, subject: &str) -> Vec<(String, Value)> {
+        let page = self.call_as(party, json!({ "call": "open", "subject": subject }));
         let actions = page["actions"].as_array().unwrap().iter();
         actions
             .map(|action| (action["kind"].as_str().unwrap().to_owned(), action["refused"].clone()))
@@ -70,22 +71,22 @@ impl Firms {
     }
 }
 
-fn may(next: &[(String, Value)], kind: &str) -> bool {
+fn is_available(next: &[(String, Value)], kind: &str) -> bool {
     next.iter().any(|(one, refused)| one == kind && refused.is_null())
 }
 
 #[test]
-fn a_report_is_read_by_who_asked_who_makes_the_same_of_the_records() {
-    let firms = Firms::new();
-    let (seller, buyer, stranger) = (&firms.seller, &firms.buyer, &firms.stranger);
-    assert!(may(
-        &firms.next(buyer, &format!("party:{seller}:self")),
+fn only_inquirer_reads_report_and_can_recompute_it() {
+    let firms = CreditFixture::new();
+    let (seller, buyer, third_party) = (&firms.seller, &firms.buyer, &firms.third_party);
+    assert!(is_available(
+        &firms.actions(buyer, &format!("party:{seller}:self")),
         "credit.inquired"
     ));
-    let asked = json!({ "number": "Q-1", "about": seller, "purpose": "trade", "until": LATER });
-    firms.say(buyer, "credit.inquired", &asked, &json!({}));
+    let request = json!({ "number": "Q-1", "about": seller, "purpose": "trade", "until": LATER });
+    firms.sign_as(buyer, "credit.inquired", &request, &json!({}));
     let inquiry = format!("inquiry:{buyer}:Q-1");
-    assert!(may(&firms.next(seller, &inquiry), "credit.answered"));
+    assert!(is_available(&firms.actions(seller, &inquiry), "credit.answered"));
     let page = firms.credit(seller, &inquiry);
     assert_eq!((&page["missing"], &page["answer"]), (&json!(0), &Value::Null));
     for role in ["merchant", "buyer"] {
@@ -94,9 +95,9 @@ fn a_report_is_read_by_who_asked_who_makes_the_same_of_the_records() {
         let sum: i64 = parts.map(|part| part["points"].as_i64().unwrap()).sum();
         assert_eq!(score["score"], json!(sum), "{role}");
     }
-    // Nobody writes his own report.
+    // A report supplied by the scored firm is ignored.
     let answer = json!({ "inquiry": inquiry, "consent": true, "as_of": page["report"]["height"] });
-    let answer = firms.say(
+    let answer = firms.sign_as(
         seller,
         "credit.answered",
         &answer,
@@ -106,37 +107,38 @@ fn a_report_is_read_by_who_asked_who_makes_the_same_of_the_records() {
     assert_eq!(sent["merchant"]["facts"], page["report"]["merchant"]["facts"]);
     assert_eq!(&firms.record(buyer, &answer["id"])["private"]["report"], sent);
     assert_eq!(firms.credit(buyer, &inquiry)["answer"], "same");
-    let home = firms.ask(buyer, json!({ "call": "home" }));
+    let home = firms.call_as(buyer, json!({ "call": "home" }));
     let mut now = home["now"].as_array().unwrap().iter();
     assert!(now.any(|entry| entry["code"] == "credit-report-came"), "{home:#}");
-    let paper = json!({ "call": "paper", "paper": "credit-report", "subject": inquiry, "language": "zh" });
-    assert!(firms.ask(buyer, paper.clone())["size"].as_u64().unwrap() > 1_000);
+    let pdf = json!({ "call": "paper", "paper": "credit-report", "subject": inquiry, "language": "zh" });
+    assert!(firms.call_as(buyer, pdf.clone())["size"].as_u64().unwrap() > 1_000);
     assert_eq!(
-        firms.record(stranger, &answer["id"])["private_closed"],
+        firms.record(third_party, &answer["id"])["private_closed"],
         json!(["report"])
     );
-    assert_eq!(firms.credit(stranger, &inquiry)["answer"], Value::Null);
-    assert_eq!(refused(&firms.app, paper), "paper-too-early");
-    firms.say(buyer, "credit.read", &json!({ "inquiry": inquiry }), &json!({}));
-    assert!(firms.next(buyer, &inquiry).is_empty());
-    no_paper_of_what_differs(&firms);
+    assert_eq!(firms.credit(third_party, &inquiry)["answer"], Value::Null);
+    assert_eq!(call_error_code(&firms.app, pdf), "paper-too-early");
+    firms.sign_as(buyer, "credit.read", &json!({ "inquiry": inquiry }), &json!({}));
+    assert!(firms.actions(buyer, &inquiry).is_empty());
+    assert_no_pdf_for_differing_report(&firms);
 }
 
-/// Who answers as of a block of its own choice may leave something out, and a paper would be taken for what the records say.
-fn no_paper_of_what_differs(firms: &Firms) {
+/// A firm that answers as of a block of its choice may omit records, so no PDF is issued that could pass for the full
+/// report.
+fn assert_no_pdf_for_differing_report(firms: &CreditFixture) {
     let (seller, buyer) = (&firms.seller, &firms.buyer);
-    let asked = json!({ "number": "Q-2", "about": seller, "purpose": "trade", "until": LATER });
-    firms.say(buyer, "credit.inquired", &asked, &json!({}));
+    let request = json!({ "number": "Q-2", "about": seller, "purpose": "trade", "until": LATER });
+    firms.sign_as(buyer, "credit.inquired", &request, &json!({}));
     let inquiry = format!("inquiry:{buyer}:Q-2");
     let answer = json!({ "inquiry": inquiry, "consent": true, "as_of": 1 });
-    firms.say(seller, "credit.answered", &answer, &json!({}));
+    firms.sign_as(seller, "credit.answered", &answer, &json!({}));
     assert_eq!(firms.credit(buyer, &inquiry)["answer"], "other-block");
-    let paper = json!({ "call": "paper", "paper": "credit-report", "subject": inquiry, "language": "zh" });
-    assert_eq!(refused(&firms.app, paper), "report-differs");
+    let pdf = json!({ "call": "paper", "paper": "credit-report", "subject": inquiry, "language": "zh" });
+    assert_eq!(call_error_code(&firms.app, pdf), "report-differs");
 }
 
-/// The buyer has ordered, and said that it owes the invoice; gives that.
-fn invoice(firms: &Firms, amount: &Value) -> String {
+/// Creates an order and an invoice that the buyer acknowledges. Returns the invoice's subject.
+fn acknowledged_invoice(firms: &CreditFixture, amount: &Value) -> String {
     let (seller, buyer) = (&firms.seller, &firms.buyer);
     let products = table(&firms.app, "products", "all")["rows"].clone();
     let mut products = products.as_array().unwrap().iter();
@@ -144,93 +146,100 @@ fn invoice(firms: &Firms, amount: &Value) -> String {
     let ordered = json!({ "number": "C-1", "seller": seller,
         "lines": [{ "product": cover["subject"], "quantity": { "value": 20, "unit": "H87", "scale": 0 } }],
         "delivery": { "incoterm": "DAP", "place": { "name": "Duisburg", "locode": "DEDUI" }, "by": LATER } });
-    let ordered = firms.say(buyer, "marketplace.ordered", &ordered, &json!({}));
+    let ordered = firms.sign_as(buyer, "marketplace.ordered", &ordered, &json!({}));
     let order = format!("order:{buyer}:C-1");
     let accepted = json!({ "order": order, "offer": ordered["id"] });
-    firms.say(seller, "marketplace.accepted", &accepted, &json!({}));
+    firms.sign_as(seller, "marketplace.accepted", &accepted, &json!({}));
     let invoiced = json!({ "number": "C-R", "order": order, "due": LATER });
-    let invoiced = firms.say(seller, "marketplace.invoiced", &invoiced, &json!({ "amount": amount }));
+    let invoiced = firms.sign_as(seller, "marketplace.invoiced", &invoiced, &json!({ "amount": amount }));
     let invoice = format!("invoice:{seller}:C-R");
-    assert!(!may(&firms.next(seller, &invoice), "credit.finance-asked"));
+    assert!(!is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
     let owed = json!({ "invoice": invoice, "owed": true, "amount": invoiced["committed"]["amount"] });
-    firms.say(buyer, "marketplace.invoice-answered", &owed, &json!({}));
+    firms.sign_as(buyer, "marketplace.invoice-answered", &owed, &json!({}));
     invoice
 }
 
 #[test]
-fn lenders_are_shown_what_stands_on_the_invoice_whatever_the_seller_says() {
-    let firms = Firms::new();
+fn lenders_see_invoiced_amount_not_sellers_claim() {
+    let firms = CreditFixture::new();
     let (seller, lender) = (&firms.seller, &firms.lender);
     let amount = json!({ "amount": 45_000, "currency": "EUR" });
-    let invoice = invoice(&firms, &amount);
-    assert!(may(&firms.next(seller, &invoice), "credit.finance-asked"));
-    assert_eq!(printed(&firms, &invoice), (false, vec![20]));
-    let asked = json!({ "number": "C-F", "invoice": invoice, "lenders": [lender] });
+    let invoice = acknowledged_invoice(&firms, &amount);
+    assert!(is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
+    assert_eq!(invoice_pdf_summary(&firms, &invoice), (false, vec![20]));
+    let request = json!({ "number": "C-F", "invoice": invoice, "lenders": [lender] });
     let more = json!({ "amount": { "amount": 9_900_000, "currency": "EUR" } });
-    let asked = firms.say(seller, "credit.finance-asked", &asked, &more);
+    let request = firms.sign_as(seller, "credit.finance-asked", &request, &more);
     for party in [seller, lender] {
-        assert_eq!(firms.record(party, &asked["id"])["private"]["amount"], amount);
+        assert_eq!(firms.record(party, &request["id"])["private"]["amount"], amount);
     }
     assert_eq!(
-        firms.record(&firms.stranger, &asked["id"])["private_closed"],
+        firms.record(&firms.third_party, &request["id"])["private_closed"],
         json!(["amount"])
     );
     let finance = format!("finance:{seller}:C-F");
-    assert!(may(&firms.next(lender, &finance), "credit.finance-offered"));
+    assert!(is_available(&firms.actions(lender, &finance), "credit.finance-offered"));
     let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": LATER });
-    let offer = firms.say(lender, "credit.finance-offered", &offer, &json!({}));
-    assert!(may(&firms.next(seller, &finance), "credit.finance-accepted"));
+    let offer = firms.sign_as(lender, "credit.finance-offered", &offer, &json!({}));
+    assert!(is_available(
+        &firms.actions(seller, &finance),
+        "credit.finance-accepted"
+    ));
     let taken = json!({ "finance": finance, "invoice": invoice, "offer": offer["id"], "lender": lender });
-    firms.say(seller, "credit.finance-accepted", &taken, &json!({}));
-    assert!(may(&firms.next(lender, &finance), "credit.finance-drawn"));
-    assert!(!may(&firms.next(seller, &invoice), "credit.finance-asked"));
+    firms.sign_as(seller, "credit.finance-accepted", &taken, &json!({}));
+    assert!(is_available(&firms.actions(lender, &finance), "credit.finance-drawn"));
+    assert!(!is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
     for party in [seller, lender] {
-        firms.next(party, &invoice);
-        assert_eq!(printed(&firms, &invoice), (true, vec![20]), "the lender is paid");
+        firms.actions(party, &invoice);
+        assert_eq!(
+            invoice_pdf_summary(&firms, &invoice),
+            (true, vec![20]),
+            "the lender is paid"
+        );
     }
-    // What both agree on later is no matter of an invoice that was made out before.
+    // A later change to the order does not affect an invoice issued before.
     let order = format!("order:{}:C-1", firms.buyer);
-    let page = firms.ask(seller, json!({ "call": "open", "subject": order }));
+    let page = firms.call_as(seller, json!({ "call": "open", "subject": order }));
     let quantity = json!({ "value": 30, "unit": "H87", "scale": 0 });
     let lines = json!([{ "product": page["view"]["lines"][0]["product"], "quantity": quantity }]);
     let change = json!({ "order": order, "change": { "lines": lines } });
-    let offer = firms.say(seller, "marketplace.change-offered", &change, &json!({}));
+    let offer = firms.sign_as(seller, "marketplace.change-offered", &change, &json!({}));
     let agreed = json!({ "order": order, "offer": offer["id"], "agreed": change["change"] });
-    firms.say(&firms.buyer, "marketplace.change-answered", &agreed, &json!({}));
-    assert_eq!(printed(&firms, &invoice), (true, vec![20]));
+    firms.sign_as(&firms.buyer, "marketplace.change-answered", &agreed, &json!({}));
+    assert_eq!(invoice_pdf_summary(&firms, &invoice), (true, vec![20]));
 }
 
-/// Of an invoice as a paper: whether somebody else than the seller is paid, and how much of each of the goods it lists.
-fn printed(firms: &Firms, invoice: &str) -> (bool, Vec<i64>) {
-    let firm = firms.app.firm().unwrap();
+/// From an invoice's PDF: whether the payee differs from the seller, and the quantity of each line.
+fn invoice_pdf_summary(firms: &CreditFixture, invoice: &str) -> (bool, Vec<i64>) {
+    let firm = firms.app.workspace().unwrap();
     let view = detail::view(&firm, &invoice.parse().unwrap()).unwrap();
     let Some(View::Invoice(view)) = view else {
         panic!("{invoice}")
     };
-    let Content::Invoice(paper) = orders::paper::invoice(&firm, &view).unwrap().content else {
+    let PdfContent::Invoice(pdf) = orders::paper::invoice(&firm, &view).unwrap().content else {
         panic!("no invoice")
     };
-    assert_eq!(paper.amount.unwrap().amount, 45_000);
-    let goods = paper.deal.goods.iter().map(|goods| goods.quantity.value);
-    (paper.payee.is_some(), goods.collect())
+    assert_eq!(pdf.amount.unwrap().amount, 45_000);
+    let goods = pdf.deal.goods.iter().map(|goods| goods.quantity.value);
+    (pdf.payee.is_some(), goods.collect())
 }
 
 #[test]
-fn the_deposit_follows_from_five_numbers_that_make_sense() {
-    let folder = Folder::new();
+fn deposit_is_calculated_from_five_valid_parameters() {
+    let folder = TestFolder::new();
     let app = folder.open();
     let call = |discount: i64| {
         let trade = json!({ "worth": 3_000, "cost": 2_000, "discount": discount, "survival": 1_000_000, "detection": 1_000_000 });
         json!({ "call": "promise", "trade": trade, "dragged": "discount", "from": 10_000, "to": 1_500_000 })
     };
-    // With U = 3, C = 2 and a discount rate of 100 % the promise is broken.
-    let page = ask(&app, call(1_000_000));
+    // With U = 3, C = 2 and a discount rate of 100 % defaulting pays.
+    let page = call_ok(&app, call(1_000_000));
     assert_eq!(
         (&page["proposal"]["keeps"], &page["proposal"]["deposit"]),
         (&json!(false), &json!(1_001))
     );
-    assert_eq!(ask(&app, call(100_000))["proposal"]["keeps"], true);
+    assert_eq!(call_ok(&app, call(100_000))["proposal"]["keeps"], true);
     let curve = page["curve"].as_array().unwrap();
     assert_eq!((&curve[0]["deposit"], curve.len()), (&json!(0), 121));
-    assert_eq!(refused(&app, call(0)), "promise-range");
+    assert_eq!(call_error_code(&app, call(0)), "promise-range");
 }

@@ -1,4 +1,4 @@
-//! Two desktops that speak straight to each other while no validator is in reach.
+//! Tests direct exchange between two desktops while no validator is reachable.
 
 mod confirmed;
 mod documents;
@@ -9,9 +9,9 @@ mod orders;
 mod private;
 mod third;
 
-use super::calls::{Folder, LOOK, ask, product, refused};
+use super::calls::{POLL_INTERVAL, TestFolder, call_error_code, call_ok, product};
 use super::ports;
-use crate::alliance::{Part, founding};
+use crate::alliance::{NodeOptions, founding};
 use crate::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -22,26 +22,26 @@ use std::time::Instant;
 
 const PASSPHRASE: &str = "correct horse";
 
-/// Waits until a call's answer is as it should be, and gives it.
-fn until(app: &App, call: &Value, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
-    let begun = Instant::now();
+/// Polls a call until its reply satisfies the predicate, and returns the reply.
+fn wait_until(app: &App, call: &Value, what: &str, predicate: impl Fn(&Value) -> bool) -> Value {
+    let started = Instant::now();
     loop {
-        // What is not known yet may be known soon.
+        // Treat an error as not yet known.
         let answer = app.call(call.clone()).unwrap_or_default();
-        if holds(&answer) {
+        if predicate(&answer) {
             return answer;
         }
-        assert!(begun.elapsed().as_secs() < 60, "{what}: {answer:#}");
-        std::thread::park_timeout(LOOK);
+        assert!(started.elapsed().as_secs() < 60, "{what}: {answer:#}");
+        std::thread::park_timeout(POLL_INTERVAL);
     }
 }
 
-fn desks(app: &App, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
-    until(app, &json!({ "call": "desks" }), what, holds)
+fn wait_for_exchange_page(app: &App, what: &str, predicate: impl Fn(&Value) -> bool) -> Value {
+    wait_until(app, &json!({ "call": "desks" }), what, predicate)
 }
 
-/// The lines of a kind among those that wait.
-fn waiting<'a>(page: &'a Value, kind: &str) -> Vec<&'a Value> {
+/// The pending entries of one record kind.
+fn pending_of_kind<'a>(page: &'a Value, kind: &str) -> Vec<&'a Value> {
     let lines = page["waiting"].as_array().unwrap().iter();
     lines.filter(|line| line["payload"]["kind"] == kind).collect()
 }
@@ -50,30 +50,30 @@ fn profile(name: &str, country: &str, role: &str) -> Value {
     json!({ "name": { "en": name }, "country": country, "identifiers": [], "roles": [role] })
 }
 
-/// One validator, a seller and a carrier.
-struct Lane {
-    validator: Folder,
+/// Fixture: one validator, a seller and a carrier.
+struct LaneFixture {
+    validator: TestFolder,
     operator: Option<App>,
     seller: App,
     carrier: App,
-    folders: [Folder; 2],
+    folders: [TestFolder; 2],
 }
 
-impl Lane {
-    /// All are members, and the seller has a shipment ready to be handed over.
+impl LaneFixture {
+    /// Starts the validator and admits the seller and the carrier.
     fn new() -> Self {
-        let folder = Folder::new();
+        let folder = TestFolder::new();
         let lock = KeyLock::Passphrase(PASSPHRASE.to_owned());
         let own = DataFolder::open(&folder.0).unwrap();
-        let seat = founding::seat(&own, &lock, "Rail", &ports::address().to_string()).unwrap();
-        let invitation = founding::found("Rail lane", vec![seat]).unwrap();
-        let desk = node::Desk::open(&own).unwrap();
+        let descriptor = founding::create_validator(&own, &lock, "Rail", &ports::address().to_string()).unwrap();
+        let invitation = founding::create_network("Rail lane", vec![descriptor]).unwrap();
+        let local_store = node::LocalStore::open(&own).unwrap();
         let operator = serde_json::from_value(profile("Rail", "DE", "forwarder")).unwrap();
-        founding::join(&own, &desk, &lock, &invitation, founding::As::New(&operator)).unwrap();
-        drop((own, desk));
-        let folders = [Folder::new(), Folder::new()];
-        let seller = member(&folders[0], &invitation, profile("Jilin Textiles", "CN", "exporter"));
-        let carrier = member(&folders[1], &invitation, profile("Hafen Spedition", "DE", "carrier"));
+        founding::join(&own, &local_store, &lock, &invitation, founding::JoinAs::New(&operator)).unwrap();
+        drop((own, local_store));
+        let folders = [TestFolder::new(), TestFolder::new()];
+        let seller = join_as_member(&folders[0], &invitation, profile("Jilin Textiles", "CN", "exporter"));
+        let carrier = join_as_member(&folders[1], &invitation, profile("Hafen Spedition", "DE", "carrier"));
         let mut lane = Self {
             validator: folder,
             operator: None,
@@ -87,10 +87,10 @@ impl Lane {
     }
 
     fn start(&mut self) {
-        self.operator = Some(opened(&self.validator));
+        self.operator = Some(open_unlocked(&self.validator));
     }
 
-    /// Nobody confirms anything from now on.
+    /// Stops the validator.
     fn stop(&mut self) {
         self.operator = None;
     }
@@ -98,21 +98,21 @@ impl Lane {
     fn admit(&self) {
         let operator = self.operator.as_ref().unwrap();
         let network = json!({ "call": "network" });
-        until(operator, &network, "the operator registers", |page| {
+        wait_until(operator, &network, "the operator registers", |page| {
             page["validators"][0]["name"]["en"] == "Rail" && page["unsent"] == 0 && page["height"].as_u64() > Some(0)
         });
         for app in [&self.seller, &self.carrier] {
-            let party = ask(app, json!({ "call": "session" }))["party"].clone();
+            let party = call_ok(app, json!({ "call": "session" }))["party"].clone();
             let vote = json!({ "kind": "alliance.member-voted.1", "body": { "party": party, "standing": "admitted", "reason": "founding member" } });
             sign(operator, &[vote]);
         }
         for app in [&self.seller, &self.carrier] {
-            until(app, &json!({ "call": "session" }), "a member registers", |session| {
+            wait_until(app, &json!({ "call": "session" }), "a member registers", |session| {
                 session["party_view"].is_object() && session["unsent"] == 0
             });
         }
         for app in [&self.seller, &self.carrier] {
-            until(app, &json!({ "call": "parties" }), "they know each other", |parties| {
+            wait_until(app, &json!({ "call": "parties" }), "they know each other", |parties| {
                 let named = |name: &str| {
                     parties
                         .as_array()
@@ -126,13 +126,13 @@ impl Lane {
     }
 
     fn party(app: &App) -> String {
-        ask(app, json!({ "call": "session" }))["party"]
+        call_ok(app, json!({ "call": "session" }))["party"]
             .as_str()
             .unwrap()
             .to_owned()
     }
 
-    /// A shipment of the seller's that is packed; confirmed if a validator is there.
+    /// Creates a packed shipment of the seller's; it is confirmed only if the validator runs.
     fn shipment(&self, number: &str) -> String {
         self.shipment_to(number, &Self::party(&self.carrier))
     }
@@ -166,40 +166,40 @@ impl Lane {
         sign(&self.seller, &[offer]).remove(0)
     }
 
-    /// The seller's desktop may be reached, and the carrier's has its card; and the other way round, without an address.
+    /// Exchanges contact cards. Only the seller listens; the carrier's card has no address.
     fn introduce(&self) {
-        let page = ask(&self.seller, json!({ "call": "desk-listen", "port": 0 }));
+        let page = call_ok(&self.seller, json!({ "call": "desk-listen", "port": 0 }));
         assert!(page["listening"].is_string(), "{page:#}");
-        let theirs = ask(&self.carrier, json!({ "call": "desks" }));
-        ask(&self.seller, json!({ "call": "desk-meet", "card": theirs["card"] }));
-        ask(&self.carrier, json!({ "call": "desk-meet", "card": page["card"] }));
+        let theirs = call_ok(&self.carrier, json!({ "call": "desks" }));
+        call_ok(&self.seller, json!({ "call": "desk-meet", "card": theirs["card"] }));
+        call_ok(&self.carrier, json!({ "call": "desk-meet", "card": page["card"] }));
     }
 }
 
-fn opened(folder: &Folder) -> App {
+fn open_unlocked(folder: &TestFolder) -> App {
     let options = Options {
         data: Some(folder.0.clone()),
     };
-    let app = App::open_as(options, Part::default()).unwrap();
-    ask(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    let app = App::open_with(options, NodeOptions::default()).unwrap();
+    call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
     app
 }
 
-fn member(folder: &Folder, invitation: &Invitation, profile: Value) -> App {
+fn join_as_member(folder: &TestFolder, invitation: &Invitation, profile: Value) -> App {
     let app = folder.open();
     let invitation = STANDARD.encode(invitation.to_text());
-    ask(
+    call_ok(
         &app,
         json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE, "invitation": invitation }),
     );
     app
 }
 
-/// Reviews and signs; gives the ids.
+/// Reviews and signs payloads and returns the record ids.
 fn sign(app: &App, payloads: &[Value]) -> Vec<String> {
-    let review = ask(app, json!({ "call": "review", "payloads": payloads }));
+    let review = call_ok(app, json!({ "call": "review", "payloads": payloads }));
     assert_eq!(review["problems"], json!([]), "{payloads:?}");
-    let signed = ask(
+    let signed = call_ok(
         app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
@@ -207,18 +207,18 @@ fn sign(app: &App, payloads: &[Value]) -> Vec<String> {
     records.map(|record| record[0].as_str().unwrap().to_owned()).collect()
 }
 
-fn accept(lane: &Lane, shipment: &str, offer: &str) -> String {
+fn accept(lane: &LaneFixture, shipment: &str, offer: &str) -> String {
     let accepted = json!({ "kind": "logistics.handover-accepted.1", "body": { "shipment": shipment, "offer": offer,
         "at": { "time": "2026-11-02T09:00:00.000Z", "zone": "+08:00" }, "packages": 1 } });
     sign(&lane.carrier, &[accepted]).remove(0)
 }
 
-/// Everything waits no longer, and the record is confirmed.
-fn confirmed(app: &App, id: &str) {
-    until(app, &json!({ "call": "session" }), "all is confirmed", |session| {
+/// Waits until the outbox is empty and asserts that the record is confirmed.
+fn wait_until_confirmed(app: &App, id: &str) {
+    wait_until(app, &json!({ "call": "session" }), "all is confirmed", |session| {
         session["unsent"] == 0
     });
-    let record = ask(app, json!({ "call": "record", "id": id }));
+    let record = call_ok(app, json!({ "call": "record", "id": id }));
     assert!(record["entry"]["height"].as_u64() > Some(0), "{record:#}");
 }
 
@@ -226,23 +226,25 @@ const OFFERED: &str = "logistics.handover-offered.1";
 const ACCEPTED: &str = "logistics.handover-accepted.1";
 
 #[test]
-fn two_desktops_agree_on_a_handover_with_no_validator_in_reach() {
-    let mut lane = Lane::new();
+fn two_desktops_agree_on_handover_offline() {
+    let mut lane = LaneFixture::new();
     lane.introduce();
     lane.stop();
-    // The carrier never heard of this shipment: all of it was signed out of reach.
+    // The carrier does not know this shipment: all its records are signed offline.
     let shipment = lane.shipment("S-1");
     let offer = lane.offer(&shipment);
-    let page = desks(&lane.carrier, "the offer is handed over", |page| {
-        waiting(page, OFFERED).iter().any(|line| line["to_answer"] == true)
+    let page = wait_for_exchange_page(&lane.carrier, "the offer is handed over", |page| {
+        pending_of_kind(page, OFFERED)
+            .iter()
+            .any(|line| line["to_answer"] == true)
     });
-    let line = waiting(&page, OFFERED)[0];
+    let line = pending_of_kind(&page, OFFERED)[0];
     assert_eq!(
         (&line["id"], &line["mine"], &line["progress"]),
         (&json!(offer), &json!(false), &json!("shared"))
     );
     assert_eq!(line["name"]["en"], "Jilin Textiles");
-    let home = ask(&lane.carrier, json!({ "call": "home" }));
+    let home = call_ok(&lane.carrier, json!({ "call": "home" }));
     let codes: Vec<&str> = home["now"]
         .as_array()
         .unwrap()
@@ -250,121 +252,132 @@ fn two_desktops_agree_on_a_handover_with_no_validator_in_reach() {
         .filter_map(|entry| entry["code"].as_str())
         .collect();
     assert!(codes.contains(&"desk-offers"), "{codes:?}");
-    desks(&lane.seller, "the seller knows that it arrived", |page| {
-        waiting(page, OFFERED)
+    wait_for_exchange_page(&lane.seller, "the seller knows that it arrived", |page| {
+        pending_of_kind(page, OFFERED)
             .iter()
             .any(|line| line["progress"] == "shared" && line["held_by"][0]["en"] == "Hafen Spedition")
     });
     let answer = accept(&lane, &shipment, &offer);
     for app in [&lane.seller, &lane.carrier] {
-        let page = desks(app, "both are agreed", |page| {
-            let lines = [waiting(page, OFFERED), waiting(page, ACCEPTED)].concat();
+        let page = wait_for_exchange_page(app, "both are agreed", |page| {
+            let lines = [pending_of_kind(page, OFFERED), pending_of_kind(page, ACCEPTED)].concat();
             lines.len() == 2 && lines.iter().all(|line| line["progress"] == "agreed")
         });
         assert_eq!(page["choices"], json!([]));
     }
-    // What they agreed on survives a stop.
+    // The agreement survives a restart.
     let [_, folder] = &lane.folders;
-    drop(std::mem::replace(&mut lane.carrier, Folder::new().open()));
-    lane.carrier = opened(folder);
-    desks(&lane.carrier, "agreed after a start", |page| {
-        waiting(page, ACCEPTED).iter().all(|line| line["progress"] == "agreed") && waiting(page, ACCEPTED).len() == 1
+    drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
+    lane.carrier = open_unlocked(folder);
+    wait_for_exchange_page(&lane.carrier, "agreed after a start", |page| {
+        pending_of_kind(page, ACCEPTED)
+            .iter()
+            .all(|line| line["progress"] == "agreed")
+            && pending_of_kind(page, ACCEPTED).len() == 1
     });
     lane.start();
     for app in [&lane.seller, &lane.carrier] {
-        confirmed(app, &offer);
-        confirmed(app, &answer);
+        wait_until_confirmed(app, &offer);
+        wait_until_confirmed(app, &answer);
     }
-    let row = ask(&lane.carrier, json!({ "call": "open", "subject": shipment }));
-    assert_eq!(row["view"]["holder"]["party"], Lane::party(&lane.carrier), "{row:#}");
+    let row = call_ok(&lane.carrier, json!({ "call": "open", "subject": shipment }));
+    assert_eq!(
+        row["view"]["holder"]["party"],
+        LaneFixture::party(&lane.carrier),
+        "{row:#}"
+    );
 }
 
 #[test]
-fn what_was_confirmed_is_carried_and_shown_to_who_never_heard_of_it() {
-    let mut lane = Lane::new();
-    let third = Lane::party(lane.operator.as_ref().unwrap());
+fn cached_evidence_proves_subject_to_new_peer_offline() {
+    let mut lane = LaneFixture::new();
+    let third = LaneFixture::party(lane.operator.as_ref().unwrap());
     // The carrier is not named in it, so its desktop does not follow it.
     let shipment = lane.shipment_to("S-2", &third);
-    until(&lane.seller, &json!({ "call": "session" }), "confirmed", |session| {
+    wait_until(&lane.seller, &json!({ "call": "session" }), "confirmed", |session| {
         session["unsent"] == 0
     });
-    let firm = lane.seller.firm().unwrap();
-    let begun = Instant::now();
-    let product = Subject::owned("product", &firm.acting().party, "P-S-2").unwrap();
-    let carried = [shipment.parse().unwrap(), product];
-    while carried.iter().any(|one| firm.node.evidence_is_carried(one).is_none()) {
-        assert!(begun.elapsed().as_secs() < 60, "evidence is carried");
-        std::thread::park_timeout(LOOK);
+    let firm = lane.seller.workspace().unwrap();
+    let started = Instant::now();
+    let product = Subject::owned("product", &firm.identity().party, "P-S-2").unwrap();
+    let cached = [shipment.parse().unwrap(), product];
+    while cached.iter().any(|one| firm.node.cached_evidence(one).is_none()) {
+        assert!(started.elapsed().as_secs() < 60, "evidence is cached");
+        std::thread::park_timeout(POLL_INTERVAL);
     }
     drop(firm);
     lane.stop();
-    let made = ask(
+    let made = call_ok(
         &lane.seller,
         json!({ "call": "export", "subject": shipment, "as": "evidence" }),
     );
-    let verdict = ask(
+    let verdict = call_ok(
         &lane.seller,
         json!({ "call": "verify", "file": made["content"], "anchor": null, "not_before": null }),
     );
     assert_eq!(verdict["report"]["verdict"], "accepted", "{verdict:#}");
     assert_eq!(
-        refused(&lane.carrier, json!({ "call": "open", "subject": shipment })),
+        call_error_code(&lane.carrier, json!({ "call": "open", "subject": shipment })),
         "unknown-subject"
     );
-    // Offered out of reach: what the offer stands on is proved by what the seller carries.
+    // Offered offline: the seller's cached evidence proves the records that the offer depends on.
     let offer = lane.offer(&shipment);
     lane.introduce();
-    desks(&lane.carrier, "the offer is handed over", |page| {
-        waiting(page, OFFERED).iter().any(|line| line["to_answer"] == true)
+    wait_for_exchange_page(&lane.carrier, "the offer is handed over", |page| {
+        pending_of_kind(page, OFFERED)
+            .iter()
+            .any(|line| line["to_answer"] == true)
     });
-    // After a start too.
+    // This also holds after a restart.
     let [_, folder] = &lane.folders;
-    drop(std::mem::replace(&mut lane.carrier, Folder::new().open()));
-    lane.carrier = opened(folder);
+    drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
+    lane.carrier = open_unlocked(folder);
     let answer = accept(&lane, &shipment, &offer);
     for app in [&lane.seller, &lane.carrier] {
-        desks(app, "both are agreed", |page| {
-            waiting(page, ACCEPTED).iter().any(|line| line["progress"] == "agreed")
+        wait_for_exchange_page(app, "both are agreed", |page| {
+            pending_of_kind(page, ACCEPTED)
+                .iter()
+                .any(|line| line["progress"] == "agreed")
         });
     }
     lane.start();
     for app in [&lane.seller, &lane.carrier] {
-        confirmed(app, &answer);
+        wait_until_confirmed(app, &answer);
     }
 }
 
 #[test]
-fn who_comes_back_from_a_backup_is_handed_again_what_waits() {
-    let mut lane = Lane::new();
+fn restored_peer_receives_pending_records_again() {
+    let mut lane = LaneFixture::new();
     lane.introduce();
-    desks(&lane.carrier, "they have spoken", |page| {
+    wait_for_exchange_page(&lane.carrier, "the peers have connected", |page| {
         page["desks"][0]["heard"].is_number()
     });
-    let backup = ask(&lane.carrier, json!({ "call": "backup" }))["path"].clone();
+    let backup = call_ok(&lane.carrier, json!({ "call": "backup" }))["path"].clone();
     lane.stop();
     lane.offer(&lane.shipment("S-6"));
-    desks(&lane.seller, "the offer is there", |page| {
-        waiting(page, OFFERED)
+    wait_for_exchange_page(&lane.seller, "the offer is there", |page| {
+        pending_of_kind(page, OFFERED)
             .iter()
             .any(|line| line["held_by"][0]["en"] == "Hafen Spedition")
     });
-    let folder = Folder::new();
+    let folder = TestFolder::new();
     lane.carrier = folder.open();
-    ask(&lane.carrier, json!({ "call": "restore", "folder": backup }));
-    ask(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
-    desks(&lane.carrier, "the offer is there again", |page| {
-        !waiting(page, OFFERED).is_empty()
+    call_ok(&lane.carrier, json!({ "call": "restore", "folder": backup }));
+    call_ok(&lane.carrier, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
+    wait_for_exchange_page(&lane.carrier, "the offer is there again", |page| {
+        !pending_of_kind(page, OFFERED).is_empty()
     });
-    drop(std::mem::replace(&mut lane.carrier, Folder::new().open()));
+    drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
 }
 
 #[test]
-fn two_edits_out_of_reach_end_in_a_choice_and_nothing_is_lost() {
-    let mut lane = Lane::new();
+fn conflicting_offline_records_prompt_a_choice_without_loss() {
+    let mut lane = LaneFixture::new();
     let shipment = lane.shipment("S-3");
     let offer = lane.offer(&shipment);
     for app in [&lane.seller, &lane.carrier] {
-        until(
+        wait_until(
             app,
             &json!({ "call": "open", "subject": shipment }),
             "the offer is known",
@@ -372,25 +385,25 @@ fn two_edits_out_of_reach_end_in_a_choice_and_nothing_is_lost() {
         );
     }
     lane.stop();
-    // One accepts, the other takes the offer back; they have not met yet.
+    // One accepts and the other withdraws the offer, before they are connected.
     let accepted = accept(&lane, &shipment, &offer);
     let ended = json!({ "kind": "logistics.handover-ended.1", "body": { "shipment": shipment, "offer": offer, "reason": "The train is late." } });
     let ended = sign(&lane.seller, &[ended]).remove(0);
-    // Nobody but the carrier has its acceptance yet.
-    let alone = ask(&lane.carrier, json!({ "call": "desks" }));
-    assert_eq!(waiting(&alone, ACCEPTED)[0]["progress"], "signed");
+    // Only the carrier has its acceptance so far.
+    let alone = call_ok(&lane.carrier, json!({ "call": "desks" }));
+    assert_eq!(pending_of_kind(&alone, ACCEPTED)[0]["progress"], "signed");
     lane.introduce();
     let choice = |page: &Value, theirs: &str| page["choices"][0]["theirs"]["id"] == theirs;
-    desks(&lane.seller, "the seller is asked", |page| choice(page, &accepted));
-    desks(&lane.carrier, "the carrier is asked", |page| choice(page, &ended));
+    wait_for_exchange_page(&lane.seller, "the seller is asked", |page| choice(page, &accepted));
+    wait_for_exchange_page(&lane.carrier, "the carrier is asked", |page| choice(page, &ended));
     assert_eq!(
-        refused(
+        call_error_code(
             &lane.seller,
             json!({ "call": "desk-choose", "rival": ended, "theirs": true })
         ),
         "desk.settled"
     );
-    let page = ask(
+    let page = call_ok(
         &lane.seller,
         json!({ "call": "desk-choose", "rival": accepted, "theirs": true }),
     );
@@ -400,43 +413,45 @@ fn two_edits_out_of_reach_end_in_a_choice_and_nothing_is_lost() {
         (&json!(ended), &json!("exchange.yielded"))
     );
     for app in [&lane.seller, &lane.carrier] {
-        desks(app, "agreed", |page| {
-            waiting(page, ACCEPTED).iter().any(|line| line["progress"] == "agreed")
+        wait_for_exchange_page(app, "agreed", |page| {
+            pending_of_kind(page, ACCEPTED)
+                .iter()
+                .any(|line| line["progress"] == "agreed")
         });
     }
     lane.start();
     for app in [&lane.seller, &lane.carrier] {
-        confirmed(app, &accepted);
-        desks(app, "nothing to choose", |page| page["choices"] == json!([]));
+        wait_until_confirmed(app, &accepted);
+        wait_for_exchange_page(app, "nothing to choose", |page| page["choices"] == json!([]));
     }
-    let done = ask(&lane.seller, json!({ "call": "aside-done", "id": ended }));
+    let done = call_ok(&lane.seller, json!({ "call": "aside-done", "id": ended }));
     assert_eq!(done["aside"], json!([]));
 }
 
 #[test]
-fn what_others_overtook_is_set_aside_with_its_reason() {
-    let mut lane = Lane::new();
+fn stale_offline_record_is_rejected_with_reason() {
+    let mut lane = LaneFixture::new();
     let shipment = lane.shipment("S-4");
     let offer = lane.offer(&shipment);
-    until(
+    wait_until(
         &lane.carrier,
         &json!({ "call": "open", "subject": shipment }),
         "the offer is known",
         |page| page["view"]["offer"].is_object(),
     );
-    // The carrier is cut off and accepts; meanwhile the offer is taken back and that is confirmed.
-    let firm = lane.carrier.firm().unwrap();
+    // The carrier accepts offline; meanwhile the offer's withdrawal is confirmed.
+    let firm = lane.carrier.workspace().unwrap();
     firm.network().unwrap().stop();
     drop(firm);
     let accepted = accept(&lane, &shipment, &offer);
     let ended = json!({ "kind": "logistics.handover-ended.1", "body": { "shipment": shipment, "offer": offer, "reason": "The train is late." } });
     let ended = sign(&lane.seller, &[ended]).remove(0);
-    confirmed(&lane.seller, &ended);
+    wait_until_confirmed(&lane.seller, &ended);
     let [_, folder] = &lane.folders;
-    drop(std::mem::replace(&mut lane.carrier, Folder::new().open()));
-    lane.carrier = opened(folder);
-    let page = desks(&lane.carrier, "it is set aside", |page| {
-        page["aside"].as_array().is_some_and(|aside| !aside.is_empty()) && page["waiting"] == json!([])
+    drop(std::mem::replace(&mut lane.carrier, TestFolder::new().open()));
+    lane.carrier = open_unlocked(folder);
+    let page = wait_for_exchange_page(&lane.carrier, "the record is rejected", |page| {
+        page["aside"].as_array().is_some_and(|rejected| !rejected.is_empty()) && page["waiting"] == json!([])
     });
     let line = &page["aside"][0];
     assert_eq!(
@@ -445,7 +460,7 @@ fn what_others_overtook_is_set_aside_with_its_reason() {
     );
     assert_eq!(line["instead"], json!(ended));
     assert_eq!(
-        ask(&lane.carrier, json!({ "call": "record", "id": accepted }))["entry"]["height"],
+        call_ok(&lane.carrier, json!({ "call": "record", "id": accepted }))["entry"]["height"],
         Value::Null
     );
 }

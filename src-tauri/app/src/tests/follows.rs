@@ -1,51 +1,50 @@
-//! What a review says will follow from a signature, in money and days: with the sample's order, contract and container.
+//! Tests the effects of signing that a review shows, in money and days, using the sample's order, contract and
+//! container.
 
-use super::calls::{Folder, ask, in_role, sample};
+use super::calls::{TestFolder, app_with_sample, call_ok, party_with_role};
 use crate::App;
-use crate::words::{Language, sentence};
+use crate::words::{Language, format_message};
 use ledger::Time;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 const LATER: &str = "2099-01-01T00:00:00.000Z";
 
-/// What follows from the one record of a review, beside what can be done about a mistake. Days go with the clock: they are left out.
-pub fn follows(review: &Value) -> Vec<String> {
+/// The effect sentences of a review's single record, without the correction hint. Dates depend on the clock and are
+/// masked.
+pub fn effect_sentences(review: &Value) -> Vec<String> {
     let lines = review["records"][0]["consequences"].as_array().unwrap().iter();
-    let said = |line: &Value| {
+    let render = |line: &Value| {
         let mut values: BTreeMap<String, String> = serde_json::from_value(line["values"].clone()).unwrap();
         for name in ["by", "until"] {
             if let Some(moment) = values.get_mut(name) {
-                assert!(
-                    moment.parse::<Time>().is_ok(),
-                    "the screen tells it by its own clock: {moment}"
-                );
+                assert!(moment.parse::<Time>().is_ok(), "the UI formats times itself: {moment}");
                 "…".clone_into(moment);
             }
         }
         for (name, text) in line["names"].as_object().unwrap() {
             values.insert(name.clone(), text["en"].as_str().unwrap().replace('\u{a0}', " "));
         }
-        sentence(Language::En, line["code"].as_str().unwrap(), &values)
+        format_message(Language::En, line["code"].as_str().unwrap(), &values)
     };
-    lines.skip(1).map(said).collect()
+    lines.skip(1).map(render).collect()
 }
 
-/// The sample's order over EUR 6,195.60, with its contract.
-struct Deal {
+/// Fixture: the sample's order over EUR 6,195.60, with its contract.
+struct PreviewFixture {
     app: App,
     buyer: String,
     seller: String,
     order: String,
     contract: String,
-    _folder: Folder,
+    _folder: TestFolder,
 }
 
-impl Deal {
+impl PreviewFixture {
     fn open() -> Self {
-        let folder = Folder::new();
-        let app = sample(&folder);
-        let (buyer, seller) = (in_role(&app, "buyer"), in_role(&app, "manufacturer"));
+        let folder = TestFolder::new();
+        let app = app_with_sample(&folder);
+        let (buyer, seller) = (party_with_role(&app, "buyer"), party_with_role(&app, "manufacturer"));
         Self {
             order: format!("order:{buyer}:RB-2041"),
             contract: format!("contract:{seller}:K-2041"),
@@ -56,11 +55,12 @@ impl Deal {
         }
     }
 
-    /// What somebody reads before signing this. Most of it was said before, and is refused now: that changes nothing.
-    fn reads(&self, who: &str, kind: &str, body: &Value, told: &[&str]) {
-        ask(&self.app, json!({ "call": "step-into", "party": who }));
+    /// Asserts the preview of a record. Most of these records already exist and would be refused, which does not affect
+    /// the preview.
+    fn assert_preview(&self, who: &str, kind: &str, body: &Value, expected: &[&str]) {
+        call_ok(&self.app, json!({ "call": "step-into", "party": who }));
         let payload = json!({ "kind": format!("{kind}.1"), "body": body });
-        // Only an order and other lines for it have prices that are typed with them.
+        // Only an order and a change of its lines carry their own prices.
         let prices = |lines: &[i64]| json!({ "prices": { "currency": "EUR", "freight": 5_000, "lines": lines } });
         let private = match kind {
             "marketplace.ordered" => prices(&[40_000]),
@@ -68,7 +68,7 @@ impl Deal {
             _ => json!({}),
         };
         let review = json!({ "call": "review", "payloads": [payload], "private": [private] });
-        assert_eq!(follows(&ask(&self.app, review)), told, "{kind}");
+        assert_eq!(effect_sentences(&call_ok(&self.app, review)), expected, "{kind}");
     }
 
     fn lines(&self) -> Value {
@@ -81,30 +81,30 @@ fn place() -> Value {
 }
 
 /// An order is placed and accepted.
-fn ordering(deal: &Deal) {
+fn check_order_previews(deal: &PreviewFixture) {
     let delivery = json!({ "incoterm": "DAP", "place": place(), "by": LATER });
-    deal.reads(
+    deal.assert_preview(
         &deal.buyer,
         "marketplace.ordered",
         &json!({ "number": "F-1", "seller": deal.seller, "lines": deal.lines(), "delivery": delivery }),
         &["If Jilin Xuerong Home Textiles Co., Ltd. accepts, you have to take the goods and pay EUR 450.00."],
     );
-    deal.reads(
+    deal.assert_preview(
         &deal.seller,
         "marketplace.accepted",
         &json!({ "order": deal.order, "offer": "00".repeat(32) }),
         &[
             "From now on you are bound to deliver: to Duisburg Intermodal Terminal (DEDUI), by ….",
             "Rheinbett Trading Ltd. is bound to pay EUR 6,195.60 for it.",
-            PAST,
+            PAST_DELIVERY_WARNING,
         ],
     );
 }
 
 /// A contract is offered, and one accepted as each side would read it.
-fn contracting(deal: &Deal) {
+fn check_contract_previews(deal: &PreviewFixture) {
     let shown = json!({ "when": { "uncertified": { "standard": "EN 71", "by": LATER } }, "owes": { "once": { "share": 100 } } });
-    deal.reads(
+    deal.assert_preview(
         &deal.seller,
         "contracts.offered",
         &json!({ "number": "F-2", "order": deal.order, "buyer": deal.buyer, "seller": deal.seller, "lines": deal.lines(),
@@ -112,18 +112,18 @@ fn contracting(deal: &Deal) {
         &["Missing certificate: it costs you EUR 61.96 if nothing is shown by …."],
     );
     let accepted = json!({ "contract": deal.contract, "order": deal.order });
-    deal.reads(
+    deal.assert_preview(
         &deal.buyer,
         "contracts.accepted",
         &accepted,
         &[
             "Deposit: you owe EUR 1,363.03 by ….",
             "Jilin Xuerong Home Textiles Co., Ltd. may owe you up to EUR 1,548.90 under these clauses.",
-            WEIGHED,
-            PAST,
+            LINE_WEIGHT_NOTICE,
+            PAST_DELIVERY_WARNING,
         ],
     );
-    deal.reads(
+    deal.assert_preview(
         &deal.seller,
         "contracts.accepted",
         &accepted,
@@ -132,16 +132,16 @@ fn contracting(deal: &Deal) {
             "Missing goods: it costs you in proportion to these goods, EUR 1,239.12 at most.",
             "All in all you can come to owe EUR 1,548.90 by this contract.",
             "Rheinbett Trading Ltd. may owe you up to EUR 1,363.03 under these clauses.",
-            WEIGHED,
-            PAST,
+            LINE_WEIGHT_NOTICE,
+            PAST_DELIVERY_WARNING,
         ],
     );
 }
 
-/// The goods are late, and are to come on another day.
-fn postponing(deal: &Deal) {
+/// The goods are late, and a new delivery date is offered.
+fn check_postponement_preview(deal: &PreviewFixture) {
     let delivery = json!({ "incoterm": "DAP", "place": place(), "by": LATER });
-    deal.reads(
+    deal.assert_preview(
         &deal.seller,
         "marketplace.change-offered",
         &json!({ "order": deal.order, "change": { "delivery": delivery } }),
@@ -152,31 +152,36 @@ fn postponing(deal: &Deal) {
     );
 }
 
-/// Who offers other lines is told what becomes public, as who answers is.
-fn changing(deal: &Deal) {
+/// Offering changed lines warns of what becomes public, as answering does.
+fn check_line_change_preview(deal: &PreviewFixture) {
     let mut pillows = deal.lines()[0].clone();
     pillows["product"] = json!(format!("product:{}:PC-8080", deal.seller));
     let change = json!({ "order": deal.order, "change": { "lines": [deal.lines()[0], pillows] } });
-    deal.reads(&deal.seller, "marketplace.change-offered", &change, &[WEIGHED]);
+    deal.assert_preview(
+        &deal.seller,
+        "marketplace.change-offered",
+        &change,
+        &[LINE_WEIGHT_NOTICE],
+    );
 }
 
-/// A bank stands in for the seller; it is no side of the contract and does not know its prices.
-fn guaranteeing(deal: &Deal) {
-    let lender = in_role(&deal.app, "lender");
-    deal.reads(
+/// A bank guarantees for the seller; it is not a party to the contract and cannot read its prices.
+fn check_guarantee_previews(deal: &PreviewFixture) {
+    let lender = party_with_role(&deal.app, "lender");
+    deal.assert_preview(
         &lender,
         "credit.guarantee-offered",
         &json!({ "number": "F-3", "contract": deal.contract, "debtor": deal.seller, "creditor": deal.buyer, "cap": 500,
             "until": LATER }),
         &["If Rheinbett Trading Ltd. accepts, it can call up to 5% of the contract value from you until …."],
     );
-    deal.reads(
+    deal.assert_preview(
         &deal.buyer,
         "credit.guarantee-accepted",
         &json!({ "guarantee": format!("guarantee:{lender}:EH-2041"), "contract": deal.contract }),
         &["You can call up to EUR 309.78 from Elbufer Trade Bank AG until …."],
     );
-    deal.reads(
+    deal.assert_preview(
         &deal.buyer,
         "credit.guarantee-released",
         &json!({ "guarantee": format!("guarantee:{lender}:EH-2041") }),
@@ -187,9 +192,9 @@ fn guaranteeing(deal: &Deal) {
     );
 }
 
-/// Customs decide on the container.
-fn deciding(deal: &Deal) {
-    let authority = in_role(&deal.app, "authority");
+/// Customs decides on the container.
+fn check_customs_previews(deal: &PreviewFixture) {
+    let authority = party_with_role(&deal.app, "authority");
     let decided = |decision: &str| {
         json!({ "filing": format!("filing:{}:RB-0117", deal.buyer), "declaration": "00".repeat(32), "decision": decision,
             "basis": "Article 188", "reason": { "en": "Papers" }, "at_fault": false,
@@ -199,19 +204,26 @@ fn deciding(deal: &Deal) {
         "The goods stay where they are until you decide otherwise.",
         "Orders that wait for these goods: 1.",
     ];
-    deal.reads(&authority, "customs.decided", &decided("hold"), &held);
+    deal.assert_preview(&authority, "customs.decided", &decided("hold"), &held);
     let released = ["The goods may go on, and the case ends."];
-    deal.reads(&authority, "customs.decided", &decided("release"), &released);
+    deal.assert_preview(&authority, "customs.decided", &decided("release"), &released);
 }
 
-const PAST: &str =
+const PAST_DELIVERY_WARNING: &str =
     "Take care: the day of delivery (…) is already past. If a penalty for delay is agreed, it can be owed at once.";
-const WEIGHED: &str = "Missing or rejected goods count by their line's part of the value. Everybody on the ledger can read these parts, but no price.";
+const LINE_WEIGHT_NOTICE: &str = "Missing or rejected goods count by their line's part of the value. Everybody on the ledger can read these parts, but no price.";
 
 #[test]
-fn a_review_says_what_a_signature_costs_and_binds_to() {
-    let deal = Deal::open();
-    for part in [ordering, contracting, postponing, changing, guaranteeing, deciding] {
+fn review_shows_costs_and_obligations_of_signing() {
+    let deal = PreviewFixture::open();
+    for part in [
+        check_order_previews,
+        check_contract_previews,
+        check_postponement_preview,
+        check_line_change_preview,
+        check_guarantee_previews,
+        check_customs_previews,
+    ] {
         part(&deal);
     }
 }

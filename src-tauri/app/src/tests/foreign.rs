@@ -1,6 +1,7 @@
-//! Events of other systems: kept whole, each once, the same after import, export and import again.
+//! Tests importing EPCIS events from other systems: each is stored whole and once, and survives an export and reimport
+//! unchanged.
 
-use super::calls::{Folder, ask, firm, refused};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
 use super::imports::{import, preview};
 use crate::App;
 use base64::Engine as _;
@@ -10,9 +11,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use systems::supply_chain::formats::epcis::{event_hash, parse};
 
-const LARGEST: usize = 1 << 20;
+const MAX_DOCUMENT_BYTES: usize = 1 << 20;
 
-fn files(folder: &Path) -> Vec<PathBuf> {
+fn json_files(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let mut files: Vec<PathBuf> = entries
         .filter(|path| path.extension().is_some_and(|ending| ending == "json"))
@@ -21,19 +22,19 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-fn name(path: &Path) -> String {
+fn file_name(path: &Path) -> String {
     path.file_name().unwrap().to_string_lossy().into_owned()
 }
 
-/// The hashes of a document's events, as it says them.
-fn hashes(document: &[u8]) -> Vec<String> {
-    let document = parse(document, LARGEST).unwrap();
+/// The event hashes of a document.
+fn event_hashes(document: &[u8]) -> Vec<String> {
+    let document = parse(document, MAX_DOCUMENT_BYTES).unwrap();
     let hash = |event| event_hash(event, document.context());
     document.events().iter().map(hash).collect()
 }
 
-fn subject(app: &App, hash: &str) -> String {
-    let us = ask(app, json!({ "call": "session" }))["party"]
+fn event_subject(app: &App, hash: &str) -> String {
+    let us = call_ok(app, json!({ "call": "session" }))["party"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -41,16 +42,16 @@ fn subject(app: &App, hash: &str) -> String {
     format!("event:{us}:{digest}")
 }
 
-fn exported(app: &App, subject: &str) -> Vec<u8> {
-    let made = ask(
+fn export_epcis(app: &App, subject: &str) -> Vec<u8> {
+    let reply = call_ok(
         app,
         json!({ "call": "export", "subject": subject, "record": null, "as": "epcis" }),
     );
-    STANDARD.decode(made["content"].as_str().unwrap()).unwrap()
+    STANDARD.decode(reply["content"].as_str().unwrap()).unwrap()
 }
 
-/// Imports a document; every refusal must be that the very event is there already.
-fn take_in(app: &App, name: &str, document: &[u8]) -> u64 {
+/// Imports a document and returns the accepted count. Only duplicates may be refused.
+fn import_epcis(app: &App, name: &str, document: &[u8]) -> u64 {
     let seen = preview(app, name, document, None);
     assert_eq!(seen["as"], "epcis", "{name}");
     let done = import(app, &seen, json!([]));
@@ -70,30 +71,33 @@ fn take_in(app: &App, name: &str, document: &[u8]) -> u64 {
 }
 
 #[test]
-fn documents_of_others_come_in_and_go_out_with_the_same_hashes() {
+fn corpus_documents_round_trip_with_same_hashes() {
     let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: no foreign documents were imported");
         return;
     };
     let corpus = Path::new(&corpus).join("epcis/openepcis");
-    let (here, there) = (Folder::new(), Folder::new());
-    let (here, there) = (firm(&here), firm(&there));
+    let (here, there) = (TestFolder::new(), TestFolder::new());
+    let (here, there) = (app_with_firm(&here), app_with_firm(&there));
     let folders = ["Capture/Documents", "Capture/Events", "Query"];
-    let valid: Vec<PathBuf> = folders.iter().flat_map(|folder| files(&corpus.join(folder))).collect();
-    let (mut imported, mut kept) = (0, BTreeSet::new());
+    let valid: Vec<PathBuf> = folders
+        .iter()
+        .flat_map(|folder| json_files(&corpus.join(folder)))
+        .collect();
+    let (mut imported, mut seen_hashes) = (0, BTreeSet::new());
     let mut records = 0;
     for path in &valid {
         let document = std::fs::read(path).unwrap();
-        records += take_in(&here, &name(path), &document);
-        for hash in hashes(&document) {
-            if !kept.insert(hash.clone()) {
+        records += import_epcis(&here, &file_name(path), &document);
+        for hash in event_hashes(&document) {
+            if !seen_hashes.insert(hash.clone()) {
                 continue;
             }
-            let once = exported(&here, &subject(&here, &hash));
-            assert_eq!(hashes(&once), [hash.as_str()], "{}", path.display());
-            assert_eq!(take_in(&there, "exported.json", &once), 1, "{}", path.display());
-            let twice = exported(&there, &subject(&there, &hash));
-            assert_eq!(hashes(&twice), [hash.as_str()], "{}", path.display());
+            let once = export_epcis(&here, &event_subject(&here, &hash));
+            assert_eq!(event_hashes(&once), [hash.as_str()], "{}", path.display());
+            assert_eq!(import_epcis(&there, "exported.json", &once), 1, "{}", path.display());
+            let twice = export_epcis(&there, &event_subject(&there, &hash));
+            assert_eq!(event_hashes(&twice), [hash.as_str()], "{}", path.display());
         }
         let again = preview(&here, "again.json", &document, None);
         assert!(again["report"]["already_imported"].is_string(), "{}", path.display());
@@ -101,24 +105,27 @@ fn documents_of_others_come_in_and_go_out_with_the_same_hashes() {
         imported += 1;
     }
     println!("documents imported {imported} of {}, {records} events", valid.len());
-    // One error declaration takes back an event of an earlier document.
-    assert_eq!((imported, records), (52, kept.len() as u64 + 1));
+    // One error declaration withdraws an event of an earlier document.
+    assert_eq!((imported, records), (52, seen_hashes.len() as u64 + 1));
 }
 
 #[test]
-fn invalid_documents_of_others_are_refused_with_the_place() {
+fn invalid_documents_are_refused_with_json_pointer() {
     let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: no invalid documents were refused");
         return;
     };
     let corpus = Path::new(&corpus).join("epcis/openepcis");
-    let folder = Folder::new();
-    let app = firm(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let folders = ["Capture/Invalid", "Query/Invalid"];
-    let invalid: Vec<PathBuf> = folders.iter().flat_map(|folder| files(&corpus.join(folder))).collect();
+    let invalid: Vec<PathBuf> = folders
+        .iter()
+        .flat_map(|folder| json_files(&corpus.join(folder)))
+        .collect();
     let mut count = 0;
     for path in &invalid {
-        let seen = preview(&app, &name(path), &std::fs::read(path).unwrap(), Some("epcis"));
+        let seen = preview(&app, &file_name(path), &std::fs::read(path).unwrap(), Some("epcis"));
         let report = &seen["report"];
         let faults = report["refused"].as_array().unwrap();
         let placed = |fault: &Value| {
@@ -137,8 +144,8 @@ fn invalid_documents_of_others_are_refused_with_the_place() {
     assert_eq!(count, 17);
 }
 
-/// An event with names of its own and a fraction.
-fn document() -> String {
+/// An EPCIS document with one event that has an extension field with a decimal value.
+fn sample_document() -> String {
     json!({
         "@context": ["https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld", { "x": "https://x.example/" }],
         "type": "EPCISDocument", "schemaVersion": "2.0", "creationDate": "2026-01-06T00:00:00Z",
@@ -153,16 +160,16 @@ fn document() -> String {
     .to_string()
 }
 
-/// Without the corpus: an event with names of its own and a fraction.
+/// Needs no corpus: uses an event with an extension field and a decimal value.
 #[test]
-fn an_event_is_found_by_its_hash_shown_whole_and_kept_once() {
-    let document = document();
-    let folder = Folder::new();
-    let app = firm(&folder);
-    assert_eq!(take_in(&app, "one.json", document.as_bytes()), 1);
-    let hash = hashes(document.as_bytes()).remove(0);
-    let subject = subject(&app, &hash);
-    let detail = ask(&app, json!({ "call": "open", "subject": subject }));
+fn event_is_stored_once_and_shown_in_full() {
+    let document = sample_document();
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    assert_eq!(import_epcis(&app, "one.json", document.as_bytes()), 1);
+    let hash = event_hashes(document.as_bytes()).remove(0);
+    let subject = event_subject(&app, &hash);
+    let detail = call_ok(&app, json!({ "call": "open", "subject": subject }));
     assert_eq!(
         (&detail["view"]["type"], &detail["view"]["event_hash"]),
         (&json!("event"), &json!(hash))
@@ -203,7 +210,7 @@ fn an_event_is_found_by_its_hash_shown_whole_and_kept_once() {
             &json!(ledger::Hash::of(document.as_bytes()).to_string())
         )
     );
-    let found = ask(&app, json!({ "call": "search", "text": "ObjectEvent", "limit": 5 }));
+    let found = call_ok(&app, json!({ "call": "search", "text": "ObjectEvent", "limit": 5 }));
     assert_eq!(found["rows"][0]["subject"], subject);
     // In another document it is the same event.
     let other = document.replace("2026-01-06", "2026-01-07");
@@ -212,23 +219,23 @@ fn an_event_is_found_by_its_hash_shown_whole_and_kept_once() {
     assert_eq!(seen["report"]["already_imported"], Value::Null);
     let nothing =
         json!({ "call": "export", "subject": subject.replace("event:", "lot:"), "record": null, "as": "epcis" });
-    assert_eq!(refused(&app, nothing), "export-no-events");
+    assert_eq!(call_error_code(&app, nothing), "export-no-events");
 }
 
 #[test]
-fn an_event_leads_to_goods_of_ours_that_it_names() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let document = document();
-    assert_eq!(take_in(&app, "one.json", document.as_bytes()), 1);
-    let subject = subject(&app, &hashes(document.as_bytes())[0]);
-    let detail = ask(&app, json!({ "call": "open", "subject": subject }));
-    // The goods are nobody's yet; once they are ours, the event leads to them.
+fn event_links_to_our_goods_that_it_names() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let document = sample_document();
+    assert_eq!(import_epcis(&app, "one.json", document.as_bytes()), 1);
+    let subject = event_subject(&app, &event_hashes(document.as_bytes())[0]);
+    let detail = call_ok(&app, json!({ "call": "open", "subject": subject }));
+    // No subject has this code yet; once our item does, the event links to it.
     let link = "https://id.gs1.org/01/04012345111118/21/9";
     assert!(detail["names"].get(link).is_none());
     let place = json!({ "name": "Mill" });
     let at = json!({ "time": "2026-01-05T00:00:00.000Z", "zone": "+08:00" });
-    let us = ask(&app, json!({ "call": "session" }))["party"].clone();
+    let us = call_ok(&app, json!({ "call": "session" }))["party"].clone();
     let own = |kind: &str, number: &str| format!("{kind}:{}:{number}", us.as_str().unwrap());
     let (product, lot) = (own("product", "P"), own("lot", "L"));
     let ours = json!([
@@ -236,12 +243,12 @@ fn an_event_leads_to_goods_of_ours_that_it_names() {
         { "kind": "supply-chain.lot-made.1", "body": { "number": "L", "product": product, "quantity": { "value": 1, "scale": 0, "unit": "H87" }, "place": place, "at": at, "origin": "CN" } },
         { "kind": "supply-chain.serial-made.1", "body": { "serial": "9", "product": product, "gtin": "4012345111118", "lot": lot, "place": place, "at": at } },
     ]);
-    let review = ask(&app, json!({ "call": "review", "payloads": ours }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": ours }));
     assert_eq!(review["problems"], json!([]));
-    ask(
+    call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
-    let detail = ask(&app, json!({ "call": "open", "subject": subject }));
+    let detail = call_ok(&app, json!({ "call": "open", "subject": subject }));
     assert_eq!(detail["names"][link]["type"], "item");
 }

@@ -1,19 +1,19 @@
-//! What a sheet leaves open: decimal marks, years, modes and stops, and the messages about its cells.
+//! Tests importing ambiguous cells (decimal marks, missing years, modes, stops) and the messages about them.
 
-use super::calls::{Folder, ask, firm, refused};
-use super::import_files::{notes, request};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
+use super::import_files::{notes, preview_request};
 use super::imports::import;
 use crate::App;
 use chrono::{TimeDelta, Utc};
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
 use serde_json::{Value, json};
 
-const CHINESE: &str = "业务编号;发货人;收货人;起运地;目的地";
-const GERMAN: &str = "Sendungsnummer;Absender;Empfänger;Von;Nach";
+const CHINESE_HEADERS: &str = "业务编号;发货人;收货人;起运地;目的地";
+const GERMAN_HEADERS: &str = "Sendungsnummer;Absender;Empfänger;Von;Nach";
 
-fn look(app: &App, file: impl AsRef<[u8]>, mut options: Value) -> Value {
+fn preview_in_english(app: &App, file: impl AsRef<[u8]>, mut options: Value) -> Value {
     options["language"] = json!("en");
-    ask(app, request(file.as_ref(), &options))
+    call_ok(app, preview_request(file.as_ref(), &options))
 }
 
 fn sheet(headers: &str, more: &str, rows: &[&str]) -> String {
@@ -24,7 +24,7 @@ fn sheet(headers: &str, more: &str, rows: &[&str]) -> String {
     format!("{headers};{more}\n{}", rows.collect::<String>())
 }
 
-/// The same cells as texts in a workbook.
+/// Converts CSV to a workbook of text cells.
 fn workbook(csv: &str) -> Vec<u8> {
     let mut book = Workbook::new();
     let rows = csv.lines().map(|line| line.split(';'));
@@ -42,8 +42,8 @@ fn column(seen: &Value, field: &str) -> String {
 }
 
 fn details(app: &App, number: &str) -> Value {
-    let subject = format!("shipment:{}:{number}", app.firm().unwrap().acting().party);
-    ask(app, json!({ "call": "open", "subject": subject }))["amendment"]["body"]["details"].take()
+    let subject = format!("shipment:{}:{number}", app.workspace().unwrap().identity().party);
+    call_ok(app, json!({ "call": "open", "subject": subject }))["amendment"]["body"]["details"].take()
 }
 
 fn legs(app: &App, number: &str) -> String {
@@ -58,38 +58,38 @@ fn legs(app: &App, number: &str) -> String {
 }
 
 #[test]
-fn the_language_of_the_headers_alone_decides_no_column() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn header_language_alone_does_not_decide_column_format() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     for (headers, more, unanswered) in [
-        (CHINESE, "运输方式;毛重(kg);件数", "18.5 9.25"),
-        (GERMAN, "Transportart;Gewicht;Kolli", "- -"),
+        (CHINESE_HEADERS, "运输方式;毛重(kg);件数", "18.5 9.25"),
+        (GERMAN_HEADERS, "Transportart;Gewicht;Kolli", "- -"),
     ] {
         let file = workbook(&sheet(headers, more, &["rail;18.500;1,200", "rail;9.250;100"]));
-        let seen = look(&app, &file, json!({}));
+        let seen = preview_in_english(&app, &file, json!({}));
         assert_eq!(seen["questions"][0]["example"], "18.500");
         assert_eq!(
             (column(&seen, "weight"), &seen["report"]["accepted"]),
             (unanswered.to_owned(), &json!(2))
         );
         assert_eq!(seen["report"]["doubtful"][0]["code"], "import.number-ambiguous");
-        let seen = look(&app, &file, json!({ "formats": { "weight": "comma" } }));
+        let seen = preview_in_english(&app, &file, json!({ "formats": { "weight": "comma" } }));
         assert_eq!(column(&seen, "weight"), "18500 9250");
     }
     for (headers, date, read) in [
-        (CHINESE, "25.03.27", "-"),
-        (GERMAN, "3/4/2027", "-"),
-        (GERMAN, "25.03.27", "2027-03-25"),
+        (CHINESE_HEADERS, "25.03.27", "-"),
+        (GERMAN_HEADERS, "3/4/2027", "-"),
+        (GERMAN_HEADERS, "25.03.27", "2027-03-25"),
     ] {
-        let seen = look(&app, sheet(headers, "ETD", &[date]), json!({}));
+        let seen = preview_in_english(&app, sheet(headers, "ETD", &[date]), json!({}));
         assert_eq!(column(&seen, "departs"), read, "{date}");
     }
 }
 
 #[test]
-fn a_date_without_a_year_takes_it_from_its_row_its_file_or_today() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn missing_year_comes_from_row_file_or_today() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let rows = [
         "2020-12-14;1月1日",
         "12月18日;1月5日",
@@ -99,9 +99,9 @@ fn a_date_without_a_year_takes_it_from_its_row_its_file_or_today() {
         "2024-03-10;1 Mar",
         "2026-02-01;29 Feb",
     ];
-    let seen = look(
+    let seen = preview_in_english(
         &app,
-        sheet(CHINESE, "ETD;ETA", &rows),
+        sheet(CHINESE_HEADERS, "ETD;ETA", &rows),
         json!({ "formats": { "mode": "rail" } }),
     );
     assert_eq!(
@@ -133,58 +133,62 @@ fn a_date_without_a_year_takes_it_from_its_row_its_file_or_today() {
 
     let days = [-100, 170, 200].map(|days| Utc::now().date_naive() + TimeDelta::days(days));
     let [past, soon, later] = days.map(|day| day.format("%d %b").to_string());
-    let file = sheet(CHINESE, "ETD;ETA", &[&format!("{past};"), &format!("{soon};{later}")]);
-    let seen = look(&app, file, json!({}));
+    let file = sheet(
+        CHINESE_HEADERS,
+        "ETD;ETA",
+        &[&format!("{past};"), &format!("{soon};{later}")],
+    );
+    let seen = preview_in_english(&app, file, json!({}));
     assert_eq!(column(&seen, "departs"), format!("{} {}", days[0], days[1]));
     assert_eq!(column(&seen, "eta"), format!("- {}", days[2]));
 
-    let seen = look(&app, sheet(CHINESE, "ETD", &["2020-03-01", "3/4"]), json!({}));
+    let seen = preview_in_english(&app, sheet(CHINESE_HEADERS, "ETD", &["2020-03-01", "3/4"]), json!({}));
     assert_eq!(seen["questions"][0]["readings"][0][1]["value"], "2020-04-03");
 }
 
 #[test]
-fn the_mode_is_asked_once_and_given_only_to_new_rows_without_one() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let file = sheet(CHINESE, "Mode", &["", "air", "TBA"]);
-    let seen = look(&app, &file, json!({}));
+fn default_mode_applies_only_to_new_rows_without_one() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = sheet(CHINESE_HEADERS, "Mode", &["", "air", "TBA"]);
+    let seen = preview_in_english(&app, &file, json!({}));
     assert_eq!(column(&seen, "mode"), "truck air truck");
     assert_eq!(seen["questions"].as_array().unwrap().len(), 1);
-    let seen = look(&app, &file, json!({ "formats": { "mode": "rail" } }));
+    let seen = preview_in_english(&app, &file, json!({ "formats": { "mode": "rail" } }));
     assert_eq!(
         json!([seen["questions"][0]["chosen"], seen["report"]["doubtful"]]),
         json!(["rail", []])
     );
     assert_eq!(import(&app, &seen, json!([]))["report"], seen["report"]);
-    assert_eq!(look(&app, &file, json!({}))["questions"], Value::Null);
-    let longer = sheet(CHINESE, "Mode", &["", "", "", ""]);
+    assert_eq!(preview_in_english(&app, &file, json!({}))["questions"], Value::Null);
+    let longer = sheet(CHINESE_HEADERS, "Mode", &["", "", "", ""]);
     import(
         &app,
-        &look(&app, longer, json!({ "formats": { "mode": "sea" } })),
+        &preview_in_english(&app, longer, json!({ "formats": { "mode": "sea" } })),
         json!([]),
     );
     assert_eq!(
         ["S0", "S1", "S3"].map(|number| legs(&app, number)),
         ["rail Duisburg", "air Duisburg", "vessel Duisburg"]
     );
-    let unknown = request(file.as_bytes(), &json!({ "formats": { "mode": "dmy" } }));
-    assert_eq!(refused(&app, unknown), "import.mode-unknown");
+    let unknown = preview_request(file.as_bytes(), &json!({ "formats": { "mode": "dmy" } }));
+    assert_eq!(call_error_code(&app, unknown), "import.mode-unknown");
 }
 
 #[test]
 fn a_border_column_makes_stops_that_a_later_file_can_change() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let take = |rows: &[&str]| {
-        let seen = look(
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let import_rows = |rows: &[&str]| {
+        let seen = preview_in_english(
             &app,
-            sheet(CHINESE, "口岸 Border;Mode;ETD;客户 Customer;备注 Remarks", rows),
+            sheet(CHINESE_HEADERS, "口岸 Border;Mode;ETD;客户 Customer;备注 Remarks", rows),
             json!({}),
         );
         assert_eq!(import(&app, &seen, json!([]))["report"]["refused"], json!([]));
         seen
     };
-    let seen = take(&[
+    let seen = import_rows(&[
         "Khorgos/Brest, Belarus;rail;2027-03-15;Longwei;急",
         "蔡家坡;rail",
         "杜伊斯堡;rail",
@@ -198,7 +202,7 @@ fn a_border_column_makes_stops_that_a_later_file_can_change() {
     assert_eq!(legs(&app, "S0"), "rail Khorgos, rail Brest, Belarus, rail Duisburg");
     assert_eq!(details(&app, "S0")["legs"][1]["to"]["locode"], "BYBQT");
     assert_eq!(legs(&app, "S2"), "rail Duisburg");
-    let seen = take(&["满洲里;rail", ";road", "Dostyk;rail", "蔡家坡;rail"]);
+    let seen = import_rows(&["满洲里;rail", ";road", "Dostyk;rail", "蔡家坡;rail"]);
     assert_eq!(seen["values"]["unchanged"], 1);
     assert_eq!(
         ["S0", "S1", "S2"].map(|number| legs(&app, number)),
@@ -212,10 +216,10 @@ fn a_border_column_makes_stops_that_a_later_file_can_change() {
 }
 
 #[test]
-fn the_material_follows_the_description() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let seen = look(
+fn material_is_appended_to_description() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let seen = preview_in_english(
         &app,
         "货号,品名,单位,规格,材质\nA,台灯,个,40cm,铝+玻璃\nB,壁灯,个,,铝\n",
         json!({}),
@@ -224,11 +228,11 @@ fn the_material_follows_the_description() {
 }
 
 #[test]
-fn a_message_says_what_is_wrong_under_the_code_that_scripts_know() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn specific_messages_use_stable_error_codes() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let file = "SKU,Name,Unit,Net weight\nA,Cup,pcs,-5\nB,Jug,CTN,\nA,Pot,pcs,\n";
-    let seen = look(&app, file, json!({}));
+    let seen = preview_in_english(&app, file, json!({}));
     for (path, code, part) in [
         ("/doubtful/0", "import.not-a-number", "above zero"),
         ("/refused/0", "import.unit-unknown", "unit of their contents"),
@@ -242,11 +246,11 @@ fn a_message_says_what_is_wrong_under_the_code_that_scripts_know() {
 
 #[test]
 fn a_date_cell_is_shown_as_a_date() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let mut book = Workbook::new();
     let cells = book.add_worksheet();
-    let text = sheet(CHINESE, "ETD;ETA", &[";"]);
+    let text = sheet(CHINESE_HEADERS, "ETD;ETA", &[";"]);
     cells
         .write_row_matrix(0, 0, text.lines().map(|line| line.split(';')))
         .unwrap();
@@ -256,7 +260,7 @@ fn a_date_cell_is_shown_as_a_date() {
             .write_datetime_with_format(1, column, ExcelDateTime::parse_from_str(date).unwrap(), &format)
             .unwrap();
     }
-    let seen = look(&app, book.save_to_buffer().unwrap(), json!({}));
+    let seen = preview_in_english(&app, book.save_to_buffer().unwrap(), json!({}));
     assert_eq!(
         json!([seen["sample"][0][5], seen["sample"][0][6]]),
         json!(["2026-12-14", "2027-01-05 08:30:00"])

@@ -1,8 +1,8 @@
-//! What the preview promises: the values, questions, conflicts, rows that are passed over, and templates.
+//! Tests the import preview: values, format questions, conflicts, skipped rows and templates.
 
 use super::amendments::sign;
-use super::calls::{Folder, ask, firm, refused, table};
-use super::import_files::{fixture, notes, request};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok, table};
+use super::import_files::{fixture, notes, preview_request};
 use super::imports::import;
 use crate::App;
 use base64::Engine as _;
@@ -11,27 +11,27 @@ use calamine::{Reader as _, Xlsx};
 use rust_xlsxwriter::Workbook;
 use serde_json::{Value, json};
 
-pub(super) fn look(app: &App, file: impl AsRef<[u8]>, options: Value) -> Value {
-    ask(app, request(file.as_ref(), &options))
+pub(super) fn preview_with(app: &App, file: impl AsRef<[u8]>, options: Value) -> Value {
+    call_ok(app, preview_request(file.as_ref(), &options))
 }
 
 /// Imports, and returns the preview.
-pub(super) fn take(app: &App, file: impl AsRef<[u8]>, options: Value) -> Value {
-    let seen = look(app, file, options);
+pub(super) fn import_with(app: &App, file: impl AsRef<[u8]>, options: Value) -> Value {
+    let seen = preview_with(app, file, options);
     assert_eq!(import(app, &seen, json!([]))["report"], seen["report"]);
     seen
 }
 
 pub(super) fn amendment(app: &App, kind: &str, number: &str) -> Value {
-    let subject = format!("{kind}:{}:{number}", app.firm().unwrap().acting().party);
-    ask(app, json!({ "call": "open", "subject": subject }))["amendment"].take()
+    let subject = format!("{kind}:{}:{number}", app.workspace().unwrap().identity().party);
+    call_ok(app, json!({ "call": "open", "subject": subject }))["amendment"].take()
 }
 
 pub(super) fn counts(seen: &Value) -> [u64; 4] {
     ["new", "changed", "unchanged", "conflicts"].map(|name| seen["values"][name].as_u64().unwrap())
 }
 
-pub(super) fn shipments(rest: &str, rows: &[&str]) -> String {
+pub(super) fn shipments_csv(rest: &str, rows: &[&str]) -> String {
     let rows = rows
         .iter()
         .enumerate()
@@ -43,14 +43,14 @@ pub(super) fn shipments(rest: &str, rows: &[&str]) -> String {
 }
 
 #[test]
-fn the_preview_holds_values_and_not_cells() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let file = shipments(
+fn preview_shows_parsed_values() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = shipments_csv(
         "ETD;Weight (t);Container",
         &["15 Mar 2027 20:30;1,5;tstu 100001-9", ";;TSTU1000010"],
     );
-    let seen = look(&app, &file, json!({}));
+    let seen = preview_with(&app, &file, json!({}));
     assert_eq!(counts(&seen), [1, 0, 0, 0]);
     let values = &seen["values"]["rows"][0]["values"];
     assert_eq!(values["weight"], json!({ "type": "mass", "value": "1500" }));
@@ -65,16 +65,16 @@ fn the_preview_holds_values_and_not_cells() {
         json!(["Shop", "DE"])
     );
     let corrections = json!([{ "row": 3, "field": "container", "value": "TSTU1000024" }]);
-    let seen = look(&app, &file, json!({ "corrections": corrections }));
+    let seen = preview_with(&app, &file, json!({ "corrections": corrections }));
     assert_eq!(seen["values"]["rows"][1]["values"]["container"]["value"], "TSTU1000024");
 }
 
 #[test]
-fn a_column_with_two_readings_is_asked_and_its_values_wait_for_the_answer() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let file = shipments("Sailing date;Gross weight", &["3/4/2027;1,250", "5/6/2027;900"]);
-    let seen = look(&app, &file, json!({ "language": "en" }));
+fn ambiguous_column_raises_question_and_omits_its_values() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = shipments_csv("Sailing date;Gross weight", &["3/4/2027;1,250", "5/6/2027;900"]);
+    let seen = preview_with(&app, &file, json!({ "language": "en" }));
     assert_eq!(seen["report"]["accepted"], 2);
     let day = |text: &str| json!({ "type": "day", "value": text });
     let number = |text: &str| json!({ "type": "number", "value": text });
@@ -85,7 +85,7 @@ fn a_column_with_two_readings_is_asked_and_its_values_wait_for_the_answer() {
             { "field": "departs", "column": "Sailing date", "example": "3/4/2027", "readings": [["dmy", day("2027-04-03")], ["mdy", day("2027-03-04")]], "chosen": null },
         ])
     );
-    // Without an answer the values are left out and the rows are taken, as scripts for the first release expect.
+    // Without an answer the rows are imported without these values, as scripts for the first release expect.
     assert_eq!(seen["report"]["refused"], json!([]));
     let mut warnings = seen["report"]["doubtful"].as_array().unwrap().iter();
     let reason = warnings.find(|one| one["field"] == "departs").unwrap()["reason"]
@@ -97,7 +97,7 @@ fn a_column_with_two_readings_is_asked_and_its_values_wait_for_the_answer() {
             .all(|part| reason.contains(part)),
         "{reason}"
     );
-    let seen = take(&app, &file, json!({ "formats": { "dates": "mdy", "weight": "comma" } }));
+    let seen = import_with(&app, &file, json!({ "formats": { "dates": "mdy", "weight": "comma" } }));
     assert_eq!(
         json!([
             seen["report"]["accepted"],
@@ -108,30 +108,30 @@ fn a_column_with_two_readings_is_asked_and_its_values_wait_for_the_answer() {
     );
     assert_eq!(seen["values"]["rows"][0]["values"]["weight"]["value"], "1.25");
     assert_eq!(seen["values"]["rows"][1]["values"]["departs"], day("2027-05-06"));
-    // A choice for all columns does not overrule a column that proves the opposite.
-    let proven = shipments("ETD", &["", "", "3/4/2027", "25/4/2027"]);
-    let seen = look(&app, proven, json!({ "formats": { "dates": "mdy" } }));
+    // A global format does not override a column whose data proves the opposite.
+    let proven = shipments_csv("ETD", &["", "", "3/4/2027", "25/4/2027"]);
+    let seen = preview_with(&app, proven, json!({ "formats": { "dates": "mdy" } }));
     assert_eq!(seen["values"]["rows"][0]["values"]["departs"], day("2027-04-03"));
-    let unknown = request(file.as_bytes(), &json!({ "formats": { "dates": "us" } }));
-    assert_eq!(refused(&app, unknown), "import.no-such-format");
+    let unknown = preview_request(file.as_bytes(), &json!({ "formats": { "dates": "us" } }));
+    assert_eq!(call_error_code(&app, unknown), "import.no-such-format");
 }
 
 #[test]
-fn the_same_file_with_the_answer_adds_the_value_that_was_left_out() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn reimport_with_answer_adds_omitted_value() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let file = "SKU;Name;Unit;Net weight\nA;Cup;pcs;1,250\n";
     let grams = || amendment(&app, "product", "A")["body"]["details"]["net_grams"].take();
-    take(&app, file, json!({}));
+    import_with(&app, file, json!({}));
     assert_eq!(grams(), Value::Null);
-    take(&app, file, json!({ "formats": { "numbers": "comma" } }));
+    import_with(&app, file, json!({ "formats": { "numbers": "comma" } }));
     assert_eq!(grams(), 1250);
 }
 
 #[test]
 fn a_changed_eta_does_not_move_the_agreed_date() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let dates = |number: &str| {
         let details = amendment(&app, "shipment", number)["body"]["details"].take();
         ["due", "eta"].map(|name| {
@@ -140,15 +140,15 @@ fn a_changed_eta_does_not_move_the_agreed_date() {
                 .map_or(String::new(), |time| time[5..10].to_owned())
         })
     };
-    let first = take(
+    let first = import_with(
         &app,
-        shipments("ETD;ETA", &["2027-03-15;2027-04-20", "2027-05-15;2027-04-20"]),
+        shipments_csv("ETD;ETA", &["2027-03-15;2027-04-20", "2027-05-15;2027-04-20"]),
         json!({}),
     );
     assert_eq!(first["report"]["doubtful"][0]["field"], "due");
-    let seen = take(
+    let seen = import_with(
         &app,
-        shipments("ETA", &["2027-04-25", "2027-04-20", "2027-04-22"]),
+        shipments_csv("ETA", &["2027-04-25", "2027-04-20", "2027-04-22"]),
         json!({}),
     );
     assert_eq!(counts(&seen), [1, 1, 1, 0]);
@@ -158,29 +158,29 @@ fn a_changed_eta_does_not_move_the_agreed_date() {
         json!(["eta", "2027-04-20", "2027-04-25"])
     );
     assert_eq!(dates("S0"), ["04-20", "04-25"]);
-    take(
+    import_with(
         &app,
-        shipments("ETA;Due date", &["2027-04-25;2027-04-28", ";", ";", "2027-04-25;"]),
+        shipments_csv("ETA;Due date", &["2027-04-25;2027-04-28", ";", ";", "2027-04-25;"]),
         json!({}),
     );
     assert_eq!([dates("S0"), dates("S3")], [["04-28", "04-25"], ["", "04-25"]]);
 }
 
 #[test]
-fn a_correction_by_hand_stays_until_the_files_value_is_chosen() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn manual_correction_stays_until_overwrite_is_chosen() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let file = |name: &str, grams: u32| format!("SKU,Name,Unit,Net weight (g)\nA,{name},pcs,{grams}\n");
     let stored = || {
         let details = amendment(&app, "product", "A")["body"]["details"].take();
         json!([details["name"]["en"], details["net_grams"]])
     };
-    take(&app, file("Cpu", 250), json!({}));
+    import_with(&app, file("Cpu", 250), json!({}));
     let mut correction = amendment(&app, "product", "A");
     correction["body"]["details"]["name"]["en"] = json!("Cup");
     sign(&app, correction);
     for grams in [260, 270] {
-        let seen = take(&app, file("Cpu", grams), json!({}));
+        let seen = import_with(&app, file("Cpu", grams), json!({}));
         assert_eq!(counts(&seen), [0, 1, 0, 1]);
         let conflict = &seen["values"]["rows"][0]["changes"][0];
         assert_eq!(
@@ -195,17 +195,20 @@ fn a_correction_by_hand_stays_until_the_files_value_is_chosen() {
         assert!(notes(&seen).iter().any(|note| note.starts_with("rows-edited=A (")));
         assert_eq!(stored(), json!(["Cup", grams]));
     }
-    // Nor does an old file undo a newer one.
-    assert_eq!(counts(&take(&app, file("Cpu", 250), json!({}))), [0, 0, 1, 1]);
-    take(&app, file("Mug", 270), json!({ "overwrite": [[2, "name.en"]] }));
+    // An old file does not undo a newer one either.
+    assert_eq!(counts(&import_with(&app, file("Cpu", 250), json!({}))), [0, 0, 1, 1]);
+    import_with(&app, file("Mug", 270), json!({ "overwrite": [[2, "name.en"]] }));
     assert_eq!(stored(), json!(["Mug", 270]));
-    assert_eq!(counts(&take(&app, file("Tea mug", 270), json!({}))), [0, 1, 0, 0]);
+    assert_eq!(
+        counts(&import_with(&app, file("Tea mug", 270), json!({}))),
+        [0, 1, 0, 0]
+    );
 }
 
 #[test]
 fn hidden_rows_are_named_and_imported_only_when_asked_for() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let mut book = Workbook::new();
     book.add_worksheet()
         .write(0, 0, "Cover")
@@ -223,25 +226,25 @@ fn hidden_rows_are_named_and_imported_only_when_asked_for() {
         fixture("hidden-row.xls"),
         fixture("hidden-row.ods"),
     ] {
-        let seen = look(&app, &file, json!({}));
+        let seen = preview_with(&app, &file, json!({}));
         assert!(notes(&seen).contains(&"hidden-rows=3".to_owned()), "{seen}");
         assert_eq!(
             json!([seen["report"]["accepted"], seen["report"]["doubtful"][0]["id"]]),
             json!([1, "B"])
         );
         assert_eq!(
-            look(&app, &file, json!({ "hidden_rows": true }))["report"]["accepted"],
+            preview_with(&app, &file, json!({ "hidden_rows": true }))["report"]["accepted"],
             2
         );
     }
 }
 
 #[test]
-fn lines_under_a_table_are_named_and_incomplete_rows_are_still_refused() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn footer_rows_are_noted_and_incomplete_rows_still_count() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let read = |rest: &str| {
-        let seen = look(
+        let seen = preview_with(
             &app,
             format!("SKU,Name,Unit,Net weight\n,,-,g\nA-1,Cup,pcs,250\n{rest}"),
             json!({}),
@@ -268,10 +271,10 @@ fn lines_under_a_table_are_named_and_incomplete_rows_are_still_refused() {
 }
 
 #[test]
-fn notes_are_in_the_language_that_is_asked_for() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let seen = look(&app, "SKU,Name,Unit,Price\nA,Cup,pcs,2\n", json!({ "language": "de" }));
+fn notes_use_requested_language() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let seen = preview_with(&app, "SKU,Name,Unit,Price\nA,Cup,pcs,2\n", json!({ "language": "de" }));
     assert!(
         seen["report"]["notes"][0]["reason"]
             .as_str()
@@ -281,7 +284,7 @@ fn notes_are_in_the_language_that_is_asked_for() {
 }
 
 /// A value for each field of the templates.
-const FILLED: &str = "number=007|name=Cup|name.en=Cup|name.zh=杯|name.de=Tasse|unit=pcs|description=White|gtin=09521000000018|\
+const TEMPLATE_VALUES: &str = "number=007|name=Cup|name.en=Cup|name.zh=杯|name.de=Tasse|unit=pcs|description=White|gtin=09521000000018|\
     net_kg=0.25|hs=691110|consignor=Maker|consignee=Shop|from=CNSHG|to=DEHAM|mode=sea|departs=2027-03-15|eta=2027-04-20|\
     due=2027-04-25|goods=Cups|packages=40|weight=900|container=TSTU1000019|seal=0815|bill_of_lading=B1|reference=R1|\
     carrier=Line|conveyance=Star|consignor_country=CN|consignee_country=DE";
@@ -290,14 +293,14 @@ const FILLED: &str = "number=007|name=Cup|name.en=Cup|name.zh=杯|name.de=Tasse|
 fn a_filled_template_imports_without_a_remark_in_every_language() {
     let list = include_str!("../../../../assets/import/templates.tsv");
     for (place, language, own_name) in [(2, "en", "Cup"), (3, "zh", "杯"), (4, "de", "Tasse")] {
-        let folder = Folder::new();
-        let app = firm(&folder);
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
         for kind in ["products", "shipments"] {
-            let made = ask(
+            let exported = call_ok(
                 &app,
                 json!({ "call": "import-template", "as": kind, "language": language }),
             );
-            let bytes = STANDARD.decode(made["content"].as_str().unwrap()).unwrap();
+            let bytes = STANDARD.decode(exported["content"].as_str().unwrap()).unwrap();
             let mut template = Xlsx::new(std::io::Cursor::new(bytes)).unwrap();
             let headers = template.worksheet_range_at(0).unwrap().unwrap().headers().unwrap();
             let (mut book, mut columns) = (Workbook::new(), json!({}));
@@ -307,7 +310,7 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
                 let field = lines
                     .find(|cells| cells[0] == kind && cells.get(place) == Some(&header.as_str()))
                     .unwrap()[1];
-                let value = FILLED
+                let value = TEMPLATE_VALUES
                     .split('|')
                     .find_map(|one| one.strip_prefix(field)?.strip_prefix('='));
                 let value = if field == "name" { own_name } else { value.unwrap() };
@@ -318,7 +321,7 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
                     field
                 });
             }
-            let seen = take(&app, book.save_to_buffer().unwrap(), json!({}));
+            let seen = import_with(&app, book.save_to_buffer().unwrap(), json!({}));
             assert_eq!(seen["mapping"]["columns"], columns, "{language}");
             let clean = json!({ "rows": 1, "accepted": 1, "refused": [], "doubtful": [], "already_imported": null });
             assert_eq!(seen["report"], clean, "{language} {kind}");
@@ -330,7 +333,7 @@ fn a_filled_template_imports_without_a_remark_in_every_language() {
 }
 
 #[test]
-fn an_error_declaration_takes_back_the_event_that_is_in() {
+fn error_declaration_withdraws_imported_event() {
     let (original, declaration) = (
         fixture("e-error-1-original.json"),
         fixture("e-error-2-declaration.json"),
@@ -342,18 +345,20 @@ fn an_error_declaration_takes_back_the_event_that_is_in() {
         vec![original.clone(), declaration.clone()],
         vec![both.to_string().into_bytes()],
     ] {
-        let folder = Folder::new();
-        let app = firm(&folder);
-        let accepted = files
-            .iter()
-            .map(|file| take(&app, file, json!({}))["report"]["accepted"].as_u64().unwrap());
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        let accepted = files.iter().map(|file| {
+            import_with(&app, file, json!({}))["report"]["accepted"]
+                .as_u64()
+                .unwrap()
+        });
         assert_eq!(accepted.sum::<u64>(), 2);
-        let found = ask(&app, json!({ "call": "search", "text": "ObjectEvent", "limit": 5 }));
+        let found = call_ok(&app, json!({ "call": "search", "text": "ObjectEvent", "limit": 5 }));
         let subject = &found["rows"][0]["subject"];
-        let detail = ask(&app, json!({ "call": "open", "subject": subject }));
+        let detail = call_ok(&app, json!({ "call": "open", "subject": subject }));
         assert_eq!(detail["view"]["declares_error"], true);
         assert_eq!(detail["row"]["status"], "withdrawn");
-        let made = ask(
+        let made = call_ok(
             &app,
             json!({ "call": "export", "subject": subject, "record": null, "as": "epcis" }),
         );
@@ -366,7 +371,7 @@ fn an_error_declaration_takes_back_the_event_that_is_in() {
             [false, true]
         );
         for file in [&original, &declaration] {
-            assert_eq!(look(&app, file, json!({}))["report"]["accepted"], 0);
+            assert_eq!(preview_with(&app, file, json!({}))["report"]["accepted"], 0);
         }
     }
 }

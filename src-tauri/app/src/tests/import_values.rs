@@ -1,20 +1,20 @@
-//! What the cells of real files mean: the values that are signed, and the remarks on them.
+//! Tests how the cells of real files are interpreted: the signed values and the reported problems.
 
-use super::calls::{Folder, ask, firm};
+use super::calls::{TestFolder, app_with_firm, call_ok};
 use super::imports::{import, preview};
 use crate::App;
 use ledger::Hash;
 use serde_json::{Value, json};
 
-/// A firm, and the report of its last import.
+/// Fixture: a firm and the report of its last import.
 struct Importer {
     app: App,
     report: Value,
-    _folder: Folder,
+    _folder: TestFolder,
 }
 
-/// A fixture by its name, or the text itself if it has lines.
-fn bytes(file: &str) -> Vec<u8> {
+/// The bytes of a named fixture, or of the text itself if it contains line breaks.
+fn file_bytes(file: &str) -> Vec<u8> {
     if file.contains('\n') {
         return file.as_bytes().to_vec();
     }
@@ -23,9 +23,9 @@ fn bytes(file: &str) -> Vec<u8> {
 }
 
 fn imported(file: &str) -> Importer {
-    let folder = Folder::new();
+    let folder = TestFolder::new();
     let mut importer = Importer {
-        app: firm(&folder),
+        app: app_with_firm(&folder),
         report: Value::Null,
         _folder: folder,
     };
@@ -36,7 +36,7 @@ fn imported(file: &str) -> Importer {
 impl Importer {
     /// Imports without a mapping; the preview must predict the run.
     fn import(&mut self, file: &str) {
-        let seen = preview(&self.app, "file", &bytes(file), None);
+        let seen = preview(&self.app, "file", &file_bytes(file), None);
         self.report = import(&self.app, &seen, json!([]))["report"].clone();
         assert_eq!(self.report, seen["report"]);
     }
@@ -44,12 +44,12 @@ impl Importer {
     /// The bodies of the records of a kind, with their private fields, by number.
     fn bodies(&self, kind: &str) -> Vec<Value> {
         let call = json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 100 });
-        let records = ask(&self.app, call)["records"].as_array().unwrap().clone();
+        let records = call_ok(&self.app, call)["records"].as_array().unwrap().clone();
         let of_kind = |record: &&Value| record["payload"]["kind"].as_str().unwrap().contains(kind);
         let body = |record: &Value| {
             let id: Hash = serde_json::from_value(record["id"].clone()).unwrap();
             let mut body = record["payload"]["body"].clone();
-            body["private"] = json!(crate::private::of(&self.app.firm().unwrap(), &id).unwrap());
+            body["private"] = json!(crate::private::readable_fields(&self.app.workspace().unwrap(), &id).unwrap());
             body
         };
         let mut bodies: Vec<Value> = records.iter().filter(of_kind).map(body).collect();
@@ -57,7 +57,7 @@ impl Importer {
         bodies
     }
 
-    /// What stands at a path in each record of a kind, joined by spaces; `-` where nothing does.
+    /// The value at a JSON path in each record of a kind, joined by spaces; `-` if absent.
     fn column(&self, kind: &str, path: &str) -> String {
         let text = |body: &Value| match body.pointer(path) {
             Some(Value::String(text)) => match text.parse().ok().and_then(crate::gazetteer::days::whole_day) {
@@ -92,10 +92,10 @@ impl Importer {
     }
 }
 
-/// A file, its refusals, its doubts, and paths with their values.
+/// A file, its expected refusals and warnings, and JSON paths with their expected values.
 type Case<'a> = (&'a str, &'a str, &'a str, &'a [(&'a str, &'a str)]);
 
-fn check(kind: &str, cases: &[Case<'_>]) {
+fn assert_cases(kind: &str, cases: &[Case<'_>]) {
     let mut wrong = Vec::new();
     for (file, refused, doubtful, columns) in cases {
         let done = imported(file);
@@ -117,8 +117,8 @@ fn check(kind: &str, cases: &[Case<'_>]) {
 
 #[test]
 #[rustfmt::skip]
-fn headers_of_trade_and_of_other_systems_need_no_mapping() {
-    check("product", &[
+fn common_trade_and_erp_headers_need_no_mapping() {
+    assert_cases("product", &[
         ("p-odoo.csv", "", "", &[("/number", "DV-100 YN-300"), ("/unit", "H87 KGM"), ("/net_grams", "1250 -"), ("/gtin", "9521000000018 9521000000032")]),
         ("p-shopify.csv", "", "", &[("/name/en", "Duvet cover Duvet cover"), ("/net_grams", "1250 1400"), ("/unit", "H87 H87")]),
         ("p-unmapped-columns.csv", "", "", &[("/gtin", "9521000000018"), ("/net_grams", "1250"), ("/hs", "630221")]),
@@ -127,15 +127,15 @@ fn headers_of_trade_and_of_other_systems_need_no_mapping() {
         ("ID,Item Code,Item Name,Default Unit of Measure,Weight Per Unit,Weight UOM\nx,A,Cup,Nos,250,Gram\n", "", "", &[("/number", "A"), ("/net_grams", "250")]),
         ("ID,SKU,Name,Visibility in catalog,Weight (lbs)\n7,A,Cup,visible,1.5\n", "", "", &[("/unit", "H87"), ("/net_grams", "680")]),
     ]);
-    check("shipment", &[
+    assert_cases("shipment", &[
         ("s-forwarder-headers.csv", "", "2:mode-assumed", &[("/number", "BL-1"), ("/legs/0/from/locode", "CNSHG"), ("/legs/0/to/locode", "DEHAM"), ("/container", "TSTU1000019")]),
     ]);
 }
 
 #[test]
 #[rustfmt::skip]
-fn products_are_read_as_they_are_meant() {
-    check("product", &[
+fn product_cells_are_normalised() {
+    assert_cases("product", &[
         ("p-sku-with-spaces.csv", "", "", &[("/number", "TW 1 10 TW 11 0 DV 135 200")]),
         ("p-de-language.csv", "", "", &[("/name/de", "Bettbezug"), ("/description/de", "Reine Baumwolle")]),
         ("p-multiline-description.csv", "", "", &[("/description/en", "100% cotton 135 x 200 cm -"), ("/name/zh", "- 被套 Duvet cover")]),
@@ -149,15 +149,15 @@ fn products_are_read_as_they_are_meant() {
 
 #[test]
 #[rustfmt::skip]
-fn numbers_follow_the_evidence_of_their_file() {
-    check("product", &[
+fn number_format_is_inferred_from_file() {
+    assert_cases("product", &[
         ("p-de-three-decimals.csv", "", "", &[("/net_grams", "1250 200")]),
         ("p-one-comma-flips-column.csv", "", "2:number-mixed", &[("/net_grams", "1250 375 200")]),
         ("SKU;Name;Unit;Net weight\nA;Cup;pcs;1,250\n", "", "2:number-ambiguous", &[("/net_grams", "-")]),
         ("SKU,Name,Unit,Net weight\nA,Cup,pcs,1.250\n", "", "", &[("/net_grams", "1250")]),
         ("SKU;Name;Unit;Net weight\nA;Cup;pcs;1.25E+00\nB;Cup;pcs;2E-01\nC;Cup;pcs;１．５\nD;Cup;pcs;0,07000000000000001 kg\n", "", "", &[("/net_grams", "1250 200 1500 70")]),
     ]);
-    check("shipment", &[
+    assert_cases("shipment", &[
         ("Shipment;Shipper;Consignee;From;To;Mode;Goods;Pkgs\n1;A;B;CN;DE;rail;Cups;1,200\n", "", "", &[("/cargo/packages", "1200")]),
         ("s-de-weights.csv", "", "", &[("/private/quantity", "1200 80"), ("/private/weight", "18500 950")]),
         ("Shipment,Shipper,Consignee,From,To,Mode,Weight (t)\n1,A,B,CN,DE,rail,1500 kg\n2,A,B,CN,DE,rail,1.5\n", "", "", &[("/private/weight", "1500 1500")]),
@@ -166,14 +166,14 @@ fn numbers_follow_the_evidence_of_their_file() {
 
 #[test]
 #[rustfmt::skip]
-fn dates_follow_the_evidence_of_their_file_and_times_their_place() {
+fn date_order_follows_file_and_time_zone_follows_place() {
     let dates = |rows: &[&str]| {
         let rows = rows.iter().enumerate().map(|(i, dates)| format!("{i},A,B,CN,DE,rail,{dates}\n"));
         format!("Shipment,Shipper,Consignee,From,To,Mode,ETD,ETA\n{}", rows.collect::<String>())
     };
     let (departs, day) = ("/legs/0/departs", "2027-03-15");
     let forms = format!("{day} {day} {day} 2027-10-15 {}", [day; 7].join(" "));
-    check("shipment", &[
+    assert_cases("shipment", &[
         ("s-date-forms.csv", "", "5:due-before-departure", &[(departs, &forms)]),
         ("s-two-digit-year-first.csv", "", "", &[(departs, day), ("/due", "2027-04-30")]),
         ("s-local-time.csv", "", "", &[(departs, "2027-03-15T12:30")]),
@@ -188,7 +188,7 @@ fn dates_follow_the_evidence_of_their_file_and_times_their_place() {
 #[test]
 #[rustfmt::skip]
 fn modes_and_containers_are_read_or_refused_with_their_cause() {
-    check("shipment", &[
+    assert_cases("shipment", &[
         ("s-modes.csv", "10:mode-unknown 11:mode-unknown", "", &[("/legs/0/mode", "rail vessel air rail vessel vessel rail vessel")]),
         ("s-containers.csv", "7:container-category 10:logistics.container", "", &[("/more_containers/0", "- - - - TSTU1000024 - -"), ("/container", "TSTU1000019 TSTU1000019 TSTU1000024 TSTU1000030 TSTU1000019 - -")]),
         ("s-line-per-container.csv", "", "3:shipment-line", &[("/more_containers/0", "TSTU1000024"), ("/container", "TSTU1000019")]),
@@ -197,8 +197,8 @@ fn modes_and_containers_are_read_or_refused_with_their_cause() {
 
 #[test]
 #[rustfmt::skip]
-fn files_of_every_format_are_signed_with_the_values_that_their_authors_see() {
-    check("product", &[
+fn every_file_format_imports_displayed_values() {
+    assert_cases("product", &[
         ("p-cp1252-groesse.csv", "", "", &[("/name/de", "Bettbezug Größe M Bettbezug Größe L"), ("/name/zh", "- -")]),
         ("p-gbk-short-names.csv", "", "", &[("/name/zh", "皮鞋 毛毯")]),
         ("p-big5.csv", "", "", &[("/name/zh", "純棉被套 純棉枕頭套")]),
@@ -212,7 +212,7 @@ fn files_of_every_format_are_signed_with_the_values_that_their_authors_see() {
         ("p-excel97.xls", "", "", &[("/number", "DV-100"), ("/name/zh", "被套"), ("/unit", "H87")]),
         ("p-html-bom-named.xls", "", "", &[("/number", "DV-100")]),
     ]);
-    check("shipment", &[("s-total-row.csv", "", "", &[("/number", "S-1"), ("/private/weight", "1500")])]);
+    assert_cases("shipment", &[("s-total-row.csv", "", "", &[("/number", "S-1"), ("/private/weight", "1500")])]);
     let polish = imported("s-cp1250.csv");
     assert!(polish.column("partner", "/profile/name/en").contains("Przykład Pościel Sp. z o.o."));
     assert!(polish.column("shipment", "/legs/0/to/name").contains("Małaszewicze"));
@@ -221,7 +221,7 @@ fn files_of_every_format_are_signed_with_the_values_that_their_authors_see() {
 #[test]
 fn declaration_lines_give_their_hs_codes_and_ask_for_numbers() {
     let mut done = imported("p-zh-declaration-lines.csv");
-    let seen = preview(&done.app, "file", &bytes("p-zh-declaration-lines.csv"), None);
+    let seen = preview(&done.app, "file", &file_bytes("p-zh-declaration-lines.csv"), None);
     let numbers = json!([{ "row": 2, "field": "number", "value": "A" }, { "row": 3, "field": "number", "value": "B" }]);
     done.report = import(&done.app, &seen, numbers)["report"].clone();
     assert_eq!(done.remarks("refused"), "");
@@ -238,13 +238,13 @@ fn towns_are_not_codes_and_partners_get_the_country_of_their_place() {
         "5:place-ambiguous 5:country-needed",
         "Brest is in Belarus and in France"
     );
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let seen = preview(&app, "file", &bytes("s-five-letter-cities.csv"), None);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let seen = preview(&app, "file", &file_bytes("s-five-letter-cities.csv"), None);
     let answer = json!([{ "row": 5, "field": "consignee_country", "value": "Belarus" }]);
     assert_eq!(import(&app, &seen, answer)["report"]["accepted"], 5);
     assert!(
-        ask(&app, json!({ "call": "parties" }))
+        call_ok(&app, json!({ "call": "parties" }))
             .to_string()
             .contains(r#""country":"BY""#)
     );
@@ -259,7 +259,7 @@ fn towns_are_not_codes_and_partners_get_the_country_of_their_place() {
 }
 
 #[test]
-fn a_damaged_gtin_holds_its_row_back_until_it_is_whole() {
+fn damaged_gtin_refuses_row_until_corrected() {
     let mut done = imported("p-scientific.csv");
     assert_eq!(done.remarks("refused"), "2:code-scientific");
     done.import("p-scientific-mended.csv");
@@ -267,9 +267,9 @@ fn a_damaged_gtin_holds_its_row_back_until_it_is_whole() {
 }
 
 #[test]
-fn a_repeated_import_skips_what_is_there_and_amends_what_differs() {
+fn reimport_skips_unchanged_rows_and_amends_changed_ones() {
     let file = "s-goods-line-break-row-230.csv";
-    let text = String::from_utf8(bytes(file)).unwrap();
+    let text = String::from_utf8(file_bytes(file)).unwrap();
     let mut done = imported(&text.lines().take(201).collect::<Vec<_>>().join("\n"));
     done.import(file);
     assert_eq!(
@@ -288,7 +288,7 @@ fn a_repeated_import_skips_what_is_there_and_amends_what_differs() {
 }
 
 #[test]
-fn the_lists_of_an_exporter_and_a_forwarder_go_in_whole() {
+fn exporter_and_forwarder_lists_import_completely() {
     let mut done = imported("exporter-products.xlsx");
     assert_eq!(
         (&done.report["accepted"], done.remarks("refused")),
@@ -318,15 +318,15 @@ fn the_lists_of_an_exporter_and_a_forwarder_go_in_whole() {
     assert_eq!(done.report["accepted"], 41);
     // The one new row has a wrong check digit.
     assert_eq!(done.remarks("refused"), "62:logistics.container");
-    let subject = format!("shipment:{}:SF26-1003", done.app.firm().unwrap().acting().party);
-    let view = ask(&done.app, json!({ "call": "open", "subject": subject }))["view"].take();
+    let subject = format!("shipment:{}:SF26-1003", done.app.workspace().unwrap().identity().party);
+    let view = call_ok(&done.app, json!({ "call": "open", "subject": subject }))["view"].take();
     assert_eq!(
         (&view["container"], &view["stage"]),
         (&json!("CSQU3054383"), &json!("packed"))
     );
 
-    // The same file again does not undo a correction by hand.
-    let mut correction = ask(&done.app, json!({ "call": "open", "subject": subject }))["amendment"].take();
+    // Reimporting the same file does not undo a manual correction.
+    let mut correction = call_ok(&done.app, json!({ "call": "open", "subject": subject }))["amendment"].take();
     correction["body"]["details"]["container"] = json!("TBJU2081774");
     super::amendments::sign(&done.app, correction);
     done.import("forwarder-shipments-updated.xlsx");

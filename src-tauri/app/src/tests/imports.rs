@@ -1,36 +1,36 @@
-//! Import: good rows in, bad rows named, the same file known, nothing half done.
+//! Tests imports: valid rows are signed, invalid ones reported, repeated files recognised, and batches atomic.
 
-use super::calls::{Folder, ask, firm, refused};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
 use crate::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 pub fn preview(app: &App, name: &str, text: &[u8], kind: Option<&str>) -> Value {
-    ask(
+    call_ok(
         app,
         json!({ "call": "import-preview", "name": name, "file": STANDARD.encode(text), "as": kind, "mapping": null }),
     )
 }
 
-/// Runs an import to its end; each event of it wakes us.
-pub fn import(app: &App, preview: &Value, mended: Value) -> Value {
-    let (tell, told) = std::sync::mpsc::channel();
+/// Runs an import to completion, waking on each import event.
+pub fn import(app: &App, preview: &Value, corrections: Value) -> Value {
+    let (sender, events) = std::sync::mpsc::channel();
     app.subscribe(Box::new(move |event| {
         if event["event"] == "import" {
-            tell.send(()).unwrap_or_default();
+            sender.send(()).unwrap_or_default();
         }
     }));
-    ask(
+    call_ok(
         app,
-        json!({ "call": "import-start", "import": preview["import"], "mapping": null, "mended": mended }),
+        json!({ "call": "import-start", "import": preview["import"], "mapping": null, "mended": corrections }),
     );
     loop {
-        let progress = ask(app, json!({ "call": "import-progress", "import": preview["import"] }));
+        let progress = call_ok(app, json!({ "call": "import-progress", "import": preview["import"] }));
         if progress["state"] != "running" {
             return progress;
         }
-        told.recv().unwrap();
+        events.recv().unwrap();
     }
 }
 
@@ -38,9 +38,9 @@ const PRODUCTS: &str =
     "货号;名称;单位;EAN\n007;被套;件;9506000155227\n008;枕套;件;9506000155228\n;无号;件;\n009;床单;箱;\n007;重复;件;\n";
 
 #[test]
-fn good_rows_are_signed_and_bad_ones_named_with_field_and_reason() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn valid_rows_are_signed_and_invalid_ones_reported() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let seen = preview(&app, "products.csv", PRODUCTS.as_bytes(), None);
     assert_eq!(seen["as"], "products");
     assert_eq!(
@@ -76,44 +76,44 @@ fn good_rows_are_signed_and_bad_ones_named_with_field_and_reason() {
             .iter()
             .all(|one| !one["reason"].as_str().unwrap().is_empty())
     );
-    let mended = json!([{ "row": 5, "field": "unit", "value": "件" }]);
-    let done = import(&app, &seen, mended);
+    let corrections = json!([{ "row": 5, "field": "unit", "value": "件" }]);
+    let done = import(&app, &seen, corrections);
     assert_eq!(
         (&done["state"], &done["report"]["accepted"]),
         (&json!("done"), &json!(2))
     );
-    let found = ask(&app, json!({ "call": "search", "text": "007", "limit": 5 }));
+    let found = call_ok(&app, json!({ "call": "search", "text": "007", "limit": 5 }));
     assert_eq!(found["rows"][0]["number"], "007");
     let again = preview(&app, "other-name.csv", PRODUCTS.as_bytes(), None);
     assert!(again["report"]["already_imported"].is_string());
 }
 
 #[test]
-fn damaged_and_empty_files_are_refused_in_words() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn damaged_and_empty_files_give_specific_errors() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let call = |bytes: &[u8], kind: &str| json!({ "call": "import-preview", "name": "x", "file": STANDARD.encode(bytes), "as": kind, "mapping": null });
-    assert_eq!(refused(&app, call(b"", "products")), "import.empty");
+    assert_eq!(call_error_code(&app, call(b"", "products")), "import.empty");
     assert_eq!(
-        refused(&app, call(b"PK\x03\x04not a zip", "products")),
+        call_error_code(&app, call(b"PK\x03\x04not a zip", "products")),
         "import.damaged"
     );
-    let bad = ask(&app, call(b"{\"type\":\"nothing\"}", "epcis"));
+    let bad = call_ok(&app, call(b"{\"type\":\"nothing\"}", "epcis"));
     assert_eq!(bad["report"]["accepted"], 0);
     let code = bad["report"]["refused"][0]["code"].as_str().unwrap();
     assert!(code.starts_with("import.epcis"), "{code}");
 }
 
 #[test]
-fn private_columns_become_commitments_whose_openings_are_kept() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn private_columns_become_commitments_with_stored_openings() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let text = "Shipment No.,Consignor,Consignee,From,To,Mode,Weight\nS-1,Maker,Shop,India,Germany,Rail,12.5\n";
     let seen = preview(&app, "s.csv", text.as_bytes(), Some("shipments"));
     assert_eq!(seen["report"]["refused"], json!([]));
     let done = import(&app, &seen, json!([]));
     assert_eq!(done["report"]["accepted"], 1);
-    let records = ask(
+    let records = call_ok(
         &app,
         json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 50 }),
     );
@@ -123,32 +123,32 @@ fn private_columns_become_commitments_whose_openings_are_kept() {
         .iter()
         .find(|one| one["payload"]["kind"] == "logistics.shipment-planned.1")
         .unwrap();
-    let record = ask(&app, json!({ "call": "record", "id": planned["id"] }));
+    let record = call_ok(&app, json!({ "call": "record", "id": planned["id"] }));
     assert!(record["text"].as_str().unwrap().contains("\"name\":\"weight\""));
     assert!(!record["text"].as_str().unwrap().contains("12.5"));
-    let made = ask(
+    let exported = call_ok(
         &app,
         json!({ "call": "export", "subject": null, "record": planned["id"], "as": "evidence" }),
     );
-    let verdict = ask(
+    let verdict = call_ok(
         &app,
-        json!({ "call": "verify", "file": made["content"], "anchor": null, "not_before": null }),
+        json!({ "call": "verify", "file": exported["content"], "anchor": null, "not_before": null }),
     );
     assert_eq!(verdict["report"]["verdict"], "accepted");
-    let evidence = STANDARD.decode(made["content"].as_str().unwrap()).unwrap();
+    let evidence = STANDARD.decode(exported["content"].as_str().unwrap()).unwrap();
     assert!(String::from_utf8(evidence).unwrap().contains("\"12.5\""));
 }
 
-/// The numbers an independent count gives for the real spreadsheet.
+/// The expected numbers come from an independent count of the real spreadsheet.
 #[test]
-fn the_real_spreadsheet_imports_with_its_doubts_counted() {
+fn real_spreadsheet_imports_with_expected_warnings() {
     let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: the real spreadsheet was not imported");
         return;
     };
     let bytes = std::fs::read(std::path::Path::new(&corpus).join("shipments/scms-first-500.csv")).unwrap();
-    let folder = Folder::new();
-    let app = firm(&folder);
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let seen = preview(&app, "scms.csv", &bytes, Some("shipments"));
     let done = import(&app, &seen, json!([]));
     let report = &done["report"];
@@ -182,9 +182,9 @@ fn the_real_spreadsheet_imports_with_its_doubts_counted() {
 }
 
 #[test]
-fn a_cancelled_import_leaves_whole_batches_and_what_it_says() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn cancelled_import_leaves_only_whole_reported_batches() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let rows: String = (0..1000).map(|i| format!("A-{i},Cover {i},pcs\n")).collect();
     let seen = preview(
         &app,
@@ -193,28 +193,28 @@ fn a_cancelled_import_leaves_whole_batches_and_what_it_says() {
         Some("products"),
     );
     assert_eq!(seen["report"]["accepted"], 1000);
-    // Cancelled from inside, after the first batch has been told.
-    let (tell, told) = std::sync::mpsc::channel();
+    // Cancel after the first batch has been reported.
+    let (sender, events) = std::sync::mpsc::channel();
     app.subscribe(Box::new(move |event| {
         if event["event"] == "import" {
-            tell.send(()).unwrap_or_default();
+            sender.send(()).unwrap_or_default();
         }
     }));
-    ask(
+    call_ok(
         &app,
         json!({ "call": "import-start", "import": seen["import"], "mapping": null, "mended": [] }),
     );
-    told.recv().unwrap();
-    let progress = ask(&app, json!({ "call": "import-cancel", "import": seen["import"] }));
+    events.recv().unwrap();
+    let progress = call_ok(&app, json!({ "call": "import-cancel", "import": seen["import"] }));
     let accepted = progress["report"]["accepted"].as_u64().unwrap();
     assert!(progress["state"] == "cancelled" || accepted == 1000, "{progress}");
     assert_eq!(accepted % 200, 0);
-    let records = ask(
+    let records = call_ok(
         &app,
         json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 1 }),
     );
     assert_eq!(records["total"], accepted + 1);
-    // Not remembered as imported: dropping it again goes on with the rest.
+    // The file is not marked as imported, so importing it again continues with the rest.
     let again = preview(
         &app,
         "many.csv",
@@ -238,13 +238,13 @@ fn problems(list: &Value) -> Vec<(u64, &str, &str)> {
     .collect()
 }
 
-const BAD: &str = "SKU,Name,Unit,Net weight (kg),EAN,HS\n0002,Becher,Stk,abc,4006381333932,12\n,,xx,0.0005,,\n";
+const INVALID_CSV: &str = "SKU,Name,Unit,Net weight (kg),EAN,HS\n0002,Becher,Stk,abc,4006381333932,12\n,,xx,0.0005,,\n";
 
 #[test]
-fn every_bad_cell_of_a_row_is_told_at_once_and_stays_told_when_another_is_mended() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let seen = preview(&app, "bad.csv", BAD.as_bytes(), None);
+fn all_invalid_cells_are_reported_also_after_correction() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let seen = preview(&app, "bad.csv", INVALID_CSV.as_bytes(), None);
     let report = &seen["report"];
     assert_eq!((&report["rows"], &report["accepted"]), (&json!(2), &json!(0)));
     assert_eq!(
@@ -264,26 +264,29 @@ fn every_bad_cell_of_a_row_is_told_at_once_and_stays_told_when_another_is_mended
         problems(&report["doubtful"]),
         [left_out[0], (2, "hs", "import.hs-form"), left_out[1]]
     );
-    let mend = |field: &str, value: &str| json!({ "row": 2, "field": field, "value": value });
-    // A cell the user wrote is never left out.
-    let again = json!([mend("gtin", "4006381333931"), mend("hs", ""), mend("net_kg", "xyz")]);
+    let correction = |field: &str, value: &str| json!({ "row": 2, "field": field, "value": value });
+    // An invalid correction by the user refuses the row instead of being omitted.
+    let again = json!([
+        correction("gtin", "4006381333931"),
+        correction("hs", ""),
+        correction("net_kg", "xyz")
+    ]);
     let report = import(&app, &seen, again)["report"].clone();
     assert_eq!(report["accepted"], 0);
     assert_eq!(problems(&report["refused"])[0], (2, "net_kg", "import.not-a-number"));
-    // The mended row is read anew from all its cells.
-    let mended = json!([mend("gtin", "4006381333931"), mend("hs", "")]);
-    let report = import(&app, &seen, mended)["report"].clone();
+    // A corrected row is parsed again from all its cells.
+    let corrections = json!([correction("gtin", "4006381333931"), correction("hs", "")]);
+    let report = import(&app, &seen, corrections)["report"].clone();
     assert_eq!(report["accepted"], 1);
     assert_eq!(problems(&report["doubtful"]), left_out);
-    let unknown =
-        json!({ "call": "import-start", "import": seen["import"], "mapping": null, "mended": [mend("legs.0", "x")] });
-    assert_eq!(refused(&app, unknown), "import.no-such-field");
+    let unknown = json!({ "call": "import-start", "import": seen["import"], "mapping": null, "mended": [correction("legs.0", "x")] });
+    assert_eq!(call_error_code(&app, unknown), "import.no-such-field");
 }
 
 #[test]
-fn what_cannot_be_kept_is_told() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn dropped_values_are_reported_as_warnings() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let text = "SKU,Name,Name (en),Unit,Net kg,Net g,EAN\n1,Cup,Mug,pcs,1,1000,4006381333931\n2,Pot,,pcs,1,900,04006381333931\n3,Pan,,pcs,1,,,stray\n";
     let seen = preview(&app, "told.csv", text.as_bytes(), None);
     assert_eq!(seen["report"]["accepted"], 3);
@@ -301,40 +304,40 @@ fn what_cannot_be_kept_is_told() {
         json!({ "columns": { "SKU": "number", "Name": "name", "Name (en)": "name", "Unit": "unit" }, "defaults": {} });
     let call =
         json!({ "call": "import-preview", "name": "x", "file": STANDARD.encode(text), "as": null, "mapping": twice });
-    assert_eq!(refused(&app, call), "import.field-twice");
+    assert_eq!(call_error_code(&app, call), "import.field-twice");
 }
 
 #[test]
-fn a_missing_cell_is_named_as_the_reader_names_it() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    for (language, words) in [
+fn missing_cell_message_uses_users_language() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    for (language, expected) in [
         ("en", "Number is missing."),
         ("zh", "缺少 编号。"),
         ("de", "Nummer fehlt."),
     ] {
-        let mut settings = ask(&app, json!({ "call": "settings" }));
+        let mut settings = call_ok(&app, json!({ "call": "settings" }));
         settings["language"] = json!(language);
-        ask(&app, json!({ "call": "change-settings", "settings": settings }));
+        call_ok(&app, json!({ "call": "change-settings", "settings": settings }));
         let seen = preview(&app, "p.csv", b"SKU,Name,Unit\n,Cup,pcs\n", None);
-        assert_eq!(seen["report"]["refused"][0]["reason"], words);
+        assert_eq!(seen["report"]["refused"][0]["reason"], expected);
     }
 }
 
 #[test]
-fn a_file_of_another_kind_is_said_to_be_one() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn file_of_another_kind_is_identified() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let call = |bytes: &[u8], kind: Option<&str>| json!({ "call": "import-preview", "name": "x", "file": STANDARD.encode(bytes), "as": kind, "mapping": null });
     let shipments = b"Shipment No.,Consignor,Consignee,From,To\nS-1,A,B,C,D\n";
     let own = |subject: Value, form: &str| {
-        let made = ask(
+        let exported = call_ok(
             &app,
             json!({ "call": "export", "subject": subject, "record": null, "as": form }),
         );
-        STANDARD.decode(made["content"].as_str().unwrap()).unwrap()
+        STANDARD.decode(exported["content"].as_str().unwrap()).unwrap()
     };
-    let us = ask(&app, json!({ "call": "session" }))["party"]
+    let us = call_ok(&app, json!({ "call": "session" }))["party"]
         .as_str()
         .unwrap()
         .to_owned();
@@ -353,7 +356,7 @@ fn a_file_of_another_kind_is_said_to_be_one() {
         (b"%PDF-1.7", Some("products"), "import.kind"),
     ];
     for (bytes, kind, code) in cases {
-        assert_eq!(refused(&app, call(bytes, kind)), code, "{kind:?}");
+        assert_eq!(call_error_code(&app, call(bytes, kind)), code, "{kind:?}");
     }
-    assert_eq!(ask(&app, call(shipments, None))["as"], "shipments");
+    assert_eq!(call_ok(&app, call(shipments, None))["as"], "shipments");
 }

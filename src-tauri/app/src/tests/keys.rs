@@ -1,52 +1,52 @@
-//! What a ledger does without its keys, and which keys it has.
+//! Tests what a locked ledger can do, and which keys a ledger has.
 
-use super::calls::{Folder, ask, firm, product, refused, table};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, table};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 #[test]
-fn a_locked_ledger_is_read_verified_and_searched_but_signs_nothing() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let review = ask(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
-    ask(
+fn locked_ledger_can_be_read_but_not_signed() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("P-1")] }));
+    call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
-    let open = ask(&app, json!({ "call": "session" }));
+    let open = call_ok(&app, json!({ "call": "session" }));
     drop(app);
     let app = folder.open();
-    let session = ask(&app, json!({ "call": "session" }));
+    let session = call_ok(&app, json!({ "call": "session" }));
     for same in ["party", "party_view", "network", "height", "time"] {
         assert_eq!(session[same], open[same], "{same}");
     }
     assert_eq!((&session["key"], &session["halted"]), (&Value::Null, &Value::Null));
     let subject = table(&app, "products", "all")["rows"][0]["subject"].clone();
-    let found = ask(&app, json!({ "call": "search", "text": "P-1", "limit": 5 }));
+    let found = call_ok(&app, json!({ "call": "search", "text": "P-1", "limit": 5 }));
     assert_eq!(found["rows"][0]["subject"], subject);
-    ask(&app, json!({ "call": "open", "subject": subject }));
-    let verdict = ask(&app, json!({ "call": "verify-code", "code": subject }));
+    call_ok(&app, json!({ "call": "open", "subject": subject }));
+    let verdict = call_ok(&app, json!({ "call": "verify-code", "code": subject }));
     assert_eq!(verdict["report"]["verdict"], "accepted");
-    assert_eq!(ask(&app, json!({ "call": "fsck" }))["clean"], true);
-    ask(&app, json!({ "call": "home" }));
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["clean"], true);
+    call_ok(&app, json!({ "call": "home" }));
     for call in ["review", "check"] {
         let mut request = json!({ "call": call, "payloads": [product("P-2")] });
         if call == "check" {
             request = json!({ "call": call, "payload": product("P-2") });
         }
-        assert_eq!(refused(&app, request), "locked", "{call}");
+        assert_eq!(call_error_code(&app, request), "locked", "{call}");
     }
     let import = json!({ "call": "import-preview", "name": "x", "file": "U0tVLE5hbWUsVW5pdApBLEIscGNzCg==", "as": "products", "mapping": null });
-    assert_eq!(refused(&app, import), "locked");
+    assert_eq!(call_error_code(&app, import), "locked");
     // A wrong passphrase changes nothing; the right one lets it sign.
-    refused(&app, json!({ "call": "unlock", "passphrase": "wrong horse!" }));
+    call_error_code(&app, json!({ "call": "unlock", "passphrase": "wrong horse!" }));
     assert_eq!(table(&app, "products", "all")["total"], 1);
-    ask(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+    call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
     let unlock = json!({ "call": "unlock", "passphrase": "correct horse" });
-    assert_eq!(refused(&app, unlock), "not-locked");
-    let review = ask(&app, json!({ "call": "review", "payloads": [product("P-2")] }));
-    let signed = ask(
+    assert_eq!(call_error_code(&app, unlock), "not-locked");
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [product("P-2")] }));
+    let signed = call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
@@ -56,13 +56,13 @@ fn a_locked_ledger_is_read_verified_and_searched_but_signs_nothing() {
 
 #[test]
 fn the_validator_votes_with_a_key_of_its_own() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let anchor = ask(
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let anchor = call_ok(
         &app,
         json!({ "call": "export", "subject": null, "record": null, "as": "anchor" }),
     );
-    let session = ask(&app, json!({ "call": "session" }));
+    let session = call_ok(&app, json!({ "call": "session" }));
     drop(app);
     let anchor = STANDARD.decode(anchor["content"].as_str().unwrap()).unwrap();
     let anchor = String::from_utf8(anchor).unwrap();
@@ -72,7 +72,7 @@ fn the_validator_votes_with_a_key_of_its_own() {
     let (root, vote) = (keys.get("root").unwrap().public(), keys.get("vote").unwrap().public());
     assert_eq!(session["key"], root.to_string());
     assert!(root != vote && anchor.contains(&vote.to_string()), "{anchor}");
-    // Nothing that the root key signs gives it.
+    // The vote key cannot be derived from a signature of the root key.
     let old = ledger::Hash::of(&keys.get("root").unwrap().sign(b"sealroad-vote-key.1"));
     assert_ne!(ledger::SecretKey::from_seed(old.as_bytes()).public(), vote);
 }

@@ -1,6 +1,6 @@
-//! A light desktop whose network has moved to a rule set that this program lacks.
+//! Tests a light node whose network has moved to a rule set that this program does not know.
 
-use super::calls::Folder;
+use super::calls::TestFolder;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
 use ledger::light::page::HeadersTold;
@@ -8,7 +8,7 @@ use ledger::{
     Anchor, Clock, CommitCertificate, Genesis, Hash, Header, Party, Profile, Record, RecordDraft, SecretKey, Trusted,
     Validator, ValidatorSet,
 };
-use node::stepped::{Candidate, Driver, Look, Parts, Patience};
+use node::stepped::{Candidate, Driver, DriverConfig, SyncRound, Timeouts};
 use node::{Clock as _, Halt, SystemClock};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -33,20 +33,20 @@ fn genesis() -> Genesis {
     Genesis::new("Test", Profile::Alliance, Clock::System, created, [0; 16], set).unwrap()
 }
 
-fn open(folder: &Folder) -> Driver {
-    let parts = Parts {
+fn open(folder: &TestFolder) -> Driver {
+    let config = DriverConfig {
         folder: folder.0.clone(),
-        vote: None,
+        vote_key: None,
         clock: Arc::new(SystemClock),
-        probe: None,
-        patience: Patience::default(),
-        follows: true,
+        failpoint: None,
+        timeouts: Timeouts::default(),
+        follow_only: true,
     };
-    Driver::open(parts).unwrap()
+    Driver::open(config).unwrap()
 }
 
-/// The desktop asks for newer headers and is given the next one, which names these rules.
-fn give_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
+/// Runs a sync round that delivers the next header, which names `rules`.
+fn sync_next_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
     let before = driver.trusted().unwrap().header().cloned();
     let (network, height) = (genesis.network(), driver.trusted().unwrap().height() + 1);
     let ids: Vec<Hash> = before.iter().map(Header::id).collect();
@@ -75,14 +75,16 @@ fn give_header(driver: &mut Driver, genesis: &Genesis, rules: Hash) {
             signature,
         }],
     };
-    let told = HeadersTold {
+    let response = HeadersTold {
         changes: Vec::new(),
         head: Some(Certified { commit, header }),
         rival: None,
     };
-    let mut look = Look::new(None, BTreeMap::from([(key().public(), key().public())]));
-    look.begin(driver, key().public(), true).unwrap();
-    let answered = look.answered(driver, 0, &serde_json::to_vec(&told).unwrap()).unwrap();
+    let mut sync_round = SyncRound::new(None, BTreeMap::from([(key().public(), key().public())]));
+    sync_round.begin(driver, key().public(), true).unwrap();
+    let answered = sync_round
+        .on_response(driver, 0, &serde_json::to_vec(&response).unwrap())
+        .unwrap();
     assert_eq!((answered.blame, driver.trusted().unwrap().height()), (None, height));
 }
 
@@ -96,15 +98,15 @@ fn records(genesis: &Genesis) -> Vec<Record> {
     ];
     let sign = |payload| {
         let payload: Payload = serde_json::from_value(payload).unwrap();
-        let touches = payload.touches(&party).unwrap();
+        let access_set = payload.access_set(&party).unwrap();
         let draft = RecordDraft {
             network: genesis.network(),
             kind: payload.kind(),
             party,
-            subjects: touches.subjects(),
-            reads: touches.reads,
+            subjects: access_set.subjects(),
+            reads: access_set.reads,
             seen: BTreeMap::new(),
-            refers: touches.refers,
+            refers: access_set.refers,
             claimed: now,
             until: now.plus_millis(3_600_000),
             nonce: [0; 16],
@@ -117,26 +119,26 @@ fn records(genesis: &Genesis) -> Vec<Record> {
 }
 
 #[test]
-fn a_light_desktop_asks_for_an_update_and_keeps_what_it_signed() {
-    let (folder, genesis) = (Folder::new(), genesis());
+fn light_node_requires_update_and_retains_its_outbox() {
+    let (folder, genesis) = (TestFolder::new(), genesis());
     std::fs::create_dir_all(&folder.0).unwrap();
-    Driver::found_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis.clone()))).unwrap();
+    Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis.clone()))).unwrap();
     let mut driver = open(&folder);
-    give_header(&mut driver, &genesis, RuleSet::NEWEST.hash());
+    sync_next_header(&mut driver, &genesis, RuleSet::NEWEST.hash());
     let records = records(&genesis);
     let candidates: Vec<_> = records.iter().cloned().map(Candidate::read).map(Arc::new).collect();
-    driver.keep(&candidates).unwrap();
+    driver.persist(&candidates).unwrap();
     let intact = |driver: &mut Driver| {
-        driver.refuse_lapsed().unwrap();
+        driver.reject_lapsed().unwrap();
         let outbox: Vec<Hash> = driver.outbox().unwrap().iter().map(Record::id).collect();
         assert_eq!(outbox, records.iter().map(Record::id).collect::<Vec<_>>());
         assert_eq!(driver.rule_status().current, RuleSet::NEWEST);
-        assert!(driver.expected(&records[1].subjects()[0]).unwrap().is_some());
+        assert!(driver.pending_entry(&records[1].subjects()[0]).unwrap().is_some());
     };
     intact(&mut driver);
     assert_eq!(driver.halt, None);
 
-    give_header(&mut driver, &genesis, Hash::of(b"a later set"));
+    sync_next_header(&mut driver, &genesis, Hash::of(b"a later set"));
     assert_eq!(driver.halt, Some(Halt::UpdateRequired));
     intact(&mut driver);
 

@@ -1,7 +1,7 @@
-//! What lists and Home show of shortage, damage and recalls, for a firm alone.
+//! Tests how lists and Home show shortage, damage and recalls on a solo ledger.
 
 use super::amendments::sign;
-use super::calls::{Folder, ask, firm, product, table};
+use super::calls::{TestFolder, app_with_firm, call_ok, product, table};
 use super::trade::{pieces, place};
 use crate::App;
 use serde_json::{Value, json};
@@ -10,16 +10,16 @@ fn at(day: u8) -> Value {
     json!({ "time": format!("2026-01-{day:02}T04:00:00.000Z"), "zone": "+08:00" })
 }
 
-fn record(app: &App, kind: &str, body: Value) {
+fn sign_record(app: &App, kind: &str, body: Value) {
     sign(app, json!({ "kind": format!("{kind}.1"), "body": body }));
 }
 
-fn own(app: &App, of: &str, number: &str) -> String {
-    format!("{of}:{}:{number}", app.firm().unwrap().acting().party)
+fn own_subject(app: &App, of: &str, number: &str) -> String {
+    format!("{of}:{}:{number}", app.workspace().unwrap().identity().party)
 }
 
 fn open(app: &App, of: &str, number: &str) -> Value {
-    ask(app, json!({ "call": "open", "subject": own(app, of, number) }))
+    call_ok(app, json!({ "call": "open", "subject": own_subject(app, of, number) }))
 }
 
 fn newest_record(app: &App, of: &str, number: &str) -> Value {
@@ -33,8 +33,8 @@ fn edit(app: &App, of: &str, number: &str, change: impl FnOnce(&mut Value)) {
     sign(app, amendment);
 }
 
-/// The numbers under a chip, which must be as many as it counts.
-fn under(app: &App, name: &str, chip: &str) -> String {
+/// The numbers listed under a filter chip; asserts that the chip's count matches.
+fn numbers_under_chip(app: &App, name: &str, chip: &str) -> String {
     let page = table(app, name, chip);
     let rows = page["rows"].as_array().unwrap();
     assert_eq!(page["chips"][chip].as_u64().unwrap_or(0), rows.len() as u64, "{chip}");
@@ -42,9 +42,9 @@ fn under(app: &App, name: &str, chip: &str) -> String {
     numbers.join(" ")
 }
 
-/// Code and number of the lines that Home says to watch.
+/// Code and number of each entry in Home's watch column.
 fn watched(app: &App) -> Vec<String> {
-    let home = ask(app, json!({ "call": "home" }));
+    let home = call_ok(app, json!({ "call": "home" }));
     let lines = home["watch"].as_array().unwrap().iter();
     let line = |line: &Value| {
         Some(format!(
@@ -58,9 +58,9 @@ fn watched(app: &App) -> Vec<String> {
     found
 }
 
-fn partner(app: &App, number: &str, name: &str) {
+fn add_partner(app: &App, number: &str, name: &str) {
     let profile = json!({ "name": { "en": name }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
-    record(
+    sign_record(
         app,
         "parties.partner-named",
         json!({ "number": number, "profile": profile }),
@@ -68,45 +68,46 @@ fn partner(app: &App, number: &str, name: &str) {
 }
 
 /// A forwarder, with a shipper and a consignee that have no keys.
-fn forwarder(folder: &Folder) -> App {
-    let app = firm(folder);
-    partner(&app, "A", "Ningbo Lamps");
-    partner(&app, "B", "Leuchten Weber");
+fn forwarder_app(folder: &TestFolder) -> App {
+    let app = app_with_firm(folder);
+    add_partner(&app, "A", "Ningbo Lamps");
+    add_partner(&app, "B", "Leuchten Weber");
     app
 }
 
 fn plan(app: &App, number: &str) -> Value {
-    json!({ "number": number, "consignor": { "partner": own(app, "partner", "A") },
-        "consignee": { "partner": own(app, "partner", "B") }, "due": at(20)["time"],
+    json!({ "number": number, "consignor": { "partner": own_subject(app, "partner", "A") },
+        "consignee": { "partner": own_subject(app, "partner", "B") }, "due": at(20)["time"],
         "legs": [{ "from": place("Xi'an", "CNXIA"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }],
         "cargo": { "description": "Lamps", "packages": 40 } })
 }
 
-fn arrived(app: &App, number: &str) {
-    record(app, "logistics.shipment-planned", plan(app, number));
+fn ship_until_arrival(app: &App, number: &str) {
+    sign_record(app, "logistics.shipment-planned", plan(app, number));
     for (kind, place, day) in [
         ("logistics.departed", place("Xi'an", "CNXIA"), 2),
         ("logistics.arrived", place("Duisburg", "DEDUI"), 18),
     ] {
-        let body = json!({ "shipment": own(app, "shipment", number), "place": place, "at": at(day), "mode": "rail" });
-        record(app, kind, body);
+        let body =
+            json!({ "shipment": own_subject(app, "shipment", number), "place": place, "at": at(day), "mode": "rail" });
+        sign_record(app, kind, body);
     }
 }
 
 fn deliver(app: &App, number: &str, packages: u32) {
-    let body = json!({ "shipment": own(app, "shipment", number), "place": place("Duisburg", "DEDUI"), "at": at(19), "packages": packages });
-    record(app, "logistics.delivered", body);
+    let body = json!({ "shipment": own_subject(app, "shipment", number), "place": place("Duisburg", "DEDUI"), "at": at(19), "packages": packages });
+    sign_record(app, "logistics.delivered", body);
 }
 
-fn report(app: &App, number: &str, code: &str) {
-    let body = json!({ "shipment": own(app, "shipment", number), "code": code, "packages": [],
+fn raise_exception(app: &App, number: &str, code: &str) {
+    let body = json!({ "shipment": own_subject(app, "shipment", number), "code": code, "packages": [],
         "place": place("Duisburg", "DEDUI"), "at": at(21), "note": "Seen when unpacking" });
-    record(app, "logistics.exception-raised", body);
+    sign_record(app, "logistics.exception-raised", body);
 }
 
-/// The tables pass `fsck` and are the same when made from the ledger alone.
-fn assert_rebuilt_alike(app: App, folder: &Folder) {
-    assert_eq!(ask(&app, json!({ "call": "fsck" }))["faults"], json!([]));
+/// Asserts that the tables pass `fsck` and are identical when rebuilt from the ledger.
+fn assert_rebuilt_alike(app: App, folder: &TestFolder) {
+    assert_eq!(call_ok(&app, json!({ "call": "fsck" }))["faults"], json!([]));
     let tables = |app: &App| {
         ["products", "lots", "items", "listings", "shipments", "parties"].map(|name| table(app, name, "all"))
     };
@@ -114,20 +115,20 @@ fn assert_rebuilt_alike(app: App, folder: &Folder) {
     drop(app);
     std::fs::remove_file(folder.0.join("views.db")).unwrap();
     let app = folder.open();
-    app.firm().unwrap().node.views_ready();
+    app.workspace().unwrap().node.wait_for_views();
     assert_eq!(tables(&app), before);
 }
 
 #[test]
 fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
-    let folder = Folder::new();
-    let app = forwarder(&folder);
+    let folder = TestFolder::new();
+    let app = forwarder_app(&folder);
     for (number, packages) in [("DAMAGED", 40), ("FINE", 40), ("SHORT", 38)] {
-        arrived(&app, number);
-        report(&app, number, "delay");
+        ship_until_arrival(&app, number);
+        raise_exception(&app, number, "delay");
         deliver(&app, number, packages);
     }
-    report(&app, "DAMAGED", "damage");
+    raise_exception(&app, "DAMAGED", "damage");
     let found = |number| open(&app, "shipment", number)["row"]["discrepancy"].clone();
     assert_eq!(
         found("SHORT"),
@@ -138,43 +139,43 @@ fn shortage_and_damage_show_on_page_list_and_home_after_delivery() {
         json!({ "missing": 0, "shortage": false, "damage": true })
     );
     assert_eq!(found("FINE"), Value::Null);
-    assert_eq!(under(&app, "shipments", "discrepancy"), "DAMAGED SHORT");
-    assert_eq!(under(&app, "shipments", "exception"), "DAMAGED");
+    assert_eq!(numbers_under_chip(&app, "shipments", "discrepancy"), "DAMAGED SHORT");
+    assert_eq!(numbers_under_chip(&app, "shipments", "exception"), "DAMAGED");
     assert_eq!(watched(&app), ["exception DAMAGED", "shortage SHORT"]);
-    let home = ask(&app, json!({ "call": "home" }));
+    let home = call_ok(&app, json!({ "call": "home" }));
     let mut lines = home["watch"].as_array().unwrap().iter();
     let short = lines.find(|line| line["code"] == "shortage").unwrap();
     assert_eq!(short["values"], json!({ "counted": "38", "sent": "40" }));
 
-    let resolved = json!({ "shipment": own(&app, "shipment", "DAMAGED"),
+    let resolved = json!({ "shipment": own_subject(&app, "shipment", "DAMAGED"),
         "exception": newest_record(&app, "shipment", "DAMAGED"), "note": "Insurer paid" });
-    record(&app, "logistics.exception-resolved", resolved);
-    assert_eq!(under(&app, "shipments", "discrepancy"), "SHORT");
+    sign_record(&app, "logistics.exception-resolved", resolved);
+    assert_eq!(numbers_under_chip(&app, "shipments", "discrepancy"), "SHORT");
     assert_eq!(watched(&app), ["shortage SHORT"]);
     assert_rebuilt_alike(app, &folder);
 }
 
 #[test]
 fn a_short_handover_shows_until_a_later_count_is_complete() {
-    let folder = Folder::new();
-    let app = forwarder(&folder);
-    arrived(&app, "S");
-    let handover = json!({ "shipment": own(&app, "shipment", "S"), "from": { "party": app.firm().unwrap().acting().party },
-        "to": { "partner": own(&app, "partner", "A") }, "place": place("Duisburg", "DEDUI"), "at": at(18), "packages": 39 });
-    record(&app, "logistics.custody-stated", handover);
+    let folder = TestFolder::new();
+    let app = forwarder_app(&folder);
+    ship_until_arrival(&app, "S");
+    let handover = json!({ "shipment": own_subject(&app, "shipment", "S"), "from": { "party": app.workspace().unwrap().identity().party },
+        "to": { "partner": own_subject(&app, "partner", "A") }, "place": place("Duisburg", "DEDUI"), "at": at(18), "packages": 39 });
+    sign_record(&app, "logistics.custody-stated", handover);
     assert_eq!(open(&app, "shipment", "S")["row"]["discrepancy"]["missing"], 1);
     deliver(&app, "S", 40);
-    assert_eq!(under(&app, "shipments", "discrepancy"), "");
+    assert_eq!(numbers_under_chip(&app, "shipments", "discrepancy"), "");
 }
 
 #[test]
-fn lists_have_the_columns_of_the_trade_and_leave_out_what_was_put_away() {
-    let folder = Folder::new();
-    let app = forwarder(&folder);
+fn lists_show_trade_columns_and_hide_inactive_rows() {
+    let folder = TestFolder::new();
+    let app = forwarder_app(&folder);
     for (number, bill) in [("S-1", "ZIM9"), ("S-2", "COSU6")] {
         let mut plan = plan(&app, number);
         (plan["bill_of_lading"], plan["reference"]) = (json!(bill), json!("PO-4711"));
-        record(&app, "logistics.shipment-planned", plan);
+        sign_record(&app, "logistics.shipment-planned", plan);
     }
     edit(&app, "shipment", "S-2", |body| {
         body["details"]["container"] = json!("TSTU1000019")
@@ -182,7 +183,7 @@ fn lists_have_the_columns_of_the_trade_and_leave_out_what_was_put_away() {
     let list = |text: &str| {
         let call = json!({ "call": "list", "table": "shipments", "text": text, "chip": "active", "sort": "bill_of_lading",
             "descending": false, "offset": 0, "limit": 9 });
-        ask(&app, call)
+        call_ok(&app, call)
     };
     let row = &list("")["rows"][0];
     assert_eq!(
@@ -198,7 +199,7 @@ fn lists_have_the_columns_of_the_trade_and_leave_out_what_was_put_away() {
         assert_eq!(list(text)["total"], total, "{text}");
     }
     edit(&app, "shipment", "S-1", |body| body["lifecycle"] = json!("cancelled"));
-    let shipments = ["active", "cancelled", "all"].map(|chip| under(&app, "shipments", chip));
+    let shipments = ["active", "cancelled", "all"].map(|chip| numbers_under_chip(&app, "shipments", chip));
     assert_eq!(shipments, ["S-2", "S-1", "S-1 S-2"]);
 
     sign(&app, product("P"));
@@ -206,7 +207,7 @@ fn lists_have_the_columns_of_the_trade_and_leave_out_what_was_put_away() {
         (body["details"]["hs"], body["lifecycle"]) = (json!("940521"), json!("archived"));
     });
     assert_eq!(table(&app, "products", "archived")["rows"][0]["hs"], "940521");
-    assert_eq!(under(&app, "products", "active"), "");
+    assert_eq!(numbers_under_chip(&app, "products", "active"), "");
     edit(&app, "product", "P", |body| {
         body["details"]["tariff"] = json!("9405210090")
     });
@@ -214,12 +215,12 @@ fn lists_have_the_columns_of_the_trade_and_leave_out_what_was_put_away() {
 }
 
 #[test]
-fn only_a_partner_number_that_an_import_made_up_is_marked_also_after_a_rename() {
-    let folder = Folder::new();
-    let app = firm(&folder);
+fn only_generated_partner_numbers_are_marked_even_after_rename() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
     let number = format!("Weber-GmbH-{}", &ledger::Hash::of(b"weber gmbh").to_string()[..8]);
-    partner(&app, &number, "Weber GmbH");
-    partner(&app, "K-20260101", "Meier KG");
+    add_partner(&app, &number, "Weber GmbH");
+    add_partner(&app, "K-20260101", "Meier KG");
     edit(&app, "partner", &number, |body| {
         body["details"]["profile"]["name"]["en"] = json!("Weber AG")
     });
@@ -229,59 +230,61 @@ fn only_a_partner_number_that_an_import_made_up_is_marked_also_after_a_rename() 
 }
 
 fn process(app: &App, input: &str, count: i64, product: &str, outputs: &[&str]) {
-    let output =
-        |number: &&str| json!({ "number": number, "product": own(app, "product", product), "quantity": pieces(10) });
-    let body = json!({ "inputs": [{ "lot": own(app, "lot", input), "quantity": pieces(count) }],
+    let output = |number: &&str| json!({ "number": number, "product": own_subject(app, "product", product), "quantity": pieces(10) });
+    let body = json!({ "inputs": [{ "lot": own_subject(app, "lot", input), "quantity": pieces(count) }],
         "outputs": outputs.iter().map(output).collect::<Vec<_>>(), "place": place("Ningbo", "CNNBO"), "at": at(1) });
-    record(app, "supply-chain.processed", body);
+    sign_record(app, "supply-chain.processed", body);
 }
 
 /// Wire `W-1` → cables `C-1`, `C-2` → lamps `L-1`, which are listed and packed into `S`; wire `W-2` → lamps `L-2`.
-fn factory(folder: &Folder) -> App {
-    let app = forwarder(folder);
-    let (ningbo, lamp) = (place("Ningbo", "CNNBO"), own(&app, "product", "LAMP"));
+fn factory_app(folder: &TestFolder) -> App {
+    let app = forwarder_app(folder);
+    let (ningbo, lamp) = (place("Ningbo", "CNNBO"), own_subject(&app, "product", "LAMP"));
     for number in ["WIRE", "CABLE", "LAMP"] {
         sign(&app, product(number));
     }
     for number in ["W-1", "W-2"] {
-        let lot = json!({ "number": number, "product": own(&app, "product", "WIRE"), "quantity": pieces(100), "origin": "CN",
+        let lot = json!({ "number": number, "product": own_subject(&app, "product", "WIRE"), "quantity": pieces(100), "origin": "CN",
             "place": ningbo, "at": at(1) });
-        record(&app, "supply-chain.lot-made", lot);
+        sign_record(&app, "supply-chain.lot-made", lot);
     }
     process(&app, "W-1", 20, "CABLE", &["C-1", "C-2"]);
     process(&app, "C-1", 10, "LAMP", &["L-1"]);
     process(&app, "W-2", 10, "LAMP", &["L-2"]);
     let page = json!({ "origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": [] });
-    record(&app, "marketplace.listed", json!({ "product": lamp, "page": page }));
-    record(&app, "logistics.shipment-planned", plan(&app, "S"));
+    sign_record(&app, "marketplace.listed", json!({ "product": lamp, "page": page }));
+    sign_record(&app, "logistics.shipment-planned", plan(&app, "S"));
     edit(&app, "shipment", "S", |body| {
         body["details"]["due"] = json!("2099-01-01T00:00:00.000Z")
     });
-    let contents = json!([{ "subject": own(&app, "lot", "L-1"), "quantity": pieces(5) }]);
-    let packed = json!({ "shipment": own(&app, "shipment", "S"), "place": ningbo, "at": at(2),
+    let contents = json!([{ "subject": own_subject(&app, "lot", "L-1"), "quantity": pieces(5) }]);
+    let packed = json!({ "shipment": own_subject(&app, "shipment", "S"), "place": ningbo, "at": at(2),
         "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
-    record(&app, "logistics.packed", packed);
+    sign_record(&app, "logistics.packed", packed);
     app
 }
 
 fn recall(app: &App, of: &str, number: &str) -> Value {
-    let about = json!([own(app, of, number)]);
+    let about = json!([own_subject(app, of, number)]);
     let body =
         json!({ "about": about, "hazard": "serious", "reason": { "en": "Lead" }, "instruction": { "en": "Return" } });
-    record(app, "supply-chain.recalled", body);
+    sign_record(app, "supply-chain.recalled", body);
     json!({ "recall": newest_record(app, of, number), "about": about, "reason": "Retested" })
 }
 
-fn recalled(app: &App) -> [String; 4] {
-    ["lots", "products", "listings", "shipments"].map(|name| under(app, name, "recalled"))
+fn recalled_numbers(app: &App) -> [String; 4] {
+    ["lots", "products", "listings", "shipments"].map(|name| numbers_under_chip(app, name, "recalled"))
 }
 
 #[test]
-fn a_recall_reaches_derived_lots_products_listings_shipments_and_home_and_ends_there() {
-    let folder = Folder::new();
-    let app = factory(&folder);
+fn recall_propagates_to_derived_subjects_until_ended() {
+    let folder = TestFolder::new();
+    let app = factory_app(&folder);
     let end = recall(&app, "lot", "W-1");
-    assert_eq!(recalled(&app), ["C-1 C-2 L-1 W-1", "CABLE LAMP WIRE", "LAMP", "S"]);
+    assert_eq!(
+        recalled_numbers(&app),
+        ["C-1 C-2 L-1 W-1", "CABLE LAMP WIRE", "LAMP", "S"]
+    );
     assert_eq!(
         watched(&app),
         [
@@ -298,24 +301,24 @@ fn a_recall_reaches_derived_lots_products_listings_shipments_and_home_and_ends_t
             (&page["row"]["recalled_lots"], &page["row"]["recalled"]),
             (&json!(1), &json!(false))
         );
-        let source = own(&app, "lot", "W-1");
+        let source = own_subject(&app, "lot", "W-1");
         assert_eq!(page["inherited_recalls"][0][0], source);
         assert_eq!(page["names"][&source]["number"], "W-1");
     }
-    record(&app, "supply-chain.recall-ended", end);
-    assert_eq!(recalled(&app), [""; 4]);
+    sign_record(&app, "supply-chain.recall-ended", end);
+    assert_eq!(recalled_numbers(&app), [""; 4]);
     assert_eq!(watched(&app), [""; 0]);
 
     recall(&app, "product", "CABLE");
-    assert_eq!(recalled(&app), ["C-1 C-2 L-1", "CABLE LAMP", "LAMP", "S"]);
+    assert_eq!(recalled_numbers(&app), ["C-1 C-2 L-1", "CABLE LAMP", "LAMP", "S"]);
     assert_eq!(watched(&app), ["recall CABLE", "recall-inherited L-1"]);
     assert_rebuilt_alike(app, &folder);
 }
 
 #[test]
-fn an_input_that_the_record_does_not_split_is_called_shared() {
-    let folder = Folder::new();
-    let app = factory(&folder);
+fn unsplit_input_is_shown_as_shared() {
+    let folder = TestFolder::new();
+    let app = factory_app(&folder);
     let edge = |lot: &str, side: &str| {
         let edge = &open(&app, "lot", lot)["view"][side][0];
         (edge["quantity"].clone(), edge["shared_by"].clone())

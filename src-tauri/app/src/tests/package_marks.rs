@@ -1,15 +1,15 @@
-//! A mark names one package of a shipment, however many records pack it.
+//! Tests that a package mark is unique within a shipment, across all packing records.
 
 use super::amendments::sign;
-use super::calls::{Folder, ask, firm, product, profile, refused};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
 use super::trade::{pieces, place};
 use serde_json::{Value, json};
 
 #[test]
-fn a_mark_is_refused_the_second_time_and_named() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let us = app.firm().unwrap().acting().party;
+fn rejects_duplicate_mark_and_names_it() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let us = app.workspace().unwrap().identity().party;
     let own = |of: &str, number: &str| format!("{of}:{us}:{number}");
     let record = |kind: &str, body: Value| json!({ "kind": format!("{kind}.1"), "body": body });
     let (here, at) = (
@@ -34,7 +34,7 @@ fn a_mark_is_refused_the_second_time_and_named() {
         let body = json!({ "shipment": own("shipment", shipment), "packages": packages, "place": here, "at": at });
         record("logistics.packed", body)
     };
-    let named = |problem: &Value| {
+    let field_and_mark = |problem: &Value| {
         assert_eq!(problem["code"], "logistics.mark-twice");
         json!([problem["field"], problem["values"]["mark"]])
     };
@@ -42,16 +42,19 @@ fn a_mark_is_refused_the_second_time_and_named() {
     sign(&app, pack("S1", &["C-1", "C-2"]));
 
     let later = review(&[pack("S1", &["C-3", "C-2"])]).unwrap();
-    assert_eq!(named(&later["problems"][0]), json!(["packages.1.mark", "C-2"]));
+    assert_eq!(field_and_mark(&later["problems"][0]), json!(["packages.1.mark", "C-2"]));
     let signing = json!({ "call": "sign", "review": later["review"], "draft": null });
-    assert_eq!(refused(&app, signing), "logistics.mark-twice");
+    assert_eq!(call_error_code(&app, signing), "logistics.mark-twice");
     let together = review(&[pack("S1", &["C-3"]), pack("S1", &["C-3"])]).unwrap();
-    assert_eq!(named(&together["problems"][0]), json!(["packages.0.mark", "C-3"]));
+    assert_eq!(
+        field_and_mark(&together["problems"][0]),
+        json!(["packages.0.mark", "C-3"])
+    );
     let in_one = review(&[pack("S1", &["C-4", "C-4"])]).unwrap_err();
-    assert_eq!(named(&in_one), json!(["packages", "C-4"]));
+    assert_eq!(field_and_mark(&in_one), json!(["packages", "C-4"]));
 
     sign(&app, pack("S1", &["C-3"]));
     sign(&app, pack("S2", &["C-1"]));
-    let page = ask(&app, json!({ "call": "open", "subject": own("shipment", "S1") }));
+    let page = call_ok(&app, json!({ "call": "open", "subject": own("shipment", "S1") }));
     assert_eq!(page["view"]["packages"].as_array().unwrap().len(), 3);
 }

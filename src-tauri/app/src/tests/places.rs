@@ -1,14 +1,14 @@
-//! The gazetteer's calls, and what an import makes of days and of partners without a country.
+//! Tests the gazetteer calls and how imports treat dates and partners without a country.
 
-use super::calls::{Folder, ask, firm, refused};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok};
 use super::imports::{import, preview};
 use serde_json::{Value, json};
 
 #[test]
-fn places_are_found_by_name_or_code_and_the_best_is_first() {
-    let folder = Folder::new();
+fn search_by_name_or_code_ranks_best_match_first() {
+    let folder = TestFolder::new();
     let app = folder.open();
-    let search = |text: &str| ask(&app, json!({ "call": "places", "text": text, "limit": 12 }));
+    let search = |text: &str| call_ok(&app, json!({ "call": "places", "text": text, "limit": 12 }));
     for (text, code) in [
         ("duis", "DEDUI"),
         ("杜伊", "DEDUI"),
@@ -33,14 +33,14 @@ fn places_are_found_by_name_or_code_and_the_best_is_first() {
     assert_eq!((search(" "), search("qqqqzz")), (json!([]), json!([])));
     assert_eq!(search("s").as_array().unwrap().len(), 12);
     assert_eq!(
-        refused(&app, json!({ "call": "places", "text": "a", "limit": 0 })),
+        call_error_code(&app, json!({ "call": "places", "text": "a", "limit": 0 })),
         "bad-limit"
     );
 }
 
 #[test]
-fn a_place_of_a_record_gets_its_coordinates_and_zone() {
-    let folder = Folder::new();
+fn locate_adds_coordinates_and_time_zone() {
+    let folder = TestFolder::new();
     let places = json!([
         { "name": "Border", "locode": "KZDOS" },
         { "name": "Ürümqi" },
@@ -49,7 +49,7 @@ fn a_place_of_a_record_gets_its_coordinates_and_zone() {
         { "name": "Brest" },
         { "name": "Mill", "country": "RU" },
     ]);
-    let found = ask(&folder.open(), json!({ "call": "locate", "places": places }));
+    let found = call_ok(&folder.open(), json!({ "call": "locate", "places": places }));
     assert_eq!(found[0]["point"], json!({ "lat_e6": 45_250_000, "lon_e6": 82_480_000 }));
     assert_eq!(found[1]["zone"], "Asia/Shanghai");
     assert_eq!(
@@ -62,31 +62,31 @@ fn a_place_of_a_record_gets_its_coordinates_and_zone() {
     }
 }
 
-/// The page of the one shipment of a sheet, and the report.
-fn shipment(app: &crate::App, row: &str) -> (Value, Value) {
+/// Imports a one-row shipment sheet and returns the shipment's view and the import report.
+fn import_shipment(app: &crate::App, row: &str) -> (Value, Value) {
     let sheet = format!("Shipment,Shipper,Consignee,From,To,Mode,ETD,ETA\n{row}\n");
     let mut done = import(app, &preview(app, "s.csv", sheet.as_bytes(), None), json!([]));
-    let subject = format!("shipment:{}:{}", app.firm().unwrap().acting().party, &row[..1]);
-    let mut page = ask(app, json!({ "call": "open", "subject": subject }));
+    let subject = format!("shipment:{}:{}", app.workspace().unwrap().identity().party, &row[..1]);
+    let mut page = call_ok(app, json!({ "call": "open", "subject": subject }));
     (page["view"].take(), done["report"].take())
 }
 
 #[test]
-fn an_imported_day_lasts_until_its_end_at_its_place() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let (view, report) = shipment(&app, "1,A,B,Xi'an,Duisburg,rail,2027-03-15,2027-04-02");
+fn imported_date_means_end_of_local_day() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let (view, report) = import_shipment(&app, "1,A,B,Xi'an,Duisburg,rail,2027-03-15,2027-04-02");
     assert_eq!(view["legs"][0]["departs"], "2027-03-15T15:59:59.999Z");
     assert_eq!(view["due"], "2027-04-02T21:59:59.999Z");
     assert_eq!(report["doubtful"], json!([]));
-    // The day ends in Shanghai before it does in Frankfurt, but it is the same day.
-    let (_, report) = shipment(&app, "2,B,A,FRA,PVG,air,2027-03-15,2027-03-15");
+    // The day ends in Shanghai before it ends in Frankfurt, but the date is the same.
+    let (_, report) = import_shipment(&app, "2,B,A,FRA,PVG,air,2027-03-15,2027-03-15");
     assert_eq!(report["doubtful"], json!([]));
 
     let today = chrono::Utc::now()
         .with_timezone(&chrono_tz::Europe::Berlin)
         .date_naive();
-    let (view, _) = shipment(&app, &format!("3,A,B,Xi'an,Duisburg,rail,,{today}"));
+    let (view, _) = import_shipment(&app, &format!("3,A,B,Xi'an,Duisburg,rail,,{today}"));
     let due: chrono::DateTime<chrono::Utc> = view["due"].as_str().unwrap().parse().unwrap();
     let after = due + chrono::TimeDelta::milliseconds(1);
     let after = after.with_timezone(&chrono_tz::Europe::Berlin).naive_local();
@@ -94,12 +94,12 @@ fn an_imported_day_lasts_until_its_end_at_its_place() {
 }
 
 #[test]
-fn a_partner_at_an_unknown_place_gets_no_country() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let (view, report) = shipment(&app, "1,Sender Ltd,Muster GmbH,Plant 4,Lucca,road,,");
+fn partner_at_unknown_place_gets_no_country() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let (view, report) = import_shipment(&app, "1,Sender Ltd,Muster GmbH,Plant 4,Lucca,road,,");
     let country = |side: &str| {
-        let page = ask(&app, json!({ "call": "open", "subject": view[side]["partner"] }));
+        let page = call_ok(&app, json!({ "call": "open", "subject": view[side]["partner"] }));
         page["view"]["profile"]["country"].clone()
     };
     assert_eq!([country("consignor"), country("consignee")], ["", "IT"]);

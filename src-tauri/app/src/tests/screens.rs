@@ -1,13 +1,13 @@
-//! What tables and screens show: chips, names in every language, places.
+//! Tests the data behind list screens: filter chips, localised names and places.
 
-use super::calls::{DELIVERED, Folder, ask, follow_the_thread, sample, table};
+use super::calls::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, table};
 use crate::{App, verify};
 use ledger::{Evidence, State};
 use serde_json::{Value, json};
 use systems::supply_chain::records::Hazard;
 
-/// The numbers of a table's rows under a chip, which are as many as the chip counts.
-fn under(app: &App, name: &str, chip: &str) -> Vec<String> {
+/// Returns the row numbers under a filter chip and asserts that the chip's count matches.
+fn numbers_under_chip(app: &App, name: &str, chip: &str) -> Vec<String> {
     let page = table(app, name, chip);
     let rows = page["rows"].as_array().unwrap();
     assert_eq!(page["chips"][chip], rows.len(), "{chip}");
@@ -17,61 +17,61 @@ fn under(app: &App, name: &str, chip: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_chips_of_shipments_count_what_they_show() {
-    let folder = Folder::new();
-    let app = sample(&folder);
-    assert_eq!(under(&app, "shipments", "exception"), ["JL-0117"]);
-    assert_eq!(under(&app, "shipments", "late"), ["JL-0117"]);
+fn shipment_chip_counts_match_their_rows() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    assert_eq!(numbers_under_chip(&app, "shipments", "exception"), ["JL-0117"]);
+    assert_eq!(numbers_under_chip(&app, "shipments", "late"), ["JL-0117"]);
     let row = table(&app, "shipments", "late")["rows"][0].clone();
     assert_eq!(row["exceptions"], 1);
     assert!(row["expected"].as_str().unwrap() > row["due"].as_str().unwrap());
-    let session = ask(&app, json!({ "call": "session" }));
+    let session = call_ok(&app, json!({ "call": "session" }));
     let rail = session["shoes"].as_array().unwrap().iter();
-    let mut rail = rail.filter(|shoe| shoe["profile"]["roles"] == json!(["carrier"]));
-    ask(
+    let mut rail = rail.filter(|identity| identity["profile"]["roles"] == json!(["carrier"]));
+    call_ok(
         &app,
         json!({ "call": "step-into", "party": rail.next().unwrap()["party"] }),
     );
-    let detail = ask(&app, json!({ "call": "open", "subject": row["subject"] }));
+    let detail = call_ok(&app, json!({ "call": "open", "subject": row["subject"] }));
     let exception = &detail["view"]["exceptions"][0]["record"];
     let resolved = json!({ "kind": "logistics.exception-resolved.1", "body": { "shipment": row["subject"], "exception": exception, "note": "over" } });
-    let review = ask(&app, json!({ "call": "review", "payloads": [resolved] }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [resolved] }));
     assert_eq!(review["problems"], json!([]));
-    ask(
+    call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
-    assert!(under(&app, "shipments", "exception").is_empty());
+    assert!(numbers_under_chip(&app, "shipments", "exception").is_empty());
 }
 
-/// The rows of a table that fulfil something.
-fn rows_of(app: &App, name: &str, wanted: impl Fn(&Value) -> bool) -> Vec<Value> {
+/// Returns the rows of a table that match a predicate.
+fn rows_matching(app: &App, name: &str, predicate: impl Fn(&Value) -> bool) -> Vec<Value> {
     let page = table(app, name, "all");
     page["rows"]
         .as_array()
         .unwrap()
         .iter()
-        .filter(|row| wanted(row))
+        .filter(|row| predicate(row))
         .cloned()
         .collect()
 }
 
-/// What tables show of things whose own newest record says less than those of others.
-fn far_from_home(app: &App) -> Vec<Value> {
+/// Returns the tables whose rows depend on records of other subjects.
+fn cross_subject_tables(app: &App) -> Vec<Value> {
     ["items", "lots", "shipments"]
         .map(|name| table(app, name, "all"))
         .to_vec()
 }
 
 #[test]
-fn what_was_delivered_is_where_it_came_and_in_no_trouble() {
-    let folder = Folder::new();
-    let app = sample(&folder);
-    let shipment = |app: &App| rows_of(app, "shipments", |row| row["number"] == "JL-0117").remove(0);
+fn delivered_goods_show_destination_and_no_exceptions() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    let shipment = |app: &App| rows_matching(app, "shipments", |row| row["number"] == "JL-0117").remove(0);
     let carried = |app: &App| {
         let subject = shipment(app)["subject"].clone();
         ["items", "lots"]
-            .map(|name| rows_of(app, name, |row| row["shipment"] == subject))
+            .map(|name| rows_matching(app, name, |row| row["shipment"] == subject))
             .concat()
     };
     let on_the_way = carried(&app);
@@ -80,38 +80,44 @@ fn what_was_delivered_is_where_it_came_and_in_no_trouble() {
         on_the_way.iter().all(|row| row["place"]["zh"] == "马拉舍维奇"),
         "{on_the_way:?}"
     );
-    follow_the_thread(&app, DELIVERED);
-    let come = carried(&app);
-    assert_eq!(come.len(), on_the_way.len());
-    assert!(come.iter().all(|row| row["place"]["zh"] == "杜伊斯堡"), "{come:?}");
-    // The one that is found, opened and searched for is the one of the table.
-    let opened = ask(&app, json!({ "call": "open", "subject": come[0]["subject"] }));
-    assert_eq!(opened["row"], come[0]);
-    // Its exception was never resolved; it troubles nobody any more.
-    assert!(under(&app, "shipments", "exception").is_empty() && under(&app, "shipments", "late").is_empty());
+    follow_tour(&app, STEPS_TO_DELIVERY);
+    let delivered = carried(&app);
+    assert_eq!(delivered.len(), on_the_way.len());
+    assert!(
+        delivered.iter().all(|row| row["place"]["zh"] == "杜伊斯堡"),
+        "{delivered:?}"
+    );
+    // The detail page shows the same row as the table.
+    let opened = call_ok(&app, json!({ "call": "open", "subject": delivered[0]["subject"] }));
+    assert_eq!(opened["row"], delivered[0]);
+    // The exception was never resolved, but no longer counts after delivery.
+    assert!(
+        numbers_under_chip(&app, "shipments", "exception").is_empty()
+            && numbers_under_chip(&app, "shipments", "late").is_empty()
+    );
     assert_eq!(
         (&shipment(&app)["status"], &shipment(&app)["exceptions"]),
         (&json!("delivered"), &json!(0))
     );
-    let before = far_from_home(&app);
-    let reader = ask(&app, json!({ "call": "session" }))["party"].clone();
+    let before = cross_subject_tables(&app);
+    let reader = call_ok(&app, json!({ "call": "session" }))["party"].clone();
     drop(app);
     std::fs::remove_file(folder.0.join("sample/views.db")).unwrap();
     let app = folder.open();
-    app.firm().unwrap().node.views_ready();
-    ask(&app, json!({ "call": "step-into", "party": reader }));
-    assert_eq!(far_from_home(&app), before);
+    app.workspace().unwrap().node.wait_for_views();
+    call_ok(&app, json!({ "call": "step-into", "party": reader }));
+    assert_eq!(cross_subject_tables(&app), before);
 }
 
 #[test]
-fn a_recall_takes_no_other_chip_away_and_reaches_the_shipment() {
-    let folder = Folder::new();
-    let app = sample(&folder);
-    let recalled = rows_of(&app, "shipments", |row| row["recalled"] == true);
+fn recall_keeps_other_chips_and_flags_the_shipment() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    let recalled = rows_matching(&app, "shipments", |row| row["recalled"] == true);
     let numbers: Vec<_> = recalled.iter().map(|row| row["number"].clone()).collect();
     assert_eq!(numbers, ["JL-0093"]);
-    let single = under(&app, "lots", "single-sourced");
-    let lot = rows_of(&app, "lots", |row| row["status"] == "single-sourced").remove(0);
+    let single = numbers_under_chip(&app, "lots", "single-sourced");
+    let lot = rows_matching(&app, "lots", |row| row["status"] == "single-sourced").remove(0);
     let owner = lot["subject"]
         .as_str()
         .unwrap()
@@ -120,30 +126,31 @@ fn a_recall_takes_no_other_chip_away_and_reaches_the_shipment() {
         .take(3)
         .collect::<Vec<_>>()
         .join(":");
-    ask(&app, json!({ "call": "step-into", "party": owner }));
+    call_ok(&app, json!({ "call": "step-into", "party": owner }));
     let recall = json!({ "kind": "supply-chain.recalled.1", "body": {
         "about": [lot["subject"]], "hazard": "serious", "reason": { "en": "r" }, "instruction": { "en": "i" } } });
-    let review = ask(&app, json!({ "call": "review", "payloads": [recall] }));
+    let review = call_ok(&app, json!({ "call": "review", "payloads": [recall] }));
     assert_eq!(review["problems"], json!([]));
-    ask(
+    call_ok(
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
-    assert_eq!(under(&app, "lots", "single-sourced"), single);
-    // Three lots are made from it.
-    let recalled = ["own-recall", "inherited-recall", "recalled"].map(|chip| under(&app, "lots", chip).len());
+    assert_eq!(numbers_under_chip(&app, "lots", "single-sourced"), single);
+    // Three lots are made from the recalled one.
+    let recalled =
+        ["own-recall", "inherited-recall", "recalled"].map(|chip| numbers_under_chip(&app, "lots", chip).len());
     assert_eq!(recalled, [2, 3, 5]);
 }
 
 #[test]
-fn neither_an_unknown_form_nor_a_missing_record_hides_a_recall() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+fn recall_survives_unknown_form_and_missing_record() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     let lot = table(&app, "lots", "recalled")["rows"][0]["subject"].clone();
     let subject = lot.as_str().unwrap().parse().unwrap();
-    let file = app.firm().unwrap().node.evidence(&subject, Vec::new()).unwrap();
+    let file = app.workspace().unwrap().node.evidence(&subject, Vec::new()).unwrap();
     let mut evidence = Evidence::parse(&file).unwrap();
-    let told = |evidence: &Evidence| {
+    let first_recall = |evidence: &Evidence| {
         let (recall, goods) = verify::recalls(evidence).remove(0);
         assert_eq!(json!(goods), json!([lot]));
         (recall.hazard, recall.reason.en.is_some())
@@ -153,15 +160,15 @@ fn neither_an_unknown_form_nor_a_missing_record_hides_a_recall() {
         later["form"] = json!("goods.9");
         *state = State::from_value(&later).unwrap();
     }
-    assert_eq!(told(&evidence), (Hazard::Serious, true));
+    assert_eq!(first_recall(&evidence), (Hazard::Serious, true));
     evidence.records.clear();
-    assert_eq!(told(&evidence), (Hazard::Serious, false));
+    assert_eq!(first_recall(&evidence), (Hazard::Serious, false));
 }
 
 #[test]
-fn names_of_parties_and_places_come_in_every_language() {
-    let folder = Folder::new();
-    let app = sample(&folder);
+fn party_and_place_names_are_localised() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
     let route = table(&app, "shipments", "late")["rows"][0].clone();
     assert_eq!(
         route["name"],
@@ -169,13 +176,13 @@ fn names_of_parties_and_places_come_in_every_language() {
     );
     assert_eq!(route["place"]["zh"], "马拉舍维奇");
     assert!(route["owner"]["zh"].as_str().unwrap().starts_with("吉林"));
-    // What was said finds it too, not only the names the code has.
+    // Search matches the text of records too, not only the names of the location code.
     for text in ["杜伊斯堡", "Intermodal"] {
-        let found = ask(&app, json!({ "call": "search", "text": text, "limit": 10 }));
+        let found = call_ok(&app, json!({ "call": "search", "text": text, "limit": 10 }));
         let rows = found["rows"].as_array().unwrap();
         assert!(rows.iter().any(|row| row["number"] == "JL-0117"), "{text}");
     }
-    let home = ask(&app, json!({ "call": "home" }));
+    let home = call_ok(&app, json!({ "call": "home" }));
     for entry in [&home["thread"], &home["waiting"][0]] {
         assert!(
             entry["names"]["party"]["zh"].is_string() && entry["names"]["party"]["de"].is_string(),
@@ -187,7 +194,7 @@ fn names_of_parties_and_places_come_in_every_language() {
         assert_ne!(row["number"], "self");
         assert!(row["country"].is_string(), "{row}");
     }
-    let network = ask(&app, json!({ "call": "session" }))["network"]["name"].clone();
+    let network = call_ok(&app, json!({ "call": "session" }))["network"]["name"].clone();
     for word in ["示例公司", "Musterfirma", "invented", "虚构", "erfunden"] {
         assert!(network.as_str().unwrap().contains(word), "{network}");
     }

@@ -1,6 +1,6 @@
-//! XLSX sheets: codes keep their zeros, columns are remembered, a file is known again.
+//! Tests XLSX imports: leading zeros, remembered column mappings and detection of a repeated file.
 
-use super::calls::{Folder, ask, firm, refused, table};
+use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok, table};
 use super::imports::{import, preview};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 
 const HEADERS: [&str; 4] = ["Kennung", "Was", "Maß", "Strich"];
 
-/// A sheet of articles, its columns in the given order. The codes of the first rows are text; that of the last two, and
-/// the last number, were typed as numbers.
-fn articles(order: [usize; 4], last: &str) -> Vec<u8> {
+/// Builds a product sheet with its columns in the given order. The first rows hold codes as text; the last two GTINs
+/// and the last product number are numeric cells.
+fn product_sheet(order: [usize; 4], last: &str) -> Vec<u8> {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
     for (column, place) in order.into_iter().enumerate() {
@@ -37,7 +37,7 @@ fn articles(order: [usize; 4], last: &str) -> Vec<u8> {
             }
             _ => {
                 sheet.write_string(1, column, "09506000155227").unwrap();
-                // As a number: thirteen digits are whole, a zero in front is lost.
+                // As numeric cells, thirteen digits survive but a leading zero is lost.
                 sheet.write_number(2, column, 4_012_345_111_118.0).unwrap();
                 sheet.write_number(4, column, 506_000_155.0).unwrap();
             }
@@ -47,23 +47,23 @@ fn articles(order: [usize; 4], last: &str) -> Vec<u8> {
 }
 
 #[test]
-fn codes_keep_their_zeros_and_columns_are_remembered() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let file = articles([0, 1, 2, 3], "Laken");
+fn keeps_leading_zeros_and_remembers_column_mapping() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = product_sheet([0, 1, 2, 3], "Laken");
     let mapping = json!({
         "columns": { "Kennung": "number", "Was": "name", "Maß": "unit", "Strich": "gtin" }, "defaults": {},
     });
     let request = |mapping: &Value| json!({ "call": "import-preview", "name": "a.xlsx", "file": STANDARD.encode(&file), "as": "products", "mapping": mapping });
-    let seen = ask(&app, request(&mapping));
-    assert_eq!(seen["report"]["refused"], json!([]));
-    let doubts = seen["report"]["doubtful"].as_array().unwrap();
-    let doubts: Vec<_> = doubts
+    let previewed = call_ok(&app, request(&mapping));
+    assert_eq!(previewed["report"]["refused"], json!([]));
+    let warnings = previewed["report"]["doubtful"].as_array().unwrap();
+    let warnings: Vec<_> = warnings
         .iter()
         .map(|one| json!([one["row"], one["field"], one["value"], one["code"]]))
         .collect();
-    assert_eq!(doubts, [json!([5, "gtin", "506000155", "import.zeros-lost"])]);
-    let done = import(&app, &seen, json!([]));
+    assert_eq!(warnings, [json!([5, "gtin", "506000155", "import.zeros-lost"])]);
+    let done = import(&app, &previewed, json!([]));
     assert_eq!(
         json!([done["state"], done["done"], done["of"], done["report"]["accepted"]]),
         json!(["done", 3, 3, 3])
@@ -83,12 +83,12 @@ fn codes_keep_their_zeros_and_columns_are_remembered() {
             json!(["007", "09506000155227"]),
         ]
     );
-    // The very file again is known, and nothing in it is new.
-    let again = ask(&app, request(&Value::Null));
+    // The same file is recognised and adds nothing.
+    let again = call_ok(&app, request(&Value::Null));
     assert!(again["report"]["already_imported"].is_string());
     assert_eq!(again["report"]["accepted"], 0);
-    // Another file with the same headers in another order is read as this one was, without being told again.
-    let other = preview(&app, "b.xlsx", &articles([3, 1, 0, 2], "Decke"), Some("products"));
+    // A file with the same headers in another order reuses the stored mapping.
+    let other = preview(&app, "b.xlsx", &product_sheet([3, 1, 0, 2], "Decke"), Some("products"));
     assert_eq!(other["mapping"], mapping);
     assert!(other["report"]["already_imported"].is_null());
     assert_eq!(other["report"]["refused"], json!([]));
@@ -97,7 +97,7 @@ fn codes_keep_their_zeros_and_columns_are_remembered() {
 }
 
 #[test]
-fn dates_of_a_sheet_are_read_as_the_sheet_has_them() {
+fn reads_date_cells_as_written() {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
     let headers = [
@@ -118,28 +118,28 @@ fn dates_of_a_sheet_are_read_as_the_sheet_has_them() {
     let day = Format::new().set_num_format("yyyy-mm-dd");
     let due = ExcelDateTime::from_ymd(2026, 12, 24).unwrap();
     sheet.write_datetime_with_format(1, 6, &due, &day).unwrap();
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let seen = preview(&app, "s.xlsx", &book.save_to_buffer().unwrap(), Some("shipments"));
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let previewed = preview(&app, "s.xlsx", &book.save_to_buffer().unwrap(), Some("shipments"));
     assert_eq!(
-        json!([seen["report"]["refused"], seen["report"]["doubtful"]]),
+        json!([previewed["report"]["refused"], previewed["report"]["doubtful"]]),
         json!([[], []])
     );
-    assert_eq!(import(&app, &seen, json!([]))["report"]["accepted"], 1);
+    assert_eq!(import(&app, &previewed, json!([]))["report"]["accepted"], 1);
     let row = table(&app, "shipments", "all")["rows"][0].clone();
     assert_eq!(row["number"], "0042");
     assert!(row["due"].as_str().unwrap().starts_with("2026-12-24"), "{row}");
 }
 
 #[test]
-fn a_sheet_that_is_cut_off_is_refused_in_words() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let whole = articles([0, 1, 2, 3], "Laken");
-    for keep in [30, whole.len() / 2, whole.len() - 30] {
-        let cut = STANDARD.encode(&whole[..keep]);
+fn rejects_truncated_sheet_as_damaged() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let whole = product_sheet([0, 1, 2, 3], "Laken");
+    for length in [30, whole.len() / 2, whole.len() - 30] {
+        let cut = STANDARD.encode(&whole[..length]);
         let call =
             json!({ "call": "import-preview", "name": "x.xlsx", "file": cut, "as": "products", "mapping": null });
-        assert_eq!(refused(&app, call), "import.damaged", "{keep} bytes");
+        assert_eq!(call_error_code(&app, call), "import.damaged", "{length} bytes");
     }
 }

@@ -1,45 +1,47 @@
-//! The trade of the sample company to its end: every step is offered, allowed, and moves what it should.
+//! Runs the sample company's guided tour to its end and checks that every step is offered, valid and has the expected
+//! effect.
 
-use super::calls::{Folder, ask, in_role, review_the_thread, sample, table};
-use super::follows::follows;
+use super::calls::{TestFolder, app_with_sample, call_ok, follow_tour_with_review, party_with_role, table};
+use super::follows::effect_sentences;
 use crate::call::View;
-use crate::papers::Content;
+use crate::papers::PdfContent;
 use crate::rooms::orders;
 use crate::sample::story;
 use crate::{App, detail};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The page of what a table lists under a number.
-fn page(app: &App, name: &str, number: &str) -> Value {
+/// Returns the detail view of the row with this number in a table.
+fn detail_view(app: &App, name: &str, number: &str) -> Value {
     let rows = table(app, name, "all")["rows"].clone();
     let mut rows = rows.as_array().unwrap().iter();
     let row = rows.find(|row| row["number"] == number).unwrap();
-    ask(app, json!({ "call": "open", "subject": row["subject"] }))["view"].clone()
+    call_ok(app, json!({ "call": "open", "subject": row["subject"] }))["view"].clone()
 }
 
-fn standing(app: &App, product: &str) -> Value {
-    page(app, "listings", product)["claims"][0]["standing"].clone()
+fn first_claim_status(app: &App, product: &str) -> Value {
+    detail_view(app, "listings", product)["claims"][0]["standing"].clone()
 }
 
-/// What the invoice takes off the value of the order, as the seller prints it.
-fn taken_off(app: &App) -> Vec<(String, i64)> {
-    let seller = in_role(app, "manufacturer");
-    ask(app, json!({ "call": "step-into", "party": seller }));
-    let firm = app.firm().unwrap();
+/// Returns the deductions from the order value, as printed on the seller's invoice.
+fn invoice_deductions(app: &App) -> Vec<(String, i64)> {
+    let seller = party_with_role(app, "manufacturer");
+    call_ok(app, json!({ "call": "step-into", "party": seller }));
+    let firm = app.workspace().unwrap();
     let invoice = format!("invoice:{seller}:XR-0117").parse().unwrap();
     let Some(View::Invoice(view)) = detail::view(&firm, &invoice).unwrap() else {
         panic!("no invoice")
     };
-    let Content::Invoice(paper) = orders::paper::invoice(&firm, &view).unwrap().content else {
-        panic!("another paper")
+    let PdfContent::Invoice(document) = orders::paper::invoice(&firm, &view).unwrap().content else {
+        panic!("another document type")
     };
-    let taken_off = paper.taken_off.into_iter();
+    let taken_off = document.deductions.into_iter();
     taken_off.map(|(name, amount)| (name.en.unwrap(), amount)).collect()
 }
 
-/// What the buyer, the seller and the bank read before they sign: of the contract's EUR 6,195.60 and the invoice's EUR 4,770.61.
-const FOLLOWS: [(&str, &[&str]); 7] = [
+/// Expected signing previews of the buyer, the seller and the bank, for a contract of EUR 6,195.60 and an invoice of
+/// EUR 4,770.61.
+const EXPECTED_PREVIEWS: [(&str, &[&str]); 7] = [
     (
         "thread.claim",
         &["You claim EUR 92.93. Jilin Xuerong Home Textiles Co., Ltd. can dispute it until …; after that it is owed."],
@@ -79,30 +81,33 @@ const FOLLOWS: [(&str, &[&str]); 7] = [
 ];
 
 #[test]
-fn every_step_of_the_trade_can_be_taken_by_whose_turn_it_is() {
-    let folder = Folder::new();
-    let app = sample(&folder);
-    let covers = page(&app, "listings", "DC-155220");
+fn every_tour_step_can_be_signed_by_its_party() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    let covers = detail_view(&app, "listings", "DC-155220");
     assert_eq!(covers["claims"][1]["standing"], "unbacked");
-    assert_eq!(standing(&app, "PC-8080"), "backed");
-    let thread = &story().unwrap().thread;
-    let codes: Vec<&str> = thread.iter().map(|step| step.code.as_str()).collect();
-    let mut told = BTreeMap::new();
-    let taken = review_the_thread(&app, usize::MAX, |step, review| {
-        told.insert(step.to_owned(), follows(review));
+    assert_eq!(first_claim_status(&app, "PC-8080"), "backed");
+    let tour = &story().unwrap().thread;
+    let codes: Vec<&str> = tour.iter().map(|step| step.code.as_str()).collect();
+    let mut previews = BTreeMap::new();
+    let taken = follow_tour_with_review(&app, usize::MAX, |step, review| {
+        previews.insert(step.to_owned(), effect_sentences(review));
     });
     assert_eq!(taken, codes);
-    for (step, sentences) in FOLLOWS {
-        assert_eq!(told[step], sentences, "{step}");
+    for (step, sentences) in EXPECTED_PREVIEWS {
+        assert_eq!(previews[step], sentences, "{step}");
     }
     for sentence in [
         "Late delivery: you have received EUR 61.96 from Jilin Xuerong Home Textiles Co., Ltd., or waive it.",
         "If the offer is taken you advance EUR 3,816.49, for a fee of EUR 57.25.",
     ] {
-        assert!(told.values().flatten().any(|told| told == sentence), "{told:#?}");
+        assert!(
+            previews.values().flatten().any(|previews| previews == sentence),
+            "{previews:#?}"
+        );
     }
-    // Three days late without the hours at customs, two since the carrier has corrected the arrival.
-    let late = page(&app, "contracts", "K-2041")["clauses"][0].clone();
+    // Three days late excluding the time at customs, and two after the carrier corrected the arrival.
+    let late = detail_view(&app, "contracts", "K-2041")["clauses"][0].clone();
     let claim = &late["claim"];
     assert_eq!(
         (&claim["claimed"], &claim["share"], &claim["stage"], &late["met"]),
@@ -111,9 +116,9 @@ fn every_step_of_the_trade_can_be_taken_by_whose_turn_it_is() {
     );
     let expected = [("Late delivery", 6_196), ("Deposit", 136_303)];
     assert_eq!(
-        taken_off(&app),
+        invoice_deductions(&app),
         expected.map(|(name, amount)| (name.to_owned(), amount))
     );
-    // The certificate is gone, and nobody has touched the page.
-    assert_eq!(standing(&app, "PC-8080"), "revoked");
+    // Revoking the certificate changes the claim's status without any change to the listing.
+    assert_eq!(first_claim_status(&app, "PC-8080"), "revoked");
 }

@@ -1,28 +1,28 @@
-//! A whole trade by calls alone, from the first question to the last cent, in the shoes of whoever's turn it is.
+//! Runs a whole trade through the call API, from enquiry to refund, acting as each party in turn.
 
-use super::calls::{Folder, ask, refused, sample};
+use super::calls::{TestFolder, app_with_sample, call_error_code, call_ok};
 use crate::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Subject;
 use serde_json::{Value, json};
 
-const DAY: i64 = 24 * 60 * 60 * 1000;
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
-/// The sample company with a maker and a buyer.
+/// A fixture of the sample company with a seller and a buyer.
 pub(super) struct Trade {
     pub(super) app: App,
     pub(super) seller: Value,
     pub(super) buyer: Value,
-    _folder: Folder,
+    _folder: TestFolder,
 }
 
 impl Trade {
     pub(super) fn new() -> Self {
-        let folder = Folder::new();
-        let app = sample(&folder);
-        let shoes = ask(&app, json!({ "call": "session" }))["shoes"].clone();
-        let party = |at: usize| shoes[at]["party"].clone();
+        let folder = TestFolder::new();
+        let app = app_with_sample(&folder);
+        let identities = call_ok(&app, json!({ "call": "session" }))["shoes"].clone();
+        let party = |at: usize| identities[at]["party"].clone();
         Self {
             seller: party(0),
             buyer: party(3),
@@ -31,60 +31,60 @@ impl Trade {
         }
     }
 
-    pub(super) fn own(of: &str, party: &Value, number: &str) -> String {
+    pub(super) fn subject(subject_type: &str, party: &Value, number: &str) -> String {
         let party = party.as_str().unwrap().parse().unwrap();
-        Subject::owned(of, &party, number).unwrap().to_string()
+        Subject::owned(subject_type, &party, number).unwrap().to_string()
     }
 
-    /// So many days from now.
-    pub(super) fn day(&self, days: i64) -> String {
-        let now = self.app.firm().unwrap().clock.now();
-        now.plus_millis(days * DAY).to_string()
+    /// Returns the time `days` days from now.
+    pub(super) fn days_from_now(&self, days: i64) -> String {
+        let now = self.app.workspace().unwrap().clock.now();
+        now.plus_millis(days * DAY_MILLIS).to_string()
     }
 
     pub(super) fn now(&self) -> Value {
-        json!({ "time": self.day(0), "zone": "+01:00" })
+        json!({ "time": self.days_from_now(0), "zone": "+01:00" })
     }
 
-    /// Reviews and signs; gives the record.
-    pub(super) fn say(&self, who: &Value, kind: &str, body: Value, private: Value) -> Value {
-        ask(&self.app, json!({ "call": "step-into", "party": who }));
+    /// Reviews and signs a record as `who` and returns its id.
+    pub(super) fn submit(&self, who: &Value, kind: &str, body: Value, private: Value) -> Value {
+        call_ok(&self.app, json!({ "call": "step-into", "party": who }));
         let payload = json!({ "kind": format!("{kind}.1"), "body": body });
         let review = json!({ "call": "review", "payloads": [payload], "private": [private] });
-        let review = ask(&self.app, review);
+        let review = call_ok(&self.app, review);
         assert_eq!(review["problems"], json!([]), "{kind}");
         let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
-        let signed = ask(&self.app, sign);
+        let signed = call_ok(&self.app, sign);
         assert_eq!(signed["records"][0][1], "confirmed", "{kind}");
         signed["records"][0][0].clone()
     }
 
-    /// A page as one of them sees it.
+    /// Returns a subject's page as `who` sees it.
     pub(super) fn open(&self, who: &Value, subject: &str) -> Value {
-        ask(&self.app, json!({ "call": "step-into", "party": who }));
-        ask(&self.app, json!({ "call": "open", "subject": subject }))
+        call_ok(&self.app, json!({ "call": "step-into", "party": who }));
+        call_ok(&self.app, json!({ "call": "open", "subject": subject }))
     }
 
-    /// What a private field of a record on the page was committed to with, where it is open.
-    pub(super) fn read(page: &Value, record: &Value, name: &str) -> Value {
+    /// Asserts that a private field of a record on the page is readable and returns its commitment.
+    pub(super) fn commitment(page: &Value, record: &Value, name: &str) -> Value {
         let mut entries = page["timeline"].as_array().unwrap().iter();
         let entry = entries.find(|entry| entry["id"] == *record).unwrap();
         assert!(!entry["private"][name].is_null(), "{name} is open: {entry:#}");
         entry["committed"][name].clone()
     }
 
-    /// Makes a paper and gives its size.
-    fn paper(&self, paper: &str, subject: &str) -> usize {
-        let made = ask(&self.app, paper_call(paper, subject));
-        let file = STANDARD.decode(made["content"].as_str().unwrap()).unwrap();
-        assert!(file.starts_with(b"%PDF"), "{paper}");
-        assert!(made["name"].as_str().unwrap().ends_with(".pdf"), "{made:#}");
+    /// Renders a PDF and returns its size.
+    fn pdf_size(&self, document: &str, subject: &str) -> usize {
+        let rendered = call_ok(&self.app, pdf_call(document, subject));
+        let file = STANDARD.decode(rendered["content"].as_str().unwrap()).unwrap();
+        assert!(file.starts_with(b"%PDF"), "{document}");
+        assert!(rendered["name"].as_str().unwrap().ends_with(".pdf"), "{rendered:#}");
         file.len()
     }
 }
 
-fn paper_call(paper: &str, subject: &str) -> Value {
-    json!({ "call": "paper", "paper": paper, "subject": subject, "language": "de" })
+fn pdf_call(document: &str, subject: &str) -> Value {
+    json!({ "call": "paper", "paper": document, "subject": subject, "language": "de" })
 }
 
 pub(super) fn pieces(count: i64) -> Value {
@@ -95,8 +95,8 @@ pub(super) fn place(name: &str, locode: &str) -> Value {
     json!({ "name": name, "country": locode[..2], "locode": locode })
 }
 
-/// What can be done next, and whose word is awaited.
-fn next(page: &Value, kind: &str) -> (bool, bool) {
+/// Returns whether a record of this kind is an available action, and whether it is awaited.
+fn available_and_awaited(page: &Value, kind: &str) -> (bool, bool) {
     let among = |list: &str| page[list].as_array().map(Vec::as_slice).unwrap_or_default().to_vec();
     let may = among("actions")
         .iter()
@@ -104,85 +104,93 @@ fn next(page: &Value, kind: &str) -> (bool, bool) {
     (may, among("owed").iter().any(|owed| owed["kind"] == kind))
 }
 
-/// Goods to sell: 50 pieces of one product.
-pub(super) fn goods(trade: &Trade) -> (String, String) {
+/// Creates a product and a lot of 50 pieces.
+pub(super) fn create_goods(trade: &Trade) -> (String, String) {
     let seller = &trade.seller;
-    let (product, lot) = (Trade::own("product", seller, "T-1"), Trade::own("lot", seller, "TL-1"));
+    let (product, lot) = (
+        Trade::subject("product", seller, "T-1"),
+        Trade::subject("lot", seller, "TL-1"),
+    );
     let defined = json!({ "number": "T-1", "name": { "en": "Duvet cover", "zh": "被套" }, "unit": "H87",
         "net_grams": 900, "hs": "630231" });
-    trade.say(seller, "supply-chain.product-defined", defined, json!({}));
-    let made = json!({ "number": "TL-1", "product": product, "quantity": pieces(50),
+    trade.submit(seller, "supply-chain.product-defined", defined, json!({}));
+    let lot_made = json!({ "number": "TL-1", "product": product, "quantity": pieces(50),
         "place": place("Changchun", "CNCGC"), "at": trade.now(), "origin": "CN" });
-    trade.say(seller, "supply-chain.lot-made", made, json!({}));
+    trade.submit(seller, "supply-chain.lot-made", lot_made, json!({}));
     (product, lot)
 }
 
-/// From the question to an order that binds both.
-fn agree(trade: &Trade, product: &str) -> String {
+/// Goes from the enquiry to an accepted order and returns the order.
+fn agree_order(trade: &Trade, product: &str) -> String {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let order = Trade::own("order", buyer, "T-PO");
+    let order = Trade::subject("order", buyer, "T-PO");
     let lines = json!([{ "product": product, "quantity": pieces(20) }]);
-    let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.day(30) });
+    let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
     let enquired = json!({ "number": "T-PO", "seller": seller, "lines": lines, "delivery": delivery });
-    trade.say(
+    trade.submit(
         buyer,
         "marketplace.enquired",
         enquired,
         json!({ "note": "By Christmas?" }),
     );
     let page = trade.open(seller, &order);
-    assert_eq!(next(&page, "marketplace.quoted"), (true, true));
-    let home = ask(&trade.app, json!({ "call": "home" }));
+    assert_eq!(available_and_awaited(&page, "marketplace.quoted"), (true, true));
+    let home = call_ok(&trade.app, json!({ "call": "home" }));
     let mut now = home["now"].as_array().unwrap().iter();
     assert!(now.any(|entry| entry["subject"] == json!(order) && entry["values"]["kind"] == "marketplace.quoted"));
-    assert_eq!(refused(&trade.app, paper_call("quotation", &order)), "paper-too-early");
-    assert_eq!(refused(&trade.app, paper_call("invoice", &order)), "paper-of-another");
+    assert_eq!(
+        call_error_code(&trade.app, pdf_call("quotation", &order)),
+        "paper-too-early"
+    );
+    assert_eq!(
+        call_error_code(&trade.app, pdf_call("invoice", &order)),
+        "paper-of-another"
+    );
     let periods = json!({ "payment": 14, "withdrawal": 0 });
-    let quoted =
-        json!({ "order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": trade.day(7) });
+    let quoted = json!({ "order": order, "lines": lines, "delivery": delivery, "periods": periods, "until": trade.days_from_now(7) });
     let prices = json!({ "prices": { "currency": "EUR", "freight": 5_000, "lines": [40_000] } });
-    trade.say(seller, "marketplace.quoted", quoted, prices);
-    assert!(trade.paper("quotation", &order) > 10_000);
+    trade.submit(seller, "marketplace.quoted", quoted, prices);
+    assert!(trade.pdf_size("quotation", &order) > 10_000);
     let page = trade.open(buyer, &order);
-    assert_eq!(next(&page, "marketplace.ordered"), (true, true));
+    assert_eq!(available_and_awaited(&page, "marketplace.ordered"), (true, true));
     let ordered = json!({ "number": "T-PO", "seller": seller, "lines": lines, "delivery": page["view"]["delivery"],
         "periods": periods, "quotation": page["view"]["offer"] });
-    trade.say(buyer, "marketplace.ordered", ordered, json!({}));
+    trade.submit(buyer, "marketplace.ordered", ordered, json!({}));
     let page = trade.open(seller, &order);
-    assert_eq!(next(&page, "marketplace.accepted"), (true, true));
-    let prices = Trade::read(&page, &page["view"]["prices"], "prices");
+    assert_eq!(available_and_awaited(&page, "marketplace.accepted"), (true, true));
+    let prices = Trade::commitment(&page, &page["view"]["prices"], "prices");
     let accepted = json!({ "order": order, "offer": page["view"]["offer"], "prices": prices });
-    trade.say(seller, "marketplace.accepted", accepted, json!({}));
+    trade.submit(seller, "marketplace.accepted", accepted, json!({}));
     order
 }
 
-/// The goods go to the buyer, who counts them.
-fn send(trade: &Trade, order: &str, product: &str, lot: &str) -> String {
+/// Ships the goods to the buyer, who records the goods receipt.
+fn ship_and_receive(trade: &Trade, order: &str, product: &str, lot: &str) -> String {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let shipment = Trade::own("shipment", seller, "T-S");
+    let shipment = Trade::subject("shipment", seller, "T-S");
     assert_eq!(
-        next(&trade.open(seller, order), "logistics.shipment-planned"),
+        available_and_awaited(&trade.open(seller, order), "logistics.shipment-planned"),
         (true, true)
     );
     let (from, to) = (place("Changchun", "CNCGC"), place("Duisburg", "DEDUI"));
     let plan = json!({ "number": "T-S", "consignor": { "party": seller }, "consignee": { "party": buyer },
         "legs": [{ "from": from, "to": to, "mode": "rail" }], "orders": [order] });
-    trade.say(seller, "logistics.shipment-planned", plan, json!({}));
+    trade.submit(seller, "logistics.shipment-planned", plan, json!({}));
     let contents = json!([{ "subject": lot, "quantity": pieces(20) }]);
     let package = json!({ "mark": "T-1/1", "kind": "CT", "contents": contents, "gross_grams": 19_000 });
     let packed = json!({ "shipment": shipment, "packages": [package], "place": from, "at": trade.now() });
-    trade.say(seller, "logistics.packed", packed, json!({}));
+    trade.submit(seller, "logistics.packed", packed, json!({}));
     let moved = |place: &Value| json!({ "shipment": shipment, "place": place, "at": trade.now(), "mode": "rail" });
-    trade.say(seller, "logistics.departed", moved(&from), json!({}));
-    trade.say(seller, "logistics.arrived", moved(&to), json!({}));
+    trade.submit(seller, "logistics.departed", moved(&from), json!({}));
+    trade.submit(seller, "logistics.arrived", moved(&to), json!({}));
     let delivered = json!({ "shipment": shipment, "place": to, "at": trade.now(), "packages": 1 });
-    trade.say(seller, "logistics.delivered", delivered, json!({}));
+    trade.submit(seller, "logistics.delivered", delivered, json!({}));
     let page = trade.open(buyer, order);
-    assert_eq!(next(&page, "marketplace.received"), (true, true));
+    assert_eq!(available_and_awaited(&page, "marketplace.received"), (true, true));
     assert_eq!(page["view"]["shipments"][0]["holds"], json!([pieces(20)]));
     let lines = json!([{ "product": product, "received": pieces(20), "rejected": pieces(2) }]);
     let received = json!({ "order": order, "shipment": shipment, "lines": lines, "at": trade.now() });
-    trade.say(
+    trade.submit(
         buyer,
         "marketplace.received",
         received,
@@ -191,108 +199,124 @@ fn send(trade: &Trade, order: &str, product: &str, lot: &str) -> String {
     shipment
 }
 
-/// Whoever looks at an invoice reads the other's name, on its page and in a list that is in the order of these names.
-fn names_the_other(trade: &Trade, invoice: &str) {
+/// Asserts that each party sees the counterparty's name on the invoice page and in the list sorted by that name.
+fn assert_shows_counterparty(trade: &Trade, invoice: &str) {
     let (seller, buyer) = (&trade.seller, &trade.buyer);
     for (who, other) in [(seller, buyer), (buyer, seller)] {
-        let firm = trade.open(who, &format!("party:{}:self", other.as_str().unwrap()));
+        let party_page = trade.open(who, &format!("party:{}:self", other.as_str().unwrap()));
         let list = json!({ "call": "list", "table": "invoices", "text": "T-INV", "chip": "all", "sort": "other",
             "descending": false, "offset": 0, "limit": 10 });
-        let listed = ask(&trade.app, list);
+        let listed = call_ok(&trade.app, list);
         let page = trade.open(who, invoice);
         for row in [&listed["rows"][0], &page["row"]] {
             assert_eq!(
                 (&row["other"], &row["name"]),
-                (&firm["row"]["name"], &firm["row"]["name"])
+                (&party_page["row"]["name"], &party_page["row"]["name"])
             );
         }
     }
 }
 
 #[test]
-fn a_trade_goes_from_the_first_question_to_the_last_cent() {
+fn trade_runs_from_enquiry_to_refund() {
     let trade = Trade::new();
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let (product, lot) = goods(&trade);
-    let order = agree(&trade, &product);
-    assert!(trade.paper("order-confirmation", &order) > 10_000);
-    let shipment = send(&trade, &order, &product, &lot);
-    assert_eq!(next(&trade.open(seller, &order), "marketplace.invoiced"), (true, true));
-    let invoice = Trade::own("invoice", seller, "T-INV");
-    let invoiced = json!({ "number": "T-INV", "order": order, "due": trade.day(15) });
+    let (product, lot) = create_goods(&trade);
+    let order = agree_order(&trade, &product);
+    assert!(trade.pdf_size("order-confirmation", &order) > 10_000);
+    let shipment = ship_and_receive(&trade, &order, &product, &lot);
+    assert_eq!(
+        available_and_awaited(&trade.open(seller, &order), "marketplace.invoiced"),
+        (true, true)
+    );
+    let invoice = Trade::subject("invoice", seller, "T-INV");
+    let invoiced = json!({ "number": "T-INV", "order": order, "due": trade.days_from_now(15) });
     let amount = json!({ "amount": { "amount": 41_000, "currency": "EUR" } });
-    trade.say(seller, "marketplace.invoiced", invoiced, amount.clone());
-    assert_eq!(next(&trade.open(seller, &order), "marketplace.invoiced"), (true, false));
-    names_the_other(&trade, &invoice);
-    for (paper, subject) in [("invoice", &invoice), ("packing-list", &shipment)] {
-        assert!(trade.paper(paper, subject) > 10_000);
+    trade.submit(seller, "marketplace.invoiced", invoiced, amount.clone());
+    assert_eq!(
+        available_and_awaited(&trade.open(seller, &order), "marketplace.invoiced"),
+        (true, false)
+    );
+    assert_shows_counterparty(&trade, &invoice);
+    for (document, subject) in [("invoice", &invoice), ("packing-list", &shipment)] {
+        assert!(trade.pdf_size(document, subject) > 10_000);
     }
     let page = trade.open(buyer, &invoice);
-    assert_eq!(next(&page, "marketplace.invoice-answered"), (true, true));
-    let seen = Trade::read(&page, &page["view"]["record"], "amount");
-    let owed = json!({ "invoice": invoice, "owed": true, "amount": seen });
-    trade.say(buyer, "marketplace.invoice-answered", owed, json!({}));
-    assert_eq!(next(&trade.open(buyer, &invoice), "marketplace.paid"), (true, true));
+    assert_eq!(
+        available_and_awaited(&page, "marketplace.invoice-answered"),
+        (true, true)
+    );
+    let commitment = Trade::commitment(&page, &page["view"]["record"], "amount");
+    let owed = json!({ "invoice": invoice, "owed": true, "amount": commitment });
+    trade.submit(buyer, "marketplace.invoice-answered", owed, json!({}));
+    assert_eq!(
+        available_and_awaited(&trade.open(buyer, &invoice), "marketplace.paid"),
+        (true, true)
+    );
     let paid = json!({ "invoice": invoice, "at": trade.now() });
-    let payment = trade.say(buyer, "marketplace.paid", paid, amount);
+    let payment = trade.submit(buyer, "marketplace.paid", paid, amount);
     let page = trade.open(seller, &invoice);
-    assert_eq!(next(&page, "marketplace.payment-confirmed"), (true, true));
-    Trade::read(&page, &payment, "amount");
-    let came = json!({ "invoice": invoice, "payment": payment, "whole": true, "at": trade.now() });
-    trade.say(seller, "marketplace.payment-confirmed", came, json!({}));
+    assert_eq!(
+        available_and_awaited(&page, "marketplace.payment-confirmed"),
+        (true, true)
+    );
+    Trade::commitment(&page, &payment, "amount");
+    let confirmation = json!({ "invoice": invoice, "payment": payment, "whole": true, "at": trade.now() });
+    trade.submit(seller, "marketplace.payment-confirmed", confirmation, json!({}));
     let page = trade.open(buyer, &invoice);
     assert_eq!(
         (&page["view"]["standing"], &page["owed"]),
         (&json!("settled"), &Value::Null)
     );
-    // What was torn goes back.
-    let asked = json!({ "order": order, "lines": [{ "product": product, "quantity": pieces(2) }], "reason": "defect" });
-    let request = trade.say(
+    // The torn pieces are returned.
+    let return_request =
+        json!({ "order": order, "lines": [{ "product": product, "quantity": pieces(2) }], "reason": "defect" });
+    let request = trade.submit(
         buyer,
         "marketplace.return-asked",
-        asked,
+        return_request,
         json!({ "note": "See the goods receipt." }),
     );
     assert_eq!(
-        next(&trade.open(seller, &order), "marketplace.return-answered"),
+        available_and_awaited(&trade.open(seller, &order), "marketplace.return-answered"),
         (true, true)
     );
     let agreed = json!({ "order": order, "request": request, "agreed": true });
-    trade.say(seller, "marketplace.return-answered", agreed, json!({}));
+    trade.submit(seller, "marketplace.return-answered", agreed, json!({}));
     let closed = json!({ "order": order, "request": request, "refund": 10_000 });
     let refund = json!({ "amount": { "amount": 4_000, "currency": "EUR" } });
-    let refunded = trade.say(seller, "marketplace.return-closed", closed, refund);
+    let refunded = trade.submit(seller, "marketplace.return-closed", closed, refund);
     let page = trade.open(buyer, &order);
     assert_eq!(page["view"]["returns"][0]["standing"], "reported");
-    Trade::read(&page, &refunded, "amount");
+    Trade::commitment(&page, &refunded, "amount");
 }
 
 #[test]
-fn who_comes_with_a_key_confirms_the_order_that_was_entered_for_it() {
+fn linked_partner_confirms_order_entered_for_it() {
     let trade = Trade::new();
     let (seller, buyer) = (&trade.seller, &trade.buyer);
-    let (product, _) = goods(&trade);
+    let (product, _) = create_goods(&trade);
     let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"],
         "address": "Ruhrorter Straße 187, 47119 Duisburg" });
-    let partner = Trade::own("partner", seller, "T-R");
+    let partner = Trade::subject("partner", seller, "T-R");
     let named = json!({ "number": "T-R", "profile": profile });
-    trade.say(seller, "parties.partner-named", named, json!({}));
-    let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.day(30) });
+    trade.submit(seller, "parties.partner-named", named, json!({}));
+    let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
     let entered = json!({ "number": "T-E", "buyer": { "partner": partner }, "seller": { "party": seller },
         "lines": [{ "product": product, "quantity": pieces(5) }], "delivery": delivery });
-    let record = trade.say(seller, "marketplace.order-entered", entered, json!({}));
-    let order = Trade::own("order", seller, "T-E");
-    let confirm = |page: &Value| next(page, "marketplace.confirmed").0;
+    let record = trade.submit(seller, "marketplace.order-entered", entered, json!({}));
+    let order = Trade::subject("order", seller, "T-E");
+    let confirm = |page: &Value| available_and_awaited(page, "marketplace.confirmed").0;
     assert!(!confirm(&trade.open(buyer, &order)));
     let linked = json!({ "partner": partner, "party": buyer });
-    trade.say(seller, "parties.partner-linked", linked, json!({}));
+    trade.submit(seller, "parties.partner-linked", linked, json!({}));
     assert!(confirm(&trade.open(buyer, &order)));
     let confirmed = json!({ "order": order, "record": record, "partner": partner });
-    trade.say(buyer, "marketplace.confirmed", confirmed, json!({}));
+    trade.submit(buyer, "marketplace.confirmed", confirmed, json!({}));
     let page = trade.open(buyer, &order);
     assert_eq!(
         (&page["view"]["single_sourced"], &page["view"]["buyer"]["party"]),
         (&json!(false), buyer)
     );
-    assert!(!confirm(&page) && trade.paper("order-confirmation", &order) > 10_000);
+    assert!(!confirm(&page) && trade.pdf_size("order-confirmation", &order) > 10_000);
 }

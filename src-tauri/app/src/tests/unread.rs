@@ -1,108 +1,112 @@
-//! Nobody agrees to a price or amount that has not arrived.
+//! Tests that a party cannot agree to a price or amount that it has not received.
 
-use super::calls::{ask, in_role, refused};
-use super::trade::{Trade, goods, pieces, place};
+use super::calls::{call_error_code, call_ok, party_with_role};
+use super::trade::{Trade, create_goods, pieces, place};
 use crate::call::View;
-use crate::papers::Content;
+use crate::papers::PdfContent;
 use crate::{detail, rooms};
 use serde_json::{Value, json};
 
-/// Signs an answer, after seeing it refused while the private fields of `waits_for` are not on this desktop.
-fn answer(trade: &Trade, who: &Value, kind: &str, body: Value, waits_for: &Value, code: &str) -> Value {
-    ask(&trade.app, json!({ "call": "step-into", "party": who }));
-    let firm = trade.app.firm().unwrap();
+/// Asserts that an answer is rejected while the private fields of `waits_for` are missing locally, then restores them
+/// and signs it.
+fn answer_once_disclosed(trade: &Trade, who: &Value, kind: &str, body: Value, waits_for: &Value, code: &str) -> Value {
+    call_ok(&trade.app, json!({ "call": "step-into", "party": who }));
+    let firm = trade.app.workspace().unwrap();
     let record = waits_for.as_str().unwrap().parse().unwrap();
     let openings = firm.private.openings(&record).unwrap();
     firm.private.withdraw(&record).unwrap();
     let payload = json!({ "kind": format!("{kind}.1"), "body": body });
-    let review = ask(&trade.app, json!({ "call": "review", "payloads": [payload] }));
+    let review = call_ok(&trade.app, json!({ "call": "review", "payloads": [payload] }));
     assert_eq!(review["problems"][0]["code"], code, "{kind}");
     let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
-    assert_eq!(refused(&trade.app, sign), code, "{kind}");
-    firm.private.keep(&firm.party(), openings).unwrap();
-    trade.say(who, kind, body, json!({}))
+    assert_eq!(call_error_code(&trade.app, sign), code, "{kind}");
+    firm.private.save_own(&firm.party(), openings).unwrap();
+    trade.submit(who, kind, body, json!({}))
 }
 
 fn prices(amount: i64) -> Value {
     json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [amount] } })
 }
 
-/// An order for EUR 500 with a contract: half of it is a deposit. Gives the order and the contract.
-fn agreed(trade: &Trade) -> (String, String) {
+/// Creates an order for EUR 500 and a contract with a 50% deposit. Returns both subjects.
+fn order_with_contract(trade: &Trade) -> (String, String) {
     const PRICE: &str = "price-not-received";
-    let (seller, buyer, (product, _)) = (&trade.seller, &trade.buyer, goods(trade));
-    let order = Trade::own("order", buyer, "U-1");
+    let (seller, buyer, (product, _)) = (&trade.seller, &trade.buyer, create_goods(trade));
+    let order = Trade::subject("order", buyer, "U-1");
     let lines = |count| json!([{ "product": product, "quantity": pieces(count) }]);
-    let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.day(30) });
-    let mut wanted = json!({ "number": "U-1", "seller": seller, "lines": lines(20), "delivery": delivery });
-    trade.say(buyer, "marketplace.enquired", wanted.clone(), json!({}));
-    let quoted = json!({ "order": order, "lines": lines(20), "delivery": delivery, "until": trade.day(7) });
-    let quotation = trade.say(seller, "marketplace.quoted", quoted, prices(40_000));
-    wanted["quotation"] = quotation.clone();
-    let offer = answer(trade, buyer, "marketplace.ordered", wanted, &quotation, PRICE);
-    let seen = Trade::read(&trade.open(seller, &order), &quotation, "prices");
-    let accepted = json!({ "order": order, "offer": offer, "prices": seen });
-    answer(trade, seller, "marketplace.accepted", accepted, &quotation, PRICE);
+    let delivery = json!({ "incoterm": "DAP", "place": place("Duisburg", "DEDUI"), "by": trade.days_from_now(30) });
+    let mut order_body = json!({ "number": "U-1", "seller": seller, "lines": lines(20), "delivery": delivery });
+    trade.submit(buyer, "marketplace.enquired", order_body.clone(), json!({}));
+    let quoted = json!({ "order": order, "lines": lines(20), "delivery": delivery, "until": trade.days_from_now(7) });
+    let quotation = trade.submit(seller, "marketplace.quoted", quoted, prices(40_000));
+    order_body["quotation"] = quotation.clone();
+    let offer = answer_once_disclosed(trade, buyer, "marketplace.ordered", order_body, &quotation, PRICE);
+    let commitment = Trade::commitment(&trade.open(seller, &order), &quotation, "prices");
+    let accepted = json!({ "order": order, "offer": offer, "prices": commitment });
+    answer_once_disclosed(trade, seller, "marketplace.accepted", accepted, &quotation, PRICE);
     let change = json!({ "lines": lines(25) });
     let offered = json!({ "order": order, "change": change });
-    let offer = trade.say(seller, "marketplace.change-offered", offered, prices(50_000));
+    let offer = trade.submit(seller, "marketplace.change-offered", offered, prices(50_000));
     let answered = json!({ "order": order, "offer": offer, "agreed": change });
-    answer(trade, buyer, "marketplace.change-answered", answered, &offer, PRICE);
-    let deposit =
-        json!({ "when": { "due": { "debtor": "buyer", "by": trade.day(5) } }, "owes": { "once": { "share": 5_000 } } });
+    answer_once_disclosed(trade, buyer, "marketplace.change-answered", answered, &offer, PRICE);
+    let deposit = json!({ "when": { "due": { "debtor": "buyer", "by": trade.days_from_now(5) } }, "owes": { "once": { "share": 5_000 } } });
     let terms = json!({ "number": "U-V", "order": order, "buyer": buyer, "seller": seller, "lines": lines(25),
         "incoterm": "DAP", "place": delivery["place"], "by": delivery["by"], "clauses": [deposit], "dispute_days": 10,
         "law": "DE", "forum": "DIS" });
-    answer(trade, seller, "contracts.offered", terms, &offer, PRICE);
-    let contract = Trade::own("contract", seller, "U-V");
+    answer_once_disclosed(trade, seller, "contracts.offered", terms, &offer, PRICE);
+    let contract = Trade::subject("contract", seller, "U-V");
     let accepted = json!({ "contract": contract, "order": order });
-    answer(trade, buyer, "contracts.accepted", accepted, &offer, PRICE);
+    answer_once_disclosed(trade, buyer, "contracts.accepted", accepted, &offer, PRICE);
     (order, contract)
 }
 
-/// An invoice for EUR 250, and its record.
-fn invoice(trade: &Trade, order: &str, number: &str) -> (String, Value) {
-    let body = json!({ "number": number, "order": order, "due": trade.day(15) });
+/// Issues an invoice for EUR 250 and returns its subject and record id.
+fn issue_invoice(trade: &Trade, order: &str, number: &str) -> (String, Value) {
+    let body = json!({ "number": number, "order": order, "due": trade.days_from_now(15) });
     let amount = json!({ "amount": { "amount": 25_000, "currency": "EUR" } });
-    let record = trade.say(&trade.seller, "marketplace.invoiced", body, amount);
-    (Trade::own("invoice", &trade.seller, number), record)
+    let record = trade.submit(&trade.seller, "marketplace.invoiced", body, amount);
+    (Trade::subject("invoice", &trade.seller, number), record)
 }
 
 #[test]
-fn every_answer_that_binds_to_an_amount_waits_for_it() {
+fn binding_answers_require_the_disclosed_amount() {
     const AMOUNT: &str = "amount-not-received";
     let trade = Trade::new();
-    let (seller, buyer, lender) = (&trade.seller, &trade.buyer, &json!(in_role(&trade.app, "lender")));
-    let (invoice, record) = invoice(&trade, &agreed(&trade).0, "U-R");
-    let seen = Trade::read(&trade.open(buyer, &invoice), &record, "amount");
-    let owed = json!({ "invoice": invoice, "owed": true, "amount": seen });
-    answer(&trade, buyer, "marketplace.invoice-answered", owed, &record, AMOUNT);
-    let asked = json!({ "number": "U-F", "invoice": invoice, "lenders": [lender] });
-    let asked = trade.say(seller, "credit.finance-asked", asked, json!({}));
-    let finance = Trade::own("finance", seller, "U-F");
-    let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": trade.day(7) });
-    let offer = answer(&trade, lender, "credit.finance-offered", offer, &asked, AMOUNT);
+    let (seller, buyer, lender) = (
+        &trade.seller,
+        &trade.buyer,
+        &json!(party_with_role(&trade.app, "lender")),
+    );
+    let (invoice, record) = issue_invoice(&trade, &order_with_contract(&trade).0, "U-R");
+    let commitment = Trade::commitment(&trade.open(buyer, &invoice), &record, "amount");
+    let owed = json!({ "invoice": invoice, "owed": true, "amount": commitment });
+    answer_once_disclosed(&trade, buyer, "marketplace.invoice-answered", owed, &record, AMOUNT);
+    let request = json!({ "number": "U-F", "invoice": invoice, "lenders": [lender] });
+    let request = trade.submit(seller, "credit.finance-asked", request, json!({}));
+    let finance = Trade::subject("finance", seller, "U-F");
+    let offer = json!({ "finance": finance, "advance": 8_000, "fee": 150, "until": trade.days_from_now(7) });
+    let offer = answer_once_disclosed(&trade, lender, "credit.finance-offered", offer, &request, AMOUNT);
     let taken = json!({ "finance": finance, "invoice": invoice, "offer": offer, "lender": lender });
-    answer(&trade, seller, "credit.finance-accepted", taken, &record, AMOUNT);
+    answer_once_disclosed(&trade, seller, "credit.finance-accepted", taken, &record, AMOUNT);
 }
 
 #[test]
-fn the_invoice_for_a_deposit_never_deducts_that_deposit() {
+fn deposit_invoice_does_not_deduct_the_deposit() {
     let trade = Trade::new();
-    let (order, contract) = agreed(&trade);
-    let (deposit, _) = invoice(&trade, &order, "U-1");
+    let (order, contract) = order_with_contract(&trade);
+    let (deposit, _) = issue_invoice(&trade, &order, "U-1");
     let met = json!({ "contract": contract, "clause": 0 });
-    trade.say(&trade.seller, "contracts.met", met, json!({}));
-    let (balance, _) = invoice(&trade, &order, "U-2");
-    let firm = trade.app.firm().unwrap();
+    trade.submit(&trade.seller, "contracts.met", met, json!({}));
+    let (balance, _) = issue_invoice(&trade, &order, "U-2");
+    let firm = trade.app.workspace().unwrap();
     let deducted = [deposit, balance].map(|subject| {
         let Some(View::Invoice(view)) = detail::view(&firm, &subject.parse().unwrap()).unwrap() else {
             panic!("{subject}")
         };
-        let Content::Invoice(paper) = rooms::orders::paper::invoice(&firm, &view).unwrap().content else {
+        let PdfContent::Invoice(document) = rooms::orders::paper::invoice(&firm, &view).unwrap().content else {
             panic!("{subject}")
         };
-        paper.taken_off.iter().map(|(_, amount)| amount).sum::<i64>()
+        document.deductions.iter().map(|(_, amount)| amount).sum::<i64>()
     });
     assert_eq!(deducted, [0, 25_000]);
 }

@@ -1,99 +1,99 @@
-//! Tables that fell behind catch up from the ledger itself.
+//! Tests that lagging view tables catch up from the ledger, and that search finds place and tariff codes.
 
-use super::calls::{Folder, ask, firm, product, profile, table};
+use super::calls::{TestFolder, app_with_firm, call_ok, product, profile, table};
 use crate::compose::{Composer, Signer};
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use serde_json::{Value, json};
 use std::sync::Mutex;
 use std::sync::mpsc::channel;
 use systems::Payload;
 
-/// More blocks than the tables keep in memory what they changed.
+/// More blocks than the views buffer changes for in memory.
 const BLOCKS: usize = 40;
 
-/// Says something in a block of its own, without waiting for the tables.
-fn say(firm: &Firm, payload: Value) {
+/// Commits a record in its own block without waiting for the views.
+fn commit_record(firm: &Workspace, payload: Value) {
     let payload: Payload = serde_json::from_value(payload).unwrap();
-    let acting = firm.acting();
-    let draft = Composer::new(firm).draft(&acting.party, &payload).unwrap();
-    let record = Signer::of(firm, &acting).sign(draft).unwrap();
+    let identity = firm.identity();
+    let draft = Composer::new(firm).draft(&identity.party, &payload).unwrap();
+    let record = Signer::new(firm, &identity).sign(draft).unwrap();
     let receipts = firm.node.submit(vec![record]).unwrap();
     assert!(matches!(receipts[0].outcome, node::Outcome::Confirmed { .. }));
 }
 
 #[test]
-fn tables_that_fell_behind_agree_with_search_and_with_the_ledger() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let open = app.firm().unwrap();
-    open.node.views_ready();
-    let (let_go, held) = channel::<()>();
-    let held = Mutex::new(held);
-    // The first block is told to somebody who takes his time; the tables wait for him.
-    open.node.on_commit(Box::new(move |_| {
-        let _let_go = held.lock().unwrap().recv();
+fn lagging_views_catch_up_with_search_and_ledger() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let workspace = app.workspace().unwrap();
+    workspace.node.wait_for_views();
+    let (release, released) = channel::<()>();
+    let released = Mutex::new(released);
+    // A subscriber blocks on the first commit, which stalls the views.
+    workspace.node.on_commit(Box::new(move |_| {
+        let _let_go = released.lock().unwrap().recv();
     }));
     for number in 0..BLOCKS {
-        say(&open, product(&format!("NUMBER-{number:02}")));
+        commit_record(&workspace, product(&format!("NUMBER-{number:02}")));
     }
-    let party = open.acting().party;
+    let party = workspace.identity().party;
     let recall = json!({ "kind": "supply-chain.recalled.1", "body": {
         "about": [format!("product:{party}:NUMBER-03")], "hazard": "serious", "reason": { "en": "r" }, "instruction": { "en": "i" } } });
-    say(&open, recall);
-    let (shown, newest) = open.node.views_progress();
+    commit_record(&workspace, recall);
+    let (shown, newest) = workspace.node.views_progress();
     assert!(newest - shown > 16, "{shown} of {newest} blocks are shown");
-    drop(let_go);
-    open.node.views_ready();
-    drop(open);
+    drop(release);
+    workspace.node.wait_for_views();
+    drop(workspace);
     let page = table(&app, "products", "all");
     assert_eq!(
         (&page["total"], &page["chips"]["recalled"]),
         (&json!(BLOCKS), &json!(1))
     );
     for row in page["rows"].as_array().unwrap() {
-        let found = ask(&app, json!({ "call": "search", "text": row["number"], "limit": 5 }));
+        let found = call_ok(&app, json!({ "call": "search", "text": row["number"], "limit": 5 }));
         assert_eq!(found["rows"], json!([row]));
-        let words = ask(&app, json!({ "call": "search", "text": "Thing", "limit": 100 }));
-        assert!(words["rows"].as_array().unwrap().contains(row), "{row}");
+        let by_name = call_ok(&app, json!({ "call": "search", "text": "Thing", "limit": 100 }));
+        assert!(by_name["rows"].as_array().unwrap().contains(row), "{row}");
     }
-    // Made anew from the ledger alone they are the same.
+    // Views rebuilt from the ledger alone are identical.
     drop(app);
     std::fs::remove_file(folder.0.join("views.db")).unwrap();
     let app = folder.open();
-    app.firm().unwrap().node.views_ready();
-    let anew = table(&app, "products", "all");
-    assert_eq!((&anew["rows"], &anew["chips"]), (&page["rows"], &page["chips"]));
+    app.workspace().unwrap().node.wait_for_views();
+    let rebuilt = table(&app, "products", "all");
+    assert_eq!((&rebuilt["rows"], &rebuilt["chips"]), (&page["rows"], &page["chips"]));
 }
 
 #[test]
-fn goods_and_shipments_are_found_by_the_codes_of_their_places_and_tariffs() {
-    let folder = Folder::new();
-    let app = firm(&folder);
-    let open = app.firm().unwrap();
-    let party = open.acting().party;
+fn search_finds_place_and_tariff_codes() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let workspace = app.workspace().unwrap();
+    let party = workspace.identity().party;
     let mut sheet = product("SHEET");
     sheet["body"]["hs"] = json!("630221");
     let changchun = json!({ "name": "East works", "country": "CN", "locode": "CNCGC" });
     let duisburg = json!({ "name": "Gate 3", "country": "DE", "locode": "DEDUI" });
     let buyer = json!({ "number": "P-1", "profile": profile() });
-    say(&open, sheet);
-    say(&open, json!({ "kind": "parties.partner-named.1", "body": buyer }));
-    say(
-        &open,
+    commit_record(&workspace, sheet);
+    commit_record(&workspace, json!({ "kind": "parties.partner-named.1", "body": buyer }));
+    commit_record(
+        &workspace,
         json!({ "kind": "supply-chain.lot-made.1", "body": { "number": "L-1", "product": format!("product:{party}:SHEET"),
             "quantity": { "value": 5, "scale": 0, "unit": "H87" }, "place": changchun, "origin": "CN",
             "at": { "time": "2026-09-01T00:00:00.000Z", "zone": "+08:00" } } }),
     );
-    say(
-        &open,
+    commit_record(
+        &workspace,
         json!({ "kind": "logistics.shipment-planned.1", "body": { "number": "S-1",
             "consignor": { "party": party }, "consignee": { "partner": format!("partner:{party}:P-1") },
             "legs": [{ "from": changchun, "to": duisburg, "mode": "rail" }] } }),
     );
-    open.node.views_ready();
-    drop(open);
+    workspace.node.wait_for_views();
+    drop(workspace);
     let found = |text: &str| {
-        let found = ask(&app, json!({ "call": "search", "text": text, "limit": 20 }));
+        let found = call_ok(&app, json!({ "call": "search", "text": text, "limit": 20 }));
         let rows = found["rows"].as_array().unwrap();
         let mut numbers: Vec<&str> = rows.iter().map(|row| row["number"].as_str().unwrap()).collect();
         numbers.sort_unstable();

@@ -1,4 +1,4 @@
-//! Nodes as processes on this machine's loopback, and the terminal that speaks to them.
+//! Test helpers that run nodes as processes on loopback and drive them through the CLI.
 
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -7,10 +7,10 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-/// How long something that must come may take on a machine that does a lot else.
-const PATIENCE: Duration = Duration::from_secs(120);
+/// Upper bound for awaited events, generous enough for a loaded machine.
+const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// A folder that is deleted at the end.
+/// A temporary folder, deleted on drop.
 pub struct Folder(pub PathBuf);
 
 impl Folder {
@@ -21,7 +21,7 @@ impl Folder {
         Self(path)
     }
 
-    pub fn at(&self, name: &str) -> String {
+    pub fn path_of(&self, name: &str) -> String {
         self.0.join(name).display().to_string()
     }
 }
@@ -32,8 +32,8 @@ impl Drop for Folder {
     }
 }
 
-/// The environment of every process here.
-pub fn quiet(command: &mut Command) -> &mut Command {
+/// Sets the environment that every test process uses.
+pub fn with_test_env(command: &mut Command) -> &mut Command {
     command
         .env("SEALROAD_PASSPHRASE", "only to try it out")
         .env("LANG", "C")
@@ -43,12 +43,12 @@ pub fn quiet(command: &mut Command) -> &mut Command {
 
 fn command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad"));
-    quiet(&mut command).args(arguments);
+    with_test_env(&mut command).args(arguments);
     command
 }
 
-/// A command line without spaces inside its words.
-pub fn words(line: &str) -> Vec<&str> {
+/// Splits a command line whose arguments contain no spaces.
+pub fn split_args(line: &str) -> Vec<&str> {
     line.split(' ').collect()
 }
 
@@ -56,15 +56,15 @@ pub fn sealroad(arguments: &[&str]) -> Output {
     command(arguments).output().unwrap()
 }
 
-/// The JSON of a command that must succeed.
+/// Runs a command that must succeed and returns its JSON output.
 pub fn json(arguments: &[&str]) -> Value {
     let output = sealroad(arguments);
     assert!(output.status.success(), "{arguments:?}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{arguments:?}: {error}: {output:?}"))
 }
 
-/// The JSON of a command that must succeed, given `text` on its standard input.
-pub fn fed(text: &str, arguments: &[&str]) -> Value {
+/// Like [`json`], with `text` on standard input.
+pub fn json_with_stdin(text: &str, arguments: &[&str]) -> Value {
     let mut child = command(arguments)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -77,13 +77,13 @@ pub fn fed(text: &str, arguments: &[&str]) -> Value {
     serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{arguments:?}: {error}: {output:?}"))
 }
 
-/// A process of ours that has said that it is ready.
-pub struct Running {
+/// A child process that has printed its ready line.
+pub struct NodeProcess {
     child: Child,
     pub ready: Value,
 }
 
-impl Running {
+impl NodeProcess {
     pub fn start(arguments: &[&str]) -> Self {
         let mut child = command(arguments)
             .stdout(Stdio::piped())
@@ -94,15 +94,15 @@ impl Running {
         let mut out = BufReader::new(child.stdout.take().unwrap());
         out.read_line(&mut line).unwrap();
         let ready = serde_json::from_str(&line).unwrap_or_else(|error| {
-            let mut said = String::new();
+            let mut stderr = String::new();
             child.kill().unwrap_or_default();
-            child.stderr.take().unwrap().read_to_string(&mut said).unwrap();
-            panic!("{arguments:?}: {error}: {line}{said}")
+            child.stderr.take().unwrap().read_to_string(&mut stderr).unwrap();
+            panic!("{arguments:?}: {error}: {line}{stderr}")
         });
         Self { child, ready }
     }
 
-    /// A call, as the page makes it, that must succeed.
+    /// Makes an HTTP call as the UI does and asserts success.
     pub fn call(&self, request: &Value) -> Value {
         let text = |name: &str| self.ready[name].as_str().unwrap();
         let (host, body) = (text("url").trim_start_matches("http://"), request.to_string());
@@ -114,33 +114,33 @@ impl Running {
             body.len()
         )
         .unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).unwrap();
-        let (head, reply) = answer.split_once("\r\n\r\n").unwrap();
-        assert!(head.starts_with("HTTP/1.1 200 "), "{answer}");
+        let mut response = String::new();
+        stream.read_to_string(&mut response).unwrap();
+        let (head, reply) = response.split_once("\r\n\r\n").unwrap();
+        assert!(head.starts_with("HTTP/1.1 200 "), "{response}");
         serde_json::from_str(reply).unwrap()
     }
 
-    /// As by `kill -9`.
+    /// Kills the process, like `kill -9`.
     pub fn kill(mut self) {
         self.child.kill().unwrap();
         self.child.wait().unwrap();
     }
 
-    /// As by `kill`; gives the exit code and what it said beside its answer.
+    /// Sends SIGTERM and returns the exit code and standard error.
     pub fn terminate(mut self) -> (Option<i32>, String) {
         let id = self.child.id().to_string();
         assert!(Command::new("kill").args(["-TERM", &id]).status().unwrap().success());
         let code = self.child.wait().unwrap().code();
-        let mut said = String::new();
-        self.child.stderr.take().unwrap().read_to_string(&mut said).unwrap();
-        (code, said)
+        let mut stderr = String::new();
+        self.child.stderr.take().unwrap().read_to_string(&mut stderr).unwrap();
+        (code, stderr)
     }
 }
 
-impl Drop for Running {
+impl Drop for NodeProcess {
     fn drop(&mut self) {
-        // It has ended already where the test saw to it.
+        // The test may have ended the process already.
         self.child.kill().unwrap_or_default();
         let _ended = self.child.wait();
     }
@@ -151,25 +151,25 @@ pub fn status(data: &str) -> Value {
     json(&["status", "--json", "--data", data])
 }
 
-/// Asks for the status until it is as awaited; gives it.
-pub fn until(data: &str, awaited: &str, is: impl Fn(&Value) -> bool) -> Value {
-    let begun = Instant::now();
+/// Polls the status until the condition holds and returns it.
+pub fn wait_for_status(data: &str, awaited: &str, condition: impl Fn(&Value) -> bool) -> Value {
+    let started = Instant::now();
     loop {
         let status = status(data);
-        if is(&status) {
+        if condition(&status) {
             return status;
         }
-        assert!(begun.elapsed() < PATIENCE, "awaited: {awaited}; {status:#}");
+        assert!(started.elapsed() < TIMEOUT, "awaited: {awaited}; {status:#}");
     }
 }
 
-/// Where a party stands, as a node with tables says it.
-pub fn standing<'a>(status: &'a Value, party: &str) -> Option<&'a str> {
+/// Returns a party's membership status, as reported by a node with views.
+pub fn member_status<'a>(status: &'a Value, party: &str) -> Option<&'a str> {
     let members = status["members"].as_array().unwrap();
     members.iter().find(|member| member["party"] == party)?["standing"].as_str()
 }
 
-/// Whether a party is known there under that name.
+/// Returns whether the status lists the party under that name.
 pub fn has_name(status: &Value, party: &str, name: &str) -> bool {
     let members = status["members"].as_array().unwrap();
     members
@@ -180,11 +180,11 @@ pub fn has_name(status: &Value, party: &str, name: &str) -> bool {
 /// An alliance of validators, each a process.
 pub struct Alliance {
     pub folder: Folder,
-    pub validators: Vec<Option<Running>>,
+    pub validators: Vec<Option<NodeProcess>>,
 }
 
 impl Alliance {
-    pub fn found(count: usize) -> Self {
+    pub fn create(count: usize) -> Self {
         let folder = Folder::new();
         let founded = json(&[
             "network",
@@ -194,9 +194,9 @@ impl Alliance {
             "--validators",
             &count.to_string(),
             "--port",
-            &crate::ports::row(u16::try_from(count).unwrap()).to_string(),
+            &crate::ports::reserve_range(u16::try_from(count).unwrap()).to_string(),
             "--dir",
-            &folder.at("lane"),
+            &folder.path_of("lane"),
             "--json",
         ]);
         assert_eq!(founded["validators"].as_array().unwrap().len(), count);
@@ -204,29 +204,29 @@ impl Alliance {
             folder,
             validators: Vec::new(),
         };
-        for at in 0..count {
+        for index in 0..count {
             alliance.validators.push(None);
-            alliance.start(at);
+            alliance.start(index);
         }
         alliance
     }
 
-    /// The folder of a validator, from 0.
-    pub fn data(&self, at: usize) -> String {
-        self.folder.at(&format!("lane/validator-{}", at + 1))
+    /// Returns a validator's data folder; `index` starts at 0.
+    pub fn data_dir(&self, index: usize) -> String {
+        self.folder.path_of(&format!("lane/validator-{}", index + 1))
     }
 
-    pub fn start(&mut self, at: usize) {
-        self.validators[at] = Some(Running::start(&["validator", "--data", &self.data(at)]));
+    pub fn start(&mut self, index: usize) {
+        self.validators[index] = Some(NodeProcess::start(&["validator", "--data", &self.data_dir(index)]));
     }
 
-    pub fn kill(&mut self, at: usize) {
-        self.validators[at].take().unwrap().kill();
+    pub fn kill(&mut self, index: usize) {
+        self.validators[index].take().unwrap().kill();
     }
 
-    /// Has a firm join in a folder of its own; gives its party.
+    /// Joins a company from its own data folder and returns its party id.
     pub fn join(&self, name: &str) -> String {
-        let (file, data) = (self.folder.at("lane/invitation.json"), self.folder.at(name));
+        let (file, data) = (self.folder.path_of("lane/invitation.json"), self.folder.path_of(name));
         let joined = json(&[
             "network",
             "join",
@@ -242,8 +242,8 @@ impl Alliance {
         joined["party"].as_str().unwrap().to_owned()
     }
 
-    /// A validator's vote that a party may speak; gives what became of it.
-    pub fn admit(&self, at: usize, party: &str) -> Value {
+    /// Casts a validator's vote to admit a party and returns the receipt.
+    pub fn admit(&self, index: usize, party: &str) -> Value {
         json(&[
             "network",
             "admit",
@@ -251,7 +251,7 @@ impl Alliance {
             "--reason",
             "known to us",
             "--data",
-            &self.data(at),
+            &self.data_dir(index),
             "--json",
         ])
     }

@@ -1,7 +1,8 @@
-//! Documents beside a hand-over, between two desktops that are processes: listed and saved in the terminal, and fetched on after `kill -9`.
+//! Tests the transfer of handover documents between two desktop processes: listing and saving in the CLI, and resuming
+//! after `kill -9`.
 
-use crate::common::{Alliance, Running, has_name, json, sealroad, until};
-use crate::wire::Wire;
+use crate::common::{Alliance, NodeProcess, has_name, json, sealroad, wait_for_status};
+use crate::wire::ThrottlingProxy;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use ledger::Subject;
@@ -11,22 +12,22 @@ use std::process::Output;
 
 const MIB: usize = 1 << 20;
 
-/// A seller and a carrier, members of an alliance; the carrier reaches the seller over a wire.
-struct Firms {
+/// A seller and a carrier in one alliance; the carrier reaches the seller through a throttling proxy.
+struct Fixture {
     alliance: Alliance,
-    seller: Running,
-    carrier: Option<Running>,
+    seller: NodeProcess,
+    carrier: Option<NodeProcess>,
     parties: [String; 2],
-    wire: Wire,
+    proxy: ThrottlingProxy,
 }
 
-impl Firms {
-    /// They know each other's desktops, and the wire lets so many bytes of the seller's through.
-    fn introduced(bytes: u64) -> Self {
-        let alliance = Alliance::found(1);
+impl Fixture {
+    /// Connects the two as contacts, with a proxy that forwards at most `bytes` bytes from the seller.
+    fn connected(bytes: u64) -> Self {
+        let alliance = Alliance::create(1);
         let parties = ["seller", "carrier"].map(|name| alliance.join(name));
         let [seller, carrier] =
-            ["seller", "carrier"].map(|name| Running::start(&["serve", "--data", &alliance.folder.at(name)]));
+            ["seller", "carrier"].map(|name| NodeProcess::start(&["serve", "--data", &alliance.folder.path_of(name)]));
         for party in &parties {
             assert_eq!(alliance.admit(0, party)["status"], "confirmed");
         }
@@ -36,14 +37,14 @@ impl Firms {
                     && has_name(status, &parties[0], "seller")
                     && has_name(status, &parties[1], "carrier")
             };
-            until(&alliance.folder.at(name), "they know each other", both);
+            wait_for_status(&alliance.folder.path_of(name), "they know each other", both);
         }
         let page = seller.call(&json!({ "call": "desk-listen", "port": 0 }));
-        let theirs = carrier.call(&json!({ "call": "desks" }));
-        seller.call(&json!({ "call": "desk-meet", "card": theirs["card"] }));
-        let (address, mut card) = card(&page["card"]);
-        let wire = Wire::to(address.parse().unwrap(), bytes);
-        card["addresses"] = json!([wire.address.to_string()]);
+        let carrier_page = carrier.call(&json!({ "call": "desks" }));
+        seller.call(&json!({ "call": "desk-meet", "card": carrier_page["card"] }));
+        let (address, mut card) = decode_card(&page["card"]);
+        let proxy = ThrottlingProxy::start(address.parse().unwrap(), bytes);
+        card["addresses"] = json!([proxy.address.to_string()]);
         let card = format!("sealroad-desk:{}", URL_SAFE_NO_PAD.encode(card.to_string()));
         carrier.call(&json!({ "call": "desk-meet", "card": card }));
         Self {
@@ -51,15 +52,15 @@ impl Firms {
             seller,
             carrier: Some(carrier),
             parties,
-            wire,
+            proxy,
         }
     }
 
-    fn data(&self) -> String {
-        self.alliance.folder.at("carrier")
+    fn carrier_data_dir(&self) -> String {
+        self.alliance.folder.path_of("carrier")
     }
 
-    /// Reviews and signs what the seller says; gives the id of the record.
+    /// Reviews and signs a record as the seller and returns its id.
     fn sign(&self, payload: &Value, attached: &[Value]) -> String {
         let review = json!({ "call": "review", "payloads": [payload], "attached": attached });
         let review = self.seller.call(&review);
@@ -69,8 +70,8 @@ impl Firms {
         signed["records"][0][0].as_str().unwrap().to_owned()
     }
 
-    /// The seller offers a shipment to the carrier, with a document; gives the record.
-    fn offers(&self, name: &str, content: &[u8]) -> String {
+    /// Offers a shipment to the carrier with a document attached and returns the record id.
+    fn offer_handover(&self, name: &str, content: &[u8]) -> String {
         let [us, them] = &self.parties;
         let party = us.parse().unwrap();
         let own = |kind: &str, number: &str| Subject::owned(kind, &party, number).unwrap().to_string();
@@ -107,21 +108,23 @@ impl Firms {
         self.sign(&offer, &[attached["id"].clone()])
     }
 
-    /// The only document that the carrier knows of.
-    fn line(&self) -> Option<Value> {
-        let mut page = json(&["documents", "list", "--json", "--data", &self.data()]);
+    /// Returns the only document in the carrier's list.
+    fn listed_document(&self) -> Option<Value> {
+        let mut page = json(&["documents", "list", "--json", "--data", &self.carrier_data_dir()]);
         page["documents"].as_array_mut().unwrap().pop()
     }
 
-    /// Waits until it is wholly here.
-    fn arrived(&self) -> Value {
+    /// Waits until the document has fully arrived.
+    fn wait_for_document(&self) -> Value {
         let here = |line: &Value| line["standing"] == "here";
-        until(&self.data(), "the document", |_| self.line().as_ref().is_some_and(here));
-        self.line().unwrap()
+        wait_for_status(&self.carrier_data_dir(), "the document", |_| {
+            self.listed_document().as_ref().is_some_and(here)
+        });
+        self.listed_document().unwrap()
     }
 
     fn save(&self, language: &str, record: &str, to: &str) -> Output {
-        let data = self.data();
+        let data = self.carrier_data_dir();
         sealroad(&[
             "--lang",
             language,
@@ -136,137 +139,144 @@ impl Firms {
         ])
     }
 
-    /// That it is not saved, in these words.
-    fn not_saved(&self, record: &str, to: &str, words: [&str; 3]) {
-        for (language, words) in ["en", "zh", "de"].into_iter().zip(words) {
+    /// Asserts that saving fails with these messages in English, Chinese and German.
+    fn assert_save_fails(&self, record: &str, to: &str, messages: [&str; 3]) {
+        for (language, messages) in ["en", "zh", "de"].into_iter().zip(messages) {
             let output = self.save(language, record, to);
-            let said = String::from_utf8_lossy(&output.stderr);
-            assert_eq!(output.status.code(), Some(2), "{said}");
+            let stderr = String::from_utf8_lossy(&output.stderr);
+            assert_eq!(output.status.code(), Some(2), "{stderr}");
             assert!(
-                said.starts_with("sealroad: ") && said.contains(words),
-                "{words}: {said}"
+                stderr.starts_with("sealroad: ") && stderr.contains(messages),
+                "{messages}: {stderr}"
             );
             assert!(output.stdout.is_empty(), "{output:?}");
         }
     }
 }
 
-/// A card's first address, and all that it says.
-fn card(text: &Value) -> (String, Value) {
+/// Decodes a contact card and returns its first address and its JSON.
+fn decode_card(text: &Value) -> (String, Value) {
     let coded = text.as_str().unwrap().strip_prefix("sealroad-desk:").unwrap();
     let card: Value = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(coded).unwrap()).unwrap();
     (card["addresses"][0].as_str().unwrap().to_owned(), card)
 }
 
-/// No two pieces of it are alike.
+/// Generates content in which no two chunks are equal.
 fn content(size: usize) -> Vec<u8> {
     (0..size).map(|at| (at / 251 + at % 251) as u8).collect()
 }
 
-/// The file of a document that is coming, and how long it is.
-fn coming(data: &str) -> Option<(PathBuf, u64)> {
+/// Returns the path and length of a partly downloaded document.
+fn partial_download(data: &str) -> Option<(PathBuf, u64)> {
     let files = std::fs::read_dir(Path::new(data).join("documents/coming")).ok()?;
     let file = files.flatten().next()?;
     Some((file.path(), file.metadata().ok()?.len()))
 }
 
 #[test]
-fn a_document_is_listed_and_saved_in_the_terminal() {
-    let firms = Firms::introduced(u64::MAX);
+fn cli_lists_and_saves_document() {
+    let fixture = Fixture::connected(u64::MAX);
     let list = |language: &str| {
-        let output = sealroad(&["--lang", language, "documents", "list", "--data", &firms.data()]);
+        let output = sealroad(&[
+            "--lang",
+            language,
+            "documents",
+            "list",
+            "--data",
+            &fixture.carrier_data_dir(),
+        ]);
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         String::from_utf8(output.stdout).unwrap()
     };
     assert_eq!(list("en"), "No record names a document that is open to us.\n");
     let bytes = content(3 * MIB + 1_234);
-    let record = firms.offers("packing list 装箱单.pdf", &bytes);
-    let line = firms.arrived();
+    let record = fixture.offer_handover("packing list 装箱单.pdf", &bytes);
+    let line = fixture.wait_for_document();
     assert_eq!(
         (&line["record"], &line["place"], &line["size"]),
         (&json!(record), &json!("document.1"), &json!(bytes.len()))
     );
     for (language, here) in [("en", "here"), ("zh", "已到达"), ("de", "da")] {
-        let said = format!(
+        let expected = format!(
             "{record} document.1  packing list 装箱单.pdf  {}  {here}\n",
             bytes.len()
         );
-        assert_eq!(list(language), said);
+        assert_eq!(list(language), expected);
     }
-    let out = firms.alliance.folder.at("copy.pdf");
-    let saved = firms.save("de", &record, &out);
+    let out = fixture.alliance.folder.path_of("copy.pdf");
+    let saved = fixture.save("de", &record, &out);
     assert_eq!(String::from_utf8_lossy(&saved.stdout), format!("Geschrieben: {out}\n"));
     assert_eq!(std::fs::read(&out).unwrap(), bytes);
-    // Into a folder it goes under its own name.
-    let made = json(&[
+    // Saving into a folder uses the document's own name.
+    let reply = json(&[
         "documents",
         "save",
         &record,
         "document.1",
         "--out",
-        &firms.alliance.folder.0.display().to_string(),
+        &fixture.alliance.folder.0.display().to_string(),
         "--json",
         "--data",
-        &firms.data(),
+        &fixture.carrier_data_dir(),
     ]);
-    assert_eq!(made["name"], "packing list 装箱单.pdf");
-    assert_eq!(std::fs::read(made["path"].as_str().unwrap()).unwrap(), bytes);
+    assert_eq!(reply["name"], "packing list 装箱单.pdf");
+    assert_eq!(std::fs::read(reply["path"].as_str().unwrap()).unwrap(), bytes);
     let exists = [
         "exists already and is not written over",
         "已存在，不会被覆盖",
         "gibt es schon und wird nicht überschrieben",
     ];
-    firms.not_saved(&record, &out, exists);
+    fixture.assert_save_fails(&record, &out, exists);
     let unknown = [
         "No record here names a document",
         "这里没有记录指明文件",
         "Kein Eintrag hier nennt ein Dokument",
     ];
-    firms.not_saved(&"00".repeat(32), &firms.alliance.folder.at("none.pdf"), unknown);
-    // Its author lists it too, while its desktop runs and when it does not.
-    let seller = firms.alliance.folder.at("seller");
+    fixture.assert_save_fails(&"00".repeat(32), &fixture.alliance.folder.path_of("none.pdf"), unknown);
+    // The author lists it too, whether or not its desktop is running.
+    let seller = fixture.alliance.folder.path_of("seller");
     let lists = || json(&["documents", "list", "--json", "--data", &seller])["documents"][0]["record"].clone();
     assert_eq!(lists(), json!(record));
-    firms.seller.kill();
+    fixture.seller.kill();
     assert_eq!(lists(), json!(record));
 }
 
-/// The wire holds the fifth piece back when the desktop is killed; what had come is not asked for again.
+/// The proxy holds back the fifth chunk until the desktop is killed; received chunks are not requested again.
 #[test]
-fn a_document_is_fetched_on_after_a_kill() {
+fn download_resumes_after_kill() {
     const SIZE: usize = 12 * MIB;
-    const PASSED: u64 = 4 * MIB as u64 + 300_000;
-    let mut firms = Firms::introduced(PASSED);
+    const PROXY_LIMIT: u64 = 4 * MIB as u64 + 300_000;
+    let mut fixture = Fixture::connected(PROXY_LIMIT);
     let bytes = content(SIZE);
-    let record = firms.offers("cmr.pdf", &bytes);
-    let data = firms.data();
-    until(&data, "the first pieces", |_| {
-        coming(&data).is_some_and(|(_, length)| length >= 4 * MIB as u64)
+    let record = fixture.offer_handover("cmr.pdf", &bytes);
+    let data = fixture.carrier_data_dir();
+    wait_for_status(&data, "the first pieces", |_| {
+        partial_download(&data).is_some_and(|(_, length)| length >= 4 * MIB as u64)
     });
-    firms.carrier.take().unwrap().kill();
-    let (file, have) = coming(&data).unwrap();
+    fixture.carrier.take().unwrap().kill();
+    let (file, have) = partial_download(&data).unwrap();
     let first = std::fs::read(&file).unwrap();
-    let line = firms.line().unwrap();
+    let line = fixture.listed_document().unwrap();
     assert_eq!((&line["standing"], &line["have"]), (&json!("coming"), &json!(have)));
     let of = line["of"].as_u64().unwrap();
     assert!(have < of && of > SIZE as u64, "{line}");
     let not_here = ["is not wholly here yet", "尚未完整到达", "ist noch nicht ganz da"];
-    let out = firms.alliance.folder.at("copy.pdf");
-    firms.not_saved(&record, &out, not_here);
+    let out = fixture.alliance.folder.path_of("copy.pdf");
+    fixture.assert_save_fails(&record, &out, not_here);
     assert!(!Path::new(&out).exists());
-    assert_eq!(std::fs::read(&file).unwrap(), first, "what was here is here");
-    let before = firms.wire.passed();
-    firms.wire.open();
-    firms.carrier = Some(Running::start(&["serve", "--data", &data]));
-    let line = firms.arrived();
-    let passed = firms.wire.passed() - before;
+    assert_eq!(std::fs::read(&file).unwrap(), first, "received chunks are unchanged");
+    let before = fixture.proxy.forwarded_bytes();
+    fixture.proxy.lift_limit();
+    fixture.carrier = Some(NodeProcess::start(&["serve", "--data", &data]));
+    let line = fixture.wait_for_document();
+    let forwarded = fixture.proxy.forwarded_bytes() - before;
     assert!(
-        passed < of - have + MIB as u64,
-        "{passed} bytes came, {} were missing",
+        forwarded < of - have + MIB as u64,
+        "{forwarded} bytes came, {} were missing",
         of - have
     );
     assert_eq!(line["have"], line["of"]);
-    assert_eq!(firms.save("en", &record, &out).status.code(), Some(0));
+    assert_eq!(fixture.save("en", &record, &out).status.code(), Some(0));
     assert_eq!(std::fs::read(&out).unwrap(), bytes);
-    assert!(coming(&data).is_none());
+    assert!(partial_download(&data).is_none());
 }

@@ -1,6 +1,6 @@
-//! The guide is run as it stands.
+//! Runs the shell blocks of the user guide verbatim.
 
-use crate::common::{Folder, json, quiet};
+use crate::common::{Folder, json, with_test_env};
 use std::io::Read as _;
 use std::os::unix::fs::symlink;
 use std::os::unix::process::CommandExt as _;
@@ -9,18 +9,18 @@ use std::process::{Command, Stdio};
 use std::sync::mpsc::channel;
 use std::time::Duration;
 
-/// How long the whole guide may take.
-const PATIENCE: Duration = Duration::from_secs(240);
+/// Time limit for a whole guide page.
+const TIMEOUT: Duration = Duration::from_secs(240);
 
-/// Where the guide's first lines go, seen from the top of a checkout.
-const TRIAL: &str = "target/trial";
+/// The guide's working folder, relative to the repository root.
+const TRIAL_DIR: &str = "target/trial";
 
-/// What the guide has cargo build is there already: the very program that is tested.
-const CARGO: &str = r#"cargo() { echo "cargo $*"; [ "$*" = "build --package app --bin sealroad" ]; }
+/// A shell stub for `cargo`: the binary that the guide builds is the one under test and exists already.
+const CARGO_STUB: &str = r#"cargo() { echo "cargo $*"; [ "$*" = "build --package app --bin sealroad" ]; }
 "#;
 
-/// The shell's code blocks of a page of the guide, in order.
-fn blocks(page: &str) -> Vec<String> {
+/// Returns the `sh` code blocks of a guide page, in order.
+fn shell_blocks(page: &str) -> Vec<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../docs/guide")
         .join(page);
@@ -31,16 +31,16 @@ fn blocks(page: &str) -> Vec<String> {
         .collect()
 }
 
-/// Runs a page of the guide as it stands, in a checkout on a Chinese user's machine; gives what it said. No line of it may wait for
-/// English words.
-fn run(page: &str, folder: &Folder) -> String {
-    let blocks = blocks(page);
+/// Runs a guide page in a mock checkout and returns its standard output. The locale is Chinese, so no line may depend
+/// on English output.
+fn run_page(page: &str, folder: &Folder) -> String {
+    let blocks = shell_blocks(page);
     assert!(blocks.len() >= 5, "{blocks:?}");
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad"));
-    std::fs::create_dir(folder.at("target")).unwrap();
-    symlink(program.parent().unwrap(), folder.at("target/debug")).unwrap();
-    let mut shell = quiet(&mut Command::new("bash"))
-        .args(["-euo", "pipefail", "-c", &format!("{CARGO}{}", blocks.concat())])
+    std::fs::create_dir(folder.path_of("target")).unwrap();
+    symlink(program.parent().unwrap(), folder.path_of("target/debug")).unwrap();
+    let mut shell = with_test_env(&mut Command::new("bash"))
+        .args(["-euo", "pipefail", "-c", &format!("{CARGO_STUB}{}", blocks.concat())])
         .current_dir(&folder.0)
         .env("LANG", "zh_CN.UTF-8")
         .stdout(Stdio::piped())
@@ -48,39 +48,39 @@ fn run(page: &str, folder: &Folder) -> String {
         .process_group(0)
         .spawn()
         .unwrap();
-    let (mut out, mut beside) = (shell.stdout.take().unwrap(), shell.stderr.take().unwrap());
-    let (told, ended) = channel();
+    let (mut out, mut stderr) = (shell.stdout.take().unwrap(), shell.stderr.take().unwrap());
+    let (sender, receiver) = channel();
     let id = shell.id();
     let reader = std::thread::spawn(move || {
-        let mut said = String::new();
-        beside.read_to_string(&mut said).unwrap();
-        said
+        let mut captured = String::new();
+        stderr.read_to_string(&mut captured).unwrap();
+        captured
     });
     std::thread::spawn(move || {
         let mut text = String::new();
         out.read_to_string(&mut text).unwrap();
-        told.send((shell.wait().unwrap(), text)).unwrap();
+        sender.send((shell.wait().unwrap(), text)).unwrap();
     });
-    let outcome = ended.recv_timeout(PATIENCE);
+    let outcome = receiver.recv_timeout(TIMEOUT);
     if outcome.as_ref().map_or(true, |(status, _)| !status.success()) {
-        // What the guide left running: the processes of its shell, and nobody else's.
+        // Kill what the guide left running, and only the shell's own process group.
         Command::new("kill")
             .args(["-KILL", "--", &format!("-{id}")])
             .status()
             .unwrap();
     }
     let (status, text) = outcome.unwrap();
-    let beside = reader.join().unwrap();
-    assert!(status.success(), "{status} {text} {beside}");
-    assert!(!beside.contains("panicked"), "{beside}");
+    let stderr = reader.join().unwrap();
+    assert!(status.success(), "{status} {text} {stderr}");
+    assert!(!stderr.contains("panicked"), "{stderr}");
     text
 }
 
 #[test]
-fn the_guide_founds_four_validators_and_two_desktops_as_it_says() {
+fn network_guide_founds_four_validators_and_two_desktops() {
     let folder = Folder::new();
-    let text = run("network.md", &folder);
-    let at = |name: &str| folder.at(&format!("{TRIAL}/{name}"));
+    let text = run_page("network.md", &folder);
+    let at = |name: &str| folder.path_of(&format!("{TRIAL_DIR}/{name}"));
     for data in ["jilin", "rheinbett"] {
         let data = at(data);
         let seen = json(&["status", "--json", "--data", &data]);
@@ -98,20 +98,20 @@ fn the_guide_founds_four_validators_and_two_desktops_as_it_says() {
 }
 
 #[test]
-fn the_guide_makes_a_kit_loses_the_machine_and_comes_back_as_it_says() {
+fn keys_guide_makes_kit_and_recovers_lost_machine() {
     let folder = Folder::new();
-    run("keys.md", &folder);
-    let data = folder.at(&format!("{TRIAL}/found"));
+    run_page("keys.md", &folder);
+    let data = folder.path_of(&format!("{TRIAL_DIR}/found"));
     let page = json(&["keys", "show", "--json", "--data", &data]);
     assert_eq!(page["ours"]["standing"], "root", "{page:#}");
-    let standings: Vec<&str> = page["keys"]
+    let statuses: Vec<&str> = page["keys"]
         .as_array()
         .unwrap()
         .iter()
         .map(|key| key["standing"].as_str().unwrap())
         .collect();
-    // The clerk's key, the two root keys before; the newest is the one in use.
-    assert_eq!(standings, ["revoked", "revoked", "revoked"], "{page:#}");
+    // The clerk's key and the two earlier root keys; the newest root key is in use.
+    assert_eq!(statuses, ["revoked", "revoked", "revoked"], "{page:#}");
     assert!(page["kit"]["tried"].is_string() && page["kit"]["file"].is_null());
     assert_eq!(json(&["fsck", "--json", "--data", &data])["clean"], true);
 }

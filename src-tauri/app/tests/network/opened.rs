@@ -1,19 +1,21 @@
-//! From one firm to several: a ledger that began alone is opened, joined, and kept by two.
+//! Tests that a solo ledger can be opened, joined by a second company and validated by both.
 
-use crate::common::{Folder, Running, has_name, json, sealroad, standing, status, until, words};
+use crate::common::{
+    Folder, NodeProcess, has_name, json, member_status, sealroad, split_args, status, wait_for_status,
+};
 use crate::ports;
 use serde_json::{Value, json};
 
-/// Imports a product through whoever has the folder open.
-fn define(folder: &Folder, data: &str, number: &str) {
-    let file = folder.at("products.csv");
+/// Imports a product, through the running instance if there is one.
+fn import_product(folder: &Folder, data: &str, number: &str) {
+    let file = folder.path_of("products.csv");
     std::fs::write(&file, format!("SKU,Name,Unit\n{number},Cover,pcs\n")).unwrap();
     let report = json(&["import", &file, "--as", "products", "--data", data, "--json"]);
     assert_eq!(report["accepted"], 1, "{report}");
 }
 
-/// Evidence of the first product, as a desktop exports it.
-fn evidence(desktop: &Running) -> Value {
+/// Exports the evidence of the first product from a desktop.
+fn export_evidence(desktop: &NodeProcess) -> Value {
     let list = json!({ "call": "list", "table": "products", "text": "", "chip": "all", "sort": "number",
         "descending": false, "offset": 0, "limit": 1 });
     let subject = desktop.call(&list)["rows"][0]["subject"].clone();
@@ -21,59 +23,63 @@ fn evidence(desktop: &Running) -> Value {
     desktop.call(&export)["content"].clone()
 }
 
-fn verdict(desktop: &Running, evidence: &Value) -> Value {
+fn verdict(desktop: &NodeProcess, evidence: &Value) -> Value {
     let verify = json!({ "call": "verify", "file": evidence, "anchor": null, "not_before": null });
     desktop.call(&verify)["report"]["verdict"].clone()
 }
 
 #[test]
-fn a_firm_opens_its_ledger_and_another_comes_to_keep_it_too() {
+fn second_company_joins_opened_ledger_as_validator() {
     let folder = Folder::new();
-    let [bern, wien, seat, invitation] = ["bern", "wien", "wien.json", "invitation.json"].map(|name| folder.at(name));
-    define(&folder, &bern, "001");
-    let first = Running::start(&["serve", "--data", &bern]);
-    let before = evidence(&first);
+    let [bern, wien, validator_file, invitation] =
+        ["bern", "wien", "wien.json", "invitation.json"].map(|name| folder.path_of(name));
+    import_product(&folder, &bern, "001");
+    let first = NodeProcess::start(&["serve", "--data", &bern]);
+    let before = export_evidence(&first);
     let address = ports::address();
-    let opened = sealroad(&words(&format!("network open --address {address} --data {bern}")));
+    let opened = sealroad(&split_args(&format!("network open --address {address} --data {bern}")));
     assert!(opened.status.success(), "{opened:?}");
     assert_eq!(status(&bern)["listen"], json!(address));
-    json(&words(&format!(
+    json(&split_args(&format!(
         "network invite --out {invitation} --json --data {bern}"
     )));
 
-    let sits = format!(
-        "network seat --name wien --address {} --out {seat} --data {wien}",
+    let make_validator = format!(
+        "network seat --name wien --address {} --out {validator_file} --data {wien}",
         ports::address()
     );
-    assert!(sealroad(&words(&sits)).status.success(), "{sits}");
-    let joined = json(&words(&format!(
+    assert!(
+        sealroad(&split_args(&make_validator)).status.success(),
+        "{make_validator}"
+    );
+    let joined = json(&split_args(&format!(
         "network join {invitation} --name Wien --country AT --json --data {wien}"
     )));
     let party = joined["party"].as_str().unwrap();
-    let second = Running::start(&["serve", "--data", &wien]);
-    until(&wien, "all that stands there already", |seen| {
-        seen["height"].as_u64() >= Some(3) && seen["unsent"] == 0
+    let second = NodeProcess::start(&["serve", "--data", &wien]);
+    wait_for_status(&wien, "the existing blocks", |current| {
+        current["height"].as_u64() >= Some(3) && current["unsent"] == 0
     });
     assert_eq!(
-        standing(&status(&bern), party),
+        member_status(&status(&bern), party),
         None,
-        "nobody writes before he is admitted"
+        "a party cannot write before it is admitted"
     );
     let admits = format!("network admit {party} --reason known --json --data {bern}");
-    assert_eq!(json(&words(&admits))["status"], "confirmed");
-    until(&bern, "it has registered", |seen| has_name(seen, party, "Wien"));
+    assert_eq!(json(&split_args(&admits))["status"], "confirmed");
+    wait_for_status(&bern, "it has registered", |current| has_name(current, party, "Wien"));
 
-    let adds = format!("network set-validators --add {seat} --reason asked --json --data {bern}");
-    assert_eq!(json(&words(&adds))["status"], "confirmed");
-    let two = |seen: &Value| seen["validators"].as_array().unwrap().len() == 2;
-    until(&wien, "the set in force", two);
-    define(&folder, &bern, "002");
+    let adds = format!("network set-validators --add {validator_file} --reason asked --json --data {bern}");
+    assert_eq!(json(&split_args(&adds))["status"], "confirmed");
+    let two = |current: &Value| current["validators"].as_array().unwrap().len() == 2;
+    wait_for_status(&wien, "the set in force", two);
+    import_product(&folder, &bern, "002");
     let both = json!({ "weight": 2, "of": 2, "needed": 2 });
-    let agreed = |seen: &Value| seen["unsent"] == 0 && seen["quorum"] == both;
-    until(&bern, "both certify", agreed);
-    until(&wien, "both certify", agreed);
+    let agreed = |current: &Value| current["unsent"] == 0 && current["quorum"] == both;
+    wait_for_status(&bern, "both certify", agreed);
+    wait_for_status(&wien, "both certify", agreed);
     for desktop in [&first, &second] {
-        assert_eq!(verdict(desktop, &before), "accepted", "what was proved stays so");
-        assert_eq!(verdict(desktop, &evidence(&first)), "accepted");
+        assert_eq!(verdict(desktop, &before), "accepted", "earlier evidence stays valid");
+        assert_eq!(verdict(desktop, &export_evidence(&first)), "accepted");
     }
 }

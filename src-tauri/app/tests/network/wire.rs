@@ -1,70 +1,72 @@
-//! A wire between two desktops that lets only so many bytes back until it is opened.
+//! A TCP proxy between two desktops that stalls responses after a byte limit, until the limit is lifted.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Condvar, Mutex};
 
 #[derive(Default)]
-struct Gauge {
-    passed: u64,
-    most: u64,
+struct ByteBudget {
+    forwarded: u64,
+    limit: u64,
 }
 
-type Shared = Arc<(Mutex<Gauge>, Condvar)>;
+type SharedBudget = Arc<(Mutex<ByteBudget>, Condvar)>;
 
-/// The wire.
-pub struct Wire {
+/// A running proxy.
+pub struct ThrottlingProxy {
     pub address: SocketAddr,
-    gauge: Shared,
+    budget: SharedBudget,
 }
 
-impl Wire {
-    /// To that address; so many bytes come back.
-    pub fn to(target: SocketAddr, most: u64) -> Self {
+impl ThrottlingProxy {
+    /// Starts a proxy to `target` that forwards at most `limit` response bytes.
+    pub fn start(target: SocketAddr, limit: u64) -> Self {
         let listener = TcpListener::bind(crate::ports::address()).unwrap();
         let address = listener.local_addr().unwrap();
-        let gauge: Shared = Arc::new((Mutex::new(Gauge { passed: 0, most }), Condvar::new()));
-        let shared = Arc::clone(&gauge);
-        // It ends with the process of the test.
+        let budget: SharedBudget = Arc::new((Mutex::new(ByteBudget { forwarded: 0, limit }), Condvar::new()));
+        let shared = Arc::clone(&budget);
+        // The thread ends with the test process.
         std::thread::spawn(move || {
-            for near in listener.incoming().flatten() {
-                let Ok(far) = TcpStream::connect(target) else { continue };
-                let (there, back) = (near.try_clone().unwrap(), far.try_clone().unwrap());
-                std::thread::spawn(move || carry(there, far, |_| {}));
-                let gauge = Arc::clone(&shared);
-                std::thread::spawn(move || carry(back, near, |count| through(&gauge, count)));
+            for client in listener.incoming().flatten() {
+                let Ok(server) = TcpStream::connect(target) else {
+                    continue;
+                };
+                let (client_reader, server_reader) = (client.try_clone().unwrap(), server.try_clone().unwrap());
+                std::thread::spawn(move || forward(client_reader, server, |_| {}));
+                let budget = Arc::clone(&shared);
+                std::thread::spawn(move || forward(server_reader, client, |count| acquire(&budget, count)));
             }
         });
-        Self { address, gauge }
+        Self { address, budget }
     }
 
-    /// Everything passes from now on.
-    pub fn open(&self) {
-        self.gauge.0.lock().unwrap().most = u64::MAX;
-        self.gauge.1.notify_all();
+    /// Removes the byte limit.
+    pub fn lift_limit(&self) {
+        self.budget.0.lock().unwrap().limit = u64::MAX;
+        self.budget.1.notify_all();
     }
 
-    /// The bytes that came back.
-    pub fn passed(&self) -> u64 {
-        self.gauge.0.lock().unwrap().passed
+    /// Returns the number of response bytes forwarded.
+    pub fn forwarded_bytes(&self) -> u64 {
+        self.budget.0.lock().unwrap().forwarded
     }
 }
 
-/// Waits until so many may pass.
-fn through(gauge: &Shared, count: u64) {
-    let shut = |gauge: &mut Gauge| gauge.passed.saturating_add(count) > gauge.most;
-    let mut gauge = gauge.1.wait_while(gauge.0.lock().unwrap(), shut).unwrap();
-    gauge.passed += count;
+/// Blocks until `count` more bytes fit within the limit.
+fn acquire(budget: &SharedBudget, count: u64) {
+    let exhausted = |budget: &mut ByteBudget| budget.forwarded.saturating_add(count) > budget.limit;
+    let mut budget = budget.1.wait_while(budget.0.lock().unwrap(), exhausted).unwrap();
+    budget.forwarded += count;
 }
 
-fn carry(mut from: TcpStream, mut to: TcpStream, before: impl Fn(u64)) {
-    let mut piece = [0; 4096];
-    while let Ok(count @ 1..) = from.read(&mut piece) {
+fn forward(mut from: TcpStream, mut to: TcpStream, before: impl Fn(u64)) {
+    let mut buffer = [0; 4096];
+    while let Ok(count @ 1..) = from.read(&mut buffer) {
         before(count as u64);
-        if to.write_all(&piece[..count]).is_err() {
+        if to.write_all(&buffer[..count]).is_err() {
             break;
         }
     }
-    // Whoever has hung up already has.
-    let _gone = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
+    // Either side may be closed already.
+    let _closed = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
 }

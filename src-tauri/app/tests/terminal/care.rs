@@ -1,4 +1,4 @@
-//! Backups, damage and passphrases at the terminal: what it says, and with which exit code.
+//! Tests the CLI's messages and exit codes for backups, corrupt files and passphrases.
 
 use super::{Folder, command, json};
 use serde_json::Value;
@@ -7,106 +7,122 @@ use std::process::Output;
 
 const PASSPHRASE: &str = "correct horse";
 
-fn with(passphrase: &str, arguments: &[&str]) -> Output {
+fn run_with_passphrase(passphrase: &str, arguments: &[&str]) -> Output {
     command(arguments)
         .env("SEALROAD_PASSPHRASE", passphrase)
         .output()
         .unwrap()
 }
 
-fn without(arguments: &[&str]) -> Output {
+fn run(arguments: &[&str]) -> Output {
     command(arguments).output().unwrap()
 }
 
-/// Exit code and what was said on standard error.
-fn said(output: &Output) -> (Option<i32>, String) {
+/// Returns the exit code and standard error.
+fn code_and_stderr(output: &Output) -> (Option<i32>, String) {
     (
         output.status.code(),
         String::from_utf8_lossy(&output.stderr).into_owned(),
     )
 }
 
-/// That a command failed with code 2 and named these, in one line without a panic.
-fn failed_naming(output: &Output, words: &[&str]) {
-    let (code, text) = said(output);
+/// Asserts exit code 2 and a one-line error, without a panic, that contains every fragment.
+fn assert_fails_with(output: &Output, fragments: &[&str]) {
+    let (code, text) = code_and_stderr(output);
     assert_eq!(code, Some(2), "{text}");
-    assert!(words.iter().all(|word| text.contains(word)), "{words:?}: {text}");
+    assert!(
+        fragments.iter().all(|word| text.contains(word)),
+        "{fragments:?}: {text}"
+    );
     assert!(text.starts_with("sealroad: ") && text.lines().count() == 1, "{text}");
 }
 
-/// A sheet with one article.
-fn article(folder: &Folder, number: &str) -> String {
-    let file = folder.at(&format!("{number}.csv"));
+/// Writes a CSV file with one product.
+fn product_csv(folder: &Folder, number: &str) -> String {
+    let file = folder.path_of(&format!("{number}.csv"));
     std::fs::write(&file, format!("SKU,Name,Unit\n{number},Cover,pcs\n")).unwrap();
     file
 }
 
-fn take_in(folder: &Folder, data: &str, number: &str) -> Output {
-    let file = article(folder, number);
-    with(
+fn import_product(folder: &Folder, data: &str, number: &str) -> Output {
+    let file = product_csv(folder, number);
+    run_with_passphrase(
         PASSPHRASE,
         &["import", &file, "--as", "products", "--data", data, "--json"],
     )
 }
 
-/// A closed ledger of two blocks.
-fn ledger(folder: &Folder) -> String {
-    let data = folder.at("data");
-    let taken = take_in(folder, &data, "001");
-    assert_eq!(taken.status.code(), Some(0), "{taken:?}");
+/// Creates a ledger of two blocks and returns its data folder.
+fn create_ledger(folder: &Folder) -> String {
+    let data = folder.path_of("data");
+    let imported = import_product(folder, &data, "001");
+    assert_eq!(imported.status.code(), Some(0), "{imported:?}");
     data
 }
 
 fn fsck(data: &str) -> (Option<i32>, Value) {
-    let output = without(&["fsck", "--data", data, "--json"]);
+    let output = run(&["fsck", "--data", data, "--json"]);
     (output.status.code(), json(&output))
 }
 
 #[test]
-fn a_restored_ledger_confirms_again_only_with_the_word_that_nothing_later_was_signed() {
+fn restored_ledger_confirms_only_with_nothing_later_flag() {
     let folder = Folder::new();
-    let data = ledger(&folder);
-    let backup = folder.at("backup");
-    let written = without(&["backup", "--out", &backup, "--data", &data]);
+    let data = create_ledger(&folder);
+    let backup = folder.path_of("backup");
+    let written = run(&["backup", "--out", &backup, "--data", &data]);
     assert_eq!(written.status.code(), Some(0), "{written:?}");
     let height = fsck(&data).1["height"].clone();
     assert_eq!(height, 2);
 
-    let silent = folder.at("silent");
-    assert_eq!(without(&["restore", &backup, "--data", &silent]).status.code(), Some(0));
-    take_in(&folder, &silent, "002");
-    assert_eq!(fsck(&silent).1["height"], height, "it confirmed without the word");
+    let without_flag = folder.path_of("silent");
+    assert_eq!(
+        run(&["restore", &backup, "--data", &without_flag]).status.code(),
+        Some(0)
+    );
+    import_product(&folder, &without_flag, "002");
+    assert_eq!(
+        fsck(&without_flag).1["height"],
+        height,
+        "it confirmed without --nothing-later"
+    );
 
-    let given = folder.at("given");
-    let restored = with(PASSPHRASE, &["restore", &backup, "--nothing-later", "--data", &given]);
+    let with_flag = folder.path_of("given");
+    let restored = run_with_passphrase(
+        PASSPHRASE,
+        &["restore", &backup, "--nothing-later", "--data", &with_flag],
+    );
     assert_eq!(restored.status.code(), Some(0), "{restored:?}");
-    assert_eq!(json(&take_in(&folder, &given, "002"))["accepted"], 1);
-    let (code, report) = fsck(&given);
+    assert_eq!(json(&import_product(&folder, &with_flag, "002"))["accepted"], 1);
+    let (code, report) = fsck(&with_flag);
     assert_eq!((code, &report["height"]), (Some(0), &Value::from(3)), "{report}");
-    // The word is asked for once; where votes are there it cannot undo them.
-    failed_naming(
-        &with(PASSPHRASE, &["restore", &backup, "--nothing-later", "--data", &given]),
+    // `--nothing-later` works once; it cannot discard existing votes.
+    assert_fails_with(
+        &run_with_passphrase(
+            PASSPHRASE,
+            &["restore", &backup, "--nothing-later", "--data", &with_flag],
+        ),
         &["already"],
     );
 }
 
 #[test]
-fn a_damaged_backup_is_named_and_nothing_is_restored() {
+fn corrupt_backup_is_reported_and_not_restored() {
     let folder = Folder::new();
-    let data = ledger(&folder);
-    let (backup, to) = (folder.at("backup"), folder.at("to"));
-    without(&["backup", "--out", &backup, "--data", &data]);
-    spoil(&Path::new(&backup).join("ledger.db"));
-    failed_naming(&without(&["restore", &backup, "--data", &to]), &["ledger.db"]);
+    let data = create_ledger(&folder);
+    let (backup, to) = (folder.path_of("backup"), folder.path_of("to"));
+    run(&["backup", "--out", &backup, "--data", &data]);
+    corrupt(&Path::new(&backup).join("ledger.db"));
+    assert_fails_with(&run(&["restore", &backup, "--data", &to]), &["ledger.db"]);
     assert!(!Path::new(&to).join("ledger.db").exists());
-    failed_naming(
-        &without(&["restore", &folder.at("nothing"), "--data", &to]),
+    assert_fails_with(
+        &run(&["restore", &folder.path_of("nothing"), "--data", &to]),
         &["no ledger"],
     );
 }
 
-/// Bytes from the second quarter on are others.
-fn spoil(file: &Path) {
+/// Overwrites the second quarter of the file.
+fn corrupt(file: &Path) {
     let mut bytes = std::fs::read(file).unwrap();
     let (from, to) = (bytes.len() / 4, bytes.len() / 2);
     bytes[from..to].fill(0xa5);
@@ -114,66 +130,66 @@ fn spoil(file: &Path) {
 }
 
 #[test]
-fn a_damaged_ledger_is_named_by_fsck_and_by_whoever_opens_it() {
+fn corrupt_ledger_is_reported_by_fsck_and_on_open() {
     let folder = Folder::new();
-    let data = ledger(&folder);
+    let data = create_ledger(&folder);
     let file = Path::new(&data).join("ledger.db");
     let whole = std::fs::read(&file).unwrap();
     std::fs::write(&file, vec![0xa5; 40_000]).unwrap();
-    assert_eq!(faulty(&data), ["ledger.db"]);
-    failed_naming(&without(&["network", "id", "--data", &data]), &["ledger.db"]);
-    failed_naming(&take_in(&folder, &data, "002"), &["ledger.db"]);
-    // Damaged inside: it is a ledger still, and the fault has its place.
+    assert_eq!(faulty_files(&data), ["ledger.db"]);
+    assert_fails_with(&run(&["network", "id", "--data", &data]), &["ledger.db"]);
+    assert_fails_with(&import_product(&folder, &data, "002"), &["ledger.db"]);
+    // Corrupt in the middle: the file still opens as a ledger, and the fault is located.
     std::fs::write(&file, &whole).unwrap();
-    spoil(&file);
-    assert!(faulty(&data).contains(&"ledger.db".to_owned()));
-    // Put back, nothing is missing.
+    corrupt(&file);
+    assert!(faulty_files(&data).contains(&"ledger.db".to_owned()));
+    // With the file restored, the check is clean.
     std::fs::write(&file, &whole).unwrap();
     assert_eq!(fsck(&data).0, Some(0));
 }
 
 #[test]
-fn damaged_views_are_made_anew_and_nobody_notices() {
+fn corrupt_views_are_rebuilt_silently() {
     let folder = Folder::new();
-    let data = ledger(&folder);
+    let data = create_ledger(&folder);
     std::fs::write(Path::new(&data).join("views.db"), vec![0xa5; 40_000]).unwrap();
-    let taken = take_in(&folder, &data, "002");
+    let imported = import_product(&folder, &data, "002");
     assert_eq!(
-        (taken.status.code(), &json(&taken)["accepted"]),
+        (imported.status.code(), &json(&imported)["accepted"]),
         (Some(0), &Value::from(1)),
-        "{taken:?}"
+        "{imported:?}"
     );
     assert_eq!(fsck(&data).0, Some(0));
 }
 
 #[test]
-fn without_good_keys_a_ledger_is_read_and_signs_nothing() {
+fn ledger_without_usable_keys_is_read_only() {
     let folder = Folder::new();
-    let data = ledger(&folder);
-    let file = article(&folder, "002");
+    let data = create_ledger(&folder);
+    let file = product_csv(&folder, "002");
     let import = ["import", &file, "--as", "products", "--data", &data, "--json"];
-    failed_naming(&with("wrong horse!", &import), &["passphrase is wrong"]);
-    failed_naming(&without(&import), &["locked", "SEALROAD_PASSPHRASE"]);
+    assert_fails_with(&run_with_passphrase("wrong horse!", &import), &["passphrase is wrong"]);
+    assert_fails_with(&run(&import), &["locked", "SEALROAD_PASSPHRASE"]);
     let keys = Path::new(&data).join("keys.sealed");
     let whole = std::fs::read(&keys).unwrap();
     std::fs::write(&keys, &whole[..whole.len() / 2]).unwrap();
-    failed_naming(&with(PASSPHRASE, &import), &["keys.sealed", "damaged"]);
+    assert_fails_with(&run_with_passphrase(PASSPHRASE, &import), &["keys.sealed", "damaged"]);
     std::fs::remove_file(&keys).unwrap();
-    failed_naming(&with(PASSPHRASE, &import), &["no keys"]);
-    // Reading asks for none.
-    let id = without(&["network", "id", "--data", &data]);
+    assert_fails_with(&run_with_passphrase(PASSPHRASE, &import), &["no keys"]);
+    // Reading needs no keys.
+    let id = run(&["network", "id", "--data", &data]);
     assert_eq!(String::from_utf8_lossy(&id.stdout).trim().len(), 64, "{id:?}");
-    let out = folder.at("anchor.json");
-    let anchor = without(&["export", "--anchor", "--out", &out, "--data", &data]);
+    let out = folder.path_of("anchor.json");
+    let anchor = run(&["export", "--anchor", "--out", &out, "--data", &data]);
     assert_eq!(anchor.status.code(), Some(0), "{anchor:?}");
-    assert_eq!(faulty(&data), ["keys.sealed"]);
+    assert_eq!(faulty_files(&data), ["keys.sealed"]);
     std::fs::write(&keys, &whole).unwrap();
-    assert_eq!(with(PASSPHRASE, &import).status.code(), Some(0));
+    assert_eq!(run_with_passphrase(PASSPHRASE, &import).status.code(), Some(0));
     assert_eq!(fsck(&data).1["height"], 3);
 }
 
-/// The files that a check names, which says with code 1 that they are not in order.
-fn faulty(data: &str) -> Vec<String> {
+/// Asserts that `fsck` exits with code 1 and returns the files it reports.
+fn faulty_files(data: &str) -> Vec<String> {
     let (code, report) = fsck(data);
     assert_eq!((code, &report["clean"]), (Some(1), &Value::Bool(false)), "{report}");
     let file = |fault: &Value| fault["file"].as_str().unwrap().to_owned();
@@ -182,74 +198,78 @@ fn faulty(data: &str) -> Vec<String> {
     files
 }
 
-fn flip(file: &Path, at: usize) {
+fn flip_byte(file: &Path, at: usize) {
     let mut bytes = std::fs::read(file).unwrap();
     bytes[at] ^= 0xff;
     std::fs::write(file, bytes).unwrap();
 }
 
-fn sql(file: &Path, statement: &str) {
+fn execute_sql(file: &Path, statement: &str) {
     let database = rusqlite::Connection::open(file).unwrap();
     assert!(database.execute(statement, []).unwrap() > 0, "{statement}");
 }
 
-fn garbage(file: &Path) {
+fn overwrite_with_garbage(file: &Path) {
     std::fs::write(file, vec![0xa5; 40_000]).unwrap();
 }
 
-fn gone(file: &Path) {
+fn delete(file: &Path) {
     std::fs::remove_file(file).unwrap();
 }
 
 type Damage = (&'static str, &'static str, fn(&Path));
 
 const DAMAGE: &[Damage] = &[
-    ("ledger.db", "garbage", garbage),
-    ("ledger.db", "gone", gone),
-    ("ledger.db", "the root page", |file| flip(file, 104)),
+    ("ledger.db", "garbage", overwrite_with_garbage),
+    ("ledger.db", "gone", delete),
+    ("ledger.db", "the root page", |file| flip_byte(file, 104)),
     ("ledger.db", "how far the index is written", |file| {
-        sql(file, "DELETE FROM meta WHERE key = 'tree'")
+        execute_sql(file, "DELETE FROM meta WHERE key = 'tree'")
     }),
     ("ledger.db", "the genesis", |file| {
-        sql(file, "DELETE FROM meta WHERE key = 'genesis'")
+        execute_sql(file, "DELETE FROM meta WHERE key = 'genesis'")
     }),
-    ("votes.db", "garbage", garbage),
-    ("votes.db", "gone", gone),
+    ("votes.db", "garbage", overwrite_with_garbage),
+    ("votes.db", "gone", delete),
     ("votes.db", "the newest vote", |file| {
-        sql(file, "DELETE FROM votes WHERE height = (SELECT max(height) FROM votes)");
+        execute_sql(file, "DELETE FROM votes WHERE height = (SELECT max(height) FROM votes)");
     }),
-    ("desk.db", "garbage", garbage),
-    ("desk.db", "gone", gone),
-    ("keys.sealed", "garbage", garbage),
-    ("keys.sealed", "gone", gone),
+    ("desk.db", "garbage", overwrite_with_garbage),
+    ("desk.db", "gone", delete),
+    ("keys.sealed", "garbage", overwrite_with_garbage),
+    ("keys.sealed", "gone", delete),
     ("keys.sealed", "a digit of what is sealed", |file| {
         let text = std::fs::read_to_string(file).unwrap();
         let at = text.find("sealed\":").unwrap() + 12;
         let digit = if text.as_bytes()[at] == b'0' { "1" } else { "0" };
         std::fs::write(file, [&text[..at], digit, &text[at + 1..]].concat()).unwrap();
     }),
-    ("views.db", "garbage", garbage),
+    ("views.db", "garbage", overwrite_with_garbage),
     ("views.db", "a name", |file| {
-        sql(file, "UPDATE rows SET name = 'TAMPERED'")
+        execute_sql(file, "UPDATE rows SET name = 'TAMPERED'")
     }),
     ("views.db", "a row", |file| {
-        sql(file, "DELETE FROM rows WHERE id = (SELECT max(id) FROM rows)");
+        execute_sql(file, "DELETE FROM rows WHERE id = (SELECT max(id) FROM rows)");
     }),
 ];
 
-/// Damages each file of a ledger in a copy of its data folder; `within` is where in it the ledger lies.
-fn every_damage_is_named(folder: &Folder, data: &str, within: &str) {
+/// Damages each file of a ledger in a copy of its data folder and asserts that `fsck` names it. `within` is the
+/// ledger's subfolder.
+fn assert_fsck_names_every_damage(folder: &Folder, data: &str, within: &str) {
     assert_eq!(fsck(data).0, Some(0), "{:?}", fsck(data));
     for (file, how, damage) in DAMAGE {
-        let copy = folder.at("copy");
+        let copy = folder.path_of("copy");
         copy_all(Path::new(data), Path::new(&copy));
         damage(&Path::new(&copy).join(within).join(file));
-        let named = faulty(&copy);
+        let named = faulty_files(&copy);
         assert!(named.iter().any(|named| named == file), "{file}, {how}: {named:?}");
-        // In words it is said too, with what to do.
-        let told = without(&["fsck", "--data", &copy]);
-        let told = String::from_utf8_lossy(&told.stdout).into_owned();
-        assert!(*file == "views.db" || told.contains(&format!("\n{file}: ")), "{told}");
+        // The text output names it too, with advice.
+        let output = run(&["fsck", "--data", &copy]);
+        let output = String::from_utf8_lossy(&output.stdout).into_owned();
+        assert!(
+            *file == "views.db" || output.contains(&format!("\n{file}: ")),
+            "{output}"
+        );
         std::fs::remove_dir_all(&copy).unwrap();
     }
 }
@@ -267,35 +287,35 @@ fn copy_all(from: &Path, to: &Path) {
 }
 
 #[test]
-fn whatever_is_damaged_or_missing_of_a_firm_is_named() {
+fn fsck_names_each_damaged_or_missing_company_file() {
     let folder = Folder::new();
-    let (data, file) = (folder.at("data"), article(&folder, "001"));
-    // With the passphrase kept beside, so that the keys can be opened.
-    let taken = without(&["import", &file, "--as", "products", "--data", &data, "--json"]);
-    assert_eq!(taken.status.code(), Some(0), "{taken:?}");
-    every_damage_is_named(&folder, &data, "");
+    let (data, file) = (folder.path_of("data"), product_csv(&folder, "001"));
+    // The passphrase is stored in the data folder, so that `fsck` can open the keys.
+    let imported = run(&["import", &file, "--as", "products", "--data", &data, "--json"]);
+    assert_eq!(imported.status.code(), Some(0), "{imported:?}");
+    assert_fsck_names_every_damage(&folder, &data, "");
 }
 
 #[test]
-fn whatever_is_damaged_or_missing_of_the_sample_is_named() {
+fn fsck_names_each_damaged_or_missing_sample_file() {
     let folder = Folder::new();
-    let data = folder.at("data");
+    let data = folder.path_of("data");
     let app = app::App::open(app::Options {
         data: Some(data.clone().into()),
     })
     .unwrap();
     app.call(serde_json::json!({ "call": "load-sample" })).unwrap();
     drop(app);
-    every_damage_is_named(&folder, &data, "sample");
+    assert_fsck_names_every_damage(&folder, &data, "sample");
 }
 
 #[test]
-fn tables_that_were_tampered_with_are_made_anew() {
+fn tampered_views_are_rebuilt() {
     let folder = Folder::new();
-    let data = ledger(&folder);
-    sql(&Path::new(&data).join("views.db"), "UPDATE rows SET name = 'TAMPERED'");
-    assert_eq!(faulty(&data), ["views.db"]);
-    assert_eq!(take_in(&folder, &data, "002").status.code(), Some(0));
+    let data = create_ledger(&folder);
+    execute_sql(&Path::new(&data).join("views.db"), "UPDATE rows SET name = 'TAMPERED'");
+    assert_eq!(faulty_files(&data), ["views.db"]);
+    assert_eq!(import_product(&folder, &data, "002").status.code(), Some(0));
     assert_eq!(fsck(&data).0, Some(0));
     let views = rusqlite::Connection::open(Path::new(&data).join("views.db")).unwrap();
     let tampered: i64 = views
@@ -307,25 +327,25 @@ fn tables_that_were_tampered_with_are_made_anew() {
 }
 
 #[test]
-fn where_there_is_no_ledger_nothing_is_made() {
+fn commands_create_nothing_without_a_ledger() {
     let folder = Folder::new();
-    let (data, out) = (folder.at("none"), folder.at("anchor.json"));
+    let (data, out) = (folder.path_of("none"), folder.path_of("anchor.json"));
     for arguments in [
         ["fsck", "--json"].as_slice(),
         &["network", "id"],
         &["export", "--anchor", "--out", &out],
         &["backup"],
     ] {
-        failed_naming(&without(&[arguments, &["--data", &data]].concat()), &["no ledger"]);
+        assert_fails_with(&run(&[arguments, &["--data", &data]].concat()), &["no ledger"]);
         assert!(!Path::new(&data).exists(), "{arguments:?}");
     }
 }
 
 #[test]
-fn whoever_gives_no_passphrase_is_told_once_where_the_new_one_lies() {
+fn generated_passphrase_location_is_printed_once() {
     let folder = Folder::new();
-    let data = folder.at("data");
-    let seat = [
+    let data = folder.path_of("data");
+    let args = [
         "network",
         "seat",
         "--name",
@@ -335,16 +355,16 @@ fn whoever_gives_no_passphrase_is_told_once_where_the_new_one_lies() {
         "--data",
         &data,
     ];
-    let (code, told) = said(&without(&seat));
-    assert_eq!(code, Some(0), "{told}");
-    assert!(told.contains(&format!("{data}/terminal-passphrase")), "{told}");
-    assert_eq!(said(&without(&seat)), (Some(0), String::new()));
+    let (code, stderr) = code_and_stderr(&run(&args));
+    assert_eq!(code, Some(0), "{stderr}");
+    assert!(stderr.contains(&format!("{data}/terminal-passphrase")), "{stderr}");
+    assert_eq!(code_and_stderr(&run(&args)), (Some(0), String::new()));
 }
 
 #[test]
-fn the_id_of_an_invitation_is_told_before_anybody_joins() {
+fn prints_invitation_network_id_before_joining() {
     let folder = Folder::new();
-    let (dir, file) = (folder.at("lane"), folder.at("lane/invitation.json"));
+    let (dir, file) = (folder.path_of("lane"), folder.path_of("lane/invitation.json"));
     let new = [
         "network",
         "new",
@@ -356,57 +376,58 @@ fn the_id_of_an_invitation_is_told_before_anybody_joins() {
         &dir,
         "--json",
     ];
-    let founded = with(PASSPHRASE, &new);
-    let told = without(&["network", "id", &file, "--data", &folder.at("none")]);
+    let founded = run_with_passphrase(PASSPHRASE, &new);
+    let output = run(&["network", "id", &file, "--data", &folder.path_of("none")]);
     assert_eq!(
         json(&founded)["network"],
-        String::from_utf8_lossy(&told.stdout).trim(),
-        "{told:?}"
+        String::from_utf8_lossy(&output.stdout).trim(),
+        "{output:?}"
     );
 }
 
 #[test]
-fn evidence_that_does_not_hold_is_not_written() {
+fn invalid_evidence_is_not_written() {
     let folder = Folder::new();
-    let data = ledger(&folder);
+    let data = create_ledger(&folder);
     let views = rusqlite::Connection::open(Path::new(&data).join("views.db")).unwrap();
     let subject: String = views
         .query_row("SELECT subject FROM rows WHERE type = 'product'", [], |row| row.get(0))
         .unwrap();
-    let out = folder.at("evidence.json");
+    let out = folder.path_of("evidence.json");
     let export = ["export", "--subject", &subject, "--data", &data, "--out", &out];
-    assert_eq!(without(&export).status.code(), Some(0));
+    assert_eq!(run(&export).status.code(), Some(0));
     std::fs::remove_file(&out).unwrap();
-    // Another state than the records made: "Cover" becomes "Cower".
-    sql(
+    // Make the state disagree with the records: "Cover" becomes "Cower".
+    execute_sql(
         &Path::new(&data).join("ledger.db"),
         "UPDATE subjects SET state = CAST(replace(CAST(state AS TEXT), 'Cover', 'Cower') AS BLOB) WHERE name LIKE 'product:%'",
     );
-    failed_naming(&without(&export), &["fsck"]);
+    assert_fails_with(&run(&export), &["fsck"]);
     assert!(!Path::new(&out).exists());
 }
 
 #[test]
-fn an_export_is_asked_for_in_one_way() {
+fn export_rejects_conflicting_or_incomplete_options() {
     let folder = Folder::new();
-    let data = ledger(&folder);
-    let (out, nowhere) = (folder.at("out.json"), folder.at("nowhere/out.json"));
-    let export = |arguments: &[&str]| without(&[&["export", "--data", &data], arguments].concat());
+    let data = create_ledger(&folder);
+    let (out, nowhere) = (folder.path_of("out.json"), folder.path_of("nowhere/out.json"));
+    let export = |arguments: &[&str]| run(&[&["export", "--data", &data], arguments].concat());
     assert_eq!(export(&["--as", "anchor", "--out", &out]).status.code(), Some(0));
     std::fs::remove_file(&out).unwrap();
-    failed_naming(&export(&["--anchor", "--as", "vc", "--out", &out]), &["anchor"]);
-    failed_naming(
+    assert_fails_with(&export(&["--anchor", "--as", "vc", "--out", &out]), &["anchor"]);
+    assert_fails_with(
         &export(&["--as", "anchor", "--subject", "x", "--out", &out]),
         &["anchor"],
     );
-    failed_naming(&export(&["--as", "vc", "--out", &out]), &["subject"]);
-    failed_naming(&export(&["--anchor", "--out", &nowhere]), &["folder", "nowhere"]);
+    assert_fails_with(&export(&["--as", "vc", "--out", &out]), &["subject"]);
+    assert_fails_with(&export(&["--anchor", "--out", &nowhere]), &["folder", "nowhere"]);
     assert!(!Path::new(&out).exists());
 }
 
-/// In a namespace of its own, as in `tests/crash/disk.rs`; none where nothing can be mounted. `$1` is the data, `$2` a mount point.
+/// Runs a script in its own mount namespace, as `tests/crash/disk.rs` does; returns `None` where mounting is
+/// impossible. `$1` is the data folder, `$2` a mount point.
 #[cfg(target_os = "linux")]
-fn mounted(script: &str, data: &str, point: &str) -> Option<Output> {
+fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Option<Output> {
     let run = |script: &str| {
         std::process::Command::new("unshare")
             .args([
@@ -434,15 +455,15 @@ fn mounted(script: &str, data: &str, point: &str) -> Option<Output> {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_folder_that_cannot_be_written_is_read() {
+fn reads_from_read_only_folder() {
     let folder = Folder::new();
-    let data = ledger(&folder);
-    let (point, out) = (folder.at("point"), folder.at("anchor.json"));
+    let data = create_ledger(&folder);
+    let (point, out) = (folder.path_of("point"), folder.path_of("anchor.json"));
     let script = format!(
         "mount --bind \"$1\" \"$2\" && mount -o remount,bind,ro \"$2\" && \"$3\" fsck --json --data \"$2\" && \"$3\" export --anchor --out '{out}' --data \"$2\""
     );
-    if let Some(output) = mounted(&script, &data, &point) {
-        let (code, text) = said(&output);
+    if let Some(output) = run_in_mount_namespace(&script, &data, &point) {
+        let (code, text) = code_and_stderr(&output);
         assert_eq!(code, Some(0), "{output:?}");
         assert!(text.contains("copy"), "{text}");
         assert!(Path::new(&out).exists());
@@ -451,11 +472,11 @@ fn a_folder_that_cannot_be_written_is_read() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_is_no_damage() {
+fn full_disk_is_not_reported_as_damage() {
     let folder = Folder::new();
-    let data = ledger(&folder);
+    let data = create_ledger(&folder);
     let script = "mount -t tmpfs -o size=1m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
-    if let Some(output) = mounted(script, &data, &folder.at("point")) {
-        failed_naming(&output, &["disk is full"]);
+    if let Some(output) = run_in_mount_namespace(script, &data, &folder.path_of("point")) {
+        assert_fails_with(&output, &["disk is full"]);
     }
 }

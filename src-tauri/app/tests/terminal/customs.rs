@@ -1,10 +1,10 @@
-//! Papers for customs at the terminal: on files of others, and on a declaration of the sample company.
+//! Tests the customs CLI commands on third-party files and on a declaration of the sample company.
 
 use super::{Folder, json, keys, sealroad};
 use serde_json::{Value, json};
 use std::path::Path;
 
-/// The findings, each with exactly what scripts rely on.
+/// Returns the findings, asserting that each has exactly the members that scripts rely on.
 fn findings(report: &Value) -> &Vec<Value> {
     let findings = report["findings"].as_array().unwrap();
     for finding in findings {
@@ -14,31 +14,31 @@ fn findings(report: &Value) -> &Vec<Value> {
     findings
 }
 
-/// Lets the sample's exporter declare its container once more under a regime, as it is drawn but for a change; gives what its filings
-/// begin with. The new one is called as its regime.
-fn declared(data: &str, regime: &str, change: impl Fn(&mut Value)) -> String {
+/// Files a modified draft declaration for the sample exporter's container and returns the subject prefix of its
+/// filings. The new filing's number is the regime.
+fn file_declaration(data: &str, regime: &str, change: impl Fn(&mut Value)) -> String {
     let app = app::App::open(app::Options {
         data: Some(data.into()),
     })
     .unwrap();
-    let ask = |request: Value| {
+    let call = |request: Value| {
         app.call(request.clone())
             .unwrap_or_else(|error| panic!("{request}: {error}"))
     };
-    let session = ask(json!({ "call": "load-sample" }));
+    let session = call(json!({ "call": "load-sample" }));
     let exporter = session["party"].as_str().unwrap();
     let shipment = format!("shipment:{exporter}:JL-0117");
-    let mut drawn = ask(json!({ "call": "filing-draft", "shipment": shipment, "regime": regime }));
-    drawn["body"]["number"] = json!(regime);
-    change(&mut drawn["body"]["declaration"]);
-    let payloads = [json!({ "kind": "customs.filed.1", "body": drawn["body"] })];
-    let review = ask(json!({ "call": "review", "payloads": payloads, "private": [drawn["private"]] }));
-    ask(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    let mut draft = call(json!({ "call": "filing-draft", "shipment": shipment, "regime": regime }));
+    draft["body"]["number"] = json!(regime);
+    change(&mut draft["body"]["declaration"]);
+    let payloads = [json!({ "kind": "customs.filed.1", "body": draft["body"] })];
+    let review = call(json!({ "call": "review", "payloads": payloads, "private": [draft["private"]] }));
+    call(json!({ "call": "sign", "review": review["review"], "draft": null }));
     format!("filing:{exporter}")
 }
 
 #[test]
-fn what_is_exported_for_chinas_customs_is_valid_under_the_published_schema() {
+fn ceb_export_validates_against_published_schema() {
     let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
         println!("SEALROAD_CORPUS is not set: no export was held against the schema");
         return;
@@ -52,12 +52,12 @@ fn what_is_exported_for_chinas_customs_is_valid_under_the_published_schema() {
             line["tariff"] = json!("6302319900");
         }
     };
-    // The second is the sample's own.
+    // The second filing is the sample's own.
     for (number, mode) in [("cn9610", "9610"), ("XR-0117", "9710"), ("cn9810", "9810")] {
         let folder = Folder::new();
-        let data = folder.at("data");
-        let filings = declared(&data, &format!("cn{mode}"), in_ten_digits);
-        let (filing, out) = (format!("{filings}:{number}"), folder.at(mode));
+        let data = folder.path_of("data");
+        let filings = file_declaration(&data, &format!("cn{mode}"), in_ten_digits);
+        let (filing, out) = (format!("{filings}:{number}"), folder.path_of(mode));
         let written = sealroad(&["ceb", "export", &filing, "--out", &out, "--data", &data]);
         assert_eq!(written.status.code(), Some(0), "{written:?}");
         let messages = ["303-RB-2041", "505-ES400117", &format!("603-{number}")]
@@ -71,17 +71,17 @@ fn what_is_exported_for_chinas_customs_is_valid_under_the_published_schema() {
 }
 
 #[test]
-fn a_filing_is_checked_and_written_for_chinas_customs() {
+fn filing_is_checked_and_exported_as_ceb() {
     let folder = Folder::new();
-    let (data, out) = (folder.at("data"), folder.at("out"));
-    let filing = declared(&data, "cn9710", |declaration| {
+    let (data, out) = (folder.path_of("data"), folder.path_of("out"));
+    let filing = file_declaration(&data, "cn9710", |declaration| {
         declaration["gross_grams"] = json!(414_000)
     }) + ":cn9710";
     let checked = sealroad(&["customs", "check", &filing, "--data", &data, "--json"]);
     assert_eq!(checked.status.code(), Some(1), "{checked:?}");
     let report = json(&checked);
     let contradicted = |finding: &Value| {
-        // The declaration, and what was packed.
+        // The declaration and the packing record.
         let records = finding["records"].as_array().unwrap().len();
         finding["check"] == "mass" && finding["field"] == "declaration.gross" && records == 2
     };
@@ -98,7 +98,7 @@ fn a_filing_is_checked_and_written_for_chinas_customs() {
     std::fs::write(&form, particulars.to_string()).unwrap();
     let form = form.display().to_string();
     let written = sealroad(&[export, &["--particulars", form.as_str()][..]].concat());
-    // The list still wants ten digits of the tariff.
+    // The goods list still needs a ten-digit tariff code.
     assert_eq!(written.status.code(), Some(1), "{written:?}");
     assert!(String::from_utf8_lossy(&written.stderr).contains("declaration.lines.0.tariff"));
     let files = ["CEB303-RB-2041-unsigned.xml", "CEB505-ES400117-unsigned.xml"].map(|name| format!("{out}/{name}"));
@@ -108,9 +108,9 @@ fn a_filing_is_checked_and_written_for_chinas_customs() {
 }
 
 #[test]
-fn chinas_own_samples_are_read_and_what_they_get_wrong_is_found() {
+fn finds_errors_in_official_ceb_samples() {
     let folder = Folder::new();
-    let other = folder.at("letter.txt");
+    let other = folder.path_of("letter.txt");
     std::fs::write(&other, "Dear customs").unwrap();
     assert_eq!(sealroad(&["customs", "check", &other, "--json"]).status.code(), Some(2));
     let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
@@ -142,7 +142,7 @@ fn chinas_own_samples_are_read_and_what_they_get_wrong_is_found() {
 }
 
 #[test]
-fn tariff_numbers_are_found_by_words() {
+fn finds_tariff_codes_by_keywords() {
     let found = sealroad(&["customs", "tariff", "cotton", "bed", "linen", "--json"]);
     assert_eq!(found.status.code(), Some(0), "{found:?}");
     let lines = json(&found);

@@ -1,8 +1,8 @@
-//! Writes the usual values in canonical form in one pass. Every state that a block changes is written so; writing it as JSON, sorting that and
-//! checking it was a quarter of what a record costs that moves five rooms. Whatever is unusual, or has no canonical form, is left to the general
-//! way, with which the tests compare this one.
+//! A one-pass canonical JSON serializer for common values. Every state that a block changes goes through it;
+//! serialising, sorting and checking separately costs a quarter of the time of a record that touches five systems.
+//! Unusual or non-canonical values fall back to the slow path, against which the tests compare this one.
 
-use super::{check_characters, compare_keys, plain};
+use super::{check_characters, compare_keys, plain_prefix_len};
 use crate::limits::{MAX_INTEGER, STATE_BYTES};
 use serde::Serialize;
 use serde::ser::{self, Impossible};
@@ -10,19 +10,19 @@ use std::cell::Cell;
 use std::fmt::{Display, Error, Write};
 use std::ops::Range;
 
-type Done<T = ()> = Result<T, Error>;
+type WriteResult<T = ()> = Result<T, Error>;
 
 thread_local! {
-    /// Where values are written: it is large enough, and at hand.
+    /// A reusable output buffer, to avoid allocations.
     static SCRATCH: Cell<String> = const { Cell::new(String::new()) };
 }
 
-/// The canonical form, nested at most so deep.
+/// Returns the canonical form, nested at most `max_depth` levels; `None` means use the slow path.
 pub(super) fn write<T: Serialize>(value: &T, max_depth: usize) -> Option<String> {
     let mut writer = Writer {
         out: SCRATCH.take(),
         members: Vec::with_capacity(32),
-        deeper: max_depth,
+        remaining_depth: max_depth,
     };
     value.serialize(&mut writer).ok()?;
     let written = writer.out.clone();
@@ -34,14 +34,14 @@ pub(super) fn write<T: Serialize>(value: &T, max_depth: usize) -> Option<String>
 
 struct Writer {
     out: String,
-    /// The members of all objects that are open, the innermost last.
-    members: Vec<Member>,
-    /// Levels that can still be opened.
-    deeper: usize,
+    /// The members of all open objects, the innermost last.
+    members: Vec<MemberSpan>,
+    /// Nesting levels that can still be opened.
+    remaining_depth: usize,
 }
 
-/// Where a member stands in what is written.
-struct Member {
+/// A member's position in the output.
+struct MemberSpan {
     /// Its key, without the quotes.
     key: Range<usize>,
     /// After its value and the comma that follows.
@@ -49,14 +49,14 @@ struct Member {
 }
 
 impl Writer {
-    fn put(&mut self, text: &str) -> Done {
+    fn put(&mut self, text: &str) -> WriteResult {
         self.out.write_str(text)
     }
 
-    /// Ends a string whose characters stand from `start` on.
-    fn end_string(&mut self, start: usize) -> Done {
+    /// Validates, escapes and closes the string that begins at `start`.
+    fn end_string(&mut self, start: usize) -> WriteResult {
         let text = &self.out[start..];
-        let rest = &text.as_bytes()[plain(text.as_bytes())..];
+        let rest = &text.as_bytes()[plain_prefix_len(text.as_bytes())..];
         let escaped = |byte: &u8| matches!(byte, b'"' | b'\\');
         if rest.iter().any(|byte| !matches!(byte, b' '..=b'~') || escaped(byte)) {
             check_characters(text, 0).map_err(|_| Error)?;
@@ -69,45 +69,45 @@ impl Writer {
     }
 
     /// Opens an object or an array.
-    fn open(&mut self, bracket: char) -> Done<Open<'_>> {
-        self.deeper = self.deeper.checked_sub(1).ok_or(Error)?;
+    fn open(&mut self, bracket: char) -> WriteResult<Compound<'_>> {
+        self.remaining_depth = self.remaining_depth.checked_sub(1).ok_or(Error)?;
         self.out.push(bracket);
-        Ok(Open {
+        Ok(Compound {
             first: self.members.len(),
             writer: self,
         })
     }
 
-    /// What stands from `start` on is a key.
-    fn end_key(&mut self, start: usize) -> Done {
+    /// Registers the output from `start` on as a key.
+    fn end_key(&mut self, start: usize) -> WriteResult {
         if self.out.as_bytes().get(start) != Some(&b'"') {
             return Err(Error);
         }
         let key = start + 1..self.out.len() - 1;
-        self.members.push(Member { key, end: 0 });
+        self.members.push(MemberSpan { key, end: 0 });
         self.put(":")
     }
 
-    /// A key that is the name of a field in our sources, and needs no look.
-    fn name(&mut self, name: &'static str) {
+    /// Writes a struct field's name as a key; such names need no validation.
+    fn write_field_name(&mut self, name: &'static str) {
         self.out.push('"');
         let key = self.out.len()..self.out.len() + name.len();
-        self.members.push(Member { key, end: 0 });
+        self.members.push(MemberSpan { key, end: 0 });
         self.out.push_str(name);
         self.out.push_str("\":");
     }
 
-    fn end_member(&mut self) -> Done {
+    fn end_member(&mut self) -> WriteResult {
         self.out.push(',');
         self.members.last_mut().ok_or(Error)?.end = self.out.len();
         Ok(())
     }
 
-    /// Closes the object whose members begin with the `first`, and puts them in order.
-    fn end_object(&mut self, first: usize) -> Done {
+    /// Closes the object whose members begin at index `first`, and sorts them.
+    fn end_object(&mut self, first: usize) -> WriteResult {
         let (out, members) = (&mut self.out, &mut self.members[first..]);
-        let order = |one: &Member, other: &Member| compare_keys(&out[one.key.clone()], &out[other.key.clone()]);
-        let ascend = |members: &[Member]| members.is_sorted_by(|one, next| order(one, next).is_lt());
+        let order = |one: &MemberSpan, other: &MemberSpan| compare_keys(&out[one.key.clone()], &out[other.key.clone()]);
+        let ascend = |members: &[MemberSpan]| members.is_sorted_by(|one, next| order(one, next).is_lt());
         if !ascend(members) {
             let unsorted = members[0].key.start - 1..out.len();
             members.sort_by(order);
@@ -123,40 +123,40 @@ impl Writer {
         self.close("}")
     }
 
-    fn close(&mut self, bracket: &str) -> Done {
+    fn close(&mut self, bracket: &str) -> WriteResult {
         if self.out.ends_with(',') {
             self.out.pop();
         }
-        self.deeper += 1;
+        self.remaining_depth += 1;
         self.put(bracket)
     }
 }
 
 /// An object or array that is being written.
-struct Open<'a> {
+struct Compound<'a> {
     writer: &'a mut Writer,
-    /// Place of its first member.
+    /// Index of its first member.
     first: usize,
 }
 
-/// Methods of a serializer that hand on to another, and those that give up.
+/// Generates serializer methods that delegate to another or that fail.
 macro_rules! methods {
     ($($name:ident($type:ty))+ => $other:ident) => {
-        $(fn $name(self, value: $type) -> Done { self.$other(value.try_into().map_err(|_| Error)?) })+
+        $(fn $name(self, value: $type) -> WriteResult { self.$other(value.try_into().map_err(|_| Error)?) })+
     };
     ($($name:ident($($type:ty),+) -> $gives:ty;)+) => {
-        $(fn $name(self, $(_: $type),+) -> Done<$gives> { Err(Error) })+
+        $(fn $name(self, $(_: $type),+) -> WriteResult<$gives> { Err(Error) })+
     };
 }
 
 impl<'a> ser::Serializer for &'a mut Writer {
     type Ok = ();
     type Error = Error;
-    type SerializeSeq = Open<'a>;
-    type SerializeTuple = Open<'a>;
-    type SerializeMap = Open<'a>;
-    type SerializeStruct = Open<'a>;
-    type SerializeStructVariant = Open<'a>;
+    type SerializeSeq = Compound<'a>;
+    type SerializeTuple = Compound<'a>;
+    type SerializeMap = Compound<'a>;
+    type SerializeStruct = Compound<'a>;
+    type SerializeStructVariant = Compound<'a>;
     type SerializeTupleStruct = Impossible<(), Error>;
     type SerializeTupleVariant = Impossible<(), Error>;
 
@@ -172,47 +172,47 @@ impl<'a> ser::Serializer for &'a mut Writer {
         serialize_tuple_variant(&'static str, u32, &'static str, usize) -> Impossible<(), Error>;
     }
 
-    fn serialize_bool(self, value: bool) -> Done {
+    fn serialize_bool(self, value: bool) -> WriteResult {
         self.put(if value { "true" } else { "false" })
     }
 
-    fn serialize_i64(self, value: i64) -> Done {
+    fn serialize_i64(self, value: i64) -> WriteResult {
         if value.unsigned_abs() > MAX_INTEGER {
             return Err(Error);
         }
         self.put(itoa::Buffer::new().format(value))
     }
 
-    fn serialize_str(self, text: &str) -> Done {
+    fn serialize_str(self, text: &str) -> WriteResult {
         self.out.push('"');
         self.out.push_str(text);
         self.end_string(self.out.len() - text.len())
     }
 
-    fn collect_str<T: Display + ?Sized>(self, text: &T) -> Done {
+    fn collect_str<T: Display + ?Sized>(self, text: &T) -> WriteResult {
         self.out.push('"');
         let start = self.out.len();
         write!(self.out, "{text}")?;
         self.end_string(start)
     }
 
-    fn serialize_unit(self) -> Done {
+    fn serialize_unit(self) -> WriteResult {
         self.put("null")
     }
 
-    fn serialize_none(self) -> Done {
+    fn serialize_none(self) -> WriteResult {
         self.put("null")
     }
 
-    fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Done {
+    fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> WriteResult {
         value.serialize(self)
     }
 
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Done {
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> WriteResult {
         value.serialize(self)
     }
 
-    fn serialize_unit_variant(self, _: &'static str, _: u32, variant: &'static str) -> Done {
+    fn serialize_unit_variant(self, _: &'static str, _: u32, variant: &'static str) -> WriteResult {
         self.serialize_str(variant)
     }
 
@@ -222,24 +222,24 @@ impl<'a> ser::Serializer for &'a mut Writer {
         _: u32,
         variant: &'static str,
         value: &T,
-    ) -> Done {
+    ) -> WriteResult {
         self.collect_map([(variant, value)])
     }
 
-    fn serialize_seq(self, _: Option<usize>) -> Done<Open<'a>> {
+    fn serialize_seq(self, _: Option<usize>) -> WriteResult<Compound<'a>> {
         self.open('[')
     }
 
-    fn serialize_tuple(self, _: usize) -> Done<Open<'a>> {
+    fn serialize_tuple(self, _: usize) -> WriteResult<Compound<'a>> {
         self.open('[')
     }
 
-    fn serialize_map(self, _: Option<usize>) -> Done<Open<'a>> {
+    fn serialize_map(self, _: Option<usize>) -> WriteResult<Compound<'a>> {
         self.open('{')
     }
 
-    fn serialize_struct(self, name: &'static str, _: usize) -> Done<Open<'a>> {
-        // By such a name serde_json marks text that is JSON already.
+    fn serialize_struct(self, name: &'static str, _: usize) -> WriteResult<Compound<'a>> {
+        // serde_json marks raw JSON values with such a name.
         if name.starts_with('$') {
             Err(Error)
         } else {
@@ -247,83 +247,89 @@ impl<'a> ser::Serializer for &'a mut Writer {
         }
     }
 
-    fn serialize_struct_variant(self, _: &'static str, _: u32, variant: &'static str, _: usize) -> Done<Open<'a>> {
+    fn serialize_struct_variant(
+        self,
+        _: &'static str,
+        _: u32,
+        variant: &'static str,
+        _: usize,
+    ) -> WriteResult<Compound<'a>> {
         self.open('{')?.writer.serialize_str(variant)?;
         self.put(":")?;
         self.open('{')
     }
 }
 
-impl ser::SerializeSeq for Open<'_> {
+impl ser::SerializeSeq for Compound<'_> {
     type Ok = ();
     type Error = Error;
 
-    fn serialize_element<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
+    fn serialize_element<T: Serialize + ?Sized>(&mut self, value: &T) -> WriteResult {
         value.serialize(&mut *self.writer)?;
         self.writer.put(",")
     }
 
-    fn end(self) -> Done {
+    fn end(self) -> WriteResult {
         self.writer.close("]")
     }
 }
 
-impl ser::SerializeTuple for Open<'_> {
+impl ser::SerializeTuple for Compound<'_> {
     type Ok = ();
     type Error = Error;
 
-    fn serialize_element<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
+    fn serialize_element<T: Serialize + ?Sized>(&mut self, value: &T) -> WriteResult {
         ser::SerializeSeq::serialize_element(self, value)
     }
 
-    fn end(self) -> Done {
+    fn end(self) -> WriteResult {
         self.writer.close("]")
     }
 }
 
-impl ser::SerializeMap for Open<'_> {
+impl ser::SerializeMap for Compound<'_> {
     type Ok = ();
     type Error = Error;
 
-    fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Done {
+    fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> WriteResult {
         let start = self.writer.out.len();
         key.serialize(&mut *self.writer)?;
         self.writer.end_key(start)
     }
 
-    fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
+    fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> WriteResult {
         value.serialize(&mut *self.writer)?;
         self.writer.end_member()
     }
 
-    fn end(self) -> Done {
+    fn end(self) -> WriteResult {
         self.writer.end_object(self.first)
     }
 }
 
-impl ser::SerializeStruct for Open<'_> {
+impl ser::SerializeStruct for Compound<'_> {
     type Ok = ();
     type Error = Error;
 
-    fn serialize_field<T: Serialize + ?Sized>(&mut self, key: &'static str, value: &T) -> Done {
-        self.writer.name(key);
+    fn serialize_field<T: Serialize + ?Sized>(&mut self, key: &'static str, value: &T) -> WriteResult {
+        self.writer.write_field_name(key);
         ser::SerializeMap::serialize_value(self, value)
     }
 
-    fn end(self) -> Done {
+    fn end(self) -> WriteResult {
         self.writer.end_object(self.first)
     }
 }
 
-impl ser::SerializeStructVariant for Open<'_> {
+impl ser::SerializeStructVariant for Compound<'_> {
     type Ok = ();
     type Error = Error;
 
-    fn serialize_field<T: Serialize + ?Sized>(&mut self, key: &'static str, value: &T) -> Done {
+    fn serialize_field<T: Serialize + ?Sized>(&mut self, key: &'static str, value: &T) -> WriteResult {
         ser::SerializeStruct::serialize_field(self, key, value)
     }
 
-    fn end(self) -> Done {
+    fn end(self) -> WriteResult {
         self.writer.end_object(self.first)?;
         self.writer.close("}")
     }
@@ -332,12 +338,12 @@ impl ser::SerializeStructVariant for Open<'_> {
 #[cfg(test)]
 mod tests {
     use super::write;
-    use crate::canonical::general;
+    use crate::canonical::to_bytes_slow;
     use proptest::prelude::*;
     use serde::Serialize;
     use std::collections::BTreeMap;
 
-    /// All shapes that our types have, their members out of order.
+    /// Covers every shape of our types, with unsorted members.
     #[derive(Clone, Debug, Serialize)]
     enum Shape {
         Unit,
@@ -370,13 +376,13 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(20_000))]
         #[test]
-        fn writes_and_refuses_what_the_general_way_does(shape in shapes(), depth in 0_usize..12) {
-            prop_assert_eq!(write(&shape, depth).map(String::into_bytes), general(&shape, depth).ok());
+        fn agrees_with_slow_path(shape in shapes(), depth in 0_usize..12) {
+            prop_assert_eq!(write(&shape, depth).map(String::into_bytes), to_bytes_slow(&shape, depth).ok());
         }
     }
 
     #[test]
-    fn what_is_unusual_is_left_to_the_general_way() {
+    fn unusual_values_fall_back_to_slow_path() {
         #[derive(Serialize)]
         #[serde(tag = "a")]
         struct Twice {

@@ -1,4 +1,4 @@
-//! The checks of evidence, one function each, in the order of section 10.
+//! The checks that verify an evidence file, one function each, in the order of section 10.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,16 +9,16 @@ use crate::ids::{Subject, Time};
 use crate::validators::ValidatorSet;
 use crate::{history, mandate};
 
-/// What the verifier brings to the file.
-pub(super) struct Demand<'a> {
+/// The verifier's trusted anchors and freshness requirement.
+pub(super) struct Requirements<'a> {
     pub(super) trust: &'a Trust,
     pub(super) not_before: Option<u64>,
 }
 
-/// Why a check failed, in English for a log; the interface words the check by its name.
+/// The error is English text for logs; the UI translates by the check's name.
 pub(super) type Outcome = Result<(), String>;
 
-type CheckFn = fn(&Evidence, &Demand<'_>) -> Outcome;
+type CheckFn = fn(&Evidence, &Requirements<'_>) -> Outcome;
 
 /// The checks after *canonical bytes*, with their names.
 const CHECKS: [(&str, CheckFn); 11] = [
@@ -35,7 +35,7 @@ const CHECKS: [(&str, CheckFn); 11] = [
     ("openings", openings),
 ];
 
-/// An evidence file that has passed every check: there is no other way to make one than [`run`].
+/// An evidence file that has passed every check; only [`run`] can construct one.
 pub(super) struct AllPassed(Evidence);
 
 impl AllPassed {
@@ -44,22 +44,25 @@ impl AllPassed {
     }
 }
 
-/// The file up to the check that failed.
-pub(super) struct Failed {
+/// The failed check, and those that passed before it.
+pub(super) struct CheckFailure {
     pub(super) passed: Vec<&'static str>,
     pub(super) name: &'static str,
     pub(super) reason: String,
-    /// The file, if it could be read at all.
+    /// The file, if it could be parsed.
     pub(super) file: Option<Box<Evidence>>,
 }
 
 /// Runs the checks in order until one fails.
-pub(super) fn run(bytes: &[u8], demand: &Demand<'_>) -> Result<(AllPassed, Vec<&'static str>), Failed> {
+pub(super) fn run(
+    bytes: &[u8],
+    requirements: &Requirements<'_>,
+) -> Result<(AllPassed, Vec<&'static str>), CheckFailure> {
     let mut passed = Vec::with_capacity(12);
     let file = match Evidence::parse(bytes) {
         Ok(file) => file,
         Err(error) => {
-            return Err(Failed {
+            return Err(CheckFailure {
                 passed,
                 name: "canonical bytes",
                 reason: error.to_string(),
@@ -69,11 +72,11 @@ pub(super) fn run(bytes: &[u8], demand: &Demand<'_>) -> Result<(AllPassed, Vec<&
     };
     passed.push("canonical bytes");
     for (name, check) in CHECKS {
-        if name == "network" && !matches!(demand.trust, Trust::Expect(_)) {
+        if name == "network" && !matches!(requirements.trust, Trust::Expect(_)) {
             continue;
         }
-        if let Err(reason) = check(&file, demand) {
-            return Err(Failed {
+        if let Err(reason) = check(&file, requirements) {
+            return Err(CheckFailure {
                 passed,
                 name,
                 reason,
@@ -85,23 +88,23 @@ pub(super) fn run(bytes: &[u8], demand: &Demand<'_>) -> Result<(AllPassed, Vec<&
     Ok((AllPassed(file), passed))
 }
 
-/// Whether a file that shows no records says truly where its subjects stand, in the network of this anchor.
-pub(super) fn stands(file: &Evidence, anchor: &Anchor) -> bool {
+/// Returns whether a file without records proves its subjects' current states in the anchor's network.
+pub(super) fn proves_states(file: &Evidence, anchor: &Anchor) -> bool {
     let trust = Trust::Expect(anchor.clone());
-    let demand = Demand {
+    let requirements = Requirements {
         trust: &trust,
         not_before: None,
     };
     let checks: [CheckFn; 4] = [quorum, network, index, state];
     let is_bare = file.records.is_empty() && file.blocks.is_empty() && file.openings.is_empty();
-    is_bare && checks.iter().all(|check| check(file, &demand).is_ok())
+    is_bare && checks.iter().all(|check| check(file, &requirements).is_ok())
 }
 
 fn ensure(good: bool, reason: impl FnOnce() -> String) -> Outcome {
     if good { Ok(()) } else { Err(reason()) }
 }
 
-fn signature(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn signature(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     for shown in &file.records {
         shown
             .record
@@ -111,7 +114,7 @@ fn signature(file: &Evidence, _: &Demand<'_>) -> Outcome {
     Ok(())
 }
 
-fn mandate(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn mandate(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     for ShownRecord { height, record, .. } in &file.records {
         let id = record.id();
         let header = file
@@ -134,7 +137,7 @@ fn mandate(file: &Evidence, _: &Demand<'_>) -> Outcome {
     Ok(())
 }
 
-fn inclusion(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn inclusion(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     for shown in &file.records {
         let included = file.header(shown.height).is_some_and(|header| {
             shown
@@ -148,11 +151,11 @@ fn inclusion(file: &Evidence, _: &Demand<'_>) -> Outcome {
     Ok(())
 }
 
-fn history(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn history(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     let head = &file.head;
     for block in &file.blocks {
         let height = block.header.height;
-        let hangs = height < head.height
+        let in_history = height < head.height
             && history::verify(
                 &block.header.id(),
                 height - 1,
@@ -160,12 +163,12 @@ fn history(file: &Evidence, _: &Demand<'_>) -> Outcome {
                 &block.path,
                 &head.history_root,
             );
-        ensure(hangs, || format!("block {height} is not before the head"))?;
+        ensure(in_history, || format!("block {height} is not before the head"))?;
     }
     Ok(())
 }
 
-fn quorum(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn quorum(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     let head = &file.head;
     ensure(file.genesis.network() == head.network, || {
         "the head is of another network than the genesis".into()
@@ -182,7 +185,7 @@ fn quorum(file: &Evidence, _: &Demand<'_>) -> Outcome {
     sets_of_blocks(file)
 }
 
-/// Walks the changes of the set from the genesis's, to the one that certifies the head.
+/// Verifies the chain of validator set changes from genesis and returns the set that certifies the head.
 fn last_set(file: &Evidence) -> Result<&ValidatorSet, String> {
     let head = &file.head;
     let (mut set, mut before) = (file.genesis.validators(), None);
@@ -205,23 +208,24 @@ fn last_set(file: &Evidence) -> Result<&ValidatorSet, String> {
     Ok(set)
 }
 
-/// Without this a file could withhold a change to another set together with the change back.
+/// Checks that each block names the set implied by the changes. Otherwise a file could withhold a set change together
+/// with its reversal.
 fn sets_of_blocks(file: &Evidence) -> Outcome {
     let first = file.genesis.validators().hash();
     for block in &file.blocks {
         let (height, named) = (block.header.height, block.header.validators);
         let change = file.change_below(height);
-        // Of each change the walk has found that this is the hash of its set.
-        let due = change.map_or(first, |change| change.header.next_validators);
-        ensure(named == due, || {
+        // `last_set` has verified that this is the hash of the change's set.
+        let expected = change.map_or(first, |change| change.header.next_validators);
+        ensure(named == expected, || {
             format!("block {height} names other validators than the changes shown")
         })?;
     }
     Ok(())
 }
 
-fn network(file: &Evidence, demand: &Demand<'_>) -> Outcome {
-    match demand.trust {
+fn network(file: &Evidence, requirements: &Requirements<'_>) -> Outcome {
+    match requirements.trust {
         Trust::Expect(anchor) => ensure(anchor.network() == file.head.network, || {
             "not the network that was expected".into()
         }),
@@ -229,12 +233,14 @@ fn network(file: &Evidence, demand: &Demand<'_>) -> Outcome {
     }
 }
 
-fn index(file: &Evidence, _: &Demand<'_>) -> Outcome {
-    file.subjects.iter().try_for_each(|shown| indexed(file, shown))
+fn index(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+    file.subjects
+        .iter()
+        .try_for_each(|shown| verify_index_proof(file, shown))
 }
 
-/// Whether the index says of a subject what is shown, or that it is absent.
-fn indexed(file: &Evidence, shown: &ShownSubject) -> Outcome {
+/// Verifies a subject's presence or absence proof against the index root.
+fn verify_index_proof(file: &Evidence, shown: &ShownSubject) -> Outcome {
     let (subject, root) = (&shown.subject, &file.head.index_root);
     let key = subject.index_key();
     match &shown.present {
@@ -247,8 +253,8 @@ fn indexed(file: &Evidence, shown: &ShownSubject) -> Outcome {
     }
 }
 
-fn completeness(file: &Evidence, _: &Demand<'_>) -> Outcome {
-    let mut of: BTreeMap<&Subject, Vec<&ShownRecord>> =
+fn completeness(file: &Evidence, _: &Requirements<'_>) -> Outcome {
+    let mut records_by_subject: BTreeMap<&Subject, Vec<&ShownRecord>> =
         file.subjects.iter().map(|shown| (&shown.subject, Vec::new())).collect();
     let mut ids = BTreeSet::new();
     let mut heights = BTreeSet::new();
@@ -258,7 +264,7 @@ fn completeness(file: &Evidence, _: &Demand<'_>) -> Outcome {
         heights.insert(shown.height);
         let mut listed = false;
         for subject in shown.record.subjects() {
-            if let Some(records) = of.get_mut(subject) {
+            if let Some(records) = records_by_subject.get_mut(subject) {
                 records.push(shown);
                 listed = true;
             }
@@ -272,9 +278,9 @@ fn completeness(file: &Evidence, _: &Demand<'_>) -> Outcome {
         })?;
     }
     for shown in &file.subjects {
-        indexed(file, shown)?;
+        verify_index_proof(file, shown)?;
         let subject = &shown.subject;
-        let records = of.get(subject).map(Vec::as_slice).unwrap_or_default();
+        let records = records_by_subject.get(subject).map(Vec::as_slice).unwrap_or_default();
         let Some((value, _)) = &shown.present else {
             ensure(records.is_empty(), || format!("{subject} is absent and has a record"))?;
             continue;
@@ -295,7 +301,7 @@ fn completeness(file: &Evidence, _: &Demand<'_>) -> Outcome {
     Ok(())
 }
 
-fn closure(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn closure(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     let listed: BTreeMap<&Subject, _> = file
         .subjects
         .iter()
@@ -326,11 +332,11 @@ fn closure(file: &Evidence, _: &Demand<'_>) -> Outcome {
             }
         }
     }
-    let over = file.subjects.iter().find(|shown| !needed.contains(&shown.subject));
-    over.map_or(Ok(()), |shown| Err(format!("{} does not belong", shown.subject)))
+    let extra = file.subjects.iter().find(|shown| !needed.contains(&shown.subject));
+    extra.map_or(Ok(()), |shown| Err(format!("{} does not belong", shown.subject)))
 }
 
-fn state(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn state(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     for shown in &file.subjects {
         let same = shown
             .present
@@ -341,9 +347,9 @@ fn state(file: &Evidence, _: &Demand<'_>) -> Outcome {
     Ok(())
 }
 
-fn freshness(file: &Evidence, demand: &Demand<'_>) -> Outcome {
+fn freshness(file: &Evidence, requirements: &Requirements<'_>) -> Outcome {
     let head = &file.head;
-    if let Some(height) = demand.not_before {
+    if let Some(height) = requirements.not_before {
         ensure(head.height >= height, || {
             format!("the head is block {}, before {height}", head.height)
         })?;
@@ -354,7 +360,7 @@ fn freshness(file: &Evidence, demand: &Demand<'_>) -> Outcome {
     })
 }
 
-fn openings(file: &Evidence, _: &Demand<'_>) -> Outcome {
+fn openings(file: &Evidence, _: &Requirements<'_>) -> Outcome {
     let records: BTreeMap<Hash, &ShownRecord> = file.records.iter().map(|shown| (shown.record.id(), shown)).collect();
     for opening in &file.openings {
         let commits = records

@@ -1,21 +1,21 @@
-//! What a verifier says about an evidence file.
+//! Verifies an evidence file and reports the verdict, the checks that ran and what remains unproved.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
 use super::Evidence;
-use super::checks::{self, AllPassed, Demand, Failed};
+use super::checks::{self, AllPassed, CheckFailure, Requirements};
 use crate::anchor::Anchor;
 use crate::hash::Hash;
 use crate::ids::{Party, Time};
 use crate::limits::EVIDENCE_BYTES;
 use crate::validators::Clock;
 
-/// What the verifier trusts before it opens the file.
+/// The anchors that the verifier trusts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trust {
-    /// No network: the best answer is *consistent*.
+    /// No network: the best verdict is *consistent*.
     Nothing,
     /// This network and no other.
     Expect(Anchor),
@@ -23,7 +23,7 @@ pub enum Trust {
     Pinned(Vec<Anchor>),
 }
 
-/// The answer in one word.
+/// The overall result of verification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
@@ -38,7 +38,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// The exit code of a program that verifies.
+    /// The exit code of a verifier program.
     #[must_use]
     pub const fn exit_code(self) -> u8 {
         match self {
@@ -57,7 +57,7 @@ pub struct Check {
     pub name: &'static str,
     /// Whether the file passed.
     pub passed: bool,
-    /// Why not, in English.
+    /// The reason for a failure, in English.
     pub reason: Option<String>,
 }
 
@@ -70,25 +70,26 @@ pub struct AsOf {
     pub time: Time,
 }
 
-/// What is not proved, whatever the verdict.
+/// A caveat that applies despite a positive verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NotProved {
-    /// A signature shows who speaks, not that it is so.
+    /// A signature proves who made a statement, not that it is true.
     SignedIsNotTrue,
-    /// Whoever founds a ledger can call himself anything.
+    /// No trusted anchor has this network, and its founder can claim any name.
     NetworkUnknown,
-    /// All validators of a block with a record of what is asked about are authors of it.
+    /// All validators of a block with a record of the subject are also authors of its records.
     OrderAndTimeOwnWord,
     /// The network's clock is set by hand.
     SimulatedClock,
-    /// Nothing is said about what came after.
+    /// Later events are not covered.
     LaterThanAsOf,
-    /// Nothing was ever recorded about the subject up to then.
+    /// The subject had no record up to the head.
     NotRecorded,
 }
 
-/// The whole answer. Made only by [`verify`]: *accepted* and *consistent* cannot be had without passing every check.
+/// The verification result. Only [`verify`] constructs it, so *accepted* and *consistent* imply that every check
+/// passed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
     verdict: Verdict,
@@ -99,7 +100,7 @@ pub struct Report {
     not_proved: Vec<NotProved>,
 }
 
-/// Checks an evidence file. `not_before` is the least height its head must have, if the verifier demands one.
+/// Verifies an evidence file. `not_before` is the minimum height of its head, if required.
 #[must_use]
 pub fn verify(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Report {
     let readable =
@@ -107,7 +108,7 @@ pub fn verify(bytes: &[u8], trust: &Trust, not_before: Option<u64>) -> Report {
     if !readable {
         return Report::unreadable();
     }
-    match checks::run(bytes, &Demand { trust, not_before }) {
+    match checks::run(bytes, &Requirements { trust, not_before }) {
         Ok((file, passed)) => Report::passed(&file, &passed, trust),
         Err(failed) => Report::refused(failed),
     }
@@ -143,9 +144,9 @@ impl Report {
         }
     }
 
-    fn refused(failed: Failed) -> Self {
-        // Before check 6 nobody has vouched for the head, so neither do we.
-        let vouched = failed.passed.contains(&"quorum");
+    fn refused(failed: CheckFailure) -> Self {
+        // The head is unauthenticated before check 6, so it is not reported.
+        let head_certified = failed.passed.contains(&"quorum");
         let mut checks = passed_checks(&failed.passed);
         checks.push(Check {
             name: failed.name,
@@ -155,7 +156,7 @@ impl Report {
         Self {
             verdict: Verdict::Refused,
             network: None,
-            as_of: failed.file.as_deref().filter(|_| vouched).map(as_of),
+            as_of: failed.file.as_deref().filter(|_| head_certified).map(as_of),
             first_failed: Some(failed.name),
             checks,
             not_proved: Vec::new(),
@@ -180,7 +181,7 @@ impl Report {
         }
     }
 
-    /// The answer in one word.
+    /// The overall result.
     #[must_use]
     pub const fn verdict(&self) -> Verdict {
         self.verdict
@@ -192,7 +193,7 @@ impl Report {
         self.network.as_deref()
     }
 
-    /// The head, unless refused before the commit certificate was found good.
+    /// The head, unless the file was refused before its commit certificate was verified.
     #[must_use]
     pub const fn as_of(&self) -> Option<AsOf> {
         self.as_of
@@ -210,7 +211,7 @@ impl Report {
         &self.checks
     }
 
-    /// What is not proved; empty when refused.
+    /// The caveats; empty when refused.
     #[must_use]
     pub fn not_proved(&self) -> &[NotProved] {
         &self.not_proved
@@ -218,12 +219,12 @@ impl Report {
 }
 
 fn not_proved(file: &Evidence, known: bool) -> Vec<NotProved> {
-    let of_about = || {
+    let subject_records = || {
         let records = file.records.iter();
         records.filter(|shown| shown.record.subjects().contains(&file.about))
     };
-    let authors: BTreeSet<Party> = of_about().map(|shown| *shown.record.party()).collect();
-    let own_word = of_about().any(|shown| {
+    let authors: BTreeSet<Party> = subject_records().map(|shown| *shown.record.party()).collect();
+    let self_certified = subject_records().any(|shown| {
         let validators = file.validators(shown.height).validators();
         validators.iter().all(|validator| authors.contains(&validator.party))
     });
@@ -234,7 +235,7 @@ fn not_proved(file: &Evidence, known: bool) -> Vec<NotProved> {
     [
         (true, NotProved::SignedIsNotTrue),
         (!known, NotProved::NetworkUnknown),
-        (own_word, NotProved::OrderAndTimeOwnWord),
+        (self_certified, NotProved::OrderAndTimeOwnWord),
         (file.genesis.clock() == Clock::Simulated, NotProved::SimulatedClock),
         (true, NotProved::LaterThanAsOf),
         (absent, NotProved::NotRecorded),

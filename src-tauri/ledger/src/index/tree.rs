@@ -1,5 +1,5 @@
-//! The index as stored: nodes of sixteen children, so that a look-up reads one node for four bits of the key. The hashes are
-//! those of the binary tree; the sixteen are only how it is cut into rows. Nothing is ever deleted.
+//! Stores the subject index as nodes of sixteen children, so that a lookup reads one node per four key bits. The hashes
+//! are those of the binary tree; the radix affects storage only. Nothing is ever deleted.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -7,24 +7,25 @@ use std::ops::Range;
 use super::{EMPTY, IndexProof, OtherLeaf, inner_hash, leaf_hash};
 use crate::hash::Hash;
 
-/// Where a node hangs: the first nibbles (4 bits each) of the keys under it; the root's is empty. Ordered as its bytes are.
+/// A node's position: the leading nibbles (4 bits each) of the keys under it, empty for the root. Ordered like its
+/// bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NibblePath {
-    /// How many: at most 64, one for each of a key's.
+    /// Number of nibbles, at most the 64 of a key.
     depth: u8,
-    /// Two a byte, then zeros.
+    /// Two per byte, zero-padded.
     nibbles: [u8; 32],
 }
 
 impl NibblePath {
-    /// The key to store a node under: the number of nibbles in one byte, then two nibbles a byte.
+    /// The node's storage key: the number of nibbles in one byte, then two nibbles per byte.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         [&[self.depth], &self.nibbles[..usize::from(self.depth.div_ceil(2))]].concat()
     }
 
-    /// Under which child of the node at this path a key stands, 0–15.
-    fn towards(&self, key: &Hash) -> u8 {
+    /// Returns the child, 0–15, of the node at this path that leads to `key`.
+    fn child_index(&self, key: &Hash) -> u8 {
         let byte = key.0[usize::from(self.depth / 2)];
         if self.depth.is_multiple_of(2) {
             byte >> 4
@@ -40,34 +41,34 @@ impl NibblePath {
     }
 }
 
-/// What hangs under one of a node's sixteen children, or under several of them together.
+/// The content of one of a node's sixteen children, or of a range of them.
 #[derive(Clone, Copy)]
 enum Subtree {
     /// No subject.
     Empty,
-    /// Exactly one, with its index key and its value's hash.
+    /// Exactly one subject, with its index key and value hash.
     Leaf { key: Hash, value: Hash },
-    /// Two or more; under one child they have a node of their own.
+    /// Two or more subjects; under a single child they have their own node.
     Inner,
 }
 
 /// A node of the stored index.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
-    /// Which children hold something; child 0 is the greatest bit.
-    held: u16,
-    /// Which of them are leaves.
+    /// Bitmap of the non-empty children; child 0 is the most significant bit.
+    occupied: u16,
+    /// Bitmap of the children that are leaves.
     leaves: u16,
-    /// In the order of the children: key and value of a leaf, the root of an inner one.
+    /// In child order: key and value of a leaf, or the root of an inner child.
     hashes: Vec<Hash>,
-    /// The root over each four children, where it is known already. Most blocks change one child of most nodes: then six hashes are made
-    /// anew instead of fifteen. It is not stored.
+    /// Cached root of each group of four children; not persisted. Most blocks change one child per node, which then
+    /// costs six hashes instead of fifteen.
     quarters: [Option<Hash>; 4],
 }
 
 impl PartialEq for Node {
     fn eq(&self, other: &Self) -> bool {
-        (self.held, self.leaves, &self.hashes) == (other.held, other.leaves, &other.hashes)
+        (self.occupied, self.leaves, &self.hashes) == (other.occupied, other.leaves, &other.hashes)
     }
 }
 
@@ -78,8 +79,8 @@ impl Eq for Node {}
 #[error("stored bytes are not an index node")]
 pub struct NodeError;
 
-/// The bits of some children.
-fn bits(children: &Range<u8>) -> u16 {
+/// Returns the bitmap of a range of children.
+fn child_mask(children: &Range<u8>) -> u16 {
     let from = |first: u8| u16::MAX.unbounded_shr(u32::from(first));
     from(children.start) & !from(children.end)
 }
@@ -91,17 +92,17 @@ impl Node {
         self.range_hash(0..16)
     }
 
-    /// How many of the hashes belong to the children before this one.
-    fn before(&self, at: u8) -> usize {
-        let earlier = bits(&(0..at));
-        ((self.held & earlier).count_ones() + (self.leaves & earlier).count_ones()) as usize
+    /// Returns the offset in `hashes` of a child's first hash.
+    fn hash_offset(&self, at: u8) -> usize {
+        let earlier = child_mask(&(0..at));
+        ((self.occupied & earlier).count_ones() + (self.leaves & earlier).count_ones()) as usize
     }
 
     fn subtree(&self, range: &Range<u8>) -> Subtree {
-        match self.held & bits(range) {
+        match self.occupied & child_mask(range) {
             0 => Subtree::Empty,
             one if one.is_power_of_two() && self.leaves & one != 0 => {
-                let place = self.before(range.start);
+                let place = self.hash_offset(range.start);
                 Subtree::Leaf {
                     key: self.hashes[place],
                     value: self.hashes[place + 1],
@@ -120,7 +121,7 @@ impl Node {
         match self.subtree(&range) {
             Subtree::Empty => EMPTY,
             Subtree::Leaf { key, value } => leaf_hash(&key, &value),
-            Subtree::Inner if range.len() == 1 => self.hashes[self.before(range.start)],
+            Subtree::Inner if range.len() == 1 => self.hashes[self.hash_offset(range.start)],
             Subtree::Inner => {
                 let middle = range.start.midpoint(range.end);
                 inner_hash(
@@ -131,19 +132,22 @@ impl Node {
         }
     }
 
-    /// As [`Node::hash`], and remembers what it can for the next time.
-    fn hash_anew(&mut self) -> Hash {
+    /// Like [`Node::hash`], but also fills the cache of quarter roots.
+    fn hash_and_cache(&mut self) -> Hash {
         for quarter in 0..4 {
             self.quarters[usize::from(quarter)] = Some(self.range_hash(4 * quarter..4 * quarter + 4));
         }
         self.hash()
     }
 
-    /// Makes a child a leaf, given as key and value, or an inner one, given as its root.
+    /// Sets a child to a leaf (key and value) or an inner node (its root).
     fn set(&mut self, at: u8, child: &[Hash]) {
-        let (place, bit) = (self.before(at)..self.before(at + 1), bits(&(at..at + 1)));
+        let (place, bit) = (
+            self.hash_offset(at)..self.hash_offset(at + 1),
+            child_mask(&(at..at + 1)),
+        );
         self.hashes.splice(place, child.iter().copied());
-        self.held |= bit;
+        self.occupied |= bit;
         self.leaves = if child.len() == 2 {
             self.leaves | bit
         } else {
@@ -152,43 +156,43 @@ impl Node {
         self.quarters[usize::from(at / 4)] = None;
     }
 
-    /// How many bytes [`Node::to_bytes`] gives.
+    /// The length of [`Node::to_bytes`].
     #[must_use]
     pub const fn size(&self) -> usize {
         4 + 32 * self.hashes.len()
     }
 
-    /// Which children are held (16 bits, child 0 the greatest), which of them are leaves (16 bits), then in order 64 bytes of
-    /// key and value for a leaf and 32 bytes of hash for an inner child.
+    /// Encodes the bitmap of non-empty children (16 bits, child 0 most significant), the bitmap of leaves (16 bits),
+    /// then in order 64 bytes of key and value per leaf and 32 bytes of hash per inner child.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(self.size());
-        bytes.extend([self.held, self.leaves].into_iter().flat_map(u16::to_be_bytes));
+        bytes.extend([self.occupied, self.leaves].into_iter().flat_map(u16::to_be_bytes));
         self.hashes.iter().for_each(|hash| bytes.extend_from_slice(&hash.0));
         bytes
     }
 
-    /// Reads what [`Node::to_bytes`] wrote.
+    /// Decodes the output of [`Node::to_bytes`].
     ///
     /// # Errors
-    /// If the bytes are not that.
+    /// If the bytes are not an encoded node.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, NodeError> {
         let ([a, b, c, d], rest) = bytes.split_first_chunk::<4>().ok_or(NodeError)?;
-        let (hashes, over) = rest.as_chunks::<32>();
+        let (hashes, remainder) = rest.as_chunks::<32>();
         let node = Self {
-            held: u16::from_be_bytes([*a, *b]),
+            occupied: u16::from_be_bytes([*a, *b]),
             leaves: u16::from_be_bytes([*c, *d]),
             hashes: hashes.iter().map(|hash| Hash(*hash)).collect(),
             quarters: [None; 4],
         };
-        let fits = node.leaves & !node.held == 0 && node.before(16) == hashes.len() && over.is_empty();
+        let fits = node.leaves & !node.occupied == 0 && node.hash_offset(16) == hashes.len() && remainder.is_empty();
         fits.then_some(node).ok_or(NodeError)
     }
 }
 
-/// Where the nodes are kept. A node holds the newest state only.
+/// Storage for index nodes. Only the newest version of each node is stored.
 pub trait IndexStore {
-    /// What can go wrong when reading.
+    /// The read error.
     type Error;
 
     /// The node at `path`, if there is one.
@@ -198,7 +202,7 @@ pub trait IndexStore {
     fn get(&self, path: &NibblePath) -> Result<Option<Node>, Self::Error>;
 }
 
-/// A memory of nodes: for tests, and as the overlay of a candidate block.
+/// An in-memory store, for tests and as the overlay of a candidate block.
 impl IndexStore for BTreeMap<NibblePath, Node> {
     type Error = std::convert::Infallible;
 
@@ -207,7 +211,7 @@ impl IndexStore for BTreeMap<NibblePath, Node> {
     }
 }
 
-/// What an update changes.
+/// The result of an update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UpdateBatch {
     /// The root afterwards.
@@ -224,8 +228,8 @@ pub fn root<S: IndexStore>(store: &S) -> Result<Hash, S::Error> {
     Ok(store.get(&NibblePath::default())?.map_or(EMPTY, |node| node.hash()))
 }
 
-/// Sets the value hash of each key. The store is not changed; the caller writes [`UpdateBatch::nodes`]. Of two changes of one
-/// key the later counts.
+/// Sets the value hash of each key. The store is not changed; the caller writes [`UpdateBatch::nodes`]. If a key
+/// repeats, the last value wins.
 ///
 /// # Errors
 /// If the store cannot be read.
@@ -257,15 +261,15 @@ fn apply<S: IndexStore>(
     changes: &[(Hash, Hash)],
     nodes: &mut Vec<(NibblePath, Node)>,
 ) -> Result<Hash, S::Error> {
-    for group in changes.chunk_by(|(a, _), (b, _)| path.towards(a) == path.towards(b)) {
-        let at = path.towards(&group[0].0);
+    for group in changes.chunk_by(|(a, _), (b, _)| path.child_index(a) == path.child_index(b)) {
+        let at = path.child_index(&group[0].0);
         let below = path.child(at);
         match (node.subtree(&(at..at + 1)), group) {
             (Subtree::Empty, [(key, value)]) => node.set(at, &[*key, *value]),
-            (Subtree::Leaf { key: held, .. }, [(key, value)]) if held == *key => node.set(at, &[*key, *value]),
+            (Subtree::Leaf { key: existing, .. }, [(key, value)]) if existing == *key => node.set(at, &[*key, *value]),
             (Subtree::Empty, _) => node.set(at, &[apply(store, below, Node::default(), group, nodes)?]),
             (Subtree::Leaf { key, value }, _) => {
-                // The subject that stood here alone moves down with those that join it.
+                // The existing leaf moves down into a new node with the added keys.
                 let mut joined = group.to_vec();
                 if let Err(place) = group.binary_search_by_key(&key, |(key, _)| *key) {
                     joined.insert(place, (key, value));
@@ -273,17 +277,17 @@ fn apply<S: IndexStore>(
                 node.set(at, &[apply(store, below, Node::default(), &joined, nodes)?]);
             }
             (Subtree::Inner, _) => {
-                let held = store.get(&below)?.unwrap_or_default();
-                node.set(at, &[apply(store, below, held, group, nodes)?]);
+                let existing = store.get(&below)?.unwrap_or_default();
+                node.set(at, &[apply(store, below, existing, group, nodes)?]);
             }
         }
     }
-    let hash = node.hash_anew();
+    let hash = node.hash_and_cache();
     nodes.push((path, node));
     Ok(hash)
 }
 
-/// What the index holds for a key, with its proof.
+/// A key's value in the index, with its proof.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lookup {
     /// The value's hash; none if the key is absent.
@@ -301,19 +305,19 @@ pub fn prove<S: IndexStore>(store: &S, key: &Hash) -> Result<Lookup, S::Error> {
     let mut path = NibblePath::default();
     let mut end = Subtree::Empty;
     while let Some(node) = store.get(&path)? {
-        let at = path.towards(key);
+        let at = path.child_index(key);
         let mut range = 0..16;
         end = node.subtree(&range);
         while range.len() > 1 && matches!(end, Subtree::Inner) {
             let middle = range.start.midpoint(range.end);
-            let (ours, beside) = if at < middle {
+            let (on_path, sibling) = if at < middle {
                 (range.start..middle, middle..range.end)
             } else {
                 (middle..range.end, range.start..middle)
             };
-            siblings.push(node.range_hash(beside));
-            end = node.subtree(&ours);
-            range = ours;
+            siblings.push(node.range_hash(sibling));
+            end = node.subtree(&on_path);
+            range = on_path;
         }
         if !matches!(end, Subtree::Inner) {
             break;
@@ -322,7 +326,7 @@ pub fn prove<S: IndexStore>(store: &S, key: &Hash) -> Result<Lookup, S::Error> {
     }
     siblings.reverse();
     let (value, leaf) = match end {
-        Subtree::Leaf { key: held, value } if held == *key => (Some(value), None),
+        Subtree::Leaf { key: existing, value } if existing == *key => (Some(value), None),
         Subtree::Leaf { key, value } => (None, Some(OtherLeaf { key, value })),
         Subtree::Empty | Subtree::Inner => (None, None),
     };

@@ -1,9 +1,9 @@
-//! The checkpoint: a certified header that somebody gives to start from.
+//! The checkpoint: a certified header, obtained out of band, from which a light node starts.
 
 use serde::{Deserialize, Serialize};
 
 use super::LightError;
-use crate::block::{DocumentError, Header, read};
+use crate::block::{DocumentError, Header, parse_document};
 use crate::commit::CommitCertificate;
 use crate::limits::CHECKPOINT_BYTES;
 use crate::validators::{Genesis, ValidatorSet};
@@ -14,7 +14,8 @@ enum Form {
     One,
 }
 
-/// A header, the set that certified it, and the network they are of. Whoever takes it trusts whoever gave it, as with an anchor.
+/// A header with the set that certified it and its network's genesis. As with an anchor, accepting it means trusting
+/// its source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Checkpoint {
@@ -26,7 +27,7 @@ pub struct Checkpoint {
 }
 
 impl Checkpoint {
-    /// A checkpoint at `header`, certified by `validators`. Whether it is good, [`Checkpoint::verify`] says.
+    /// Creates a checkpoint at `header`, certified by `validators`. Use [`Checkpoint::verify`] to check it.
     #[must_use]
     pub const fn of(genesis: Genesis, header: Header, commit: CommitCertificate, validators: ValidatorSet) -> Self {
         Self {
@@ -38,7 +39,7 @@ impl Checkpoint {
         }
     }
 
-    /// Reads a checkpoint.
+    /// Parses a checkpoint.
     ///
     /// # Errors
     /// If the bytes are above 64 KiB, not canonical or not of the form of section 14.
@@ -46,7 +47,7 @@ impl Checkpoint {
         if bytes.len() > CHECKPOINT_BYTES {
             return Err(DocumentError::TooLong(bytes.len()));
         }
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes.
@@ -66,10 +67,10 @@ impl Checkpoint {
         parts.concat()
     }
 
-    /// Whether it holds together: the header is of the network, and its certificate is good under the set.
+    /// Verifies that the header belongs to the network and that its certificate is valid under the set.
     ///
     /// # Errors
-    /// The first reason it does not.
+    /// The first failed check.
     pub fn verify(&self) -> Result<(), LightError> {
         if self.header.network != self.genesis.network() {
             return Err(LightError::WrongNetwork);

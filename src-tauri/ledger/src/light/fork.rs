@@ -1,8 +1,8 @@
-//! The fork: two blocks of one height, both certified. More than a third of the weight broke the rules.
+//! Proof of a fork: two certified blocks at one height, which means that more than a third of the weight is Byzantine.
 
 use serde::{Deserialize, Serialize};
 
-use crate::block::{DocumentError, Header, read};
+use crate::block::{DocumentError, Header, parse_document};
 use crate::commit::{CommitCertificate, CommitError};
 use crate::hash::Hash;
 use crate::keys::PublicKey;
@@ -33,13 +33,13 @@ enum Form {
     One,
 }
 
-/// Why two certified headers are no fork.
+/// Why two certified headers do not prove a fork.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ForkError {
-    /// They are of two networks.
+    /// They belong to different networks.
     #[error("they are of two networks")]
     TwoNetworks,
-    /// They are of two heights.
+    /// They have different heights.
     #[error("they are of two heights")]
     TwoHeights,
     /// Both are the same block.
@@ -48,7 +48,7 @@ pub enum ForkError {
     /// The first is not the one with the lesser BlockId.
     #[error("the first is not the lesser")]
     Order,
-    /// A certificate is not good under the set.
+    /// A certificate is invalid under the set.
     #[error("{0}")]
     Commit(#[from] CommitError),
 }
@@ -65,7 +65,7 @@ pub struct Fork {
 }
 
 impl Fork {
-    /// The proof from two certified headers, put in order here. Whether it is one, [`Fork::verify`] says.
+    /// Builds the proof from two certified headers in any order. Use [`Fork::verify`] to check it.
     #[must_use]
     pub fn of(one: Certified, other: Certified, validators: ValidatorSet) -> Self {
         let (first, second) = if one.header.id() <= other.header.id() {
@@ -81,12 +81,12 @@ impl Fork {
         }
     }
 
-    /// Reads the proof.
+    /// Parses the proof.
     ///
     /// # Errors
     /// If the bytes are not canonical or a member is not of its form.
     pub fn parse(bytes: &[u8]) -> Result<Self, DocumentError> {
-        read(bytes)
+        parse_document(bytes)
     }
 
     /// The canonical bytes.
@@ -104,10 +104,10 @@ impl Fork {
         parts.concat()
     }
 
-    /// Whether it proves, to whoever knows that `validators` was the set of that height, that the network forked there.
+    /// Verifies the fork. The caller must know that `validators` was the set of that height.
     ///
     /// # Errors
-    /// The first reason it does not.
+    /// The first failed check.
     pub fn verify(&self) -> Result<(), ForkError> {
         let (one, other) = (&self.first.header, &self.second.header);
         let ensure = |good: bool, error| if good { Ok(()) } else { Err(error) };
@@ -125,7 +125,7 @@ impl Fork {
         self.first.header.network
     }
 
-    /// The height at which it did.
+    /// The height of the fork.
     #[must_use]
     pub const fn height(&self) -> u64 {
         self.first.header.height

@@ -1,5 +1,5 @@
-//! What a light node asks, and what it is told (section 15 of `docs/protocol.md`). All of it is JSON; nothing in it is believed before
-//! it is proved.
+//! The JSON requests and responses of the light-client protocol (section 15 of `docs/protocol.md`). A response is
+//! untrusted until it is verified.
 
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -17,48 +17,48 @@ use crate::state::State;
 mod checks;
 pub use checks::{Follower, PageError, Taken, verify};
 
-/// Most changes of the set in one answer; whoever needs more asks again.
+/// Maximum set changes per response; a client that needs more asks again.
 pub const CHANGES: u32 = 64;
-/// Most subjects in one question.
+/// Maximum subjects per request.
 pub const SUBJECTS: usize = 256;
-/// Most parties in one question.
+/// Maximum parties per request.
 pub const PARTIES: usize = 8;
-/// Most keys that are watched in one question.
+/// Maximum watched keys per request.
 pub const KEYS: usize = 4_096;
-/// Most subjects named as touched in one answer.
+/// Maximum touched subjects per response.
 pub const TOUCHED: usize = 2_000;
-/// Most subjects named as on offer in one answer.
+/// Maximum offers per response.
 pub const OFFERS: usize = 500;
 
-/// Where the asking node stands: what is newer?
+/// A request for the headers above the client's trusted height.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HeadersAsked {
-    /// The height it trusts; 0 is the genesis.
+    /// The trusted height; 0 is the genesis.
     pub from: u64,
-    /// The BlockId it trusts there; none at 0.
+    /// The trusted BlockId at that height; `None` at 0.
     pub known: Option<Hash>,
 }
 
-/// The way from there to the newest header.
+/// The response to [`HeadersAsked`]: the path from the trusted height to the newest header.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HeadersTold {
     /// Every change of the set above `from`, oldest first, at most [`CHANGES`].
     pub changes: Vec<SetChange>,
-    /// The newest header; none where it is not above `from`, is itself the last change, or more changes come first.
+    /// The newest header; `None` if it is not above `from`, is itself the last change, or more changes come first.
     pub head: Option<Certified>,
-    /// What the asked node holds at `from`, where that is another block than the asking node trusts.
+    /// The server's block at `from`, if it differs from the one that the client trusts.
     pub rival: Option<Certified>,
 }
 
-/// A subject, and how many of its records the asking node has.
+/// A subject and the number of its records that the client has.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Known {
-    /// How many.
+    /// The number of records that the client has.
     pub have: u64,
-    /// Which.
+    /// The subject.
     pub subject: Subject,
 }
 
@@ -66,66 +66,67 @@ pub struct Known {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Offer {
-    /// The height of that block.
+    /// The height of its last change.
     pub changed: u64,
-    /// Which.
+    /// The subject.
     pub subject: Subject,
 }
 
-/// What has changed on offer, whosever it is? The newest first.
+/// A request for changed offers of any party, newest first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OffersAsked {
-    /// Only what changed above this height is named …
+    /// Only offers that changed above this height are returned.
     pub above: u64,
-    /// … and comes after this one, the last that was named; none: from the newest on.
+    /// Pagination cursor: the last offer received; `None` starts at the newest.
     pub after: Option<Offer>,
 }
 
-/// What has happened to these subjects, and which others may concern us?
+/// A request for new records of the followed subjects, and for hints about other relevant subjects.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PageAsked {
-    /// Of the first block looked through only subjects after this one are named: the block holds more than an answer does.
+    /// Cursor within the first scanned block, for a block with more hints than fit in one response: only subjects after
+    /// this one are returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<Subject>,
-    /// Blocks above this height are looked through for what may concern the asking node; none: no looking.
+    /// Blocks above this height are scanned for relevant subjects; `None` disables the scan.
     pub from: Option<u64>,
-    /// Whether the subjects that govern the network are named too, wherever they were written.
+    /// Whether to also return the network's governance subjects wherever they were written.
     pub governing: bool,
-    /// The first four bytes of the index keys that are watched, in hexadecimal, joined.
+    /// The first four bytes of each watched index key, in hexadecimal, concatenated.
     pub keys: String,
-    /// Bytes beyond which nothing more is put into the answer, for slow lines; none: as many as fit.
+    /// Response size in bytes after which nothing more is added, for slow links; `None` means as many as fit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub most: Option<u64>,
-    /// What is on offer is to be named too; none: nothing of it.
+    /// Also requests offers; `None` requests none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub offers: Option<OffersAsked>,
-    /// Parties: records that name them concern the asking node.
+    /// Records that name these parties are relevant to the client.
     pub parties: Vec<Party>,
-    /// Subjects that are followed, at most [`SUBJECTS`].
+    /// The followed subjects, at most [`SUBJECTS`].
     pub subjects: Vec<Known>,
 }
 
-/// What was seen while looking through blocks: hints, which prove nothing.
+/// Unproved hints from the server's block scan.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Heard {
-    /// What has changed on offer, the newest first; fewer than [`OFFERS`]: that is all.
+    /// Changed offers, newest first; fewer than [`OFFERS`] means that the list is complete.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub offers: Vec<Offer>,
-    /// Subjects that may concern the asking node, sorted.
+    /// Subjects that may be relevant to the client, sorted.
     pub touched: Vec<Subject>,
-    /// Blocks up to this height were looked through.
+    /// Blocks up to this height were scanned.
     pub until: u64,
 }
 
-/// A record and where it stands.
+/// A record with its position and inclusion path.
 #[derive(Clone, Debug)]
 pub struct PlacedRecord {
     /// Height of its block.
     pub height: u64,
-    /// Place in its block, from 0.
+    /// Index in its block, from 0.
     pub index: u64,
     /// Its inclusion path.
     pub path: Vec<Hash>,
@@ -133,38 +134,38 @@ pub struct PlacedRecord {
     pub record: Record,
 }
 
-/// A subject under the head of the page.
+/// A subject's new records and proof, as of the page's head.
 #[derive(Clone, Debug)]
 pub struct Shown {
-    /// Which.
+    /// The subject.
     pub subject: Subject,
-    /// Places in the page's `records` of those it has beyond what the asking node had, in order.
+    /// Indices into the page's `records` of those that the client lacked, in order.
     pub records: Vec<usize>,
-    /// What proves that this is all; none where more records are to be asked for first.
+    /// The completeness proof; `None` if more records must be requested first.
     pub proved: Option<Proved>,
 }
 
-/// What the index says of a subject.
+/// A subject's index entry with its proof.
 #[derive(Clone, Debug)]
 pub struct Proved {
-    /// Its value and its state; none if nothing was ever recorded about it.
+    /// Its value and state; `None` if the subject has no records.
     pub present: Option<(IndexValue, State)>,
     /// The proof.
     pub proof: IndexProof,
 }
 
-/// An answer to [`PageAsked`].
+/// The response to [`PageAsked`].
 #[derive(Clone, Debug)]
 pub struct Page {
-    /// The blocks of the records, other than the head, under the head's history.
+    /// The records' blocks other than the head, each with its history proof.
     pub blocks: Vec<ShownBlock>,
-    /// The header everything hangs from.
+    /// The header against which all proofs are checked.
     pub head: Certified,
-    /// What else may concern the asking node.
+    /// Hints about other subjects that may be relevant to the client.
     pub heard: Heard,
     /// The records of the subjects, each once.
     pub records: Vec<PlacedRecord>,
-    /// The subjects, as many of those asked for as the page has room for.
+    /// As many of the requested subjects as fit in the page.
     pub subjects: Vec<Shown>,
 }
 
@@ -204,7 +205,7 @@ struct WirePage {
     subjects: Vec<WireSubject>,
 }
 
-/// An answer that is not of its form, and what of it.
+/// A malformed response, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a page of records: {0}")]
 pub struct Malformed(pub String);
@@ -214,10 +215,10 @@ fn malformed(error: impl ToString) -> Malformed {
 }
 
 impl Page {
-    /// As it travels.
+    /// Serialises the page for the wire.
     ///
     /// # Errors
-    /// A record or a state has no JSON form, which none of ours lacks.
+    /// If a record or state is not valid JSON, which cannot happen for parsed ones.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Malformed> {
         let raw = |text: &str| RawValue::from_string(text.to_owned()).map_err(malformed);
         let records = self.records.iter().map(|placed| {
@@ -253,15 +254,15 @@ impl Page {
         serde_json::to_vec(&wire).map_err(malformed)
     }
 
-    /// Reads what came. Whether it is true [`verify`] says.
+    /// Parses a response. Use [`verify`] to check its proofs.
     ///
     /// # Errors
-    /// What is not of its form.
+    /// If the response is malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, Malformed> {
         let wire: WirePage = serde_json::from_slice(bytes).map_err(malformed)?;
         let hints = [(wire.heard.touched.len(), TOUCHED), (wire.heard.offers.len(), OFFERS)];
-        if let Some((many, most)) = hints.into_iter().find(|(many, most)| many > most) {
-            return Err(malformed(format!("{many} hints, at most {most}")));
+        if let Some((count, limit)) = hints.into_iter().find(|(count, limit)| count > limit) {
+            return Err(malformed(format!("{count} hints, at most {limit}")));
         }
         let blocks = wire.blocks.into_iter().map(|block| ShownBlock {
             header: block.header,
@@ -275,7 +276,7 @@ impl Page {
                 record: Record::parse(one.record.get().as_bytes()).map_err(malformed)?,
             })
         });
-        let subjects = wire.subjects.into_iter().map(shown);
+        let subjects = wire.subjects.into_iter().map(subject_from_wire);
         Ok(Self {
             blocks: blocks.collect(),
             head: wire.head,
@@ -286,7 +287,7 @@ impl Page {
     }
 }
 
-fn shown(wire: WireSubject) -> Result<Shown, Malformed> {
+fn subject_from_wire(wire: WireSubject) -> Result<Shown, Malformed> {
     let present = match (wire.value, wire.state) {
         (Some(value), Some(state)) => Some((value, State::parse(state.get().as_bytes()).map_err(malformed)?)),
         (None, None) => None,

@@ -1,4 +1,4 @@
-//! A record before it is signed.
+//! Builds a signed record from an unsigned draft.
 
 use std::collections::BTreeMap;
 
@@ -11,24 +11,24 @@ use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
 use crate::keys::SecretKey;
 
-/// Everything a record says, before it is signed. Lists need not be sorted; [`RecordDraft::sign`] sorts them.
+/// The content of a record before signing. Lists need not be sorted; [`RecordDraft::sign`] sorts them.
 #[derive(Clone, Debug)]
 pub struct RecordDraft {
     /// The network it is for.
     pub network: Hash,
     /// System, kind and form number.
     pub kind: Kind,
-    /// Who speaks.
+    /// The author.
     pub party: Party,
-    /// What it writes: 1–64.
+    /// The subjects that it writes: 1–64.
     pub subjects: Vec<Subject>,
-    /// What it relies on without changing it: 0–64, none of `subjects`.
+    /// The subjects that it reads without changing them: 0–64, none of `subjects`.
     pub reads: Vec<Subject>,
     /// For exclusive subjects among `subjects` the turn its author saw.
     pub seen: BTreeMap<Subject, u64>,
     /// RecordIds it answers, accepts or corrects: 0–64.
     pub refers: Vec<Hash>,
-    /// The author's clock.
+    /// The claimed time, from the author's clock.
     pub claimed: Time,
     /// Last witnessed time at which it may enter a block; at most 30 days after `claimed`.
     pub until: Time,
@@ -41,7 +41,7 @@ pub struct RecordDraft {
 }
 
 impl RecordDraft {
-    /// Signs the draft and reads the result back, so that what comes out is a record any verifier takes.
+    /// Signs the draft and parses the result, so that every verifier accepts the returned record.
     ///
     /// # Errors
     /// If the draft breaks a rule of section 1 or 3.

@@ -1,5 +1,5 @@
-//! A record's members, read one after the other as they stand in nearly every record: no commitments, no escapes. What is written
-//! otherwise is read by serde, which also says what is wrong; so this decides only how long reading takes.
+//! A fast parser for the common form of a record: no commitments and no escapes. Anything else falls back to serde,
+//! which also reports the errors, so this module affects only speed.
 
 use super::{Proof, Wire};
 use crate::canonical;
@@ -7,9 +7,9 @@ use crate::ids::Subject;
 use std::collections::BTreeMap;
 use std::str::FromStr;
 
-struct Rest<'a>(&'a str);
+struct Cursor<'a>(&'a str);
 
-impl<'a> Rest<'a> {
+impl<'a> Cursor<'a> {
     fn skip(&mut self, text: &str) -> Option<()> {
         self.0 = self.0.strip_prefix(text)?;
         Some(())
@@ -22,7 +22,7 @@ impl<'a> Rest<'a> {
         Some(value)
     }
 
-    /// What stands between quotes, if it means itself.
+    /// Reads a string that contains no escapes.
     fn text(&mut self) -> Option<&'a str> {
         let (text, rest) = self.0.strip_prefix('"')?.split_once('"')?;
         self.0 = rest;
@@ -49,34 +49,34 @@ impl<'a> Rest<'a> {
     }
 }
 
-/// The members of a canonical text, if they are all there and plainly written.
+/// Parses the members of a canonical record, if all are present and in the common form.
 pub(super) fn wire(text: &str) -> Option<Wire<'_>> {
-    let mut rest = Rest(text);
-    rest.skip(r#"{"body":"#)?;
-    let body = rest.value()?;
-    rest.skip(r#","claimed":"#)?;
-    let claimed = rest.read()?;
-    rest.skip(r#","kind":"#)?;
-    let kind = rest.read()?;
-    rest.skip(r#","network":"#)?;
-    let network = rest.read()?;
-    rest.skip(r#","nonce":"#)?;
-    let nonce = crate::hash::lower_hex(rest.text()?)?;
-    rest.skip(r#","party":"#)?;
-    let party = rest.read()?;
-    rest.skip(r#","proof":"#)?;
-    let proof = rest.value()?;
-    rest.skip(r#","reads":"#)?;
-    let reads = rest.list()?;
-    rest.skip(r#","refers":"#)?;
-    let refers = rest.list()?;
-    rest.skip(r#","seen":"#)?;
-    let seen = rest.value()?;
-    rest.skip(r#","subjects":"#)?;
-    let subjects = rest.list()?;
-    rest.skip(r#","until":"#)?;
-    let until = rest.read()?;
-    (rest.0 == "}").then_some(())?;
+    let mut cursor = Cursor(text);
+    cursor.skip(r#"{"body":"#)?;
+    let body = cursor.value()?;
+    cursor.skip(r#","claimed":"#)?;
+    let claimed = cursor.read()?;
+    cursor.skip(r#","kind":"#)?;
+    let kind = cursor.read()?;
+    cursor.skip(r#","network":"#)?;
+    let network = cursor.read()?;
+    cursor.skip(r#","nonce":"#)?;
+    let nonce = crate::hash::lower_hex(cursor.text()?)?;
+    cursor.skip(r#","party":"#)?;
+    let party = cursor.read()?;
+    cursor.skip(r#","proof":"#)?;
+    let proof = cursor.value()?;
+    cursor.skip(r#","reads":"#)?;
+    let reads = cursor.list()?;
+    cursor.skip(r#","refers":"#)?;
+    let refers = cursor.list()?;
+    cursor.skip(r#","seen":"#)?;
+    let seen = cursor.value()?;
+    cursor.skip(r#","subjects":"#)?;
+    let subjects = cursor.list()?;
+    cursor.skip(r#","until":"#)?;
+    let until = cursor.read()?;
+    (cursor.0 == "}").then_some(())?;
     Some(Wire {
         body,
         claimed,
@@ -94,38 +94,38 @@ pub(super) fn wire(text: &str) -> Option<Wire<'_>> {
     })
 }
 
-/// The turns that were seen; their subjects are among those written, and are not kept twice.
+/// Parses the `seen` turns. Their subjects are among the written ones and share their allocation.
 fn seen(text: &str, subjects: &[Subject]) -> Option<BTreeMap<Subject, u64>> {
     let mut seen = BTreeMap::new();
-    let mut rest = Rest(text);
-    rest.skip("{")?;
-    while rest.0 != "}" {
+    let mut cursor = Cursor(text);
+    cursor.skip("{")?;
+    while cursor.0 != "}" {
         if !seen.is_empty() {
-            rest.skip(",")?;
+            cursor.skip(",")?;
         }
-        let name = rest.text()?;
-        // How many there are is judged later, and a stranger may name thousands.
+        let name = cursor.text()?;
+        // Use binary search: the count is checked later, and untrusted input may list thousands.
         let at = subjects.binary_search_by(|subject| subject.as_str().cmp(name)).ok()?;
-        rest.skip(":")?;
-        seen.insert(subjects.get(at)?.clone(), rest.value()?.parse().ok()?);
+        cursor.skip(":")?;
+        seen.insert(subjects.get(at)?.clone(), cursor.value()?.parse().ok()?);
     }
     Some(seen)
 }
 
-/// The members of a proof, likewise.
+/// Parses the members of a proof in the same way.
 pub(super) fn proof(text: &str) -> Option<Proof<'_>> {
-    let mut rest = Rest(text);
-    rest.skip(r#"{"cryptosuite":"#)?;
-    let cryptosuite = rest.text()?;
-    rest.skip(r#","proofPurpose":"#)?;
-    let proof_purpose = rest.text()?;
-    rest.skip(r#","proofValue":"#)?;
-    let proof_value = rest.text()?;
-    rest.skip(r#","type":"#)?;
-    let kind = rest.text()?;
-    rest.skip(r#","verificationMethod":"#)?;
-    let verification_method = rest.text()?;
-    (rest.0 == "}").then_some(Proof {
+    let mut cursor = Cursor(text);
+    cursor.skip(r#"{"cryptosuite":"#)?;
+    let cryptosuite = cursor.text()?;
+    cursor.skip(r#","proofPurpose":"#)?;
+    let proof_purpose = cursor.text()?;
+    cursor.skip(r#","proofValue":"#)?;
+    let proof_value = cursor.text()?;
+    cursor.skip(r#","type":"#)?;
+    let kind = cursor.text()?;
+    cursor.skip(r#","verificationMethod":"#)?;
+    let verification_method = cursor.text()?;
+    (cursor.0 == "}").then_some(Proof {
         cryptosuite,
         proof_purpose,
         proof_value,

@@ -1,5 +1,5 @@
-//! Evidence that lies, each in one way, with the check that must find it. A lie is a JSON Patch (RFC 6902; add, remove and
-//! replace only) on the good file, whose result is written canonically again, or the bytes themselves.
+//! Test cases of forged evidence, each with one defect and the check that must detect it. A case is either a JSON Patch
+//! (RFC 6902; add, remove and replace only) on the valid file, whose result is canonicalised again, or the raw bytes.
 
 use serde_json::{Value, json};
 
@@ -16,29 +16,29 @@ use crate::validators::Clock;
 pub mod sets;
 mod told;
 
-/// One lie.
+/// One forged evidence file.
 pub struct Lie {
-    /// What is wrong.
+    /// Describes the defect.
     pub name: &'static str,
     /// The check that must fail.
     pub first_failed: &'static str,
-    /// The patch, or the file's text if the lie is in the bytes.
+    /// The patch, or the file's text if the defect is in the encoding.
     pub change: Change,
-    /// The least height the verifier demands.
+    /// The minimum height the verifier requires.
     pub not_before: Option<u64>,
     /// Whether the verifier expects another network.
     pub other_network: bool,
 }
 
-/// How a lie is told.
+/// How a test file is derived from the valid one.
 pub enum Change {
-    /// JSON Patch operations on the good file.
+    /// JSON Patch operations on the valid file.
     Patch(Vec<Value>),
     /// The whole file.
     Text(String),
 }
 
-/// The good evidence the lies start from: about the shipment, with the lot's price opened.
+/// The valid evidence that the forgeries start from: about the shipment, with the lot's price opened.
 #[must_use]
 pub fn good(sample: &Sample) -> Evidence {
     let mut evidence = sample.ledger.evidence(&sample.shipment);
@@ -95,7 +95,7 @@ fn remove(path: &str) -> Value {
     json!({ "op": "remove", "path": path })
 }
 
-fn lie(name: &'static str, first_failed: &'static str, operations: Vec<Value>) -> Lie {
+fn forgery(name: &'static str, first_failed: &'static str, operations: Vec<Value>) -> Lie {
     Lie {
         name,
         first_failed,
@@ -105,15 +105,15 @@ fn lie(name: &'static str, first_failed: &'static str, operations: Vec<Value>) -
     }
 }
 
-/// Where things stand in the good file.
-struct Places<'a> {
+/// Locates subjects and records in the valid file.
+struct ValidEvidence<'a> {
     sample: &'a Sample,
     good: &'a Evidence,
     value: Value,
 }
 
-impl Places<'_> {
-    fn subject(&self, subject: &Subject) -> usize {
+impl ValidEvidence<'_> {
+    fn subject_index(&self, subject: &Subject) -> usize {
         self.good
             .subjects
             .iter()
@@ -121,7 +121,7 @@ impl Places<'_> {
             .unwrap()
     }
 
-    /// The record of a kind.
+    /// The first record of this kind, with its index.
     fn record(&self, kind: &str) -> (usize, &Record) {
         let at = self
             .good
@@ -132,15 +132,15 @@ impl Places<'_> {
         (at, &self.good.records[at].record)
     }
 
-    /// A hash-like text in which one digit is another.
-    fn flipped(&self, path: &str) -> Value {
+    /// A patch that changes the first digit of the hex string at `path`.
+    fn flip_digit(&self, path: &str) -> Value {
         let text = self.value.pointer(path).unwrap().as_str().unwrap();
         let other = if text.starts_with('0') { "1" } else { "0" };
         replace(path, format!("{other}{}", &text[1..]))
     }
 
-    /// The booking with `change` made to it and signed again by `signer`.
-    fn signed_again(&self, signer: &str, change: impl Fn(&mut crate::record::RecordDraft)) -> Value {
+    /// A patch that applies `change` to the booking and re-signs it as `signer`.
+    fn resign_booking(&self, signer: &str, change: impl Fn(&mut crate::record::RecordDraft)) -> Value {
         let (at, record) = self.record("logistics.booked.1");
         let mut draft = crate::record::RecordDraft {
             network: record.network(),
@@ -162,30 +162,30 @@ impl Places<'_> {
     }
 }
 
-/// All the lies on the good file of [`alliance`].
+/// All forgeries of the valid evidence of [`alliance`].
 #[must_use]
 pub fn all() -> Vec<Lie> {
     let sample = alliance();
     let good = good(&sample);
     let bytes = good.to_bytes().unwrap();
-    let places = Places {
+    let valid = ValidEvidence {
         sample: &sample,
         good: &good,
         value: serde_json::from_slice(&bytes).unwrap(),
     };
-    let mut lies = told::of_form(&places, &bytes);
-    lies.extend(told::of_records(&places));
-    lies.extend(told::of_places(&places));
-    lies.extend(told::of_blocks(&places));
-    lies.extend(told::of_subjects(&places));
-    lies.extend(told::of_closure(&places));
-    lies.extend(told::of_the_rest(&places));
-    lies
+    let mut forgeries = told::form_cases(&valid, &bytes);
+    forgeries.extend(told::record_cases(&valid));
+    forgeries.extend(told::inclusion_cases(&valid));
+    forgeries.extend(told::block_cases(&valid));
+    forgeries.extend(told::completeness_cases(&valid));
+    forgeries.extend(told::closure_cases(&valid));
+    forgeries.extend(told::other_cases(&valid));
+    forgeries
 }
 
 impl Lie {
-    /// For a patch whose result has no canonical form: written without the check.
-    fn told_raw(mut self, good: &[u8]) -> Self {
+    /// Converts a patch whose result has no canonical form into raw text, bypassing the canonical check.
+    fn into_raw_text(mut self, good: &[u8]) -> Self {
         if let Change::Patch(operations) = &self.change {
             let name = operations[0]["value"].as_str().unwrap();
             let text = String::from_utf8(good.to_vec()).unwrap();

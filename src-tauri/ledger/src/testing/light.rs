@@ -1,4 +1,4 @@
-//! Headers offered to a light node of the changed alliance, each wrong in one way.
+//! Invalid headers for testing a light node of [`changed_alliance`], each with one defect.
 
 use super::{MemoryLedger, SETS, certificate_of, time, validator_set};
 use crate::anchor::Anchor;
@@ -11,7 +11,7 @@ use crate::light::{LightError, Trusted};
 /// The node's clock, in seconds after the genesis.
 pub const NOW: i64 = 100;
 
-/// Trust after both changes of the set: height 4.
+/// The trusted state after both validator set changes, at height 4.
 #[must_use]
 pub fn followed(ledger: &MemoryLedger) -> Trusted {
     let start = Trusted::from_anchor(&Anchor::of(ledger.genesis.clone()));
@@ -19,13 +19,13 @@ pub fn followed(ledger: &MemoryLedger) -> Trusted {
     first.change(&ledger.set_change(4), time(NOW)).unwrap()
 }
 
-fn names(at: usize) -> Vec<&'static str> {
+fn validator_names(at: usize) -> Vec<&'static str> {
     SETS[at].iter().map(|(name, _)| *name).collect()
 }
 
-/// A header offered to a node that trusts height 4 of the changed alliance, and what it says to it.
+/// A header offered to a node that trusts height 4 of the changed alliance, with the expected error.
 pub struct Offer {
-    /// What is wrong with it.
+    /// Describes the defect.
     pub name: &'static str,
     /// The header.
     pub header: Header,
@@ -33,11 +33,11 @@ pub struct Offer {
     pub commit: CommitCertificate,
     /// The node's clock.
     pub now: Time,
-    /// What the node says.
+    /// The expected error.
     pub error: LightError,
 }
 
-/// What is changed in a thing before it is offered.
+/// A mutation applied to a value before it is offered.
 type Change<'a, T> = &'a dyn Fn(&mut T);
 
 /// The newest header, changed, and certified by `signers`.
@@ -60,11 +60,11 @@ fn offer(
     }
 }
 
-/// Headers that a node at [`followed`] refuses, each with the reason.
+/// Headers that a node at [`followed`] rejects, each with the reason.
 #[must_use]
 pub fn offers(ledger: &MemoryLedger) -> Vec<Offer> {
     use LightError::{FromFuture, NextSetMissing, TimeNotLater, TrustExpired, WrongNetwork, WrongSet};
-    let all = names(2);
+    let all = validator_names(2);
     let make = |name, change: Change<'_, Header>, error| offer(ledger, name, change, &all, error);
     let at = |name, now, error| Offer {
         now,
@@ -86,26 +86,30 @@ pub fn offers(ledger: &MemoryLedger) -> Vec<Offer> {
             ledger,
             "old validator set",
             &|h| h.validators = old,
-            &names(1),
+            &validator_names(1),
             WrongSet,
         ),
         make("a change without the set", &|h| h.next_validators = old, NextSetMissing),
     ];
-    offers.extend(certificates(ledger));
+    offers.extend(invalid_certificates(ledger));
     offers
 }
 
-/// The newest header with certificates that are not good.
-fn certificates(ledger: &MemoryLedger) -> Vec<Offer> {
+/// The newest header with invalid certificates.
+fn invalid_certificates(ledger: &MemoryLedger) -> Vec<Offer> {
     let signed = |name, signers: &[&str], error| offer(ledger, name, &|_| (), signers, LightError::Commit(error));
     let broken = |name, change: Change<'_, CommitCertificate>, error| {
-        let mut offer = signed(name, &names(2), error);
+        let mut offer = signed(name, &validator_names(2), error);
         change(&mut offer.commit);
         offer
     };
     let (forged, twice) = (CommitError::BadSignature, CommitError::SignerTwice);
     vec![
-        signed("old set under the new name", &names(1), CommitError::UnknownKey),
+        signed(
+            "old set under the new name",
+            &validator_names(1),
+            CommitError::UnknownKey,
+        ),
         signed("too few signers", &["bank", "insurer"], CommitError::TooLittleWeight),
         broken("forged certificate", &|c| c.signatures[0].signature[9] ^= 1, forged),
         broken("a signer twice", &|c| c.signatures.push(c.signatures[3].clone()), twice),

@@ -1,4 +1,4 @@
-//! The vectors in `docs/vectors/`, made from this crate. A test fails where the files differ from what is made here.
+//! Generates the test vectors in `docs/vectors/`. A test fails if the files differ from this output.
 
 use std::convert::Infallible;
 
@@ -16,7 +16,7 @@ use crate::{history, index, merkle, sealing};
 
 pub mod alliance;
 
-/// "Random" bytes that are the same at every run: SHA-256 of a counter.
+/// A deterministic RNG: SHA-256 of a counter.
 pub struct CountingRng(pub u64);
 
 impl TryRng for CountingRng {
@@ -45,7 +45,7 @@ impl TryRng for CountingRng {
 
 impl TryCryptoRng for CountingRng {}
 
-/// The files of `docs/vectors/` by name, but for the table of characters and the README.
+/// The files of `docs/vectors/` by name, except the Unicode table and the README.
 #[must_use]
 pub fn files() -> Vec<(&'static str, Vec<u8>)> {
     let good = alliance();
@@ -56,7 +56,7 @@ pub fn files() -> Vec<(&'static str, Vec<u8>)> {
         ("anchor.json", Anchor::of(good.ledger.genesis.clone()).to_bytes()),
         ("anchor-other.json", lies::other_anchor().to_bytes()),
         ("canonical.json", pretty(canonical_cases())),
-        ("commit.json", pretty(commits())),
+        ("commit.json", pretty(commit_vectors())),
         ("commitments.json", pretty(commitments())),
         (
             "evidence-absent.json",
@@ -69,7 +69,7 @@ pub fn files() -> Vec<(&'static str, Vec<u8>)> {
         ),
         (
             "evidence-lies.json",
-            pretty(told_lies("evidence-good.json", lies::all())),
+            pretty(forgery_vectors("evidence-good.json", lies::all())),
         ),
         ("evidence-sets.json", pretty(alliance::sets())),
         (
@@ -78,10 +78,10 @@ pub fn files() -> Vec<(&'static str, Vec<u8>)> {
         ),
         ("light.json", pretty(alliance::light())),
         ("votes.json", pretty(alliance::votes())),
-        ("history.json", pretty(histories())),
-        ("index.json", pretty(indexes())),
+        ("history.json", pretty(history_vectors())),
+        ("index.json", pretty(index_vectors())),
         ("keys.json", pretty(keys())),
-        ("merkle.json", pretty(merkles())),
+        ("merkle.json", pretty(merkle_vectors())),
         ("record.json", pretty(record())),
         ("sealed.json", pretty(sealed())),
     ]
@@ -100,7 +100,7 @@ pub fn small_order() -> String {
     did(identity)
 }
 
-/// Bytes of keys that must be refused, with the reason.
+/// Key bytes that must be rejected, with the reason.
 #[must_use]
 pub fn weak_keys() -> Vec<(&'static str, [u8; 32])> {
     use curve25519_dalek::constants::{ED25519_BASEPOINT_POINT as BASE, EIGHT_TORSION};
@@ -267,22 +267,22 @@ fn record() -> Value {
     })
 }
 
-fn some(count: usize) -> Vec<Hash> {
+fn sample_hashes(count: usize) -> Vec<Hash> {
     (0..count).map(|at| Hash::of(format!("leaf {at}").as_bytes())).collect()
 }
 
-fn merkles() -> Value {
+fn merkle_vectors() -> Value {
     let tree = |count| {
-        let leaves = some(count);
+        let leaves = sample_hashes(count);
         let proofs: Vec<_> = (0..count).filter_map(|at| merkle::prove(&leaves, at)).collect();
         json!({ "leaves": leaves, "root": merkle::root(&leaves), "proofs": proofs })
     };
     json!({ "trees": (0..=9).map(tree).collect::<Vec<_>>() })
 }
 
-fn histories() -> Value {
+fn history_vectors() -> Value {
     let tree = |count: usize| {
-        let (ids, mut stored) = (some(count), Stored::default());
+        let (ids, mut stored) = (sample_hashes(count), Stored::default());
         for (at, id) in (0..).zip(&ids) {
             stored.push(at, id);
         }
@@ -293,19 +293,19 @@ fn histories() -> Value {
     json!({ "trees": (0..=9).map(tree).collect::<Vec<_>>() })
 }
 
-fn indexes() -> Value {
+fn index_vectors() -> Value {
     let tree = |count: usize| {
-        let entries: Vec<(Hash, Hash)> = some(count)
+        let entries: Vec<(Hash, Hash)> = sample_hashes(count)
             .into_iter()
             .map(|hash| (hash, Hash::of_parts(&[b"value", hash.as_bytes()])))
             .collect();
         let mut store = std::collections::BTreeMap::new();
         store.extend(index::update(&store, &entries).unwrap().nodes);
-        let asked = entries
+        let lookup_keys = entries
             .iter()
             .map(|(key, _)| *key)
             .chain((0..4).map(|at| Hash::of(format!("absent {at}").as_bytes())));
-        let proofs: Vec<Value> = asked
+        let proofs: Vec<Value> = lookup_keys
             .map(|key| {
                 let found = index::prove(&store, &key).unwrap();
                 json!({ "key": key, "value": found.value, "proof": found.proof })
@@ -321,7 +321,7 @@ fn indexes() -> Value {
     json!({ "trees": trees })
 }
 
-fn commits() -> Value {
+fn commit_vectors() -> Value {
     let ledger = alliance().ledger;
     let (head, set) = (ledger.head().clone(), ledger.genesis.validators().clone());
     let good = ledger.certificate(&head, 4);
@@ -382,22 +382,22 @@ fn sealed() -> Value {
     })
 }
 
-fn told_lies(good: &str, lies: Vec<lies::Lie>) -> Value {
-    let told = lies.into_iter().map(|lie| {
-        let mut case = json!({ "name": lie.name, "first_failed": lie.first_failed });
-        tell(&mut case, lie.change);
-        case["not_before"] = json!(lie.not_before);
-        case["anchor"] = json!(if lie.other_network {
+fn forgery_vectors(good: &str, forgeries: Vec<lies::Lie>) -> Value {
+    let cases = forgeries.into_iter().map(|forgery| {
+        let mut case = json!({ "name": forgery.name, "first_failed": forgery.first_failed });
+        write_change(&mut case, forgery.change);
+        case["not_before"] = json!(forgery.not_before);
+        case["anchor"] = json!(if forgery.other_network {
             "anchor-other.json"
         } else {
             "anchor.json"
         });
         case
     });
-    json!({ "good": good, "lies": told.collect::<Vec<_>>() })
+    json!({ "good": good, "lies": cases.collect::<Vec<_>>() })
 }
 
-fn tell(case: &mut Value, change: Change) {
+fn write_change(case: &mut Value, change: Change) {
     match change {
         Change::Patch(operations) => case["patch"] = json!(operations),
         Change::Text(text) => case["text"] = json!(text),

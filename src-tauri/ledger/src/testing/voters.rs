@@ -1,4 +1,4 @@
-//! Who votes at which height of the ledger in memory.
+//! Tracks the validator set at each height of the in-memory test ledger.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::commit::{CommitCertificate, CommitSignature, precommit_bytes};
 use crate::keys::SecretKey;
 use crate::validators::{Validator, ValidatorSet};
 
-/// The vote key of the validator of that name.
+/// The vote key of the named validator.
 #[must_use]
 pub fn vote_key(name: &str) -> SecretKey {
     key(&format!("vote {name}"))
@@ -25,7 +25,7 @@ pub fn validator_set(named: &[(&str, u64)]) -> ValidatorSet {
     ValidatorSet::new(named.iter().map(one).collect()).unwrap()
 }
 
-/// The certificate of a header, signed in `round` by the validators named, whether they may or not.
+/// A certificate for `header`, signed in `round` by the named validators, whether or not they are in the set.
 #[must_use]
 pub fn certificate_of(header: &Header, round: u32, signers: &[&str]) -> CommitCertificate {
     let block = header.id();
@@ -44,7 +44,7 @@ pub fn certificate_of(header: &Header, round: u32, signers: &[&str]) -> CommitCe
     }
 }
 
-/// Names of validators and their set, by the height from which on they vote.
+/// Validator names and sets, keyed by the first height at which they vote.
 pub(super) struct Voters(BTreeMap<u64, (Vec<String>, ValidatorSet)>);
 
 impl Voters {
@@ -67,7 +67,7 @@ impl Voters {
         &self.at(height).1
     }
 
-    /// In the order in which they were named.
+    /// The validator names at `height`, in the order they were given.
     pub(super) fn names(&self, height: u64) -> Vec<&str> {
         self.at(height).0.iter().map(String::as_str).collect()
     }

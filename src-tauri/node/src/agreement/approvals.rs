@@ -1,8 +1,9 @@
-//! Validators tell each other which rule set their operators have approved (protocol section 20).
+//! Gossips which rule set each validator's operator has approved (protocol section 20).
 //!
-//! An approval decides nothing: the switch is a certified header. It only spares the network proposals that could not get a quorum.
+//! Approvals are advisory: only a certified header switches the rule set. They avoid proposals that could not get a
+//! quorum.
 
-use super::said::Said;
+use super::said::PeerMessage;
 use crate::chain::Chain;
 use ledger::{Hash, PublicKey, SecretKey};
 use serde_json::json;
@@ -10,7 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::RuleSet;
 
-/// An approval travels as the body of a block of this height, which programs without rule sets ignore.
+/// An approval is sent as a block body at this height, which versions without rule sets ignore.
 pub const APPROVAL_HEIGHT: u64 = 0;
 
 /// The approvals that this validator knows of.
@@ -26,7 +27,7 @@ fn signed_bytes(network: &Hash, rules: &Hash) -> Vec<u8> {
 }
 
 impl Approvals {
-    /// None yet; `key` is this validator's vote key.
+    /// Creates an empty collection; `key` is this validator's vote key.
     pub const fn new(key: Arc<SecretKey>) -> Self {
         Self {
             key,
@@ -34,8 +35,8 @@ impl Approvals {
         }
     }
 
-    /// Our own approval, while it is of a set that is not in force.
-    pub fn announcement(&self, chain: &Chain) -> Option<Said> {
+    /// The message announcing our own approval, while the approved set is not in force.
+    pub fn announcement(&self, chain: &Chain) -> Option<PeerMessage> {
         let (status, key) = (chain.rule_status(), self.key.public());
         if status.approved == status.current || chain.validators().get(&key).is_none() {
             return None;
@@ -43,14 +44,14 @@ impl Approvals {
         let rules = status.approved.hash();
         let signature = self.key.sign(&signed_bytes(chain.network(), &rules));
         let parts = [key.as_bytes()].into_iter().chain(signature.as_chunks::<32>().0);
-        Some(Said::Body {
+        Some(PeerMessage::Body {
             height: APPROVAL_HEIGHT,
             block: rules,
             leaves: parts.map(|part| Hash(*part)).collect(),
         })
     }
 
-    /// Takes another validator's announcement, if its vote key signed it.
+    /// Stores another validator's announcement if its vote key signed it.
     pub fn receive(&mut self, chain: &Chain, rules: &Hash, parts: &[Hash]) {
         let (Some(set), [key, first, second]) = (RuleSet::from_hash(rules), parts) else {
             return;
@@ -62,8 +63,8 @@ impl Approvals {
         let mut signature = [0; 64];
         signature[..32].copy_from_slice(&first.0);
         signature[32..].copy_from_slice(&second.0);
-        let is_news = self.received.get(&key).is_none_or(|known| *known < set);
-        if is_news && ledger::keys::verify_zip215(&key, &signed_bytes(chain.network(), rules), &signature) {
+        let is_newer = self.received.get(&key).is_none_or(|known| *known < set);
+        if is_newer && ledger::keys::verify_zip215(&key, &signed_bytes(chain.network(), rules), &signature) {
             self.received.insert(key, set);
         }
     }
@@ -80,7 +81,7 @@ impl Approvals {
     }
 
     /// The set to switch to: approved here and by a quorum, and not in force.
-    pub fn switch(&self, chain: &Chain) -> Option<RuleSet> {
+    pub fn ready_rule_set(&self, chain: &Chain) -> Option<RuleSet> {
         let status = chain.rule_status();
         let ready = |set: &RuleSet| *set > status.current && chain.validators().is_quorum(self.weight(chain, *set));
         Some(status.approved).filter(ready)

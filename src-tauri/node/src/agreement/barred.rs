@@ -1,87 +1,96 @@
-//! Whether this validator may vote, and what it must not sign because it may have signed there before.
+//! Prevents a validator from signing at heights where it may have signed before.
 //!
-//! Where its votes are lost the others say how far they are, and it signs nothing until two heights beyond. Where they cannot get there without
-//! it a person gives the word that it signed nothing later: then it votes from the next height on.
+//! After losing its vote log, a validator learns the others' heights and signs nothing until two heights beyond. If
+//! they cannot get there without it, the operator confirms that it signed nothing later, and it votes from the next
+//! height on.
 
 use super::pacing::HEARTBEAT_MILLIS;
-use super::{Agreement, Now};
+use super::{BftNode, Now};
 use crate::chain::Chain;
 use crate::error::NodeError;
-use crate::store::Votes;
+use crate::store::VoteStore;
 use ledger::{CommitCertificate, Header};
 
-/// So far beyond what the others have certified a validator may have voted.
-const BEYOND: u64 = 2;
+/// How many heights beyond the last certified one a validator may have voted.
+const VOTE_LOOKAHEAD: u64 = 2;
 
-impl Agreement {
-    /// Nothing is signed by who is in no set, or at heights that were promised away or voted on with votes that are no longer here.
+impl BftNode {
+    /// Whether this validator may sign at `height`: it must be in the set and the height above the signing floor.
     pub(super) fn may_vote(&mut self, chain: &Chain, height: u64) -> Result<bool, NodeError> {
-        if chain.validators().get(&self.key).is_none() || (self.recovering && !self.find_floor(chain)?) {
+        if chain.validators().get(&self.key).is_none() || (self.recovering && !self.try_set_floor(chain)?) {
             return Ok(false);
         }
-        Ok(height > self.barred)
+        Ok(height > self.signing_floor)
     }
 
-    /// Settles from where on votes are signed again, if enough others have said how far they are, so far are we, and no person is asked.
-    fn find_floor(&mut self, chain: &Chain) -> Result<bool, NodeError> {
-        let others = others(chain);
-        let given = usize::from(self.word);
-        // More than two thirds of the others; with a person's word as many as can decide with us.
-        let heard = (self.catch_up.known() + given) * 3 > (others + given) * 2;
-        if !heard || !self.is_level(chain) || (self.is_needed(chain) && !self.word) {
+    /// Sets the height above which voting resumes, once enough peers have reported their height, we have caught up, and
+    /// no operator confirmation is outstanding.
+    fn try_set_floor(&mut self, chain: &Chain) -> Result<bool, NodeError> {
+        let others = other_validator_count(chain);
+        let own_count = usize::from(self.operator_confirmed);
+        // Requires more than two thirds of the others; with the operator's confirmation, enough to form a quorum with
+        // us.
+        let enough_reports = (self.block_sync.reporting_peers() + own_count) * 3 > (others + own_count) * 2;
+        if !enough_reports
+            || !self.is_caught_up(chain)
+            || (self.is_needed_for_quorum(chain) && !self.operator_confirmed)
+        {
             return Ok(false);
         }
-        let floor = chain.height() + if self.word { 0 } else { BEYOND };
-        self.votes.begin_above(floor)?;
+        let floor = chain.height() + if self.operator_confirmed { 0 } else { VOTE_LOOKAHEAD };
+        self.votes.set_floor(floor)?;
         chain.store.end_refetching()?;
-        self.saved = self.votes.highest()?;
-        self.barred = floor.max(self.saved.saturating_sub(1));
-        (self.recovering, self.word) = (false, false);
+        self.saved_height = self.votes.highest_height()?;
+        self.signing_floor = floor.max(self.saved_height.saturating_sub(1));
+        (self.recovering, self.operator_confirmed) = (false, false);
         Ok(true)
     }
 
-    /// Whether we are as far as those who have said something.
+    /// Whether we have caught up with the peers that reported a height.
     ///
-    /// A ledger that is fetched again begins with the validators of long ago: who was the only one then is not the only one now.
-    fn is_level(&self, chain: &Chain) -> bool {
-        let others = others(chain);
+    /// A refetched ledger starts with the genesis validator set, so being its only validator does not mean being the
+    /// only one now.
+    fn is_caught_up(&self, chain: &Chain) -> bool {
+        let others = other_validator_count(chain);
         match others {
-            0 => !chain.store.is_refetched().unwrap_or(true),
-            _ => self.catch_up.known() > 0 && chain.height() >= self.catch_up.highest(others / 3),
+            0 => !chain.store.is_refetching().unwrap_or(true),
+            _ => self.block_sync.reporting_peers() > 0 && chain.height() >= self.block_sync.highest(others / 3),
         }
     }
 
-    /// Whether nothing can be decided without this validator.
-    fn is_needed(&self, chain: &Chain) -> bool {
+    /// Whether there is no quorum without this validator.
+    fn is_needed_for_quorum(&self, chain: &Chain) -> bool {
         let set = chain.validators();
-        let ours = set.get(&self.key).map_or(0, |validator| validator.weight);
-        !set.is_quorum(set.weight().saturating_sub(ours))
+        let own_weight = set.get(&self.key).map_or(0, |validator| validator.weight);
+        !set.is_quorum(set.weight().saturating_sub(own_weight))
     }
 
-    /// Whether a person has to say that this validator, whose votes are lost, signed nothing later: nothing is decided before.
-    pub fn needs_word(&self, chain: &Chain, now: Now) -> bool {
-        let barred = self.recovering || chain.height() < self.barred;
-        if !barred || self.word || chain.validators().get(&self.key).is_none() {
+    /// Whether consensus is blocked until the operator confirms that this validator, whose vote log is lost, signed
+    /// nothing later.
+    pub fn needs_operator_confirmation(&self, chain: &Chain, now: Now) -> bool {
+        let blocked = self.recovering || chain.height() < self.signing_floor;
+        if !blocked || self.operator_confirmed || chain.validators().get(&self.key).is_none() {
             return false;
         }
-        let stands_still = now.millis.saturating_sub(self.last_block) > 2 * HEARTBEAT_MILLIS;
-        ((self.recovering && self.is_needed(chain)) || stands_still) && self.is_level(chain)
+        let stalled = now.millis.saturating_sub(self.last_commit_millis) > 2 * HEARTBEAT_MILLIS;
+        ((self.recovering && self.is_needed_for_quorum(chain)) || stalled) && self.is_caught_up(chain)
     }
 
-    /// A person has said so.
-    pub fn take_word(&mut self) -> Result<(), NodeError> {
-        self.votes.begin_above(Votes::GIVEN)?;
-        (self.recovering, self.word) = (true, true);
+    /// Records the operator's confirmation that nothing later was signed.
+    pub fn confirm_nothing_signed_later(&mut self) -> Result<(), NodeError> {
+        self.votes.set_floor(VoteStore::FLOOR_CONFIRMED)?;
+        (self.recovering, self.operator_confirmed) = (true, true);
         Ok(())
     }
 
-    /// A block that others decided bears our own signature, of which our votes do not know: they are an older copy.
-    pub(super) fn notice_own(&mut self, header: &Header, certificate: &CommitCertificate) {
-        let ours = certificate.signatures.iter().any(|one| one.key == self.key);
-        self.recovering |= ours && header.height > self.saved;
+    /// Enters recovery if a decided block has our signature but the vote log does not, which means that the log is a
+    /// stale copy.
+    pub(super) fn detect_stale_vote_log(&mut self, header: &Header, certificate: &CommitCertificate) {
+        let signed_by_us = certificate.signatures.iter().any(|one| one.key == self.key);
+        self.recovering |= signed_by_us && header.height > self.saved_height;
     }
 }
 
-fn others(chain: &Chain) -> usize {
+fn other_validator_count(chain: &Chain) -> usize {
     chain.validators().validators().len().saturating_sub(1)
 }

@@ -1,49 +1,54 @@
-//! Blocks: building ours, judging those of others, keeping what is decided.
+//! Builds our proposals, validates those of other validators and commits decided blocks.
 
-use super::bodies::Body;
-use super::said::Said;
-use super::{Action, Agreement, Now, SKEW_MILLIS, TRIES, To};
-use crate::chain::{BLOCK_BYTES, BLOCK_RECORDS, Chain, Prepared};
+use super::bodies::BodyLookup;
+use super::said::PeerMessage;
+use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, Recipient};
+use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock};
 use crate::error::NodeError;
 use crate::execute::Candidate;
 use crate::receipt::Outcome;
-use consensus::{Check, Input};
+use consensus::{Input, ValidationRequest};
 use ledger::{CommitCertificate, Header, Record, Time};
 use std::sync::Arc;
 use systems::RuleSet;
 
-impl Agreement {
-    pub(super) fn build(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<(), NodeError> {
-        match self.built(chain, now, round)? {
+impl BftNode {
+    pub(super) fn propose(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<(), NodeError> {
+        match self.build_proposal(chain, now, round)? {
             Some(input) => self.step(chain, now, input),
             None => Ok(()),
         }
     }
 
-    /// Our turn: a block of what waits.
-    pub(super) fn built(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<Option<Input>, NodeError> {
-        // The newest block's proposer had a faster clock: ours has to pass its time.
+    /// Builds a proposal from the mempool when this validator is the proposer.
+    pub(super) fn build_proposal(
+        &mut self,
+        chain: &mut Chain,
+        now: Now,
+        round: u32,
+    ) -> Result<Option<Input>, NodeError> {
+        // The previous proposer's clock was ahead: wait until ours passes that block's time.
         if chain.head.is_some_and(|head| now.time <= head.time) {
-            self.build_later = Some(round);
+            self.deferred_round = Some(round);
             return Ok(None);
         }
-        // Only in the first round: if some who approved are away, the next round goes on under the old set.
-        if let Some(set) = self.approvals.switch(chain).filter(|_| round == 0) {
-            let header = self.build_of(chain, set, now.time, &[])?;
+        // Only in round 0: if some approvers are offline, the next round continues under the old rule set.
+        if let Some(set) = self.approvals.ready_rule_set(chain).filter(|_| round == 0) {
+            let header = self.build_block(chain, set, now.time, &[])?;
             return Ok(header.map(|header| Input::Built { round, header }));
         }
-        let waiting = self.pool.take(BLOCK_RECORDS, BLOCK_BYTES);
+        let waiting = self.mempool.select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES);
         let candidates: Vec<Arc<Candidate>> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
         if !candidates.is_empty() {
-            self.plan(chain, now, round, candidates);
+            self.send_preproposal(chain, now, round, candidates);
             return Ok(None);
         }
-        let header = self.build_of(chain, chain.next_rules(), now.time, &candidates)?;
+        let header = self.build_block(chain, chain.next_rules(), now.time, &candidates)?;
         Ok(header.map(|header| Input::Built { round, header }))
     }
 
-    /// A block of those of the candidates that the rules allow.
-    pub(super) fn build_of(
+    /// Builds a block from the candidates that the rules allow.
+    pub(super) fn build_block(
         &mut self,
         chain: &mut Chain,
         rules: RuleSet,
@@ -51,104 +56,110 @@ impl Agreement {
         candidates: &[Arc<Candidate>],
     ) -> Result<Option<Header>, NodeError> {
         let (outcomes, prepared) = chain.build(rules, time, candidates, true)?;
-        self.give_up(chain, candidates, outcomes);
+        self.evict_unincluded(chain, candidates, outcomes);
         let Some(prepared) = prepared else { return Ok(None) };
         let header = prepared.header.clone();
-        self.find_good(prepared);
+        self.mark_valid(prepared);
         Ok(Some(header))
     }
 
-    /// A block that may be voted for: its records are saved before the vote is said.
-    fn find_good(&mut self, prepared: Prepared) {
+    /// Marks a block as valid; its records are persisted before the vote is sent.
+    fn mark_valid(&mut self, prepared: PreparedBlock) {
         let block = prepared.header.id();
         self.unsaved_bodies.push((block, Arc::clone(&prepared.records)));
-        self.bodies.built(prepared);
+        self.bodies.insert_valid(prepared);
     }
 
-    /// What a block could not take: it stands in one already, or a rule is against it now. What it rests on may still come.
-    pub(super) fn give_up(&mut self, chain: &Chain, candidates: &[Arc<Candidate>], outcomes: Vec<Outcome>) {
+    /// Evicts candidates that are already in a block or were refused too often. A refused record is retried because its
+    /// dependencies may still arrive.
+    pub(super) fn evict_unincluded(&mut self, chain: &Chain, candidates: &[Arc<Candidate>], outcomes: Vec<Outcome>) {
         let mut settled = Vec::new();
         for (candidate, outcome) in candidates.iter().zip(outcomes) {
             let (id, leaf) = (candidate.record.id(), candidate.record.leaf());
             let done = match &outcome {
                 Outcome::Confirmed { height, .. } => *height <= chain.height(),
-                Outcome::Refused(_) => match self.pool.get_mut(&leaf) {
+                Outcome::Refused(_) => match self.mempool.get_mut(&leaf) {
                     Some(waiting) => {
-                        waiting.tries += 1;
-                        waiting.tries >= TRIES
+                        waiting.attempts += 1;
+                        waiting.attempts >= MAX_BUILD_ATTEMPTS
                     }
                     None => false,
                 },
                 Outcome::Signed => false,
             };
             if done {
-                self.pool.remove(&leaf);
+                self.mempool.remove(&leaf);
                 settled.push((id, outcome));
             }
         }
         if !settled.is_empty() {
-            self.actions.push(Action::Settled(settled));
+            self.actions.push(BftAction::Settled(settled));
         }
     }
 
-    /// Judges a proposed block as soon as its records are here.
-    pub(super) fn judge(&mut self, chain: &mut Chain, now: Now, check: Check) -> Result<Option<Input>, NodeError> {
+    /// Validates a proposed block as soon as its records are available.
+    pub(super) fn validate_proposal(
+        &mut self,
+        chain: &mut Chain,
+        now: Now,
+        check: ValidationRequest,
+    ) -> Result<Option<Input>, NodeError> {
         let block = check.header.id();
         if let Some(good) = self.bodies.verdict(&block) {
-            return Ok(Some(Input::Checked { check, good }));
+            return Ok(Some(Input::Validated { check, valid: good }));
         }
-        if !check.proven && (check.header.time.millis() - now.time.millis()).abs() > SKEW_MILLIS {
-            self.note_unfit("its time is not ours".to_owned());
-            return Ok(Some(Input::Checked { check, good: false }));
+        if !check.has_polka && (check.header.time.millis() - now.time.millis()).abs() > MAX_CLOCK_SKEW_MILLIS {
+            self.log_invalid_block("its time is not ours".to_owned());
+            return Ok(Some(Input::Validated { check, valid: false }));
         }
-        // Not remembered as a verdict: the operator may approve, or a quorum may vote for it without us.
-        if !check.proven && RuleSet::from_hash(&check.header.rules) > Some(chain.rule_status().approved) {
-            self.note_unfit("a rule set that is not approved here".to_owned());
-            return Ok(Some(Input::Checked { check, good: false }));
+        // Not cached as a verdict: the operator may approve, or a quorum may vote for it without us.
+        if !check.has_polka && RuleSet::from_hash(&check.header.rules) > Some(chain.rule_status().approved) {
+            self.log_invalid_block("a rule set that is not approved here".to_owned());
+            return Ok(Some(Input::Validated { check, valid: false }));
         }
-        if let Some(prepared) = self.plans.take(&block) {
-            self.find_good(prepared);
-            return Ok(Some(Input::Checked { check, good: true }));
+        if let Some(prepared) = self.preproposals.take(&block) {
+            self.mark_valid(prepared);
+            return Ok(Some(Input::Validated { check, valid: true }));
         }
-        let candidates = match self.bodies.records(&check.header, &self.pool) {
-            Body::Unknown => {
-                self.bodies.wait(check);
+        let candidates = match self.bodies.records(&check.header, &self.mempool) {
+            BodyLookup::Unknown => {
+                self.bodies.defer_check(check);
                 return Ok(None);
             }
-            Body::Missing(from, leaves) => {
-                self.bodies.wait(check);
+            BodyLookup::Missing(from, leaves) => {
+                self.bodies.defer_check(check);
                 for from in from {
-                    self.say(To::One(from), Said::Want(leaves.clone()));
+                    self.queue_message(Recipient::One(from), PeerMessage::GetRecords(leaves.clone()));
                 }
                 return Ok(None);
             }
-            Body::Here(candidates) => candidates,
+            BodyLookup::Complete(candidates) => candidates,
         };
-        let good = match chain.judge(&check.header, &candidates)? {
+        let good = match chain.validate_block(&check.header, &candidates)? {
             Ok(prepared) => {
-                self.find_good(prepared);
+                self.mark_valid(prepared);
                 true
             }
-            Err(unfit) => {
-                self.bodies.refuse(block);
-                self.note_unfit(unfit.0);
+            Err(invalid) => {
+                self.bodies.mark_invalid(block);
+                self.log_invalid_block(invalid.0);
                 false
             }
         };
-        Ok(Some(Input::Checked { check, good }))
+        Ok(Some(Input::Validated { check, valid: good }))
     }
 
-    pub(super) fn note_unfit(&mut self, what: String) {
-        const KEPT: usize = 16;
-        if self.unfit.len() >= KEPT {
-            self.unfit.pop_front();
+    pub(super) fn log_invalid_block(&mut self, reason: String) {
+        const MAX_REASONS: usize = 16;
+        if self.invalid_block_reasons.len() >= MAX_REASONS {
+            self.invalid_block_reasons.pop_front();
         }
-        self.unfit.push_back(what);
+        self.invalid_block_reasons.push_back(reason);
     }
 
-    pub(super) fn judge_waiting(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+    pub(super) fn validate_waiting(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
         for check in self.bodies.take_waiting() {
-            if let Some(input) = self.judge(chain, now, check)? {
+            if let Some(input) = self.validate_proposal(chain, now, check)? {
                 self.step(chain, now, input)?;
             }
         }
@@ -166,37 +177,37 @@ impl Agreement {
         let prepared = match self.bodies.take(&block) {
             Some(prepared) => prepared,
             None => {
-                // Decided without us, or before a stop: the records are saved, asked for, or come with the block.
-                self.catch_up.notice_decided(header.height);
+                // Decided without us, or before a restart: block sync supplies the records.
+                self.block_sync.note_decided(header.height);
                 return Ok(());
             }
         };
         if chain.validators().validators().len() == 1 {
-            // Nobody was told of our vote, so nothing has saved it yet; without it we would not vote after the next start.
+            // Our vote was never sent, so it is not persisted yet; without it we would not vote after a restart.
             self.save(chain)?;
         }
         self.note_seen(header.height)?;
         let records = Arc::clone(&prepared.records);
         chain.commit(prepared, Some(certificate))?;
-        self.settled(chain, now, &records);
+        self.on_committed(chain, now, &records);
         Ok(())
     }
 
-    /// The newest block, which holds these records, has just been kept: begin anew on top of it.
-    pub(super) fn settled(&mut self, chain: &Chain, now: Now, records: &[Record]) {
+    /// Resets per-height state after the block with these records was committed, and reports them as confirmed.
+    pub(super) fn on_committed(&mut self, chain: &Chain, now: Now, records: &[Record]) {
         let height = chain.height();
         self.unsaved.clear();
         self.unsaved_bodies.clear();
         self.timers.clear();
         self.bodies.clear();
-        self.plans.settled(height);
-        self.build_later = None;
-        self.last_block = now.millis;
+        self.preproposals.on_committed(height);
+        self.deferred_round = None;
+        self.last_commit_millis = now.millis;
         let mut settled = Vec::with_capacity(records.len());
         for (index, record) in (0..).zip(records) {
-            self.pool.remove(&record.leaf());
+            self.mempool.remove(&record.leaf());
             settled.push((record.id(), Outcome::Confirmed { height, index }));
         }
-        self.actions.push(Action::Settled(settled));
+        self.actions.push(BftAction::Settled(settled));
     }
 }

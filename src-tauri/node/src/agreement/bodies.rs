@@ -1,167 +1,169 @@
-//! Blocks that are proposed at the height being decided: which records they hold, whether they are good, and what they change.
+//! Caches the blocks proposed at the current height: their record lists, validity and execution results.
 
-use super::Waiting;
-use crate::chain::{BLOCK_RECORDS, Prepared};
+use super::MempoolEntry;
+use crate::chain::{MAX_BLOCK_RECORDS, PreparedBlock};
 use crate::execute::Candidate;
-use consensus::{Check, Pool};
+use consensus::{Mempool, ValidationRequest};
 use ledger::{Hash, Header, PublicKey, Record, merkle};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// Lists of records that are remembered of one node: a validator says one when it proposes. Who says more forgets its own.
-const WORDS: usize = 8;
-/// Blocks of one height that are remembered: one proposer has one in a round.
-const BLOCKS: usize = 64;
+/// Record lists remembered per node; a validator announces one when it proposes. Announcing more evicts only the
+/// sender's own.
+const MAX_ANNOUNCEMENTS_PER_PEER: usize = 8;
+/// Blocks remembered per height; each round has one proposal.
+const MAX_BLOCKS: usize = 64;
 
 #[derive(Default)]
-struct Known {
-    prepared: Option<Prepared>,
+struct CachedBlock {
+    prepared: Option<PreparedBlock>,
     verdict: Option<bool>,
-    /// When it was last spoken of.
-    turn: u64,
+    /// Access counter at the last use, for LRU eviction.
+    last_used: u64,
 }
 
-/// What is known of blocks of this height.
+/// The cache of proposed blocks at the current height.
 #[derive(Default)]
-pub struct Bodies {
-    /// Those that were built here or judged.
-    blocks: BTreeMap<Hash, Known>,
-    turn: u64,
-    /// What each node says the records of blocks are, in order, by their leaves; a block's header tells whose word is right.
-    said: BTreeMap<PublicKey, VecDeque<(Hash, Vec<Hash>)>>,
-    /// Records that a full pool did not take, by their leaves.
-    beside: BTreeMap<Hash, Arc<Candidate>>,
-    waiting: Vec<Check>,
+pub struct BodyCache {
+    /// Blocks built or validated here.
+    blocks: BTreeMap<Hash, CachedBlock>,
+    access_counter: u64,
+    /// The ordered record leaves that each node announced per block; the block's header decides which list is correct.
+    announcements: BTreeMap<PublicKey, VecDeque<(Hash, Vec<Hash>)>>,
+    /// Records that the full mempool refused, by leaf.
+    overflow: BTreeMap<Hash, Arc<Candidate>>,
+    waiting: Vec<ValidationRequest>,
 }
 
-/// The records of a block.
-pub enum Body {
-    /// Nobody has told us which.
+/// The result of looking up a block's records.
+pub enum BodyLookup {
+    /// No matching record list was announced.
     Unknown,
-    /// These are missing, and who says they have them.
+    /// The peers that announced the list, and the leaves of the missing records.
     Missing(Vec<PublicKey>, Vec<Hash>),
-    /// All of them, in order.
-    Here(Vec<Arc<Candidate>>),
+    /// All records, in order.
+    Complete(Vec<Arc<Candidate>>),
 }
 
-impl Bodies {
-    /// There is always room for one more: the one that nobody spoke of for longest makes way, one that is not good first.
-    fn at(&mut self, block: Hash) -> &mut Known {
-        if self.blocks.len() >= BLOCKS && !self.blocks.contains_key(&block) {
-            let least = |(_, known): &(&Hash, &Known)| (known.verdict == Some(true), known.turn);
-            let oldest = self.blocks.iter().min_by_key(least).map(|(block, _)| *block);
+impl BodyCache {
+    /// Gets or inserts a block's entry. When full, evicts the least recently used entry, preferring those not known to
+    /// be valid.
+    fn touch(&mut self, block: Hash) -> &mut CachedBlock {
+        if self.blocks.len() >= MAX_BLOCKS && !self.blocks.contains_key(&block) {
+            let eviction_rank = |(_, cached): &(&Hash, &CachedBlock)| (cached.verdict == Some(true), cached.last_used);
+            let oldest = self.blocks.iter().min_by_key(eviction_rank).map(|(block, _)| *block);
             oldest.map(|oldest| self.blocks.remove(&oldest));
         }
-        self.turn += 1;
-        let known = self.blocks.entry(block).or_default();
-        known.turn = self.turn;
-        known
+        self.access_counter += 1;
+        let cached = self.blocks.entry(block).or_default();
+        cached.last_used = self.access_counter;
+        cached
     }
 
-    /// Somebody says which records a block holds, by their leaves: one statement may stand under two signatures, and only one of
-    /// them is in the block.
-    pub fn learn(&mut self, block: Hash, leaves: Vec<Hash>, from: PublicKey) {
-        let words = self.said.entry(from).or_default();
-        let word = (block, leaves);
-        words.retain(|other| *other != word);
-        if words.len() >= WORDS {
-            words.pop_front();
+    /// Stores a peer's announced record list. It uses leaves, not ids, because the same content may carry two
+    /// signatures and only one is in the block.
+    pub fn add_announcement(&mut self, block: Hash, leaves: Vec<Hash>, from: PublicKey) {
+        let lists = self.announcements.entry(from).or_default();
+        let announcement = (block, leaves);
+        lists.retain(|other| *other != announcement);
+        if lists.len() >= MAX_ANNOUNCEMENTS_PER_PEER {
+            lists.pop_front();
         }
-        words.push_back(word);
+        lists.push_back(announcement);
     }
 
-    /// A block that was built here or judged good.
-    pub fn built(&mut self, prepared: Prepared) {
-        let known = self.at(prepared.header.id());
-        known.verdict = Some(true);
-        known.prepared = Some(prepared);
+    /// Stores a block that was built here or validated.
+    pub fn insert_valid(&mut self, prepared: PreparedBlock) {
+        let cached = self.touch(prepared.header.id());
+        cached.verdict = Some(true);
+        cached.prepared = Some(prepared);
     }
 
-    /// A block that is not good.
-    pub fn refuse(&mut self, block: Hash) {
-        self.at(block).verdict = Some(false);
+    /// Marks a block as invalid.
+    pub fn mark_invalid(&mut self, block: Hash) {
+        self.touch(block).verdict = Some(false);
     }
 
-    /// Whether it is good, if that was judged.
+    /// Whether the block is valid, if it has been validated.
     pub fn verdict(&mut self, block: &Hash) -> Option<bool> {
         let verdict = self.blocks.get(block)?.verdict;
-        self.at(*block);
+        self.touch(*block);
         verdict
     }
 
-    /// Height and leaves of a block that was built here or judged good.
+    /// Height and leaves of a block that was built here or validated.
     pub fn leaves(&self, block: &Hash) -> Option<(u64, Vec<Hash>)> {
         let prepared = self.blocks.get(block)?.prepared.as_ref()?;
         let leaves = prepared.records.iter().map(Record::leaf).collect();
         Some((prepared.header.height, leaves))
     }
 
-    /// What a block changes, to be kept.
-    pub fn take(&mut self, block: &Hash) -> Option<Prepared> {
+    /// Takes a block's execution result, to commit it.
+    pub fn take(&mut self, block: &Hash) -> Option<PreparedBlock> {
         self.blocks.get_mut(block)?.prepared.take()
     }
 
-    /// The records of the block with this header, as far as they are here.
-    pub fn records(&self, header: &Header, pool: &Pool<Waiting>) -> Body {
-        let right = |leaves: &[Hash]| {
+    /// Collects the records of the block with this header, or reports which are missing.
+    pub fn records(&self, header: &Header, mempool: &Mempool<MempoolEntry>) -> BodyLookup {
+        let matches_header = |leaves: &[Hash]| {
             u64::try_from(leaves.len()) == Ok(header.records_count) && merkle::root(leaves) == header.records_root
         };
         let block = header.id();
-        let said = || {
-            let words = self.said.iter();
-            let words = words.flat_map(|(from, words)| words.iter().map(move |(block, leaves)| (from, block, leaves)));
-            words.filter(|(_, of, _)| **of == block)
+        let announced = || {
+            let lists = self.announcements.iter();
+            let lists = lists.flat_map(|(from, lists)| lists.iter().map(move |(block, leaves)| (from, block, leaves)));
+            lists.filter(|(_, of, _)| **of == block)
         };
-        let Some((_, _, leaves)) = said().find(|(_, _, leaves)| right(leaves)) else {
-            return Body::Unknown;
+        let Some((_, _, leaves)) = announced().find(|(_, _, leaves)| matches_header(leaves)) else {
+            return BodyLookup::Unknown;
         };
         let find = |leaf: &Hash| {
-            let waiting = pool.get(leaf).map(|waiting| &waiting.candidate);
-            waiting.or_else(|| self.beside.get(leaf)).cloned()
+            let waiting = mempool.get(leaf).map(|waiting| &waiting.candidate);
+            waiting.or_else(|| self.overflow.get(leaf)).cloned()
         };
         let mut missing = Vec::new();
-        let mut here = Vec::with_capacity(leaves.len());
+        let mut found = Vec::with_capacity(leaves.len());
         for leaf in leaves {
             match find(leaf) {
-                Some(candidate) => here.push(candidate),
+                Some(candidate) => found.push(candidate),
                 None => missing.push(*leaf),
             }
         }
         if missing.is_empty() {
-            Body::Here(here)
+            BodyLookup::Complete(found)
         } else {
-            // Of them one may keep silent.
-            let sayers = said().filter(|(_, _, said)| *said == leaves);
-            Body::Missing(sayers.map(|(from, _, _)| *from).collect(), missing)
+            // Ask every announcer, since one may not answer.
+            let announcers = announced().filter(|(_, _, announced)| *announced == leaves);
+            BodyLookup::Missing(announcers.map(|(from, _, _)| *from).collect(), missing)
         }
     }
 
-    /// Keeps a record that the pool did not take, if a proposed block holds it.
-    pub fn keep(&mut self, candidate: Arc<Candidate>) {
+    /// Stores a record that the mempool refused, if a proposed block contains it.
+    pub fn store_overflow(&mut self, candidate: Arc<Candidate>) {
         let leaf = candidate.record.leaf();
-        let mut lists = self.said.values().flatten();
-        if self.beside.len() < BLOCK_RECORDS && lists.any(|(_, leaves)| leaves.contains(&leaf)) {
-            self.beside.insert(leaf, candidate);
+        let mut lists = self.announcements.values().flatten();
+        if self.overflow.len() < MAX_BLOCK_RECORDS && lists.any(|(_, leaves)| leaves.contains(&leaf)) {
+            self.overflow.insert(leaf, candidate);
         }
     }
 
-    /// A check that waits for records.
-    pub fn wait(&mut self, check: Check) {
+    /// Queues a check until its records arrive.
+    pub fn defer_check(&mut self, check: ValidationRequest) {
         if self.waiting.contains(&check) {
             return;
         }
-        if self.waiting.len() >= BLOCKS {
+        if self.waiting.len() >= MAX_BLOCKS {
             self.waiting.remove(0);
         }
         self.waiting.push(check);
     }
 
-    /// The checks that wait, to be tried again.
-    pub fn take_waiting(&mut self) -> Vec<Check> {
+    /// Takes the queued checks, to retry them.
+    pub fn take_waiting(&mut self) -> Vec<ValidationRequest> {
         std::mem::take(&mut self.waiting)
     }
 
-    /// The height is settled.
+    /// Clears the cache once the height is decided.
     pub fn clear(&mut self) {
         *self = Self::default();
     }

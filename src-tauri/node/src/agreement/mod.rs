@@ -1,7 +1,7 @@
-//! One validator's part in agreeing with others: carries out what the engine wants, in its order, and saves before it sends.
+//! Runs one validator's side of BFT consensus: executes the engine's effects in order and persists before sending.
 //!
-//! No sockets, no threads and no clock in here: what is to be sent comes out as an [`Action`], time comes in. The simulation drives
-//! the very same code.
+//! Sans-IO, with no sockets, threads or clock: time is passed in and outgoing messages are returned as [`BftAction`]s.
+//! The simulation drives the same code.
 
 mod approvals;
 mod barred;
@@ -16,51 +16,52 @@ use crate::chain::Chain;
 use crate::error::NodeError;
 use crate::execute::Candidate;
 use crate::receipt::Outcome;
-use crate::store::Votes;
+use crate::store::VoteStore;
 use approvals::{APPROVAL_HEIGHT, Approvals};
-use bodies::Bodies;
-use consensus::{Effect, Engine, Input, Logged, Message, Patience, Pool, PoolLimits, Timer};
+use bodies::BodyCache;
+use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, WalEntry};
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, Party, PublicKey, Record, SecretKey, Time};
-use plans::Plans;
-use said::Said;
+use plans::Preproposals;
+use said::PeerMessage;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-pub use catch_up::{CatchUp, Others, decided};
+pub use catch_up::{BlockSync, PeerHeights, decided_blocks};
 
-/// A proposer's clock may differ so much from ours, in milliseconds; more, and a fresh proposal gets no vote.
-const SKEW_MILLIS: i64 = 10_000;
-/// A record that no block could take so often is given up here: its author still has it, and may bring it again.
-const TRIES: u8 = 5;
+/// Maximum skew between a proposer's clock and ours, in milliseconds; beyond it a fresh proposal gets no vote.
+const MAX_CLOCK_SKEW_MILLIS: i64 = 10_000;
+/// A record refused by this many block builds is dropped from the mempool; its author still has it and may resubmit it.
+const MAX_BUILD_ATTEMPTS: u8 = 5;
 
-/// What time it is: the wall clock, which goes into headers, and one that only ever moves on, in milliseconds.
+/// The current time: the wall clock, which goes into headers, and a monotonic clock in milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Now {
     /// The wall clock.
     pub time: Time,
-    /// The clock that only moves on.
+    /// The monotonic clock.
     pub millis: u64,
 }
 
-/// What happens to a validator.
-pub enum Event {
-    /// Another node said something. Signatures of records in it were judged: [`Event::Records`] and [`Event::Block`] carry those.
-    Said {
+/// An input to a validator.
+pub enum BftEvent {
+    /// A message from another node. Messages with records arrive instead as [`BftEvent::Records`] and
+    /// [`BftEvent::Block`], after signature verification.
+    Message {
         /// Its node key.
         from: PublicKey,
-        /// What.
-        said: Said,
+        /// The message.
+        message: PeerMessage,
     },
-    /// Records whose signatures are good.
+    /// Records with verified signatures.
     Records {
-        /// The validator that passed them on; none where their authors brought them here.
+        /// The validator that relayed them; `None` if their authors submitted them here.
         from: Option<PublicKey>,
-        /// In the order in which they came.
+        /// The records, in arrival order.
         candidates: Vec<Arc<Candidate>>,
     },
-    /// A decided block with the records it came with.
+    /// A decided block with its records.
     Block {
-        /// Who gave it.
+        /// The sender's node key.
         from: PublicKey,
         /// Its header.
         header: Box<Header>,
@@ -68,207 +69,214 @@ pub enum Event {
         certificate: CommitCertificate,
         /// Its records, in order.
         candidates: Vec<Arc<Candidate>>,
-        /// Whether all their signatures are good.
-        good: bool,
+        /// Whether all record signatures are valid.
+        signatures_valid: bool,
     },
     /// Time has passed.
     Tick,
 }
 
-/// To whom.
+/// The recipient of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum To {
+pub enum Recipient {
     /// All other validators.
     All,
     /// One node.
     One(PublicKey),
 }
 
-/// What is to be done outside.
+/// An output that the caller must execute.
 #[derive(Debug)]
-pub enum Action {
-    /// Send this.
-    Say(To, Said),
-    /// These stand in the newest block, or never will because of a rule.
+pub enum BftAction {
+    /// Send a message.
+    Send(Recipient, PeerMessage),
+    /// These records are in the newest block, or were finally refused by a rule.
     Settled(Vec<(Hash, Outcome)>),
-    /// A validator voted twice: to be put on record.
+    /// A validator voted twice; the proof is to be recorded.
     Offence(DoubleVote),
-    /// A peer sent what nobody in good faith sends.
+    /// A peer sent something that no honest node sends.
     Blame(PublicKey, &'static str),
 }
 
-/// Why a validator that should vote does not.
+/// Why a validator has stopped voting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stopped {
-    /// The engine contradicted itself.
-    Broken(String),
-    /// What must be saved before it is said cannot be saved.
-    Unsaved,
+pub enum HaltReason {
+    /// The engine violated one of its invariants.
+    EngineFault(String),
+    /// Votes could not be persisted before sending.
+    PersistFailed,
 }
 
-/// A record that waits for a block.
-struct Waiting {
+/// A record in the mempool.
+struct MempoolEntry {
     candidate: Arc<Candidate>,
-    /// How often a block was built that could not take it.
-    tries: u8,
+    /// The number of block builds that refused it.
+    attempts: u8,
 }
 
-/// What agreement is made of.
-pub struct Agreement {
+/// A validator's consensus state: engine, mempool, write-ahead log and block sync.
+pub struct BftNode {
     key: PublicKey,
     engine: Engine,
-    votes: Votes,
-    pool: Pool<Waiting>,
-    bodies: Bodies,
-    plans: Plans,
+    votes: VoteStore,
+    mempool: Mempool<MempoolEntry>,
+    bodies: BodyCache,
+    preproposals: Preproposals,
     timers: BTreeMap<Timer, u64>,
-    unsaved: Vec<Logged>,
+    unsaved: Vec<WalEntry>,
     unsaved_bodies: Vec<(Hash, Arc<Vec<Record>>)>,
-    /// Greatest height of which the votes' file knows.
-    saved: u64,
-    pub catch_up: CatchUp,
+    /// The highest height in the vote log.
+    saved_height: u64,
+    pub block_sync: BlockSync,
     /// When the newest block was committed here.
-    last_block: u64,
-    /// Greatest height that a validator has begun, as far as we heard.
-    called: u64,
-    /// Nothing is signed at or below this height: it was promised away, or voted on before a stop beyond the ledger.
-    barred: u64,
-    /// The votes that were signed here are lost: nothing is signed until two heights beyond what the others had certified.
+    last_commit_millis: u64,
+    /// The highest height that another validator is known to have started.
+    peer_started_height: u64,
+    /// Nothing is signed at or below this height: it is below the vote floor, or was voted on before a shutdown, ahead
+    /// of the ledger.
+    signing_floor: u64,
+    /// The vote log was lost: nothing is signed until two heights beyond what the others had certified.
     recovering: bool,
-    /// A person has said that nothing later was signed here than what the others know.
-    word: bool,
-    /// A block of ours waits for the clock to pass the newest block's time: the round it is for.
-    build_later: Option<u32>,
-    pub stopped: Option<Stopped>,
-    actions: Vec<Action>,
-    /// Blocks of others that were not good: why, newest last.
-    pub unfit: VecDeque<String>,
+    /// The operator has confirmed that this validator signed nothing later than what the others know.
+    operator_confirmed: bool,
+    /// The round whose proposal is deferred until the clock passes the newest block's time.
+    deferred_round: Option<u32>,
+    pub halted: Option<HaltReason>,
+    actions: Vec<BftAction>,
+    /// Reasons why recent blocks from peers were invalid, newest last.
+    pub invalid_block_reasons: VecDeque<String>,
     pub approvals: Approvals,
     /// A quorum has certified the next block under a rule set that this program lacks.
     pub outdated: bool,
 }
 
-impl Agreement {
-    /// A validator that has not begun. Its first [`Event::Tick`] begins.
+impl BftNode {
+    /// Creates an idle validator; the first [`BftEvent::Tick`] starts it.
     ///
-    /// A key that is in no validator set follows: it keeps what others decide and signs nothing.
+    /// With a key outside the validator set it only follows: it stores decided blocks and signs nothing.
     pub fn new(
         chain: &Chain,
         key: Arc<SecretKey>,
-        votes: Votes,
-        patience: Patience,
+        votes: VoteStore,
+        timeouts: Timeouts,
         now: Now,
     ) -> Result<Self, NodeError> {
-        let (saved, floor) = (votes.highest()?, votes.floor()?);
-        let recovering = floor >= Votes::GIVEN || saved < chain.height();
-        let barred = floor.max(saved.saturating_sub(1));
+        let (saved, floor) = (votes.highest_height()?, votes.floor()?);
+        let recovering = floor >= VoteStore::FLOOR_CONFIRMED || saved < chain.height();
+        let signing_floor = floor.max(saved.saturating_sub(1));
         Ok(Self {
             key: key.public(),
             approvals: Approvals::new(Arc::clone(&key)),
             outdated: false,
-            barred,
+            signing_floor,
             recovering,
-            word: floor == Votes::GIVEN,
-            engine: Engine::new(*chain.network(), key, chain.validators().clone(), patience),
+            operator_confirmed: floor == VoteStore::FLOOR_CONFIRMED,
+            engine: Engine::new(*chain.network(), key, chain.validators().clone(), timeouts),
             votes,
-            pool: Pool::new(PoolLimits::default()),
-            bodies: Bodies::default(),
-            plans: Plans::default(),
+            mempool: Mempool::new(MempoolLimits::default()),
+            bodies: BodyCache::default(),
+            preproposals: Preproposals::default(),
             timers: BTreeMap::new(),
             unsaved: Vec::new(),
             unsaved_bodies: Vec::new(),
-            saved,
-            catch_up: CatchUp::default(),
-            last_block: now.millis,
-            called: 0,
-            build_later: None,
-            stopped: None,
+            saved_height: saved,
+            block_sync: BlockSync::default(),
+            last_commit_millis: now.millis,
+            peer_started_height: 0,
+            deferred_round: None,
+            halted: None,
             actions: Vec::new(),
-            unfit: VecDeque::new(),
+            invalid_block_reasons: VecDeque::new(),
         })
     }
 
-    /// Takes an event and says what is to be done.
+    /// Handles an event and returns the actions to execute.
     ///
     /// # Errors
-    /// Storage. Where votes could not be saved nothing more is said until the next start.
-    pub fn handle(&mut self, chain: &mut Chain, now: Now, event: Event) -> Result<Vec<Action>, NodeError> {
-        let done = self.take(chain, now, event);
-        if done.is_err() && !self.unsaved.is_empty() {
-            self.stopped.get_or_insert(Stopped::Unsaved);
+    /// On storage errors. If votes could not be persisted, nothing more is sent until restart.
+    pub fn handle(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<Vec<BftAction>, NodeError> {
+        let result = self.dispatch(chain, now, event);
+        if result.is_err() && !self.unsaved.is_empty() {
+            self.halted.get_or_insert(HaltReason::PersistFailed);
         }
-        done?;
+        result?;
         Ok(std::mem::take(&mut self.actions))
     }
 
-    fn take(&mut self, chain: &mut Chain, now: Now, event: Event) -> Result<(), NodeError> {
-        self.build_planned(chain, now)?;
+    fn dispatch(&mut self, chain: &mut Chain, now: Now, event: BftEvent) -> Result<(), NodeError> {
+        self.build_announced(chain, now)?;
         match event {
-            Event::Said { from, said } => self.hear(chain, now, from, said)?,
-            Event::Records { from, candidates } => self.receive(chain, now, from, candidates)?,
-            Event::Block {
+            BftEvent::Message { from, message } => self.on_message(chain, now, from, message)?,
+            BftEvent::Records { from, candidates } => self.on_records(chain, now, from, candidates)?,
+            BftEvent::Block {
                 from,
                 header,
                 certificate,
                 candidates,
-                good,
+                signatures_valid: good,
             } => {
                 if good {
-                    self.adopt(chain, now, from, &header, &certificate, &candidates)?;
+                    self.import_block(chain, now, from, &header, &certificate, &candidates)?;
                 } else {
-                    self.actions.push(Action::Blame(from, "block.bad-signature"));
+                    self.actions.push(BftAction::Blame(from, "block.bad-signature"));
                 }
             }
-            Event::Tick => {}
+            BftEvent::Tick => {}
         }
         self.tick(chain, now)
     }
 
-    fn hear(&mut self, chain: &mut Chain, now: Now, from: PublicKey, said: Said) -> Result<(), NodeError> {
-        match said {
-            Said::Engine(message) => {
-                let height = message.height();
+    fn on_message(
+        &mut self,
+        chain: &mut Chain,
+        now: Now,
+        from: PublicKey,
+        peer_message: PeerMessage,
+    ) -> Result<(), NodeError> {
+        match peer_message {
+            PeerMessage::Engine(engine_message) => {
+                let height = engine_message.height();
                 if height <= chain.height() {
-                    // Somebody is behind and does not know it.
-                    self.say(To::One(from), Said::Height(chain.height()));
+                    // The sender is behind: report our height.
+                    self.queue_message(Recipient::One(from), PeerMessage::Height(chain.height()));
                     return Ok(());
                 }
-                self.catch_up.notice(from, height - 1);
-                self.step(chain, now, Input::Heard(message))
+                self.block_sync.note_height(from, height - 1);
+                self.step(chain, now, Input::Received(engine_message))
             }
-            Said::Body { height, block, leaves } => {
+            PeerMessage::Body { height, block, leaves } => {
                 if height == APPROVAL_HEIGHT {
                     self.approvals.receive(chain, &block, &leaves);
                 } else if height == chain.height() + 1 {
-                    self.bodies.learn(block, leaves, from);
-                    self.judge_waiting(chain, now)?;
+                    self.bodies.add_announcement(block, leaves, from);
+                    self.validate_waiting(chain, now)?;
                 }
                 Ok(())
             }
-            Said::Plan(plan) => {
-                self.hear_plan(chain, from, plan);
+            PeerMessage::Preproposal(plan) => {
+                self.on_preproposal(chain, from, plan);
                 Ok(())
             }
-            Said::Want(leaves) => {
-                self.give(from, &leaves);
+            PeerMessage::GetRecords(leaves) => {
+                self.serve_records(from, &leaves);
                 Ok(())
             }
-            Said::WantBlocks(height) => {
-                for decided in catch_up::decided(&chain.store, height)? {
-                    self.say(To::One(from), Said::Block(Box::new(decided)));
+            PeerMessage::GetBlocks(height) => {
+                for decided in catch_up::decided_blocks(&chain.store, height)? {
+                    self.queue_message(Recipient::One(from), PeerMessage::Block(Box::new(decided)));
                 }
                 Ok(())
             }
-            Said::Height(height) => {
-                self.catch_up.notice(from, height);
+            PeerMessage::Height(height) => {
+                self.block_sync.note_height(from, height);
                 Ok(())
             }
-            // These come as events of their own, with their signatures judged.
-            Said::Records(_) | Said::Block(_) => Ok(()),
+            // These arrive as separate events, after signature verification.
+            PeerMessage::Records(_) | PeerMessage::Block(_) => Ok(()),
         }
     }
 
-    fn receive(
+    fn on_records(
         &mut self,
         chain: &mut Chain,
         now: Now,
@@ -283,144 +291,147 @@ impl Agreement {
                 Some(share) => *share,
                 None => *shares
                     .entry(*record.party())
-                    .or_insert(self.share_of(chain, record.party())?),
+                    .or_insert(self.quota_owner(chain, record.party())?),
             };
             let (leaf, bytes) = (record.leaf(), record.bytes().len());
-            let waiting = Waiting {
+            let entry = MempoolEntry {
                 candidate: Arc::clone(&candidate),
-                tries: 0,
+                attempts: 0,
             };
-            match self.pool.add(leaf, party, bytes, waiting) {
+            match self.mempool.add(leaf, party, bytes, entry) {
                 Ok(true) if from.is_none() => fresh.push(record.clone()),
                 Ok(_) => {}
-                // A pool that is full refuses, and the author, who has the record, asks again. But what was asked for is needed.
-                Err(_) if from.is_some() => self.bodies.keep(candidate),
+                // A full mempool refuses the record and its author retries. Records requested from a validator are
+                // needed for a block, so they are stored anyway.
+                Err(_) if from.is_some() => self.bodies.store_overflow(candidate),
                 Err(_) => {}
             }
         }
-        for group in said::groups(fresh) {
-            self.say(To::All, Said::Records(group));
+        for group in said::into_batches(fresh) {
+            self.queue_message(Recipient::All, PeerMessage::Records(group));
         }
-        self.judge_waiting(chain, now)
+        self.validate_waiting(chain, now)
     }
 
-    /// Whose part of the pool a firm's records take: its own, or that of all together who do not belong, however many names they go by.
-    fn share_of(&self, chain: &Chain, party: &Party) -> Result<Party, NodeError> {
-        Ok(match chain.belongs(party)? {
+    /// The mempool quota that a party's records count against: its own, or one shared by all non-members, however many
+    /// identities they use.
+    fn quota_owner(&self, chain: &Chain, party: &Party) -> Result<Party, NodeError> {
+        Ok(match chain.is_member(party)? {
             true => *party,
             false => Party::of(self.key),
         })
     }
 
-    /// Whether a record waits here for a block.
-    pub fn waits(&self, record: &Record) -> bool {
-        self.pool.get(&record.leaf()).is_some()
+    /// Whether the record is in the mempool.
+    pub fn is_in_mempool(&self, record: &Record) -> bool {
+        self.mempool.get(&record.leaf()).is_some()
     }
 
-    fn say(&mut self, to: To, said: Said) {
-        self.actions.push(Action::Say(to, said));
+    fn queue_message(&mut self, to: Recipient, message: PeerMessage) {
+        self.actions.push(BftAction::Send(to, message));
     }
 
-    /// What time brings about: steps that were waited for long enough, the next height, questions to whoever is further.
+    /// Runs time-driven work: fires expired timers, starts the next height and requests blocks from peers that are
+    /// ahead.
     fn tick(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
-        while let Some(timer) = self.due(now) {
+        while let Some(timer) = self.expired_timer(now) {
             self.timers.remove(&timer);
             self.step(chain, now, Input::Elapsed(timer))?;
         }
         if let Some(round) = self
-            .build_later
+            .deferred_round
             .filter(|_| chain.head.is_none_or(|head| now.time > head.time))
         {
-            self.build_later = None;
-            self.build(chain, now, round)?;
+            self.deferred_round = None;
+            self.propose(chain, now, round)?;
         }
-        self.begin_if_due(chain, now)?;
-        self.foresee(chain)?;
-        self.ask_and_announce(chain, now);
+        self.start_height_if_due(chain, now)?;
+        self.pre_execute(chain)?;
+        self.poll_block_sync(chain, now);
         Ok(())
     }
 
-    fn due(&self, now: Now) -> Option<Timer> {
+    fn expired_timer(&self, now: Now) -> Option<Timer> {
         let due = self.timers.iter().find(|(_, at)| **at <= now.millis);
         due.map(|(timer, _)| *timer)
     }
 
-    /// Gives the engine an input and carries out what it wants, until it wants nothing more.
+    /// Feeds an input to the engine and executes effects until none remain.
     fn step(&mut self, chain: &mut Chain, now: Now, input: Input) -> Result<(), NodeError> {
         let mut effects: VecDeque<Effect> = self.engine.step(input).into();
         while let Some(effect) = effects.pop_front() {
-            if let Some(answer) = self.carry_out(chain, now, effect)? {
+            if let Some(answer) = self.execute_effect(chain, now, effect)? {
                 effects.extend(self.engine.step(answer));
             }
         }
         Ok(())
     }
 
-    /// Carries out one effect; gives what the engine is to be told at once.
-    fn carry_out(&mut self, chain: &mut Chain, now: Now, effect: Effect) -> Result<Option<Input>, NodeError> {
+    /// Executes one effect; returns the input to feed back to the engine, if any.
+    fn execute_effect(&mut self, chain: &mut Chain, now: Now, effect: Effect) -> Result<Option<Input>, NodeError> {
         match effect {
             Effect::Save(logged) => self.unsaved.push(logged),
             Effect::Send(message) => {
                 self.save(chain)?;
-                self.send(message);
+                self.broadcast(message);
             }
-            Effect::Schedule(timer, rest) => {
-                let rest = u64::try_from(rest.as_millis()).unwrap_or(u64::MAX);
-                self.timers.insert(timer, now.millis.saturating_add(rest));
+            Effect::Schedule(timer, delay) => {
+                let delay = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX);
+                self.timers.insert(timer, now.millis.saturating_add(delay));
             }
             Effect::Cancel(timer) => drop(self.timers.remove(&timer)),
             Effect::CancelAll => self.timers.clear(),
-            Effect::Build { round, .. } => return self.built(chain, now, round),
-            Effect::Check(check) => return self.judge(chain, now, check),
-            Effect::Spread(block) => self.spread(&block),
+            Effect::Build { round, .. } => return self.build_proposal(chain, now, round),
+            Effect::Validate(check) => return self.validate_proposal(chain, now, check),
+            Effect::RestreamRecords(block) => self.broadcast_body(&block),
             Effect::Commit { header, certificate } => self.commit(chain, now, &header, &certificate)?,
-            Effect::Offence(proof) => self.actions.push(Action::Offence(proof)),
-            Effect::Ahead(height) => {
-                // One signature for a height that nobody has reached must not keep us in a hurry.
+            Effect::Offence(proof) => self.actions.push(BftAction::Offence(proof)),
+            Effect::PeerAhead(height) => {
+                // A single signature for a height that no validator has reached must not disable pacing.
                 let others = chain.validators().validators().len().saturating_sub(1);
-                let reached = self.catch_up.reached((others / 3).max(1)).max(chain.height());
-                self.called = height.min(reached.saturating_add(1)).max(self.called);
+                let reached = self.block_sync.honest_height((others / 3).max(1)).max(chain.height());
+                self.peer_started_height = height.min(reached.saturating_add(1)).max(self.peer_started_height);
             }
-            Effect::Broken(what) => self.stopped = Some(Stopped::Broken(what)),
+            Effect::Halted(reason) => self.halted = Some(HaltReason::EngineFault(reason)),
         }
         Ok(None)
     }
 
-    /// Save before send.
+    /// Persists pending votes and block bodies; must precede sending.
     pub(super) fn save(&mut self, chain: &Chain) -> Result<(), NodeError> {
-        if self.stopped.is_some() {
+        if self.halted.is_some() {
             return Err(NodeError::Stopped);
         }
         if self.unsaved.is_empty() && self.unsaved_bodies.is_empty() {
             return Ok(());
         }
-        let mut beside = Vec::new();
+        let mut log_bodies = Vec::new();
         for (block, records) in &self.unsaved_bodies {
-            if !chain.save_ahead(block, records)? {
-                beside.push((*block, Arc::clone(records)));
+            if !chain.stage_records(block, records)? {
+                log_bodies.push((*block, Arc::clone(records)));
             }
         }
-        self.votes.save_log(chain.height() + 1, &self.unsaved, &beside)?;
+        self.votes.save_log(chain.height() + 1, &self.unsaved, &log_bodies)?;
         if !self.unsaved.is_empty() {
-            self.saved = chain.height() + 1;
+            self.saved_height = chain.height() + 1;
         }
         self.unsaved.clear();
         self.unsaved_bodies.clear();
         Ok(())
     }
 
-    fn send(&mut self, message: Message) {
-        if let Message::Proposal(said) = &message {
-            self.spread(&said.header.id());
+    fn broadcast(&mut self, message: Message) {
+        if let Message::Proposal(proposal) = &message {
+            self.broadcast_body(&proposal.header.id());
         }
-        self.say(To::All, Said::Engine(message));
+        self.queue_message(Recipient::All, PeerMessage::Engine(message));
     }
 
-    fn spread(&mut self, block: &Hash) {
+    fn broadcast_body(&mut self, block: &Hash) {
         if let Some((height, leaves)) = self.bodies.leaves(block) {
-            self.say(
-                To::All,
-                Said::Body {
+            self.queue_message(
+                Recipient::All,
+                PeerMessage::Body {
                     height,
                     block: *block,
                     leaves,

@@ -1,43 +1,44 @@
-//! When the next height begins.
+//! Decides when consensus starts the next height.
 
-use super::{Agreement, Now};
-use crate::chain::{BLOCK_RECORDS, Chain};
+use super::{BftNode, Now};
+use crate::chain::{Chain, MAX_BLOCK_RECORDS};
 use crate::error::NodeError;
 use consensus::Input;
 
-/// A pool this full makes the next block at once; below it records gather for [`GATHER_MILLIS`].
-const PLENTY: usize = BLOCK_RECORDS / 8;
-/// So long after a block records gather for the next one, unless there are plenty: a block costs every validator the same saves
-/// however small it is.
-const GATHER_MILLIS: u64 = 40;
-/// With nothing to confirm a block is made so often, so that light nodes see that nothing was withheld.
+/// With this many records in the mempool the next block starts at once; with fewer, they are batched for
+/// [`BATCH_DELAY_MILLIS`].
+const FULL_BATCH_RECORDS: usize = MAX_BLOCK_RECORDS / 8;
+/// Time after a block during which records are batched for the next, because a block costs every validator the same
+/// disk writes however small it is.
+const BATCH_DELAY_MILLIS: u64 = 40;
+/// Interval between empty blocks, which show light nodes that nothing was withheld.
 pub const HEARTBEAT_MILLIS: u64 = 60_000;
-/// An approved switch of rule sets does not wait for the heartbeat, but one that fails is not tried without a pause.
-const SWITCH_MILLIS: u64 = 2_000;
+/// Delay before an approved rule-set switch is proposed or retried; it does not wait for the heartbeat.
+const RULE_SWITCH_DELAY_MILLIS: u64 = 2_000;
 
-impl Agreement {
-    /// When something happens here next without anybody saying anything, on the clock that only moves on.
+impl BftNode {
+    /// The monotonic time of the next timer-driven work.
     pub fn next_wake(&self, chain: &Chain, now: Now) -> u64 {
         let timers = self.timers.values().copied().min();
         let next = chain.height() + 1;
         let votes = chain.validators().get(&self.key).is_some()
             && !self.recovering
-            && self.stopped.is_none()
-            && next > self.barred;
+            && self.halted.is_none()
+            && next > self.signing_floor;
         let idle = (votes && !self.is_deciding(next)).then(|| self.next_height_at(chain, now));
-        let asking = self.catch_up.next_ask();
-        let soon = match self.plans.is_building() {
+        let sync_at = self.block_sync.next_poll_at();
+        let soon = match self.preproposals.is_building() {
             true => Some(now.millis),
-            false => self.build_later.map(|_| now.millis + 5),
+            false => self.deferred_round.map(|_| now.millis + 5),
         };
-        [timers, idle, asking, soon]
+        [timers, idle, sync_at, soon]
             .into_iter()
             .flatten()
             .min()
             .unwrap_or(now.millis + 1_000)
     }
 
-    /// Height and round that is being decided.
+    /// The height and round being decided.
     pub fn deciding(&self) -> Option<(u64, u32)> {
         let deciding = self.engine.is_deciding();
         deciding.then(|| (self.engine.height(), self.engine.round()))
@@ -48,30 +49,34 @@ impl Agreement {
     }
 
     fn next_height_at(&self, chain: &Chain, now: Now) -> u64 {
-        // A change of the set that was decided on comes into force by the next two blocks.
-        if self.called > chain.height() || self.pool.len() >= PLENTY || chain.is_changing() {
+        // A decided validator set change needs the next two blocks to take effect.
+        if self.peer_started_height > chain.height()
+            || self.mempool.len() >= FULL_BATCH_RECORDS
+            || chain.is_set_change_pending()
+        {
             now.millis
-        } else if self.pool.is_empty() && self.approvals.switch(chain).is_some() {
-            self.last_block + SWITCH_MILLIS
-        } else if self.pool.is_empty() {
-            self.last_block + HEARTBEAT_MILLIS
+        } else if self.mempool.is_empty() && self.approvals.ready_rule_set(chain).is_some() {
+            self.last_commit_millis + RULE_SWITCH_DELAY_MILLIS
+        } else if self.mempool.is_empty() {
+            self.last_commit_millis + HEARTBEAT_MILLIS
         } else {
-            self.last_block + GATHER_MILLIS
+            self.last_commit_millis + BATCH_DELAY_MILLIS
         }
     }
 
-    /// Begins the next height when there is something to confirm, another validator has begun, or the heartbeat is due.
-    pub(super) fn begin_if_due(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+    /// Starts the next height when there are records to confirm, another validator has started it, or the heartbeat is
+    /// due.
+    pub(super) fn start_height_if_due(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
         let height = chain.height() + 1;
         if self.is_deciding(height)
-            || self.stopped.is_some()
+            || self.halted.is_some()
             || self.next_height_at(chain, now) > now.millis
             || !self.may_vote(chain, height)?
         {
             return Ok(());
         }
         let log = self.votes.log(height)?;
-        self.remember_bodies(chain, &log)?;
+        self.restore_bodies(chain, &log)?;
         let validators = chain.validators().clone();
         self.step(
             chain,

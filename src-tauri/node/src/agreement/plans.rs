@@ -1,11 +1,11 @@
-//! Which records a block is going to be made of, said before it is built: so all validators compute at the same time what it changes, and
-//! the others need not begin only when its proposer is done.
+//! Announces a block's records before it is built, so that all validators execute it in parallel with the proposer.
 //!
-//! A plan binds nobody. Whoever computed another block than the one proposed, or none, judges the proposed one as if no plan had come.
+//! A preproposal is not binding. A validator that pre-executed a different block, or none, validates the proposal as
+//! usual.
 
-use super::said::{Plan, Said};
-use super::{Agreement, Now, To};
-use crate::chain::{BLOCK_BYTES, Chain, Prepared};
+use super::said::{PeerMessage, Preproposal};
+use super::{BftNode, Now, Recipient};
+use crate::chain::{Chain, MAX_BLOCK_BYTES, PreparedBlock};
 use crate::error::NodeError;
 use crate::execute::Candidate;
 use consensus::Input;
@@ -13,96 +13,96 @@ use ledger::{Hash, PublicKey, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A block that is going to be built here.
-struct Ours {
+/// A block that we have announced and will build next.
+struct AnnouncedBlock {
     round: u32,
     time: Time,
     candidates: Vec<Arc<Candidate>>,
 }
 
-/// What is planned at the height being decided.
+/// The preproposals at the current height.
 #[derive(Default)]
-pub struct Plans {
-    ours: Option<Ours>,
-    theirs: Option<Plan>,
-    /// Who has said one: each is heard once at a height, since it costs as much as a block.
-    heard: BTreeSet<PublicKey>,
-    /// The block that theirs makes, as far as we can tell.
-    foreseen: Option<Prepared>,
+pub struct Preproposals {
+    own: Option<AnnouncedBlock>,
+    received: Option<Preproposal>,
+    /// Validators that have sent one; each gets one per height, since it costs as much as a block.
+    senders: BTreeSet<PublicKey>,
+    /// The result of pre-executing the received preproposal.
+    pre_executed: Option<PreparedBlock>,
 }
 
-impl Plans {
-    /// A block is to be built as soon as what was said is out.
+impl Preproposals {
+    /// Whether a block is to be built as soon as its announcement has been sent.
     pub const fn is_building(&self) -> bool {
-        self.ours.is_some()
+        self.own.is_some()
     }
 
-    /// The block with this id, if it came out of a plan.
-    pub fn take(&mut self, block: &Hash) -> Option<Prepared> {
-        self.foreseen.take_if(|prepared| prepared.header.id() == *block)
+    /// Takes the block with this id, if it was pre-executed.
+    pub fn take(&mut self, block: &Hash) -> Option<PreparedBlock> {
+        self.pre_executed.take_if(|prepared| prepared.header.id() == *block)
     }
 
-    /// A height is settled; what is planned for a later one stands.
-    pub fn settled(&mut self, height: u64) {
-        let theirs = self.theirs.take().filter(|theirs| theirs.height > height);
+    /// Resets after `height` is committed, retaining a preproposal for a later height.
+    pub fn on_committed(&mut self, height: u64) {
+        let received = self.received.take().filter(|received| received.height > height);
         *self = Self {
-            theirs,
+            received,
             ..Self::default()
         };
     }
 }
 
-impl Agreement {
-    /// Says what our next block is made of. It is built when that is out: see [`Agreement::build_planned`].
-    pub(super) fn plan(&mut self, chain: &Chain, now: Now, round: u32, candidates: Vec<Arc<Candidate>>) {
-        let plan = Plan {
+impl BftNode {
+    /// Announces our next block's records. It is built after the message is sent: see [`BftNode::build_announced`].
+    pub(super) fn send_preproposal(&mut self, chain: &Chain, now: Now, round: u32, candidates: Vec<Arc<Candidate>>) {
+        let preproposal = Preproposal {
             height: chain.height() + 1,
             time: now.time,
             leaves: candidates.iter().map(|one| one.record.leaf()).collect(),
         };
-        self.say(To::All, Said::Plan(plan));
-        self.plans.ours = Some(Ours {
+        self.queue_message(Recipient::All, PeerMessage::Preproposal(preproposal));
+        self.preproposals.own = Some(AnnouncedBlock {
             round,
             time: now.time,
             candidates,
         });
     }
 
-    /// Builds what was planned when this was called last.
-    pub(super) fn build_planned(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
-        let Some(ours) = self.plans.ours.take() else {
+    /// Builds the block announced while handling the previous event.
+    pub(super) fn build_announced(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+        let Some(own) = self.preproposals.own.take() else {
             return Ok(());
         };
-        match self.build_of(chain, chain.next_rules(), ours.time, &ours.candidates)? {
+        match self.build_block(chain, chain.next_rules(), own.time, &own.candidates)? {
             Some(header) => {
-                let round = ours.round;
+                let round = own.round;
                 self.step(chain, now, Input::Built { round, header })
             }
             None => Ok(()),
         }
     }
 
-    /// Another validator says what it is building.
-    pub(super) fn hear_plan(&mut self, chain: &Chain, from: PublicKey, plan: Plan) {
-        // Whoever has kept the newest block a moment before us is one further.
+    /// Handles another validator's preproposal.
+    pub(super) fn on_preproposal(&mut self, chain: &Chain, from: PublicKey, preproposal: Preproposal) {
+        // A sender that committed the newest block just before us is one height ahead.
         let next = chain.height() + 1;
-        if (next..=next + 1).contains(&plan.height) && self.plans.heard.insert(from) {
-            self.plans.theirs = Some(plan);
+        if (next..=next + 1).contains(&preproposal.height) && self.preproposals.senders.insert(from) {
+            self.preproposals.received = Some(preproposal);
         }
     }
 
-    /// Computes what another is computing now, if all its records are here.
-    pub(super) fn foresee(&mut self, chain: &mut Chain) -> Result<(), NodeError> {
+    /// Pre-executes the received preproposal, if all its records are available.
+    pub(super) fn pre_execute(&mut self, chain: &mut Chain) -> Result<(), NodeError> {
         let next = chain.height() + 1;
-        let Some(theirs) = self.plans.theirs.take_if(|theirs| theirs.height == next) else {
+        let Some(received) = self.preproposals.received.take_if(|received| received.height == next) else {
             return Ok(());
         };
-        let found = theirs.leaves.iter().map(|leaf| self.pool.get(leaf));
+        let found = received.leaves.iter().map(|leaf| self.mempool.get(leaf));
         let found: Option<Vec<Arc<Candidate>>> = found.map(|one| Some(Arc::clone(&one?.candidate))).collect();
         let Some(candidates) = found else { return Ok(()) };
         let bytes: usize = candidates.iter().map(|one| one.record.bytes().len()).sum();
-        if bytes <= BLOCK_BYTES && chain.head.is_none_or(|head| theirs.time > head.time) {
-            (_, self.plans.foreseen) = chain.build(chain.next_rules(), theirs.time, &candidates, true)?;
+        if bytes <= MAX_BLOCK_BYTES && chain.head.is_none_or(|head| received.time > head.time) {
+            (_, self.preproposals.pre_executed) = chain.build(chain.next_rules(), received.time, &candidates, true)?;
         }
         Ok(())
     }

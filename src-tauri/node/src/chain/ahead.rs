@@ -1,44 +1,44 @@
-//! What would be: the rules over records that stand in no block yet.
+//! Runs the rules over unconfirmed records, to get the state as it will be once the outbox is confirmed.
 
-use super::{Chain, Fallen};
+use super::{Chain, InvalidatedRecords};
 use crate::error::NodeError;
 use crate::execute::{Candidate, violation};
-use crate::left::is_about_absence;
+use crate::left::is_missing_dependency;
 use crate::receipt::Outcome;
 use crate::store::Store;
 use ledger::{Hash, Party, Record, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::shared::goods::Who;
-use systems::{At, Entry, Violation};
+use systems::shared::goods::PartyRef;
+use systems::{BlockContext, Entry, Violation};
 
-/// Whose word a waiting record waits for.
+/// The confirmation that a pending record awaits.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Awaited {
-    /// What the record is about.
+pub struct AwaitedConfirmation {
+    /// The subject of the record.
     pub about: Subject,
-    /// Who can confirm it.
+    /// The party that can confirm it.
     pub party: Party,
-    /// How the record names them: as themselves, or as a partner linked to them since.
-    pub who: Who,
+    /// How the record names that party: directly, or as a partner linked to it since.
+    pub who: PartyRef,
 }
 
-/// What the rules say of a record that another firm hands over.
-pub enum Judged {
-    /// It may stand after what waits here.
-    Good,
-    /// What it stands on or answers has not come: these subjects are not known here, or not as far as its author knew them.
-    Early(Vec<Subject>),
-    /// It may not.
-    Bad {
-        /// Waiting records of others that stand in its way, the first of them first.
-        against: Vec<Hash>,
-        /// Why.
+/// The result of validating a record received from a peer.
+pub enum PeerRecordVerdict {
+    /// It is valid on top of the outbox.
+    Valid,
+    /// Its dependencies have not arrived: these subjects are unknown here, or older than its author saw them.
+    Premature(Vec<Subject>),
+    /// It is invalid.
+    Invalid {
+        /// Other firms' pending records that conflict with it, earliest first.
+        conflicts: Vec<Hash>,
+        /// The rule it violates.
         violation: Violation,
     },
 }
 
-/// Whether all that is wrong may be that the record it answers has not come here.
-fn is_unheard(store: &Store, record: &Record, violation: &Violation) -> Result<bool, NodeError> {
+/// Whether the violation may be due only to the record it answers not having arrived.
+fn answers_missing_record(store: &Store, record: &Record, violation: &Violation) -> Result<bool, NodeError> {
     let answers = [
         "logistics.confirm-unknown",
         "logistics.exception-unknown",
@@ -46,7 +46,7 @@ fn is_unheard(store: &Store, record: &Record, violation: &Violation) -> Result<b
     ];
     if answers.contains(&violation.rule) {
         for id in record.refers() {
-            if !store.is_here(id)? {
+            if !store.has_record(id)? {
                 return Ok(true);
             }
         }
@@ -54,87 +54,97 @@ fn is_unheard(store: &Store, record: &Record, violation: &Violation) -> Result<b
     Ok(false)
 }
 
-/// Waiting records of other firms that contradict one: they move a subject on from where that found it, or from later. Of one that moves
-/// nothing, those that write what it writes.
-fn against(waiting: &[Record], rival: &Record) -> Vec<Hash> {
-    let contradicts = |one: &&Record| match rival.seen().is_empty() {
+/// Other firms' pending records that conflict with `record`: they advance a subject from the same turn or a later one.
+/// If it advances nothing, those that write the same subjects.
+fn conflicts(pending: &[Record], record: &Record) -> Vec<Hash> {
+    let contradicts = |one: &&Record| match record.seen().is_empty() {
         true => one
             .subjects()
             .iter()
-            .any(|subject| !systems::only_hears(subject) && rival.subjects().contains(subject)),
-        false => rival
+            .any(|subject| !systems::is_sink(subject) && record.subjects().contains(subject)),
+        false => record
             .seen()
             .iter()
             .any(|(subject, turn)| one.seen().get(subject).is_some_and(|seen| seen >= turn)),
     };
-    let others = waiting.iter().filter(|one| one.party() != rival.party());
+    let others = pending.iter().filter(|one| one.party() != record.party());
     others.filter(contradicts).map(Record::id).collect()
 }
 
 impl Chain {
-    /// The rules over records as they would apply in the next block, after what waits in the outbox; nothing is kept.
+    /// Validates records as in the next block, on top of the outbox; nothing is stored.
     pub fn check(&mut self, now: Time, candidates: &[Candidate]) -> Result<Vec<Result<(), Violation>>, NodeError> {
-        self.after_waiting(now, |chain, at| {
+        self.with_outbox_applied(now, |chain, at| {
             candidates
                 .iter()
                 .map(|candidate| {
-                    let taken = chain.overlay.take(&chain.store, &chain.network, at, candidate)?;
+                    let taken = chain
+                        .overlay
+                        .apply_record(&chain.store, &chain.network, at, candidate)?;
                     Ok(taken.map(|_| ()))
                 })
                 .collect()
         })
     }
 
-    /// What waits in the outbox, and then these, each on the state left by those before: `keep` is told of each what the rules say, and
-    /// which of the outbox it contradicts. Nothing is kept here.
-    pub fn judge_waiting(
+    /// Validates candidates in order on top of the outbox and passes each verdict, with any conflicting outbox records,
+    /// to `on_verdict`. Nothing is stored here.
+    pub fn validate_peer_records(
         &mut self,
         now: Time,
         candidates: &[Candidate],
-        mut keep: impl FnMut(&Store, &Candidate, Judged) -> Result<(), NodeError>,
+        mut on_verdict: impl FnMut(&Store, &Candidate, PeerRecordVerdict) -> Result<(), NodeError>,
     ) -> Result<(), NodeError> {
-        self.after_waiting(now, |chain, at| {
-            let waiting = chain.store.pending()?;
+        self.with_outbox_applied(now, |chain, at| {
+            let pending = chain.store.pending()?;
             for candidate in candidates {
-                let judged = match chain.overlay.take(&chain.store, &chain.network, at, candidate)? {
-                    Ok(_) => Judged::Good,
-                    Err(violation) => chain.not_good(&waiting, &candidate.record, violation)?,
+                let verdict = match chain
+                    .overlay
+                    .apply_record(&chain.store, &chain.network, at, candidate)?
+                {
+                    Ok(_) => PeerRecordVerdict::Valid,
+                    Err(violation) => chain.classify_violation(&pending, &candidate.record, violation)?,
                 };
-                keep(&chain.store, candidate, judged)?;
+                on_verdict(&chain.store, candidate, verdict)?;
             }
             Ok(())
         })
     }
 
-    /// What it means that another firm's record breaks a rule here.
-    fn not_good(&mut self, waiting: &[Record], record: &Record, violation: Violation) -> Result<Judged, NodeError> {
+    /// Classifies a peer's record that violates a rule as premature or invalid.
+    fn classify_violation(
+        &mut self,
+        pending: &[Record],
+        record: &Record,
+        violation: Violation,
+    ) -> Result<PeerRecordVerdict, NodeError> {
         let mut missing = Vec::new();
         let named = record.subjects().iter().chain(record.reads());
-        for subject in named.filter(|subject| !systems::only_hears(subject)) {
+        for subject in named.filter(|subject| !systems::is_sink(subject)) {
             let turn = self.overlay.entry(&self.store, subject)?.map(|entry| entry.turn);
             if turn.is_none_or(|turn| record.seen().get(subject).is_some_and(|seen| *seen > turn)) {
                 missing.push(subject.clone());
             }
         }
-        let stands_on_more = !missing.is_empty() && is_about_absence(&violation);
-        if stands_on_more || is_unheard(&self.store, record, &violation)? {
-            return Ok(Judged::Early(missing));
+        let lacks_dependencies = !missing.is_empty() && is_missing_dependency(&violation);
+        if lacks_dependencies || answers_missing_record(&self.store, record, &violation)? {
+            return Ok(PeerRecordVerdict::Premature(missing));
         }
-        Ok(Judged::Bad {
-            against: against(waiting, record),
+        Ok(PeerRecordVerdict::Invalid {
+            conflicts: conflicts(pending, record),
             violation,
         })
     }
 
-    /// Which records of the outbox speak on behalf of somebody who can confirm them and has not.
-    pub fn awaited(&mut self, now: Time) -> Result<BTreeMap<Hash, Awaited>, NodeError> {
-        self.after_waiting(now, |chain, _| {
+    /// Outbox records made on behalf of a party that can confirm them and has not yet.
+    pub fn awaited_confirmations(&mut self, now: Time) -> Result<BTreeMap<Hash, AwaitedConfirmation>, NodeError> {
+        self.with_outbox_applied(now, |chain, _| {
             let mut awaited = BTreeMap::new();
             for record in chain.store.pending()? {
                 for about in record.subjects() {
-                    if let Some((party, who)) = chain.awaited_by(&record.id(), about)? {
+                    if let Some((party, who)) = chain.confirming_party(&record.id(), about)? {
                         let about = about.clone();
-                        awaited.insert(record.id(), Awaited { about, party, who });
+                        awaited.insert(record.id(), AwaitedConfirmation { about, party, who });
                     }
                 }
             }
@@ -142,39 +152,39 @@ impl Chain {
         })
     }
 
-    fn awaited_by(&mut self, record: &Hash, about: &Subject) -> Result<Option<(Party, Who)>, NodeError> {
+    fn confirming_party(&mut self, record: &Hash, about: &Subject) -> Result<Option<(Party, PartyRef)>, NodeError> {
         let entry = self.overlay.entry(&self.store, about)?;
         let mut awaiting = entry.iter().flat_map(|entry| entry.state.awaiting());
         let Some(open) = awaiting.find(|open| open.record == *record) else {
             return Ok(None);
         };
         let party = match &open.who {
-            Who::Party(party) => Some(*party),
-            Who::Partner(partner) => {
+            PartyRef::Party(party) => Some(*party),
+            PartyRef::Partner(partner) => {
                 let partner = self.overlay.entry(&self.store, partner)?;
-                partner.and_then(|partner| partner.state.linked())
+                partner.and_then(|partner| partner.state.linked_party())
             }
         };
         Ok(party.map(|party| (party, open.who.clone())))
     }
 
-    /// Who hears of what happens to the subjects of a firm's waiting records, and is not known here: whoever goes on from those writes to them
-    /// too.
-    pub fn unknown_hearers(&mut self, now: Time, party: &Party) -> Result<BTreeSet<Subject>, NodeError> {
-        let waiting = self.store.pending()?;
-        let theirs = waiting.iter().filter(|record| record.party() == party);
-        let mut open: Vec<Subject> = theirs.flat_map(Record::subjects).cloned().collect();
+    /// Subscribers of the subjects of a party's pending records that are unknown here. Follow-up records must write to
+    /// them too.
+    pub fn unknown_subscribers(&mut self, now: Time, party: &Party) -> Result<BTreeSet<Subject>, NodeError> {
+        let pending = self.store.pending()?;
+        let party_records = pending.iter().filter(|record| record.party() == party);
+        let mut open: Vec<Subject> = party_records.flat_map(Record::subjects).cloned().collect();
         let (mut known, mut unknown) = (BTreeSet::new(), BTreeSet::new());
         if open.is_empty() {
             return Ok(unknown);
         }
-        self.after_waiting(now, |chain, _| {
+        self.with_outbox_applied(now, |chain, _| {
             while let Some(next) = open.pop() {
-                if systems::only_hears(&next) || !known.insert(next.clone()) {
+                if systems::is_sink(&next) || !known.insert(next.clone()) {
                     continue;
                 }
                 match chain.overlay.entry(&chain.store, &next)? {
-                    Some(entry) => open.extend(entry.state.tells().iter().cloned()),
+                    Some(entry) => open.extend(entry.state.subscribers().iter().cloned()),
                     None => drop(unknown.insert(next)),
                 }
             }
@@ -182,41 +192,41 @@ impl Chain {
         })
     }
 
-    /// Whom a subject tells, as the ledger here or evidence knows it.
-    pub fn told_by(&mut self, subject: &Subject) -> Result<Vec<Subject>, NodeError> {
-        let entry = self.overlay.settled_entry(&self.store, subject)?;
-        Ok(entry.map_or_else(Vec::new, |entry| entry.state.tells().to_vec()))
+    /// The subscribers of a subject, according to the local ledger or evidence.
+    pub fn subscribers_of(&mut self, subject: &Subject) -> Result<Vec<Subject>, NodeError> {
+        let entry = self.overlay.committed_entry(&self.store, subject)?;
+        Ok(entry.map_or_else(Vec::new, |entry| entry.state.subscribers().to_vec()))
     }
 
-    /// A subject as evidence proved it, to judge what waits.
-    pub fn lend(&mut self, subject: Subject, entry: Entry) {
-        self.overlay.lend(subject, entry);
+    /// Adds a subject's state as proved by evidence, for validating pending records.
+    pub fn add_proved_state(&mut self, subject: Subject, entry: Entry) {
+        self.overlay.add_proved_state(subject, entry);
     }
 
-    /// Of the outbox what can never be confirmed any more: somebody has moved on a subject that it moves from where it was, or hears of it since it
-    /// was signed; and what stands on that.
-    pub fn overtaken(&mut self) -> Result<Vec<(Record, Violation)>, NodeError> {
-        let waiting = self.store.pending()?;
-        let mut fallen = Fallen::among(&self.store, &waiting);
-        let mut overtaken = Vec::new();
-        for record in &waiting {
-            let with_others = fallen.next(record)?;
-            let why = match self.stale(record)?.or(with_others) {
-                None => self.unheard(record)?,
+    /// Outbox records that can no longer be confirmed, because a subject they advance has moved on or gained a
+    /// subscriber since signing, and the records that depend on them.
+    pub fn superseded_records(&mut self) -> Result<Vec<(Record, Violation)>, NodeError> {
+        let pending = self.store.pending()?;
+        let mut invalidated = InvalidatedRecords::new(&self.store, &pending);
+        let mut superseded = Vec::new();
+        for record in &pending {
+            let inherited = invalidated.visit(record)?;
+            let why = match self.stale_violation(record)?.or(inherited) {
+                None => self.missing_subscriber_violation(record)?,
                 why => why,
             };
             if let Some(why) = why
                 && self.store.record_number(&record.id())?.is_none()
             {
-                fallen.add(&why);
-                overtaken.push((record.clone(), why));
+                invalidated.invalidate_current(&why);
+                superseded.push((record.clone(), why));
             }
         }
-        Ok(overtaken)
+        Ok(superseded)
     }
 
-    /// That somebody has moved on a subject since a record that moves it was signed, if it is so.
-    fn stale(&self, record: &Record) -> Result<Option<Violation>, NodeError> {
+    /// A violation if a subject that the record advances has moved on since it was signed.
+    fn stale_violation(&self, record: &Record) -> Result<Option<Violation>, NodeError> {
         for (subject, seen) in record.seen() {
             let turn = self.store.subject(subject)?.map_or(0, |row| row.entry.turn);
             if turn > *seen {
@@ -229,82 +239,84 @@ impl Chain {
         Ok(None)
     }
 
-    /// That somebody hears of a record by now whom its author did not know of, if it is so.
-    fn unheard(&self, record: &Record) -> Result<Option<Violation>, NodeError> {
-        let named = |hearer: &Subject| record.subjects().binary_search(hearer).is_ok() || systems::may_miss(hearer);
+    /// A violation if the record omits a subscriber that was added since it was signed.
+    fn missing_subscriber_violation(&self, record: &Record) -> Result<Option<Violation>, NodeError> {
+        let named = |subscriber: &Subject| {
+            record.subjects().binary_search(subscriber).is_ok() || systems::is_optional_subscriber(subscriber)
+        };
         for subject in record.subjects() {
             let row = self.store.subject(subject)?;
-            let mut told = row.iter().flat_map(|row| row.entry.state.tells());
-            if let Some(hearer) = told.find(|hearer| !named(hearer)) {
-                // Of many kinds nobody hears.
-                let spoken = Candidate::read(record.clone()).spoken;
-                let is_heard = spoken.is_ok_and(|spoken| spoken.payload().is_heard());
-                return Ok(is_heard.then(|| violation("shared.hearers", "subjects", hearer.as_str())));
+            let mut subscribers = row.iter().flat_map(|row| row.entry.state.subscribers());
+            if let Some(subscriber) = subscribers.find(|subscriber| !named(subscriber)) {
+                // Many record kinds do not propagate.
+                let validated = Candidate::read(record.clone()).payload;
+                let propagates = validated.is_ok_and(|validated| validated.payload().propagates());
+                return Ok(propagates.then(|| violation("shared.hearers", "subjects", subscriber.as_str())));
             }
         }
         Ok(None)
     }
 
-    /// Takes records out of the outbox that can never be confirmed any more. Those of our own firm (of any, where `ours` is none) are set
-    /// aside until a person has seen to them. The caller's transaction.
-    pub fn give_up(
+    /// Removes records that can never be confirmed from the outbox, within the caller's transaction. Our own (all, if
+    /// `own_party` is `None`) are stored as rejected for the user to review.
+    pub fn reject_pending(
         &self,
         refused: Vec<(Record, Violation)>,
-        ours: Option<&Party>,
+        own_party: Option<&Party>,
         now: Time,
     ) -> Result<Vec<(Hash, Outcome)>, NodeError> {
         let mut outcomes = Vec::with_capacity(refused.len());
         for (record, why) in refused {
-            if ours.is_none_or(|ours| ours == record.party()) {
-                self.store.set_aside(&record, &reason(&why), now)?;
+            if own_party.is_none_or(|own_party| own_party == record.party()) {
+                self.store.save_rejected(&record, &encode_violation(&why), now)?;
             } else {
-                self.store.forget_pending(std::iter::once(record.id()))?;
+                self.store.remove_pending(std::iter::once(record.id()))?;
             }
             outcomes.push((record.id(), Outcome::Refused(why)));
         }
         Ok(outcomes)
     }
 
-    /// Our own records that wait for their block are as good as said: what we say next stands on them.
-    fn take_waiting(&mut self, at: &At<'_>) -> Result<(), NodeError> {
+    /// Applies the outbox to the overlay, because new records build on our pending ones.
+    fn apply_outbox(&mut self, at: &BlockContext<'_>) -> Result<(), NodeError> {
         for record in self.store.pending()? {
-            let waiting = Candidate::read(record);
-            // One that the rules no longer allow changes nothing.
-            let _may_be_refused = self.overlay.take(&self.store, &self.network, at, &waiting)?;
+            let pending = Candidate::read(record);
+            // A record that the rules no longer allow changes nothing.
+            let _may_be_refused = self.overlay.apply_record(&self.store, &self.network, at, &pending)?;
         }
         Ok(())
     }
 
-    /// Where a subject stands once what waits in the outbox is confirmed.
-    pub fn expected(&mut self, now: Time, subject: &Subject) -> Result<Option<Entry>, NodeError> {
-        self.after_waiting(now, |chain, _| chain.overlay.entry(&chain.store, subject))
+    /// A subject's state once the outbox is confirmed.
+    pub fn pending_entry(&mut self, now: Time, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        self.with_outbox_applied(now, |chain, _| chain.overlay.entry(&chain.store, subject))
     }
 
-    /// Where everything stands that the outbox writes, once it is confirmed, and what evidence proved of others.
-    pub fn ahead(&mut self, now: Time) -> Result<BTreeMap<Subject, Entry>, NodeError> {
-        self.after_waiting(now, |chain, _| Ok(chain.overlay.beyond()))
+    /// The states of all subjects that the outbox writes, once it is confirmed, plus those proved by evidence.
+    pub fn pending_entries(&mut self, now: Time) -> Result<BTreeMap<Subject, Entry>, NodeError> {
+        self.with_outbox_applied(now, |chain, _| Ok(chain.overlay.uncommitted_entries()))
     }
 
-    /// What is found in the next block as it would be after all that waits in the outbox; nothing of it is kept.
-    fn after_waiting<T>(
+    /// Runs `find` in the context of the next block with the outbox applied, then discards the changes.
+    fn with_outbox_applied<T>(
         &mut self,
         now: Time,
-        find: impl FnOnce(&mut Self, &At<'_>) -> Result<T, NodeError>,
+        find: impl FnOnce(&mut Self, &BlockContext<'_>) -> Result<T, NodeError>,
     ) -> Result<T, NodeError> {
         let alliance = self.alliance(self.next_rules());
-        let at = At {
+        let at = BlockContext {
             height: self.height() + 1,
-            time: self.time(now),
+            time: self.next_block_time(now),
             alliance: &alliance,
         };
-        let found = self.take_waiting(&at).and_then(|()| find(self, &at));
+        let found = self.apply_outbox(&at).and_then(|()| find(self, &at));
         self.overlay.discard(self.newest_subject);
         found
     }
 }
 
-/// A rule that keeps a record out, as it is kept beside it.
-pub fn reason(why: &Violation) -> Vec<u8> {
+/// Encodes a violation for storage with the rejected record.
+pub fn encode_violation(why: &Violation) -> Vec<u8> {
     let why = serde_json::json!({ "field": why.field, "rule": why.rule, "values": why.values });
     why.to_string().into_bytes()
 }

@@ -1,7 +1,9 @@
+//! Tests of the pending state on an offline light node.
+
 use crate::clock::{Clock, SimulatedClock};
-use crate::driver::{Driver, Parts};
+use crate::driver::{Driver, DriverConfig};
 use crate::execute::Candidate;
-use crate::hashing::Hashed;
+use crate::hashing::HashedSubject;
 use crate::store::SubjectRow;
 use ledger::{
     Anchor, Clock as GenesisClock, Genesis, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time,
@@ -11,7 +13,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
-use systems::{Access, Alliance, At, Entry, Payload, State};
+use systems::{Access, Alliance, BlockContext, Entry, Payload, State};
 
 const SELLER: u8 = 1;
 const BUYER: u8 = 2;
@@ -25,8 +27,8 @@ fn party(firm: u8) -> Party {
     Party::of(key(firm).public())
 }
 
-/// A carrier's light desktop out of reach, and what the validators know.
-struct Away {
+/// A carrier's offline light node, with the states that the validators hold.
+struct OfflineNode {
     alliance: Alliance,
     driver: Driver,
     folder: PathBuf,
@@ -34,14 +36,14 @@ struct Away {
     states: BTreeMap<Subject, State>,
 }
 
-impl Drop for Away {
+impl Drop for OfflineNode {
     fn drop(&mut self) {
         std::fs::remove_dir_all(&self.folder).unwrap();
     }
 }
 
-impl Away {
-    /// The buyer has ordered, the seller has packed the goods.
+impl OfflineNode {
+    /// Starts after the buyer has ordered and the seller has packed the goods.
     fn new(name: &str) -> Self {
         let now: Time = "2026-03-01T12:00:00.000Z".parse().unwrap();
         let validators = ValidatorSet::new(vec![Validator {
@@ -54,17 +56,17 @@ impl Away {
         let genesis = Genesis::new(name, profile, GenesisClock::System, now, [3; 16], validators.clone()).unwrap();
         let folder = std::env::temp_dir().join(format!("sealroad-{name}-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
-        Driver::found_light(&folder, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap();
-        let driver = Driver::open(Parts {
+        Driver::create_light(&folder, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap();
+        let driver = Driver::open(DriverConfig {
             folder: folder.clone(),
-            vote: None,
+            vote_key: None,
             clock: Arc::new(SimulatedClock::new(now)) as Arc<dyn Clock>,
-            probe: None,
-            patience: consensus::Patience::default(),
-            follows: true,
+            failpoint: None,
+            timeouts: consensus::Timeouts::default(),
+            follow_only: true,
         })
         .unwrap();
-        let mut away = Self {
+        let mut node = Self {
             alliance: Alliance {
                 profile,
                 validators,
@@ -75,32 +77,32 @@ impl Away {
             now,
             states: BTreeMap::new(),
         };
-        away.trade();
-        away
+        node.set_up_trade();
+        node
     }
 
-    fn trade(&mut self) {
+    fn set_up_trade(&mut self) {
         for firm in [SELLER, BUYER, CARRIER] {
             let profile = json!({"name": {"en": "Firm"}, "country": "DE", "identifiers": [], "roles": ["carrier"]});
-            self.happens(firm, "parties.registered.1", &json!({ "profile": profile }));
+            self.commit_remotely(firm, "parties.registered.1", &json!({ "profile": profile }));
         }
         let (seller, buyer) = (party(SELLER), party(BUYER));
         let (order, leg) = (self.order(), json!({"from": place(), "to": place(), "mode": "rail"}));
         let ordered = json!({"number": "A1", "seller": seller, "lines": lines(),
             "delivery": {"incoterm": "DAP", "place": place(), "by": "2026-03-20T12:00:00.000Z"}});
-        self.happens(BUYER, "marketplace.ordered.1", &ordered);
-        self.happens(
+        self.commit_remotely(BUYER, "marketplace.ordered.1", &ordered);
+        self.commit_remotely(
             SELLER,
             "marketplace.accepted.1",
             &json!({"order": order, "offer": Hash::of(b"")}),
         );
         let plan = json!({"number": "S1", "consignor": {"party": seller}, "consignee": {"party": buyer}, "orders": [order],
             "legs": [leg]});
-        self.happens(SELLER, "logistics.shipment-planned.1", &plan);
+        self.commit_remotely(SELLER, "logistics.shipment-planned.1", &plan);
         let contents =
             json!([{"subject": format!("lot:{seller}:L"), "quantity": {"value": 1, "scale": 0, "unit": "H87"}}]);
         let packages = json!([{"mark": "1", "kind": "CT", "contents": contents}]);
-        self.happens(SELLER, "logistics.packed.1", &self.moved("packages", packages));
+        self.commit_remotely(SELLER, "logistics.packed.1", &self.shipment_event("packages", packages));
     }
 
     fn order(&self) -> Subject {
@@ -111,25 +113,25 @@ impl Away {
         Subject::owned("shipment", &party(SELLER), "S1").unwrap()
     }
 
-    fn moved(&self, member: &str, value: Value) -> Value {
+    fn shipment_event(&self, member: &str, value: Value) -> Value {
         let at = json!({"time": self.now, "zone": "+01:00"});
         let mut body = json!({"shipment": self.shipment(), "place": place(), "at": at});
         body[member] = value;
         body
     }
 
-    /// Where the validators are.
-    fn happens(&mut self, firm: u8, kind: &str, body: &Value) {
+    /// Applies a record to the validators' states only.
+    fn commit_remotely(&mut self, firm: u8, kind: &str, body: &Value) {
         let payload = Payload::parse(&kind.parse().unwrap(), &body.to_string()).unwrap();
-        let tells = |subject: &Subject| Some(self.states.get(subject)?.tells().to_vec());
-        let touches = payload.touches_all(&party(firm), tells).unwrap();
-        let at = At {
+        let subscribers = |subject: &Subject| Some(self.states.get(subject)?.subscribers().to_vec());
+        let access = payload.access_set_with_subscribers(&party(firm), subscribers).unwrap();
+        let at = BlockContext {
             height: 1,
             time: self.now,
             alliance: &self.alliance,
         };
-        for subject in touches.subjects() {
-            let state = systems::foresee(self.states.get(&subject), &subject, &party(firm), &payload, &at);
+        for subject in access.subjects() {
+            let state = systems::preview(self.states.get(&subject), &subject, &party(firm), &payload, &at);
             self.states.insert(subject, state);
         }
     }
@@ -143,36 +145,36 @@ impl Away {
         }
     }
 
-    /// Evidence about it is handed over.
-    fn shown(&mut self, subject: &Subject) {
+    /// Gives the node evidence of the subject's state.
+    fn receive_evidence(&mut self, subject: &Subject) {
         let entry = self.entry(subject);
-        self.driver.chain.lend(subject.clone(), entry);
+        self.driver.chain.add_proved_state(subject.clone(), entry);
     }
 
-    /// The desktop was in reach, and has it from the ledger.
-    fn follows(&mut self, subject: &Subject) {
+    /// Stores the subject's state as if the node had synced it while online.
+    fn sync_subject(&mut self, subject: &Subject) {
         let row = SubjectRow {
             number: self.driver.chain.subject_number(subject).unwrap(),
             entry: self.entry(subject),
             frontier: ledger::history::Frontier::default(),
         };
         let state = row.entry.state.to_canonical();
-        let hashed = Hashed {
+        let hashed = HashedSubject {
             key: subject.index_key(),
-            value: row.value(Hash::of(&state)).hash(),
+            value: row.index_value(Hash::of(&state)).hash(),
             state,
         };
-        self.driver.chain.place_records(subject, &row, &hashed, &[]).unwrap();
+        self.driver.chain.import_records(subject, &row, &hashed, &[]).unwrap();
     }
 
-    /// What a firm signs, as far as this desktop knows whom it is said to.
-    fn signs(&mut self, firm: u8, kind: &str, body: &Value) -> Record {
+    /// Signs a record for a firm, with the subscribers that this node knows of.
+    fn sign(&mut self, firm: u8, kind: &str, body: &Value) -> Record {
         let payload = Payload::parse(&kind.parse().unwrap(), &body.to_string()).unwrap();
         let driver = std::cell::RefCell::new(&mut self.driver);
-        let expected = |subject: &Subject| driver.borrow_mut().expected(subject).unwrap();
-        let tells = |subject: &Subject| Some(expected(subject)?.state.tells().to_vec());
-        let touches = payload.touches_all(&party(firm), tells).unwrap();
-        let moved = touches.writes.iter().filter(|write| write.access == Access::Exclusive);
+        let expected = |subject: &Subject| driver.borrow_mut().pending_entry(subject).unwrap();
+        let subscribers = |subject: &Subject| Some(expected(subject)?.state.subscribers().to_vec());
+        let access = payload.access_set_with_subscribers(&party(firm), subscribers).unwrap();
+        let moved = access.writes.iter().filter(|write| write.access == Access::Exclusive);
         let turn = |subject: &Subject| expected(subject).map_or(0, |entry| entry.turn);
         let seen = moved.map(|write| (write.subject.clone(), turn(&write.subject)));
         let draft = RecordDraft {
@@ -180,9 +182,9 @@ impl Away {
             network: *driver.borrow().chain.network(),
             kind: payload.kind(),
             party: party(firm),
-            subjects: touches.subjects(),
-            reads: touches.reads.clone(),
-            refers: touches.refers.clone(),
+            subjects: access.subjects(),
+            reads: access.reads.clone(),
+            refers: access.refers.clone(),
             claimed: self.now,
             until: self.now.plus_millis(1_000_000),
             nonce: [firm; 16],
@@ -201,60 +203,60 @@ fn lines() -> Value {
     json!([{"product": format!("product:{}:P", party(SELLER)), "quantity": {"value": 1, "scale": 0, "unit": "H87"}}])
 }
 
-/// Who takes goods over needs to know whose order they are, and nobody's credit file.
+/// Accepting a handover needs the order's state, but no credit file.
 #[test]
-fn who_takes_goods_over_out_of_reach_moves_them_on() {
-    let mut away = Away::new("moves-on");
-    let (now, seller, order, shipment) = (away.now, party(SELLER), away.order(), away.shipment());
+fn offline_carrier_accepts_handover_and_departs() {
+    let mut node = OfflineNode::new("moves-on");
+    let (now, seller, order, shipment) = (node.now, party(SELLER), node.order(), node.shipment());
     for firm in [SELLER, BUYER, CARRIER] {
-        away.shown(&Subject::party(&party(firm)));
+        node.receive_evidence(&Subject::party(&party(firm)));
     }
-    away.shown(&shipment);
-    let mut offer = away.moved("packages", json!(1));
+    node.receive_evidence(&shipment);
+    let mut offer = node.shipment_event("packages", json!(1));
     offer["to"] = json!({"party": party(CARRIER)});
-    let offer = away.signs(SELLER, "logistics.handover-offered.1", &offer);
-    let judged = away.driver.chain.check(now, &[Candidate::read(offer.clone())]);
-    assert_eq!(judged.unwrap(), [Ok(())]);
-    away.driver.chain.store.save_pending(&offer).unwrap();
-    let unknown = away.driver.chain.unknown_hearers(now, &seller).unwrap();
+    let offer = node.sign(SELLER, "logistics.handover-offered.1", &offer);
+    let results = node.driver.chain.check(now, &[Candidate::read(offer.clone())]);
+    assert_eq!(results.unwrap(), [Ok(())]);
+    node.driver.chain.store.save_pending(&offer).unwrap();
+    let unknown = node.driver.chain.unknown_subscribers(now, &seller).unwrap();
     assert_eq!(unknown.into_iter().collect::<Vec<_>>(), std::slice::from_ref(&order));
-    away.shown(&order);
-    assert!(away.driver.chain.unknown_hearers(now, &seller).unwrap().is_empty());
-    assert_eq!(away.driver.chain.told_by(&shipment).unwrap(), [order]);
+    node.receive_evidence(&order);
+    assert!(node.driver.chain.unknown_subscribers(now, &seller).unwrap().is_empty());
+    assert_eq!(node.driver.chain.subscribers_of(&shipment).unwrap(), [order]);
     let accepted =
         json!({"shipment": shipment, "offer": offer.id(), "at": {"time": now, "zone": "+01:00"}, "packages": 1});
-    let accepted = away.signs(CARRIER, "logistics.handover-accepted.1", &accepted);
-    away.driver.chain.store.save_pending(&accepted).unwrap();
-    let departed = away.moved("mode", json!("rail"));
-    let departed = away.signs(CARRIER, "logistics.departed.1", &departed);
+    let accepted = node.sign(CARRIER, "logistics.handover-accepted.1", &accepted);
+    node.driver.chain.store.save_pending(&accepted).unwrap();
+    let departed = node.shipment_event("mode", json!("rail"));
+    let departed = node.sign(CARRIER, "logistics.departed.1", &departed);
     // The order and the credit files of both sides.
     assert_eq!(departed.subjects().len(), 4);
-    let judged = away.driver.chain.check(now, &[Candidate::read(departed)]).unwrap();
-    assert_eq!(judged, [Ok(())]);
+    let results = node.driver.chain.check(now, &[Candidate::read(departed)]).unwrap();
+    assert_eq!(results, [Ok(())]);
 }
 
-/// A contract has come into being since, and hears what happens to the order.
+/// A contract concluded after signing subscribes to the order.
 #[test]
-fn what_somebody_else_hears_of_by_now_is_signed_again() {
-    let mut away = Away::new("signed-again");
-    let (order, seller, buyer) = (away.order(), party(SELLER), party(BUYER));
-    away.follows(&order);
+fn new_subscriber_supersedes_pending_record() {
+    let mut node = OfflineNode::new("signed-again");
+    let (order, seller, buyer) = (node.order(), party(SELLER), party(BUYER));
+    node.sync_subject(&order);
     let invoice = json!({"number": "R1", "order": order, "due": "2026-04-01T12:00:00.000Z"});
-    let invoice = away.signs(SELLER, "marketplace.invoiced.1", &invoice);
-    away.driver.chain.store.save_pending(&invoice).unwrap();
-    assert!(away.driver.chain.overtaken().unwrap().is_empty());
+    let invoice = node.sign(SELLER, "marketplace.invoiced.1", &invoice);
+    node.driver.chain.store.save_pending(&invoice).unwrap();
+    assert!(node.driver.chain.superseded_records().unwrap().is_empty());
     let clause = json!({"when": {"short": {}}, "owes": {"in-proportion": {"times": 10_000, "cap": 10_000}}});
     let offer = json!({"number": "K1", "order": order, "buyer": buyer, "seller": seller, "lines": lines(),
         "incoterm": "DAP", "place": place(), "by": "2026-03-20T12:00:00.000Z", "clauses": [clause], "dispute_days": 10, "law": "DE", "forum": "Duisburg"});
-    away.happens(BUYER, "contracts.offered.1", &offer);
+    node.commit_remotely(BUYER, "contracts.offered.1", &offer);
     let contract = Subject::owned("contract", &buyer, "K1").unwrap();
-    away.happens(
+    node.commit_remotely(
         SELLER,
         "contracts.accepted.1",
         &json!({"contract": contract, "order": order}),
     );
-    away.follows(&order);
-    let overtaken = away.driver.chain.overtaken().unwrap();
-    let overtaken: Vec<_> = overtaken.iter().map(|(record, why)| (record.id(), why.rule)).collect();
-    assert_eq!(overtaken, [(invoice.id(), "shared.hearers")]);
+    node.sync_subject(&order);
+    let superseded = node.driver.chain.superseded_records().unwrap();
+    let superseded: Vec<_> = superseded.iter().map(|(record, why)| (record.id(), why.rule)).collect();
+    assert_eq!(superseded, [(invoice.id(), "shared.hearers")]);
 }

@@ -1,16 +1,16 @@
-//! How a light node's chain goes on: by headers that others certified, and by records that are proved to stand in their blocks.
+//! Advances a light node's chain with certified headers and records whose inclusion is proved.
 
 use super::Chain;
 use crate::error::NodeError;
 use crate::execute::Overlay;
-use crate::hashing::Hashed;
+use crate::hashing::HashedSubject;
 use crate::node::Head;
 use crate::receipt::Outcome;
-use crate::store::{Place, SubjectRow};
+use crate::store::{RecordPosition, SubjectRow};
 use ledger::{Hash, Record, Subject, ValidatorSet};
 
-impl Place {
-    /// What became of the record that stands there.
+impl RecordPosition {
+    /// The confirmed outcome of the record at this position.
     pub fn outcome(&self) -> Outcome {
         Outcome::Confirmed {
             height: self.height,
@@ -20,16 +20,16 @@ impl Place {
 }
 
 impl Chain {
-    /// The newest header is this one, and these certify the next.
-    pub fn stand_at(&mut self, head: Option<Head>, validators: ValidatorSet) -> Result<(), NodeError> {
+    /// Sets the head and the validator set of the next block.
+    pub fn set_head(&mut self, head: Option<Head>, validators: ValidatorSet) -> Result<(), NodeError> {
         self.head = head;
         self.validators = validators;
         self.reload_rules()?;
-        self.decided = self.decided_now()?;
+        self.next_validators = self.load_next_validators()?;
         Ok(())
     }
 
-    /// The number of a subject here, a new one if it has none.
+    /// Returns a subject's local number, allocating one if needed.
     pub fn subject_number(&mut self, subject: &Subject) -> Result<u64, NodeError> {
         if let Some(row) = self.store.subject(subject)? {
             return Ok(row.number);
@@ -38,29 +38,29 @@ impl Chain {
         Ok(self.newest_subject)
     }
 
-    /// What was numbered and not kept has no number.
-    pub fn forget_numbers(&mut self) -> Result<(), NodeError> {
+    /// Releases subject and record numbers that were allocated but not stored.
+    pub fn reset_numbering(&mut self) -> Result<(), NodeError> {
         self.newest_subject = self.store.newest_subject_number()?;
-        self.next_record = self.store.next_place()?;
+        self.next_record = self.store.next_record_number()?;
         self.overlay = Overlay::new(self.newest_subject);
         Ok(())
     }
 
-    /// Keeps a subject as it stands after `records`, the newest of its records; those are kept too, where they are not here yet. The
-    /// caller's transaction. Gives what became of records of our own.
-    pub fn place_records(
+    /// Stores a subject's state after `records`, its newest records, and any of those that are missing, within the
+    /// caller's transaction. Returns the records' outcomes.
+    pub fn import_records(
         &mut self,
         subject: &Subject,
         row: &SubjectRow,
-        hashed: &Hashed,
-        records: &[(Record, Place)],
+        hashed: &HashedSubject,
+        records: &[(Record, RecordPosition)],
     ) -> Result<Vec<(Hash, Outcome)>, NodeError> {
-        let had = row
+        let previous_count = row
             .entry
             .count
             .saturating_sub(u64::try_from(records.len()).unwrap_or(0));
         let mut outcomes = Vec::with_capacity(records.len());
-        for (at, (record, place)) in (had..).zip(records) {
+        for (at, (record, place)) in (previous_count..).zip(records) {
             let id = record.id();
             let number = match self.store.record_number(&id)? {
                 Some(number) => number,
@@ -68,17 +68,17 @@ impl Chain {
                     let number = self.next_record;
                     self.next_record += 1;
                     self.store.insert_records(number, std::slice::from_ref(record))?;
-                    self.store.save_place(number, place)?;
+                    self.store.save_position(number, place)?;
                     number
                 }
             };
             self.store.save_touches(number, &[vec![(row.number, at)]])?;
             outcomes.push((id, place.outcome()));
         }
-        // Whether it stands here already is not known: it was numbered before.
+        // The subject was numbered earlier, so it may or may not be stored already.
         self.store
             .save_subjects(self.newest_subject, std::iter::once((subject, row, hashed)))?;
-        self.overlay.forget(subject);
+        self.overlay.evict(subject);
         Ok(outcomes)
     }
 }

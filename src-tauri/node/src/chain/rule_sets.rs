@@ -1,6 +1,6 @@
-//! Which rule set a ledger is under, and which one its operator has approved (protocol section 20).
+//! Tracks the ledger's rule set and the one its operator has approved (protocol section 20).
 
-use super::{Chain, Unfit, unfit};
+use super::{Chain, InvalidBlock, invalid_block};
 use crate::error::NodeError;
 use crate::store::Store;
 use ledger::Header;
@@ -30,7 +30,7 @@ impl Default for RuleStatus {
 }
 
 impl RuleStatus {
-    /// As stored, for a ledger whose newest block has this height.
+    /// Loads the status of a ledger whose newest block has this height.
     pub(super) fn load(store: &Store, height: u64) -> Result<Self, NodeError> {
         let stored = |key: &str| -> Result<RuleSet, NodeError> {
             let hash = store.meta(key)?.unwrap_or_default();
@@ -46,7 +46,7 @@ impl RuleStatus {
     }
 }
 
-/// Notes that a new ledger has no older rules to leave behind. Within the caller's transaction.
+/// Starts a new ledger under the newest rule set, within the caller's transaction.
 pub fn begin_with_newest(store: &Store) -> Result<(), NodeError> {
     store.set_meta(INITIAL, &RuleSet::NEWEST.hash().0)
 }
@@ -74,31 +74,31 @@ impl Chain {
         }
     }
 
-    /// The set that the next header names, if the ledger may go on under it.
-    pub(super) fn rules_named_by(&self, header: &Header) -> Result<RuleSet, Unfit> {
+    /// The set that the next header names, if the ledger may continue under it.
+    pub(super) fn rules_named_by(&self, header: &Header) -> Result<RuleSet, InvalidBlock> {
         match RuleSet::from_hash(&header.rules) {
-            None => Err(unfit("other rules: one of us must be updated")),
-            // Without a block nothing is in force yet: the others may have begun long ago.
-            Some(set) if self.head.is_some() && set < self.rules.current => Err(unfit("an earlier rule set")),
+            None => Err(invalid_block("other rules: one of us must be updated")),
+            // Without a block no set is in force yet: the network may have started under an older one.
+            Some(set) if self.head.is_some() && set < self.rules.current => Err(invalid_block("an earlier rule set")),
             Some(set) => Ok(set),
         }
     }
 
     /// The set that the next header brings into force, if it does.
-    pub(super) fn switch_by(&self, header: &Header) -> Option<RuleSet> {
+    pub(super) fn rule_switch_in(&self, header: &Header) -> Option<RuleSet> {
         RuleSet::from_hash(&header.rules).filter(|set| self.head.is_none() || *set != self.rules.current)
     }
 
-    /// Within the transaction of the first block of a set: from now on the headers say what `meta` did.
+    /// Records a switch within the transaction of the set's first block; the headers then supersede `meta`.
     pub(super) fn save_switch(&self, set: RuleSet) -> Result<(), NodeError> {
-        self.store.forget_meta(INITIAL)?;
+        self.store.delete_meta(INITIAL)?;
         if set >= self.rules.approved {
-            self.store.forget_meta(APPROVED)?;
+            self.store.delete_meta(APPROVED)?;
         }
         self.store.require_rule_set(set)
     }
 
-    /// The newest block has changed.
+    /// Reloads the status after the head has changed.
     pub(super) fn reload_rules(&mut self) -> Result<(), NodeError> {
         self.rules = RuleStatus::load(&self.store, self.height())?;
         Ok(())

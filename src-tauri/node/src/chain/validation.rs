@@ -1,6 +1,6 @@
 //! Validates a block that another node built.
 
-use super::{BLOCK_BYTES, BLOCK_RECORDS, Chain, Prepared, Unfit, unfit};
+use super::{Chain, InvalidBlock, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock, invalid_block};
 use crate::error::NodeError;
 use crate::execute::Candidate;
 use crate::receipt::Outcome;
@@ -9,46 +9,47 @@ use std::borrow::Borrow;
 use systems::RuleSet;
 
 impl Chain {
-    /// Whether a block of another is what the rules make of its records on top of ours; then it is ready to be kept. The order of
-    /// the checks is that of what they cost.
-    pub fn judge<C: Borrow<Candidate>>(
+    /// Re-executes another node's block on top of our head and, if the header matches, returns it ready to commit.
+    /// Cheap checks come first.
+    pub fn validate_block<C: Borrow<Candidate>>(
         &mut self,
         header: &Header,
         candidates: &[C],
-    ) -> Result<Result<Prepared, Unfit>, NodeError> {
-        let rules = match self.follows(header) {
+    ) -> Result<Result<PreparedBlock, InvalidBlock>, NodeError> {
+        let rules = match self.validate_header(header) {
             Ok(rules) => rules,
-            Err(unfit) => return Ok(Err(unfit)),
+            Err(invalid) => return Ok(Err(invalid)),
         };
         let leaves: Vec<Hash> = candidates.iter().map(|one| one.borrow().record.leaf()).collect();
         let bytes: usize = candidates.iter().map(|one| one.borrow().record.bytes().len()).sum();
-        if candidates.len() > BLOCK_RECORDS || bytes > BLOCK_BYTES {
-            return Ok(Err(unfit("too large")));
+        if candidates.len() > MAX_BLOCK_RECORDS || bytes > MAX_BLOCK_BYTES {
+            return Ok(Err(invalid_block("too large")));
         }
         if u64::try_from(leaves.len()) != Ok(header.records_count) || merkle::root(&leaves) != header.records_root {
-            return Ok(Err(unfit("other records than its header names")));
+            return Ok(Err(invalid_block("other records than its header names")));
         }
         let (outcomes, prepared) = self.build(rules, header.time, candidates, true)?;
-        let here = |outcome: &Outcome| matches!(outcome, Outcome::Confirmed { height, .. } if *height == header.height);
-        if let Some(bad) = outcomes.iter().position(|outcome| !here(outcome)) {
-            let what = match outcomes.get(bad) {
+        let in_this_block =
+            |outcome: &Outcome| matches!(outcome, Outcome::Confirmed { height, .. } if *height == header.height);
+        if let Some(bad) = outcomes.iter().position(|outcome| !in_this_block(outcome)) {
+            let reason = match outcomes.get(bad) {
                 Some(Outcome::Refused(violation)) => format!("record {bad} breaks {violation}"),
                 _ => format!("record {bad} stands in a block already"),
             };
-            return Ok(Err(unfit(what)));
+            return Ok(Err(invalid_block(reason)));
         }
         let Some(prepared) = prepared else {
-            return Ok(Err(unfit("nothing")));
+            return Ok(Err(invalid_block("nothing")));
         };
         Ok(match prepared.header == *header {
             true => Ok(prepared),
-            false => Err(unfit(differs(&prepared.header, header))),
+            false => Err(invalid_block(describe_mismatch(&prepared.header, header))),
         })
     }
 
-    /// Whether a header can be the next, as far as that is told without its records. Its time against a clock is judged elsewhere.
-    fn follows(&self, header: &Header) -> Result<RuleSet, Unfit> {
-        let ensure = |good: bool, what: &str| if good { Ok(()) } else { Err(unfit(what)) };
+    /// Checks that a header extends our head, without its records. Clock skew is checked elsewhere.
+    fn validate_header(&self, header: &Header) -> Result<RuleSet, InvalidBlock> {
+        let ensure = |good: bool, reason: &str| if good { Ok(()) } else { Err(invalid_block(reason)) };
         ensure(header.network == self.network, "another network")?;
         ensure(header.height == self.height() + 1, "another height")?;
         let previous = self.head.map_or(self.network, |head| head.block);
@@ -61,16 +62,16 @@ impl Chain {
     }
 }
 
-/// The first member in which two headers differ.
-fn differs(ours: &Header, theirs: &Header) -> String {
-    let what = if ours.index_root != theirs.index_root {
+/// Describes the first member in which two headers differ.
+fn describe_mismatch(expected: &Header, actual: &Header) -> String {
+    let reason = if expected.index_root != actual.index_root {
         "the index"
-    } else if ours.history_root != theirs.history_root {
+    } else if expected.history_root != actual.history_root {
         "the history"
-    } else if ours.validators != theirs.validators || ours.next_validators != theirs.next_validators {
+    } else if expected.validators != actual.validators || expected.next_validators != actual.next_validators {
         "the validators"
     } else {
         "a member"
     };
-    format!("{what} is not what its records make of ours")
+    format!("{reason} is not what its records make of ours")
 }

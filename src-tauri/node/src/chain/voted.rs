@@ -1,21 +1,21 @@
-//! The records of a block that is voted for: on the disk before the vote is said, and written there once.
+//! Persists a block's records before the vote for it is sent, so that committing need not write them again.
 
 use super::Chain;
 use crate::error::NodeError;
 use ledger::{Hash, Header, Record};
 
 impl Chain {
-    /// Saves the records of a block that is voted for, so that they are on the disk once, whether it is decided or not. False: another's
-    /// stand there, or something else is being written.
-    pub fn save_ahead(&self, block: &Hash, records: &[Record]) -> Result<bool, NodeError> {
-        if self.store.is_within() {
+    /// Writes the records of a block being voted for ahead of its commit. Returns false if another block's records are
+    /// staged or a transaction is open.
+    pub fn stage_records(&self, block: &Hash, records: &[Record]) -> Result<bool, NodeError> {
+        if self.store.in_transaction() {
             return Ok(false);
         }
-        if let Some(ahead) = self.store.ahead()? {
-            return Ok(ahead == *block);
+        if let Some(staged) = self.store.staged_block()? {
+            return Ok(staged == *block);
         }
         self.store.begin()?;
-        if let Err(error) = self.store.insert_ahead(block, self.next_record, records) {
+        if let Err(error) = self.store.insert_staged(block, self.next_record, records) {
             self.store.roll_back()?;
             return Err(error);
         }
@@ -23,9 +23,9 @@ impl Chain {
         Ok(true)
     }
 
-    /// The records of a block that was voted for, if they stand ahead of it.
-    pub fn saved_ahead(&self, header: &Header) -> Result<Option<Vec<Record>>, NodeError> {
-        if self.store.ahead()? != Some(header.id()) {
+    /// The staged records of this block, if any.
+    pub fn staged_records(&self, header: &Header) -> Result<Option<Vec<Record>>, NodeError> {
+        if self.store.staged_block()? != Some(header.id()) {
             return Ok(None);
         }
         let records = self.store.records_from(self.next_record, header.records_count)?;

@@ -1,5 +1,5 @@
-//! Evidence that a desktop carries about: of what its firm has under way, so that it can be shown, and agreed on, where no validator is
-//! in reach. One file each in the folder `carried`; every one proves itself, and all of them can be deleted at any time.
+//! Caches evidence about a firm's open business, so that it can be shown and traded on offline. Each subject has one
+//! self-verifying file in the `carried` folder; all can be deleted at any time.
 
 use crate::error::NodeError;
 use ledger::evidence::ShownSubject;
@@ -9,48 +9,48 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// The folder.
+/// The cache folder's name.
 const FOLDER: &str = "carried";
-/// Most files that are carried.
-const FILES: usize = 512;
-/// So many lie there at most: those, and what others handed over.
-const MOST_FILES: usize = 2 * FILES;
-/// Larger evidence is not carried, bytes.
-pub const BYTES: usize = 2 * 1024 * 1024;
-/// Evidence that no validator gives is asked for again after this time, or as soon as there is more to show …
-const AGAIN: Duration = Duration::from_secs(3_600);
-/// … and after this where none was reached, or the way was too slow.
-const SOON: Duration = Duration::from_secs(300);
+/// Maximum subjects that are cached on request.
+const MAX_SUBJECTS: usize = 512;
+/// Maximum files in the cache, including those received from peers.
+const MAX_FILES: usize = 2 * MAX_SUBJECTS;
+/// Maximum size of a cached file, in bytes.
+pub const MAX_FILE_BYTES: usize = 2 * 1024 * 1024;
+/// Retry delay when no validator supplies the evidence; a new record ends it early.
+const RETRY_DELAY: Duration = Duration::from_secs(3_600);
+/// Retry delay when no validator was reachable or the transfer was too slow.
+const UNREACHABLE_RETRY_DELAY: Duration = Duration::from_secs(300);
 
 #[derive(Default)]
-struct Wish {
-    /// What matters most comes first.
+struct FetchState {
+    /// The subjects to cache, most important first.
     subjects: Vec<Subject>,
-    /// How many records the evidence about a subject that is here shows, of it and of what it stands on.
-    shown: BTreeMap<Subject, Vec<(Subject, u64)>>,
-    /// Whose evidence did not come: how many records the ledger had of it then, and until when it is left alone.
-    missed: BTreeMap<Subject, (Option<u64>, Instant)>,
-    /// Nothing more was to be asked for when the ledger was this far, and when that was.
-    level_at: Option<(u64, Instant)>,
+    /// For each cached file, the record counts it shows for its subject and that subject's dependencies.
+    cached_counts: BTreeMap<Subject, Vec<(Subject, u64)>>,
+    /// Failed fetches: the subject's record count at the time, and when to retry.
+    failures: BTreeMap<Subject, (Option<u64>, Instant)>,
+    /// The sync step and time at which the cache was last found up to date.
+    up_to_date_at: Option<(u64, Instant)>,
 }
 
-/// What a desktop carries.
-pub struct Carried {
+/// The on-disk cache of evidence for offline use.
+pub struct EvidenceCache {
     folder: PathBuf,
-    wish: Mutex<Wish>,
+    fetch_state: Mutex<FetchState>,
 }
 
-impl Carried {
-    /// In a data folder.
-    pub fn of(folder: &Path) -> Self {
+impl EvidenceCache {
+    /// The cache of a data folder.
+    pub fn for_folder(folder: &Path) -> Self {
         Self {
             folder: folder.join(FOLDER),
-            wish: Mutex::default(),
+            fetch_state: Mutex::default(),
         }
     }
 
-    fn wish(&self) -> MutexGuard<'_, Wish> {
-        self.wish.lock().unwrap_or_else(PoisonError::into_inner)
+    fn fetch_state(&self) -> MutexGuard<'_, FetchState> {
+        self.fetch_state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn path(&self, subject: &Subject) -> PathBuf {
@@ -58,8 +58,8 @@ impl Carried {
             .join(format!("{}.json", Hash::of(subject.as_str().as_bytes())))
     }
 
-    /// Deletes all of it: after a fork it may be of the branch that nobody goes on with.
-    pub fn forget(&self) -> Result<(), NodeError> {
+    /// Deletes the whole cache; after a fork it may belong to the abandoned branch.
+    pub fn clear(&self) -> Result<(), NodeError> {
         match std::fs::remove_dir_all(&self.folder) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
                 Err(NodeError::io("remove the folder carried")(error))
@@ -68,106 +68,118 @@ impl Carried {
         }
     }
 
-    /// These are to be carried from now on, and no others; they are fetched in this order.
-    pub fn ask_for(&self, subjects: impl Iterator<Item = Subject>) {
-        let mut wish = self.wish();
-        wish.subjects = subjects.take(FILES).collect();
-        wish.level_at = None;
+    /// Replaces the list of subjects to cache; they are fetched in this order.
+    pub fn set_subjects(&self, subjects: impl Iterator<Item = Subject>) {
+        let mut state = self.fetch_state();
+        state.subjects = subjects.take(MAX_SUBJECTS).collect();
+        state.up_to_date_at = None;
     }
 
-    /// The first of what is to be carried whose evidence here is not as far as `count` says the ledger is, of the subject or of what it
-    /// stands on; the ledger is looked at again only when it has moved on to another `step`. One that did not come holds up no other.
-    pub fn missing(&self, step: u64, count: impl Fn(&Subject) -> Option<u64>) -> Option<Subject> {
-        let mut wish = self.wish();
-        if matches!(wish.level_at, Some((at, since)) if at == step && since.elapsed() < SOON) {
+    /// The first requested subject whose cached evidence, including dependencies, is behind the ledger's `count`. Once
+    /// up to date, rescans only at a new `step`. Failed fetches are skipped.
+    pub fn next_to_fetch(&self, step: u64, count: impl Fn(&Subject) -> Option<u64>) -> Option<Subject> {
+        let mut state = self.fetch_state();
+        if matches!(state.up_to_date_at, Some((at, since)) if at == step && since.elapsed() < UNREACHABLE_RETRY_DELAY) {
             return None;
         }
-        let behind = |subject: &&Subject| match wish.shown.get(*subject) {
+        let behind = |subject: &&Subject| match state.cached_counts.get(*subject) {
             Some(shown) => is_behind(shown, &count),
             None => count(subject).is_some(),
         };
         let missed = |subject: &Subject| {
-            let missed = wish.missed.get(subject);
+            let missed = state.failures.get(subject);
             missed.is_some_and(|(had, until)| Instant::now() < *until && *had == count(subject))
         };
-        let mut subjects = wish.subjects.iter().filter(behind);
+        let mut subjects = state.subjects.iter().filter(behind);
         let missing = subjects.find(|subject| !missed(subject)).cloned();
         if missing.is_none() {
-            wish.level_at = Some((step, Instant::now()));
+            state.up_to_date_at = Some((step, Instant::now()));
         }
         missing
     }
 
-    /// The evidence about a subject did not come, or could not be kept: the others go first, for as long as the ledger has `count` records
-    /// of it. `is_gone`: nobody was reached who would give it.
-    pub fn miss(&self, subject: Subject, count: Option<u64>, is_gone: bool) {
-        let until = Instant::now() + if is_gone { SOON } else { AGAIN };
-        self.wish().missed.insert(subject, (count, until));
+    /// Records a failed fetch; the subject is skipped for a while, as long as it has `count` records. `unreachable`: no
+    /// validator could be reached.
+    pub fn note_failure(&self, subject: Subject, count: Option<u64>, unreachable: bool) {
+        let until = Instant::now()
+            + if unreachable {
+                UNREACHABLE_RETRY_DELAY
+            } else {
+                RETRY_DELAY
+            };
+        self.fetch_state().failures.insert(subject, (count, until));
     }
 
-    /// Keeps evidence that was found good, unless what is here is of a later block. What cannot be kept is fetched again later.
-    pub fn keep(&self, bytes: &[u8], anchor: &Anchor) -> Result<(), NodeError> {
+    /// Stores verified evidence unless the cached file is from a later block. After a failure it is fetched again
+    /// later.
+    pub fn store(&self, bytes: &[u8], anchor: &Anchor) -> Result<(), NodeError> {
         let Ok(file) = Evidence::parse(bytes) else {
             return Ok(());
         };
-        let here = self
+        let cached = self
             .get(&file.about, anchor)
-            .and_then(|here| Evidence::parse(&here).ok());
-        if here.is_some_and(|here| here.head.height > file.head.height) {
+            .and_then(|cached| Evidence::parse(&cached).ok());
+        if cached.is_some_and(|cached| cached.head.height > file.head.height) {
             return Ok(());
         }
-        if bytes.len() <= BYTES {
+        if bytes.len() <= MAX_FILE_BYTES {
             std::fs::create_dir_all(&self.folder).map_err(NodeError::io("make the folder carried"))?;
-            self.make_room()?;
-            crate::folder::write_whole(&self.path(&file.about), bytes)?;
+            self.evict()?;
+            crate::folder::write_atomic(&self.path(&file.about), bytes)?;
         }
-        let shown = counts(&file);
-        self.wish().shown.insert(file.about, shown);
+        let shown = record_counts(&file);
+        self.fetch_state().cached_counts.insert(file.about, shown);
         Ok(())
     }
 
-    /// Evidence that is here about what a file shows, where it is of a later block than the file.
+    /// Cached evidence about the subjects in `file` that is from a later block than `file`.
     pub fn newer_than(&self, file: &Evidence, anchor: &Anchor) -> Vec<Evidence> {
-        let here = file.subjects.iter().filter_map(|shown| {
+        let cached = file.subjects.iter().filter_map(|shown| {
             let bytes = self.get(&shown.subject, anchor)?;
             Evidence::parse(&bytes).ok()
         });
-        here.filter(|here| here.head.height > file.head.height).collect()
+        cached.filter(|cached| cached.head.height > file.head.height).collect()
     }
 
-    /// What is no longer asked for goes when there is too much of it.
-    fn make_room(&self) -> Result<(), NodeError> {
+    /// Evicts files that are no longer requested once the cache is full.
+    fn evict(&self) -> Result<(), NodeError> {
         let failed = || NodeError::io("read the folder carried");
         let files: Vec<PathBuf> = std::fs::read_dir(&self.folder)
             .map_err(failed())?
             .filter_map(|file| Some(file.ok()?.path()))
             .collect();
-        if files.len() < MOST_FILES {
+        if files.len() < MAX_FILES {
             return Ok(());
         }
-        let wished: BTreeSet<PathBuf> = self.wish().subjects.iter().map(|subject| self.path(subject)).collect();
-        for file in files.iter().filter(|file| !wished.contains(*file)) {
-            // One that cannot be deleted now can be at the next file.
-            let _stays = std::fs::remove_file(file);
+        let requested: BTreeSet<PathBuf> = self
+            .fetch_state()
+            .subjects
+            .iter()
+            .map(|subject| self.path(subject))
+            .collect();
+        for file in files.iter().filter(|file| !requested.contains(*file)) {
+            // A failed deletion is retried when the next file is stored.
+            let _ignored = std::fs::remove_file(file);
         }
         Ok(())
     }
 
-    /// What is carried about a subject, if it holds under the anchor: evidence, or where its story is too long only where it stands.
+    /// The cached file for a subject if it verifies against the anchor: full evidence, or a state-only proof for a long
+    /// history.
     pub fn get(&self, subject: &Subject, anchor: &Anchor) -> Option<Vec<u8>> {
         let bytes = std::fs::read(self.path(subject)).ok()?;
-        holds(&bytes, subject, anchor).then_some(bytes)
+        is_valid_proof(&bytes, subject, anchor).then_some(bytes)
     }
 
-    /// The evidence about a subject that is carried and can be shown to a stranger.
-    pub fn shown(&self, subject: &Subject, anchor: &Anchor) -> Option<Vec<u8>> {
+    /// The cached full evidence about a subject, which a third party can verify.
+    pub fn full_evidence(&self, subject: &Subject, anchor: &Anchor) -> Option<Vec<u8>> {
         let bytes = std::fs::read(self.path(subject)).ok()?;
-        is_good(&bytes, subject, anchor, None).then_some(bytes)
+        is_valid_evidence(&bytes, subject, anchor, None).then_some(bytes)
     }
 }
 
-/// How many records a file says that its subjects have. That a party says something new of itself makes no goods other than they were.
-fn counts(file: &Evidence) -> Vec<(Subject, u64)> {
+/// The record count of each subject in a file. Parties are excluded, because a profile update does not affect goods.
+fn record_counts(file: &Evidence) -> Vec<(Subject, u64)> {
     let goods = file
         .subjects
         .iter()
@@ -181,28 +193,28 @@ fn is_behind(shown: &[(Subject, u64)], count: impl Fn(&Subject) -> Option<u64>) 
     shown.iter().any(|(subject, shown)| known(subject) > *shown)
 }
 
-/// Whether an evidence file shows less than is known here.
-pub fn hides(bytes: &[u8], count: impl Fn(&Subject) -> Option<u64>) -> bool {
-    Evidence::parse(bytes).is_ok_and(|file| is_behind(&counts(&file), count))
+/// Whether an evidence file shows fewer records than are known here.
+pub fn is_outdated(bytes: &[u8], count: impl Fn(&Subject) -> Option<u64>) -> bool {
+    Evidence::parse(bytes).is_ok_and(|file| is_behind(&record_counts(&file), count))
 }
 
-/// Whether evidence is about a subject and holds in our network, not below a height.
-pub fn is_good(bytes: &[u8], about: &Subject, anchor: &Anchor, not_before: Option<u64>) -> bool {
+/// Whether `bytes` is valid evidence about the subject in our network, not below the given height.
+pub fn is_valid_evidence(bytes: &[u8], about: &Subject, anchor: &Anchor, not_before: Option<u64>) -> bool {
     let report = ledger::verify(bytes, &Trust::Expect(anchor.clone()), not_before);
     report.verdict() == Verdict::Accepted && Evidence::parse(bytes).is_ok_and(|file| file.about == *about)
 }
 
-/// The same of a file without records, which shows where the subject stands and no more.
-pub fn is_standing(bytes: &[u8], about: &Subject, anchor: &Anchor, not_before: Option<u64>) -> bool {
+/// The same for a state-only proof, which has no records.
+pub fn is_valid_state_proof(bytes: &[u8], about: &Subject, anchor: &Anchor, not_before: Option<u64>) -> bool {
     Evidence::parse(bytes).is_ok_and(|file| {
         let shown = file.subjects.iter().any(|shown| shown.subject == *about);
         shown && file.about == *about && file.head.height >= not_before.unwrap_or(0) && file.stands(anchor)
     })
 }
 
-/// Whether it is one or the other: enough to judge by.
-pub fn holds(bytes: &[u8], about: &Subject, anchor: &Anchor) -> bool {
-    is_standing(bytes, about, anchor, None) || is_good(bytes, about, anchor, None)
+/// Whether `bytes` is valid evidence or a valid state-only proof; either suffices for validation.
+pub fn is_valid_proof(bytes: &[u8], about: &Subject, anchor: &Anchor) -> bool {
+    is_valid_state_proof(bytes, about, anchor, None) || is_valid_evidence(bytes, about, anchor, None)
 }
 
 #[cfg(test)]
@@ -210,16 +222,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_does_not_come_holds_up_nothing_else() {
-        let carried = Carried::of(Path::new("nowhere"));
+    fn failed_fetch_does_not_block_other_subjects() {
+        let cache = EvidenceCache::for_folder(Path::new("nowhere"));
         let subjects = [1, 2].map(|number| Subject::code("container", &format!("AAAU{number:07}")).unwrap());
-        carried.ask_for(subjects.iter().cloned());
+        cache.set_subjects(subjects.iter().cloned());
         let [first, second] = &subjects;
-        let missing = |step, had| carried.missing(step, |_| Some(had)).map(|subject| subject.to_string());
+        let missing = |step, had| {
+            cache
+                .next_to_fetch(step, |_| Some(had))
+                .map(|subject| subject.to_string())
+        };
         assert_eq!(missing(1, 3), Some(first.to_string()));
-        carried.miss(first.clone(), Some(3), false);
+        cache.note_failure(first.clone(), Some(3), false);
         assert_eq!(missing(1, 3), Some(second.to_string()));
-        carried.miss(second.clone(), Some(3), true);
+        cache.note_failure(second.clone(), Some(3), true);
         assert_eq!(missing(1, 3), None);
         assert_eq!(missing(2, 4), Some(first.to_string()), "there is more to show");
     }

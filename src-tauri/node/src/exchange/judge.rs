@@ -1,7 +1,8 @@
-//! What is made of another firm's records: kept beside ours in the outbox, refused, put off until more is known, or shown to a person.
+//! Validates a peer's records and adds them to the outbox, refuses them, defers them until dependencies arrive, or
+//! stores them as conflicts for the user.
 
-use super::message::NotKept;
-use crate::chain::Judged;
+use super::message::PeerRefusal;
+use crate::chain::PeerRecordVerdict;
 use crate::driver::Driver;
 use crate::error::NodeError;
 use crate::execute::{Candidate, violation};
@@ -10,34 +11,34 @@ use ledger::{Hash, Party, PublicKey, Record, Subject, Time};
 use std::collections::BTreeSet;
 use systems::{Entry, Violation};
 
-/// Records of others in the outbox, at most: more come when those are confirmed.
-const THEIRS: usize = 1_024;
-/// Records that contradict ours, at most, of one node: one that contradicts without end leaves room for the others.
-const RIVALS: usize = 64;
+/// Maximum pending records per peer firm; more are accepted once those are confirmed.
+const MAX_PEER_RECORDS: usize = 1_024;
+/// Maximum conflicting records per node, so that one node cannot crowd out the others.
+const MAX_CONFLICTS: usize = 64;
 
-/// What came of a message's records.
+/// The result of importing a message's records.
 #[derive(Debug, Default)]
-pub struct Taken {
-    /// Kept here, now or before, or confirmed.
+pub struct ImportResult {
+    /// Records that are stored or confirmed here.
     pub have: Vec<Hash>,
-    /// Not kept.
-    pub not_kept: Vec<NotKept>,
-    /// To be known first.
+    /// Records that were refused.
+    pub refusal: Vec<PeerRefusal>,
+    /// Subjects needed before the remaining records can be validated.
     pub wanted: BTreeSet<Subject>,
-    /// Whether anything is other than before.
-    pub news: bool,
+    /// Whether anything changed.
+    pub changed: bool,
 }
 
-/// Who hands records over.
-pub struct From {
+/// The peer that sent the records.
+pub struct RecordSender {
     /// Their firm.
     pub party: Party,
     /// Their node.
     pub node: PublicKey,
 }
 
-fn not_kept(record: &Record, against: Vec<Hash>, why: Violation) -> NotKept {
-    NotKept {
+fn refusal(record: &Record, against: Vec<Hash>, why: Violation) -> PeerRefusal {
+    PeerRefusal {
         against,
         field: why.field,
         id: record.id(),
@@ -46,42 +47,46 @@ fn not_kept(record: &Record, against: Vec<Hash>, why: Violation) -> NotKept {
     }
 }
 
-/// What needs no rule to be known of a record, or none where the rules have to be asked.
-fn known(
+/// The verdict for a record that can be decided without the rules; `None` if they must run.
+fn precheck(
     store: &Store,
-    from: &From,
+    from: &RecordSender,
     record: &Record,
-    theirs: usize,
+    peer_count: usize,
 ) -> Result<Option<Result<(), Violation>>, NodeError> {
-    if store.is_here(&record.id())? {
+    if store.has_record(&record.id())? {
         return Ok(Some(Ok(())));
     }
     let refused = |rule, field, value: String| Ok(Some(Err(violation(rule, field, &value))));
     if *record.party() != from.party {
         return refused("exchange.not-theirs", "party", record.party().to_string());
     }
-    if theirs >= THEIRS {
-        return refused("exchange.full", "", THEIRS.to_string());
+    if peer_count >= MAX_PEER_RECORDS {
+        return refused("exchange.full", "", MAX_PEER_RECORDS.to_string());
     }
     Ok(None)
 }
 
-/// Judges records, whose signatures are good, on top of what waits here, and keeps what may stand there.
+/// Validates records with verified signatures on top of the outbox and stores the valid ones.
 ///
 /// # Errors
-/// Storage; then nothing of them is kept.
-pub fn take_over(driver: &mut Driver, from: &From, records: Vec<Candidate>) -> Result<Taken, NodeError> {
+/// On storage errors; none of the records is then stored.
+pub fn import_records(
+    driver: &mut Driver,
+    from: &RecordSender,
+    records: Vec<Candidate>,
+) -> Result<ImportResult, NodeError> {
     let now = driver.time();
-    let mut taken = Taken::default();
+    let mut result = ImportResult::default();
     let mut unknown = Vec::new();
-    let theirs = |record: &&Record| *record.party() == from.party;
-    let mut count = driver.chain.store.pending()?.iter().filter(theirs).count();
+    let from_peer = |record: &&Record| *record.party() == from.party;
+    let mut count = driver.chain.store.pending()?.iter().filter(from_peer).count();
     let mut seen = BTreeSet::new();
-    // What is said twice in one message is judged once.
+    // Deduplicate within the message.
     for candidate in records.into_iter().filter(|one| seen.insert(one.record.id())) {
-        match known(&driver.chain.store, from, &candidate.record, count)? {
-            Some(Ok(())) => taken.have.push(candidate.record.id()),
-            Some(Err(why)) => taken.not_kept.push(not_kept(&candidate.record, Vec::new(), why)),
+        match precheck(&driver.chain.store, from, &candidate.record, count)? {
+            Some(Ok(())) => result.have.push(candidate.record.id()),
+            Some(Err(why)) => result.refusal.push(refusal(&candidate.record, Vec::new(), why)),
             None => {
                 count += 1;
                 unknown.push(candidate);
@@ -89,73 +94,78 @@ pub fn take_over(driver: &mut Driver, from: &From, records: Vec<Candidate>) -> R
         }
     }
     if unknown.is_empty() {
-        return Ok(taken);
+        return Ok(result);
     }
     driver.chain.store.begin()?;
-    let rivals = driver.chain.store.rivals();
-    let judged = rivals.and_then(|rivals| {
-        let theirs = rivals.iter().filter(|rival| rival.node == from.node);
-        let mut known: BTreeSet<Hash> = theirs.map(|rival| rival.record.id()).collect();
-        driver.chain.judge_waiting(now, &unknown, |store, candidate, judged| {
-            let record = &candidate.record;
-            match judged {
-                Judged::Good => {
-                    store.save_pending(record)?;
-                    store.forget_rival(&record.id())?;
-                    taken.have.push(record.id());
-                    taken.news = true;
-                }
-                Judged::Early(missing) => taken.wanted.extend(missing),
-                Judged::Bad { against, violation } => {
-                    if let Some(first) = against.first()
-                        && known.len() < RIVALS
-                        && known.insert(record.id())
-                    {
-                        store.save_rival(record, &from.node, first, now)?;
-                        taken.news = true;
+    let conflicts = driver.chain.store.conflicting_records();
+    let validated = conflicts.and_then(|conflicts| {
+        let from_peer = conflicts.iter().filter(|conflict| conflict.node == from.node);
+        let mut known: BTreeSet<Hash> = from_peer.map(|conflict| conflict.record.id()).collect();
+        driver
+            .chain
+            .validate_peer_records(now, &unknown, |store, candidate, validated| {
+                let record = &candidate.record;
+                match validated {
+                    PeerRecordVerdict::Valid => {
+                        store.save_pending(record)?;
+                        store.delete_conflict(&record.id())?;
+                        result.have.push(record.id());
+                        result.changed = true;
                     }
-                    taken.not_kept.push(not_kept(record, against, violation));
+                    PeerRecordVerdict::Premature(missing) => result.wanted.extend(missing),
+                    PeerRecordVerdict::Invalid {
+                        conflicts: against,
+                        violation,
+                    } => {
+                        if let Some(first) = against.first()
+                            && known.len() < MAX_CONFLICTS
+                            && known.insert(record.id())
+                        {
+                            store.save_conflict(record, &from.node, first, now)?;
+                            result.changed = true;
+                        }
+                        result.refusal.push(refusal(record, against, violation));
+                    }
                 }
-            }
-            Ok(())
-        })
+                Ok(())
+            })
     });
-    match judged {
+    match validated {
         Ok(()) => driver.chain.store.commit()?,
         Err(error) => {
             driver.chain.store.roll_back()?;
             return Err(error);
         }
     }
-    Ok(taken)
+    Ok(result)
 }
 
-/// The other node keeps these of our outbox, or does not.
+/// Records that a peer has stored these outbox records; returns whether that is new.
 ///
 /// # Errors
-/// Storage.
-pub fn note_held(driver: &Driver, node: &PublicKey, have: &[Hash], now: Time) -> Result<bool, NodeError> {
+/// On storage errors.
+pub fn note_peer_copies(driver: &Driver, node: &PublicKey, have: &[Hash], now: Time) -> Result<bool, NodeError> {
     let store = &driver.chain.store;
-    let held = store.held()?;
-    let mut news = false;
+    let held = store.peer_copies()?;
+    let mut changed = false;
     store.begin()?;
     for id in have {
         let new = store.is_pending(id)? && !held.iter().any(|(known, by, _)| known == id && by == node);
         if new {
-            store.save_held(id, node, now)?;
-            news = true;
+            store.save_peer_copy(id, node, now)?;
+            changed = true;
         }
     }
     store.commit()?;
-    Ok(news)
+    Ok(changed)
 }
 
-/// Subjects as evidence proves them, where the ledger here is not as far. Whoever keeps whole blocks judges them by what they say alone, and
-/// is as far when they have come.
+/// On a light node, adopts subject states proved by evidence where the local ledger is behind. A full node relies only
+/// on its own blocks.
 ///
 /// # Errors
-/// A state is of a form that is newer than this program.
-pub fn lend(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<(), NodeError> {
+/// If a state's form is newer than this program.
+pub fn adopt_proved_states(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<(), NodeError> {
     if driver.light().is_none() {
         return Ok(());
     }
@@ -168,7 +178,7 @@ pub fn lend(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<(), No
                 turn: value.turn,
                 changed: value.changed,
             };
-            driver.chain.lend(shown.subject.clone(), entry);
+            driver.chain.add_proved_state(shown.subject.clone(), entry);
         }
     }
     Ok(())
@@ -178,46 +188,46 @@ pub fn lend(driver: &mut Driver, evidence: &[ledger::Evidence]) -> Result<(), No
 mod tests {
     use super::*;
     use crate::clock::SystemClock;
-    use crate::driver::Parts;
+    use crate::driver::DriverConfig;
     use ledger::{Anchor, Evidence, Trusted};
     use std::path::PathBuf;
     use std::sync::Arc;
 
-    struct Folder(PathBuf);
+    struct TempFolder(PathBuf);
 
-    impl Drop for Folder {
+    impl Drop for TempFolder {
         fn drop(&mut self) {
             std::fs::remove_dir_all(&self.0).unwrap();
         }
     }
 
-    /// A node that keeps whole blocks judges them by its own states: one that is behind could not keep the block that founds a subject
-    /// which stood there already.
+    /// A full node validates blocks against its own states: with an adopted state it could not commit the block that
+    /// creates that subject.
     #[test]
-    fn only_a_light_node_believes_evidence_about_what_it_has_not_seen() {
+    fn only_light_node_adopts_proved_states() {
         let file = include_bytes!("../../../../docs/vectors/evidence-sets-good.json");
         let evidence = Evidence::parse(file.trim_ascii_end()).unwrap();
         for light in [false, true] {
             let name = format!("sealroad-lend-{light}-{}", std::process::id());
-            let folder = Folder(std::env::temp_dir().join(name));
+            let folder = TempFolder(std::env::temp_dir().join(name));
             std::fs::create_dir_all(&folder.0).unwrap();
             let genesis = evidence.genesis.clone();
             match light {
-                true => Driver::found_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap(),
-                false => Driver::found(&folder.0, &genesis).unwrap(),
+                true => Driver::create_light(&folder.0, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap(),
+                false => Driver::create(&folder.0, &genesis).unwrap(),
             }
-            let mut driver = Driver::open(Parts {
+            let mut driver = Driver::open(DriverConfig {
                 folder: folder.0.clone(),
-                vote: None,
+                vote_key: None,
                 clock: Arc::new(SystemClock),
-                probe: None,
-                patience: consensus::Patience::default(),
-                follows: true,
+                failpoint: None,
+                timeouts: consensus::Timeouts::default(),
+                follow_only: true,
             })
             .unwrap();
-            // The states in it are of no system: whoever reads them says so.
-            let lent = lend(&mut driver, std::slice::from_ref(&evidence));
-            assert_eq!(lent.is_err(), light, "{lent:?}");
+            // The vector's states belong to no system, so reading them fails.
+            let result = adopt_proved_states(&mut driver, std::slice::from_ref(&evidence));
+            assert_eq!(result.is_err(), light, "{result:?}");
         }
     }
 }

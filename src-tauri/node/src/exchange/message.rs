@@ -1,26 +1,26 @@
-//! What two desktops say to each other, in both directions (section 16 of `docs/protocol.md`). Nothing in it is believed because of who
-//! says it: records carry their signatures, evidence its proofs.
+//! The message that two desktops exchange, in both directions (section 16 of `docs/protocol.md`). The sender is not
+//! trusted: records carry signatures and evidence carries proofs.
 
 use ledger::{Hash, Opening, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 
-/// Most records in one message.
-pub const RECORDS: usize = 256;
-/// Most evidence files in one message …
-pub const EVIDENCE: usize = 8;
-/// … and most bytes of them together.
-pub const EVIDENCE_BYTES: usize = 3 * 1024 * 1024;
-/// Most bytes of the records of one message.
-pub const RECORD_BYTES: usize = 900 * 1024;
-/// Most openings in one message.
-pub const OPENINGS: usize = 64;
-/// Most ids and subjects in each of its lists.
-pub const LISTED: usize = 1_024;
-/// Most characters of a code or a word in what is said of a record, and most such words; the rest is cut off.
-const WORD: usize = 200;
-const WORDS: usize = 16;
+/// Maximum records per message.
+pub const MAX_RECORDS: usize = 256;
+/// Maximum evidence files per message.
+pub const MAX_EVIDENCE_FILES: usize = 8;
+/// Maximum total size of a message's evidence files, in bytes.
+pub const MAX_EVIDENCE_BYTES: usize = 3 * 1024 * 1024;
+/// Maximum total size of a message's records, in bytes.
+pub const MAX_RECORD_BYTES: usize = 900 * 1024;
+/// Maximum openings per message.
+pub const MAX_OPENINGS: usize = 64;
+/// Maximum ids or subjects in each list.
+pub const MAX_LIST_ITEMS: usize = 1_024;
+/// Maximum characters per string in a refusal, and maximum entries per list; the rest is truncated.
+const MAX_REFUSAL_CHARS: usize = 200;
+const MAX_REFUSAL_ITEMS: usize = 16;
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 enum Form {
@@ -28,64 +28,65 @@ enum Form {
     One,
 }
 
-/// A record that the other side does not keep, and why.
+/// A record that the receiver refused, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct NotKept {
-    /// Records of the other side's outbox that it contradicts.
+pub struct PeerRefusal {
+    /// Records in the receiver's outbox that it conflicts with.
     pub against: Vec<Hash>,
-    /// The member of the record that is wrong; may be empty.
+    /// The invalid member of the record; may be empty.
     pub field: String,
-    /// Which record.
+    /// The record id.
     pub id: Hash,
-    /// The rule it breaks there.
+    /// The code of the violated rule.
     pub rule: String,
-    /// What the rule names.
+    /// The values that the violation refers to.
     pub values: BTreeMap<String, String>,
 }
 
-impl NotKept {
-    /// As it is kept: with no more words than a person reads.
-    fn shortened(mut self) -> Self {
-        let short = |text: &str| text.chars().take(WORD).collect::<String>();
-        self.against.truncate(WORDS);
+impl PeerRefusal {
+    /// Truncates the untrusted strings and lists for storage.
+    fn truncated(mut self) -> Self {
+        let short = |text: &str| text.chars().take(MAX_REFUSAL_CHARS).collect::<String>();
+        self.against.truncate(MAX_REFUSAL_ITEMS);
         (self.field, self.rule) = (short(&self.field), short(&self.rule));
-        let values = self.values.iter().take(WORDS);
+        let values = self.values.iter().take(MAX_REFUSAL_ITEMS);
         self.values = values.map(|(name, value)| (short(name), short(value))).collect();
         self
     }
 }
 
-/// What became of an opening that the other side was shown.
+/// The receiver's verdict on an opening.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Opened {
+pub struct OpeningVerdict {
     /// The private field's name.
     pub name: String,
-    /// Of which record.
+    /// The record id.
     pub record: Hash,
-    /// The rule it breaks there; none: it is believed.
+    /// The violated rule; `None` if the opening was accepted.
     pub rule: Option<String>,
 }
 
-/// One message, or the answer to one.
+/// A direct-exchange request or response.
 #[derive(Clone, Debug, Default)]
-pub struct Exchanged {
-    /// Evidence about what the records stand on, as far as it was asked for.
+pub struct ExchangeMessage {
+    /// Requested evidence about the records' dependencies.
     pub evidence: Vec<Vec<u8>>,
-    /// Records of the other side that are kept here, found good.
+    /// The peer's records that were validated and stored here.
     pub have: Vec<Hash>,
-    /// Records of the other side that are not kept here.
-    pub not_kept: Vec<NotKept>,
-    /// What became here of openings that the other side showed.
-    pub opened: Vec<Opened>,
-    /// Openings of private fields that the other side may read.
+    /// The peer's records that were refused here.
+    pub refused: Vec<PeerRefusal>,
+    /// Verdicts on the openings that the peer sent.
+    pub opened: Vec<OpeningVerdict>,
+    /// Openings of private fields that the peer may read.
     pub openings: Vec<Opening>,
-    /// Records that wait here and concern the other side, in the order in which they were signed.
+    /// Pending records that concern the peer, in signing order.
     pub records: Vec<Record>,
-    /// When the sender's desk was last brought back from a backup, if it was: what it was shown since that was made it has not seen.
+    /// When the sender's local store was last restored from a backup, if ever; it has lost what it received after that
+    /// backup.
     pub restored: Option<Time>,
-    /// Subjects that must be known before the other side's records can be judged.
+    /// Subjects needed before the peer's records can be validated.
     pub wanted: Vec<Subject>,
 }
 
@@ -95,9 +96,9 @@ struct Wire {
     evidence: Vec<Box<RawValue>>,
     form: Form,
     have: Vec<Hash>,
-    not_kept: Vec<NotKept>,
+    not_kept: Vec<PeerRefusal>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    opened: Vec<Opened>,
+    opened: Vec<OpeningVerdict>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     openings: Vec<Opening>,
     records: Vec<Box<RawValue>>,
@@ -106,42 +107,42 @@ struct Wire {
     wanted: Vec<Subject>,
 }
 
-/// A message that is not of its form, and what of it.
+/// A malformed message, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an exchange: {0}")]
-pub struct Malformed(pub String);
+pub struct MalformedExchange(pub String);
 
-fn malformed(error: impl ToString) -> Malformed {
-    Malformed(error.to_string())
+fn malformed(error: impl ToString) -> MalformedExchange {
+    MalformedExchange(error.to_string())
 }
 
-fn raw(bytes: &[u8]) -> Result<Box<RawValue>, Malformed> {
+fn raw(bytes: &[u8]) -> Result<Box<RawValue>, MalformedExchange> {
     let text = std::str::from_utf8(bytes).map_err(malformed)?;
     RawValue::from_string(text.to_owned()).map_err(malformed)
 }
 
-impl Exchanged {
-    /// Whether it says nothing that the other side does not know.
+impl ExchangeMessage {
+    /// Whether the message carries nothing new for the peer.
     pub const fn is_empty(&self) -> bool {
         self.evidence.is_empty()
             && self.have.is_empty()
-            && self.not_kept.is_empty()
+            && self.refused.is_empty()
             && self.opened.is_empty()
             && self.openings.is_empty()
             && self.records.is_empty()
             && self.wanted.is_empty()
     }
 
-    /// As it travels.
+    /// Encodes the message.
     ///
     /// # Errors
-    /// A record or evidence has no JSON form, which none of ours lacks.
-    pub fn to_bytes(&self) -> Result<Vec<u8>, Malformed> {
+    /// If a record or evidence file is not JSON, which ours always are.
+    pub fn to_bytes(&self) -> Result<Vec<u8>, MalformedExchange> {
         let wire = Wire {
             evidence: self.evidence.iter().map(|file| raw(file)).collect::<Result<_, _>>()?,
             form: Form::One,
             have: self.have.clone(),
-            not_kept: self.not_kept.clone(),
+            not_kept: self.refused.clone(),
             opened: self.opened.clone(),
             openings: self.openings.clone(),
             records: self
@@ -155,11 +156,11 @@ impl Exchanged {
         serde_json::to_vec(&wire).map_err(malformed)
     }
 
-    /// Reads what came, within the bounds of a message.
+    /// Decodes a message and enforces its limits.
     ///
     /// # Errors
-    /// What is not of its form.
-    pub fn parse(bytes: &[u8]) -> Result<Self, Malformed> {
+    /// If it is malformed or exceeds a limit.
+    pub fn parse(bytes: &[u8]) -> Result<Self, MalformedExchange> {
         let wire: Wire = serde_json::from_slice(bytes).map_err(malformed)?;
         let listed = [
             wire.have.len(),
@@ -167,10 +168,10 @@ impl Exchanged {
             wire.wanted.len(),
             wire.opened.len(),
         ];
-        if wire.records.len() > RECORDS
-            || wire.evidence.len() > EVIDENCE
-            || listed.iter().any(|many| *many > LISTED)
-            || wire.openings.len() > OPENINGS
+        if wire.records.len() > MAX_RECORDS
+            || wire.evidence.len() > MAX_EVIDENCE_FILES
+            || listed.iter().any(|length| *length > MAX_LIST_ITEMS)
+            || wire.openings.len() > MAX_OPENINGS
         {
             return Err(malformed("more than a message may hold"));
         }
@@ -182,7 +183,7 @@ impl Exchanged {
             records: records.collect::<Result<_, _>>()?,
             evidence: wire.evidence.iter().map(|one| one.get().as_bytes().to_vec()).collect(),
             have: wire.have,
-            not_kept: wire.not_kept.into_iter().map(NotKept::shortened).collect(),
+            refused: wire.not_kept.into_iter().map(PeerRefusal::truncated).collect(),
             opened: wire.opened,
             openings: wire.openings,
             restored: wire.restored,

@@ -1,35 +1,35 @@
-//! Straight between two desktops: what waits here and concerns another firm is handed to its node, and theirs is taken over, before any
-//! validator has seen either. Both sides judge by the same rules; what they agree on is final when it is confirmed.
+//! Direct exchange of unconfirmed records between two firms' desktops, before any validator has seen them. Both sides
+//! validate with the same rules; the records become final once they are confirmed.
 
 mod carried;
 mod judge;
 mod message;
 
-pub use carried::{Carried, is_good, is_standing};
-pub use message::{Exchanged, NotKept, OPENINGS, Opened, RECORD_BYTES};
+pub use carried::{EvidenceCache, is_valid_evidence, is_valid_state_proof};
+pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 
-use crate::chain::{Fallen, reason};
+use crate::chain::{InvalidatedRecords, encode_violation};
 use crate::driver::Driver;
 use crate::error::NodeError;
 use crate::execute::{Candidate, violation};
-use crate::loops::Reach;
+use crate::loops::ProofProvider;
 use crate::net::Address;
 use crate::network::with_openings;
 use crate::node::Node;
-use crate::store::{Aside, Rival, Store};
-use judge::From;
+use crate::store::{ConflictingRecord, RejectedRecord, Store};
+use judge::RecordSender;
 use ledger::{Evidence, Hash, Opening, Party, PublicKey, Record, Subject, Time, record};
-use message::{EVIDENCE, EVIDENCE_BYTES, LISTED, RECORDS};
+use message::{MAX_EVIDENCE_BYTES, MAX_EVIDENCE_FILES, MAX_LIST_ITEMS, MAX_RECORDS};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Another firm's desktop, as a person introduced it.
+/// Another firm's desktop, added by the user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Contact {
-    /// Where it may be found, best first; none where it only asks us.
+    /// Its addresses, best first; empty if it only connects to us.
     pub addresses: Vec<Address>,
     /// Its node key.
     pub node: PublicKey,
@@ -37,38 +37,44 @@ pub struct Contact {
     pub party: Party,
 }
 
-/// What came of a message.
+/// The result of processing a peer's message.
 #[derive(Clone, Copy, Debug)]
-pub struct Heard {
-    /// Whether anything is other here than before.
-    pub news: bool,
-    /// What no honest desktop sends: the code it is counted under.
+pub struct ExchangeOutcome {
+    /// Whether anything changed locally.
+    pub changed: bool,
+    /// The misbehaviour code, if the message contained something that no honest peer sends.
     pub fault: Option<&'static str>,
 }
 
-/// A record of the outbox that another node keeps too.
+/// An outbox record that a peer has stored too.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Held {
-    /// Which.
+pub struct PeerCopy {
+    /// The record id.
     pub id: Hash,
-    /// Whose node.
+    /// The peer's node key.
     pub node: PublicKey,
-    /// Since when.
+    /// When the peer acknowledged it.
     pub at: Time,
 }
 
-/// Whether a record is by a firm or names it.
+/// Whether a record is signed by a party or names it.
 fn involves(record: &Record, party: &Party, name: &str) -> bool {
     record.party() == party || record.text().contains(name)
 }
 
-/// Whether a record says something to a firm: it names it, or answers something that involves it.
-fn says_to(store: &Store, waiting: &[Record], record: &Record, party: &Party, name: &str) -> Result<bool, NodeError> {
+/// Whether a record names a party or answers a record that involves it.
+fn is_addressed_to(
+    store: &Store,
+    waiting: &[Record],
+    record: &Record,
+    party: &Party,
+    name: &str,
+) -> Result<bool, NodeError> {
     if involves(record, party, name) {
         return Ok(true);
     }
     for id in record.refers() {
-        let answered = store.known(waiting, id)?;
+        let answered = store.find_record(waiting, id)?;
         if answered.is_some_and(|answered| involves(&answered, party, name)) {
             return Ok(true);
         }
@@ -76,33 +82,37 @@ fn says_to(store: &Store, waiting: &[Record], record: &Record, party: &Party, na
     Ok(false)
 }
 
-/// Of the outbox what concerns a firm, and what that stands on, in the order of signing; of what its node has, only what that asks for.
-/// `awaited`: what waits for its word. `room`: so many bytes, though one record at least.
-fn concerning(
+/// Selects the outbox records that concern a contact, with their dependencies, in signing order. Records the peer has
+/// are sent only if `wanted`. `awaited`: records awaiting its confirmation. `max_bytes`: the size budget; at least one
+/// record is returned.
+fn select_records(
     store: &Store,
     contact: &Contact,
     wanted: &[Subject],
     awaited: &BTreeSet<Hash>,
-    room: usize,
+    max_bytes: usize,
 ) -> Result<Vec<Record>, NodeError> {
     let party = &contact.party;
     let waiting = store.pending()?;
-    let held = store.held()?.into_iter().filter(|(_, node, _)| *node == contact.node);
+    let held = store
+        .peer_copies()?
+        .into_iter()
+        .filter(|(_, node, _)| *node == contact.node);
     let held: BTreeSet<Hash> = held.map(|(id, _, _)| id).collect();
     let missing = |record: &&Record| {
         !held.contains(&record.id()) || record.subjects().iter().any(|subject| wanted.contains(subject))
     };
     let name = party.to_string();
-    let ours = |record: &&Record| record.party() != party;
+    let not_from_contact = |record: &&Record| record.party() != party;
     let mut subjects: BTreeSet<&Subject> = BTreeSet::new();
     let mut chosen: BTreeSet<Hash> = BTreeSet::new();
-    // From the newest to the oldest: what a chosen record stands on was signed before it.
+    // Newest first, because a selected record's dependencies were signed before it.
     for record in waiting.iter().rev() {
-        let stands_under = record.subjects().iter().any(|subject| subjects.contains(subject));
-        if stands_under || awaited.contains(&record.id()) || says_to(store, &waiting, record, party, &name)? {
-            // A credit file hears of all of a firm's trade: what else it hears of is nobody's business.
-            let stands_on = record.subjects().iter().chain(record.reads());
-            subjects.extend(stands_on.filter(|subject| !systems::only_hears(subject)));
+        let is_dependency = record.subjects().iter().any(|subject| subjects.contains(subject));
+        if is_dependency || awaited.contains(&record.id()) || is_addressed_to(store, &waiting, record, party, &name)? {
+            // A credit file subscribes to all of a firm's trade; following it would leak unrelated records.
+            let dependencies = record.subjects().iter().chain(record.reads());
+            subjects.extend(dependencies.filter(|subject| !systems::is_sink(subject)));
             chosen.insert(record.id());
         }
     }
@@ -110,57 +120,70 @@ fn concerning(
     let fits = |record: &&Record| {
         let is_first = bytes == 0;
         bytes += record.bytes().len();
-        is_first || bytes <= room
+        is_first || bytes <= max_bytes
     };
     let records = waiting
         .iter()
-        .filter(ours)
+        .filter(not_from_contact)
         .filter(|record| chosen.contains(&record.id()))
         .filter(missing);
-    Ok(records.take(RECORDS).take_while(fits).cloned().collect())
+    Ok(records.take(MAX_RECORDS).take_while(fits).cloned().collect())
 }
 
 impl Node {
-    /// What is to be said to a firm's node now. `wanted`: what it has asked for. `room`: bytes of records that get there in time, at most
-    /// [`RECORD_BYTES`].
-    pub(crate) fn to_say(&self, contact: &Contact, wanted: &[Subject], room: usize) -> Result<Exchanged, NodeError> {
-        let mut awaited = self.awaited()?;
+    /// Builds the next message for a contact. `wanted`: the subjects it requested. `max_bytes`: the record bytes that
+    /// can be delivered in time, at most [`MAX_RECORD_BYTES`].
+    pub(crate) fn build_exchange(
+        &self,
+        contact: &Contact,
+        wanted: &[Subject],
+        max_bytes: usize,
+    ) -> Result<ExchangeMessage, NodeError> {
+        let mut awaited = self.awaited_confirmations()?;
         awaited.retain(|_, one| one.party == contact.party);
         let awaited = awaited.into_keys().collect();
-        let records = self.read(|store| concerning(store, contact, wanted, &awaited, room))?;
+        let records = self.read(|store| select_records(store, contact, wanted, &awaited, max_bytes))?;
         let anchor = self.anchor();
         let mut evidence = Vec::new();
-        let most = if room < RECORD_BYTES { room } else { EVIDENCE_BYTES };
+        let max_evidence_bytes = if max_bytes < MAX_RECORD_BYTES {
+            max_bytes
+        } else {
+            MAX_EVIDENCE_BYTES
+        };
         let mut bytes = 0;
-        for subject in wanted.iter().take(EVIDENCE) {
-            let Some(file) = self.carried().get(subject, &anchor) else {
+        for subject in wanted.iter().take(MAX_EVIDENCE_FILES) {
+            let Some(file) = self.evidence_cache().get(subject, &anchor) else {
                 continue;
             };
             bytes += file.len();
-            if bytes > most && !evidence.is_empty() {
+            if bytes > max_evidence_bytes && !evidence.is_empty() {
                 break;
             }
             evidence.push(file);
         }
-        Ok(Exchanged {
+        Ok(ExchangeMessage {
             evidence,
             records,
-            ..Exchanged::default()
+            ..ExchangeMessage::default()
         })
     }
 
-    /// Takes over what a firm's node said. Gives what it is to be told of that, and what came of it.
+    /// Processes a contact's message; returns the reply and the result.
     ///
     /// # Errors
-    /// Storage; the node was stopped.
-    pub(crate) fn said_to_us(&self, contact: &Contact, said: Exchanged) -> Result<(Exchanged, Heard), NodeError> {
+    /// On storage errors, or if the node has stopped.
+    pub(crate) fn receive_exchange(
+        &self,
+        contact: &Contact,
+        message: ExchangeMessage,
+    ) -> Result<(ExchangeMessage, ExchangeOutcome), NodeError> {
         let mut random = StdRng::from_seed(crate::random()?);
-        let good = record::verify_batch(&said.records, &mut random);
+        let good = record::verify_batch(&message.records, &mut random);
         let (mut candidates, mut forged) = (Vec::new(), Vec::new());
-        for (record, good) in said.records.into_iter().zip(good) {
+        for (record, good) in message.records.into_iter().zip(good) {
             match good {
                 true => candidates.push(Candidate::read(record)),
-                false => forged.push(NotKept {
+                false => forged.push(PeerRefusal {
                     against: Vec::new(),
                     field: "proof.proofValue".to_owned(),
                     id: record.id(),
@@ -169,184 +192,201 @@ impl Node {
                 }),
             }
         }
-        let (lent, untrue) = self.believed(&said.evidence)?;
-        let fault = match (forged.is_empty(), untrue) {
+        let (proved, has_invalid) = self.verify_evidence(&message.evidence)?;
+        let fault = match (forged.is_empty(), has_invalid) {
             (false, _) => Some("exchange.forged"),
             (true, true) => Some("exchange.false-evidence"),
             (true, false) => None,
         };
-        let from = From {
+        let from = RecordSender {
             party: contact.party,
             node: contact.node,
         };
-        let have = said.have;
-        let (taken, held) = self.ask(move |driver| {
+        let have = message.have;
+        let (imported, held) = self.with_driver(move |driver| {
             let now = driver.time();
-            judge::lend(driver, &lent)?;
-            let held = judge::note_held(driver, &from.node, &have, now)?;
-            let mut taken = judge::take_over(driver, &from, candidates)?;
+            judge::adopt_proved_states(driver, &proved)?;
+            let held = judge::note_peer_copies(driver, &from.node, &have, now)?;
+            let mut imported = judge::import_records(driver, &from, candidates)?;
             if driver.light().is_some() {
-                taken.wanted.extend(driver.chain.unknown_hearers(now, &from.party)?);
+                imported
+                    .wanted
+                    .extend(driver.chain.unknown_subscribers(now, &from.party)?);
             }
-            Ok((taken, held))
+            Ok((imported, held))
         })?;
-        let mut answer = Exchanged {
-            have: taken.have,
-            not_kept: taken.not_kept,
-            // What does not fit is wanted again when this has come.
-            wanted: taken.wanted.into_iter().take(LISTED).collect(),
-            ..Exchanged::default()
+        let mut answer = ExchangeMessage {
+            have: imported.have,
+            refused: imported.refusal,
+            // The rest is requested again once these have arrived.
+            wanted: imported.wanted.into_iter().take(MAX_LIST_ITEMS).collect(),
+            ..ExchangeMessage::default()
         };
-        answer.not_kept.extend(forged);
-        if taken.news && !self.is_light()? {
-            // What we answer stands on it, and the two must come into one block in this order. What is not taken now is brought again.
-            let _later = self.bring(self.outbox()?);
+        answer.refused.extend(forged);
+        if imported.changed && !self.is_light()? {
+            // Our answers depend on these records and must follow them into a block. Any refused now are resubmitted
+            // later.
+            let _later = self.submit_remote(self.outbox()?);
         }
-        let news = taken.news || held;
-        Ok((answer, Heard { news, fault }))
+        let changed = imported.changed || held;
+        Ok((answer, ExchangeOutcome { changed, fault }))
     }
 
-    /// Evidence that was handed over and holds, kept to be carried on; and what is known here that is newer. True: some of it does not hold.
-    fn believed(&self, files: &[Vec<u8>]) -> Result<(Vec<Evidence>, bool), NodeError> {
+    /// Verifies and caches received evidence and adds any newer cached evidence. The flag is true if some of it was
+    /// invalid.
+    fn verify_evidence(&self, files: &[Vec<u8>]) -> Result<(Vec<Evidence>, bool), NodeError> {
         let anchor = self.anchor();
-        let (mut believed, mut untrue) = (Vec::new(), false);
+        let (mut verified, mut has_invalid) = (Vec::new(), false);
         for bytes in files {
             match Evidence::parse(bytes) {
-                Ok(file) if carried::holds(bytes, &file.about, &anchor) => {
-                    // What can be shown to strangers is not given away for what cannot.
-                    if !file.records.is_empty() || self.carried().shown(&file.about, &anchor).is_none() {
-                        self.carried().keep(bytes, &anchor)?;
+                Ok(file) if carried::is_valid_proof(bytes, &file.about, &anchor) => {
+                    // Never replace full evidence, which third parties can verify, with a state-only proof.
+                    if !file.records.is_empty() || self.evidence_cache().full_evidence(&file.about, &anchor).is_none() {
+                        self.evidence_cache().store(bytes, &anchor)?;
                     }
-                    believed.extend(self.carried().newer_than(&file, &anchor));
-                    believed.push(file);
+                    verified.extend(self.evidence_cache().newer_than(&file, &anchor));
+                    verified.push(file);
                 }
-                _ => untrue = true,
+                _ => has_invalid = true,
             }
         }
-        Ok((believed, untrue))
+        Ok((verified, has_invalid))
     }
 
-    /// These are to be shown, and agreed on, also where no validator is in reach: a light node carries evidence about them from now on,
-    /// about no others. At most 512. How credit files stand nobody needs to know.
-    pub fn carry(&self, subjects: Vec<Subject>) {
-        let subjects = subjects.into_iter().filter(|subject| !systems::only_hears(subject));
-        self.carried().ask_for(subjects);
+    /// Sets the subjects, at most 512, whose evidence a light node caches so that they can be shown and traded offline.
+    /// Credit files are excluded.
+    pub fn set_offline_subjects(&self, subjects: Vec<Subject>) {
+        let subjects = subjects.into_iter().filter(|subject| !systems::is_sink(subject));
+        self.evidence_cache().set_subjects(subjects);
     }
 
-    /// Evidence that is carried about a subject and holds; none if there is none yet.
+    /// The valid cached evidence about a subject, if any.
     #[must_use]
-    pub fn evidence_is_carried(&self, subject: &Subject) -> Option<Vec<u8>> {
-        self.carried().get(subject, &self.anchor())
+    pub fn cached_evidence(&self, subject: &Subject) -> Option<Vec<u8>> {
+        self.evidence_cache().get(subject, &self.anchor())
     }
 
-    /// Fetches evidence about one of the subjects to be carried, if any is behind. False: none is, or nobody gives it.
-    pub(crate) fn fetch_carried(&self) -> Result<bool, NodeError> {
+    /// Refreshes one outdated entry of the evidence cache. Returns false if none is outdated or the fetch fails.
+    pub(crate) fn refresh_evidence_cache(&self) -> Result<bool, NodeError> {
         let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
         let step = self.read(Store::step)?;
-        let Some(subject) = self.carried().missing(step, count) else {
+        let Some(subject) = self.evidence_cache().next_to_fetch(step, count) else {
             return Ok(false);
         };
-        let Some(reach) = self.reach() else { return Ok(false) };
-        let fetched = to_carry(&**reach, &subject);
-        let kept = fetched.and_then(|bytes| self.carried().keep(&bytes, &self.anchor()));
-        if let Err(error) = &kept {
+        let Some(provider) = self.proof_provider() else {
+            return Ok(false);
+        };
+        let fetched = fetch_for_cache(&**provider, &subject);
+        let stored = fetched.and_then(|bytes| self.evidence_cache().store(&bytes, &self.anchor()));
+        if let Err(error) = &stored {
             let had = count(&subject);
-            let is_gone = matches!(error, NodeError::Unreachable);
-            self.carried().miss(subject, had, is_gone);
+            let unreachable = matches!(error, NodeError::Unreachable);
+            self.evidence_cache().note_failure(subject, had, unreachable);
         }
-        Ok(kept.is_ok())
+        Ok(stored.is_ok())
     }
 
-    /// Evidence that is carried about a subject; none that shows less than we know, as goods without their recall.
-    pub(crate) fn evidence_carried(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
+    /// The cached evidence about a subject, unless it omits records known here, such as a recall.
+    pub(crate) fn current_cached_evidence(
+        &self,
+        subject: &Subject,
+        openings: Vec<Opening>,
+    ) -> Result<Vec<u8>, NodeError> {
         let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
-        let carried = self.carried().shown(subject, &self.anchor());
-        let carried = carried
-            .filter(|carried| !carried::hides(carried, count))
+        let cached = self.evidence_cache().full_evidence(subject, &self.anchor());
+        let cached = cached
+            .filter(|cached| !carried::is_outdated(cached, count))
             .ok_or(NodeError::Unreachable)?;
-        with_openings(&carried, openings)
+        with_openings(&cached, openings)
     }
 
-    /// Who else keeps which record of the outbox.
+    /// Which peers have stored which outbox records.
     ///
     /// # Errors
-    /// Storage.
-    pub fn held(&self) -> Result<Vec<Held>, NodeError> {
-        let held = self.read(Store::held)?;
-        Ok(held.into_iter().map(|(id, node, at)| Held { id, node, at }).collect())
+    /// On storage errors.
+    pub fn peer_copies(&self) -> Result<Vec<PeerCopy>, NodeError> {
+        let held = self.read(Store::peer_copies)?;
+        Ok(held
+            .into_iter()
+            .map(|(id, node, at)| PeerCopy { id, node, at })
+            .collect())
     }
 
-    /// A node was brought back from a backup: what it kept of our outbox it may have no longer.
-    pub(crate) fn forget_held(&self, node: PublicKey) -> Result<(), NodeError> {
-        self.ask(move |driver| driver.chain.store.forget_held(&node))
+    /// Forgets a peer's acknowledgements after it was restored from a backup, since it may have lost those records.
+    pub(crate) fn forget_peer_copies(&self, node: PublicKey) -> Result<(), NodeError> {
+        self.with_driver(move |driver| driver.chain.store.delete_peer_copies(&node))
     }
 
-    /// Records of other firms that contradict ours of the outbox and wait for a person's choice, oldest first.
+    /// Other firms' records that conflict with our outbox and await the user's decision, oldest first.
     ///
     /// # Errors
-    /// Storage.
-    pub fn rivals(&self) -> Result<Vec<Rival>, NodeError> {
-        self.read(Store::rivals)
+    /// On storage errors.
+    pub fn conflicting_records(&self) -> Result<Vec<ConflictingRecord>, NodeError> {
+        self.read(Store::conflicting_records)
     }
 
-    /// Records of ours that can never be confirmed, or were taken back, until a person has decided what becomes of them; oldest first.
+    /// Our records that were rejected or withdrawn and await the user's review, oldest first.
     ///
     /// # Errors
-    /// Storage.
-    pub fn aside(&self) -> Result<Vec<Aside>, NodeError> {
-        self.read(Store::aside)
+    /// On storage errors.
+    pub fn rejected_records(&self) -> Result<Vec<RejectedRecord>, NodeError> {
+        self.read(Store::rejected_records)
     }
 
-    /// A person has seen to a record that was set aside. False: there is none.
+    /// Dismisses a rejected record. Returns false if there is none.
     ///
     /// # Errors
-    /// Storage.
-    pub fn forget_aside(&self, id: Hash) -> Result<bool, NodeError> {
-        self.ask(move |driver| driver.chain.store.forget_aside(&id))
+    /// On storage errors.
+    pub fn dismiss_rejected(&self, id: Hash) -> Result<bool, NodeError> {
+        self.with_driver(move |driver| driver.chain.store.delete_rejected(&id))
     }
 
-    /// A person chooses between a record of ours and one of another firm that contradicts it. `theirs`: ours is set aside, and theirs
-    /// waits in its place as soon as they hand it over again; otherwise ours stays and the ledger decides which of the two comes first.
-    /// False: there is no such choice.
+    /// Resolves a conflict with another firm's record. With `accept_peer`, ours is rejected and theirs replaces it as
+    /// soon as it is received again; otherwise ours stays and the ledger decides which comes first. Returns false if
+    /// there is no such conflict.
     ///
     /// # Errors
-    /// Storage.
-    pub fn choose(&self, rival: Hash, theirs: bool) -> Result<bool, NodeError> {
-        self.ask(move |driver| choose(driver, &rival, theirs))
+    /// On storage errors.
+    pub fn resolve_conflict(&self, conflicting: Hash, accept_peer: bool) -> Result<bool, NodeError> {
+        self.with_driver(move |driver| resolve_conflict(driver, &conflicting, accept_peer))
     }
 }
 
-/// Evidence about a subject; where its story is too long to be carried, what proves only where it stands.
-fn to_carry(reach: &dyn Reach, subject: &Subject) -> Result<Vec<u8>, NodeError> {
-    match reach.evidence(subject, Vec::new()) {
-        Ok(file) if file.len() > carried::BYTES => reach.standing(subject),
-        Err(NodeError::Unknown(_)) => reach.standing(subject),
+/// Fetches a subject's evidence, or a state-only proof if its history is too long to cache.
+fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+    match provider.evidence(subject, Vec::new()) {
+        Ok(file) if file.len() > carried::MAX_FILE_BYTES => provider.state_proof(subject),
+        Err(NodeError::Unknown(_)) => provider.state_proof(subject),
         fetched => fetched,
     }
 }
 
-fn choose(driver: &mut Driver, rival: &Hash, theirs: bool) -> Result<bool, NodeError> {
+fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) -> Result<bool, NodeError> {
     let now = driver.time();
     let store = &driver.chain.store;
-    let Some(found) = store.rivals()?.into_iter().find(|one| one.record.id() == *rival) else {
+    let Some(found) = store
+        .conflicting_records()?
+        .into_iter()
+        .find(|one| one.record.id() == *conflicting)
+    else {
         return Ok(false);
     };
     store.begin()?;
     let done = (|| {
-        if !theirs {
-            return store.keep_against(rival);
+        if !accept_peer {
+            return store.dismiss_conflict(conflicting);
         }
         let waiting = store.pending()?;
-        let mut fallen = Fallen::among(store, &waiting);
+        let mut invalidated = InvalidatedRecords::new(store, &waiting);
         for record in &waiting {
-            let falls = fallen.next(record)?.is_some() || record.id() == found.against;
-            if falls && record.party() != found.record.party() {
-                let why = violation("exchange.yielded", "", &rival.to_string());
-                store.set_aside(record, &reason(&why), now)?;
-                fallen.add(&());
+            let is_invalidated = invalidated.visit(record)?.is_some() || record.id() == found.against;
+            if is_invalidated && record.party() != found.record.party() {
+                let why = violation("exchange.yielded", "", &conflicting.to_string());
+                store.save_rejected(record, &encode_violation(&why), now)?;
+                invalidated.invalidate_current(&());
             }
         }
-        store.forget_rival(rival)
+        store.delete_conflict(conflicting)
     })();
     match done {
         Ok(()) => store.commit()?,
@@ -355,32 +395,33 @@ fn choose(driver: &mut Driver, rival: &Hash, theirs: bool) -> Result<bool, NodeE
             return Err(error);
         }
     }
-    if theirs {
+    if accept_peer {
         let candidate = Candidate::read(found.record.clone());
-        let from = From {
+        let from = RecordSender {
             party: *found.record.party(),
             node: found.node,
         };
-        judge::take_over(driver, &from, vec![candidate])?;
+        judge::import_records(driver, &from, vec![candidate])?;
     }
     Ok(true)
 }
 
-/// After a start: what waits of other firms may stand on what only evidence tells, of what is known here too.
-pub fn lend_again(driver: &mut Driver, carried: &Carried) -> Result<(), NodeError> {
+/// Reloads proved states from the cache at start-up: other firms' pending records may depend on states known only from
+/// evidence, even for subjects stored here.
+pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Result<(), NodeError> {
     let anchor = ledger::Anchor::of(driver.chain.genesis.clone());
-    let (mut named, mut lent) = (Vec::new(), BTreeSet::new());
+    let (mut named, mut proved) = (Vec::new(), BTreeSet::new());
     for record in driver.chain.store.pending()? {
         named.extend(record.subjects().iter().chain(record.reads()).cloned());
     }
     while let Some(subject) = named.pop() {
-        if lent.insert(subject.clone()) {
-            let file = carried.get(&subject, &anchor);
+        if proved.insert(subject.clone()) {
+            let file = cache.get(&subject, &anchor);
             if let Some(file) = file.and_then(|bytes| Evidence::parse(&bytes).ok()) {
-                judge::lend(driver, &[file])?;
+                judge::adopt_proved_states(driver, &[file])?;
             }
-            // Who goes on from there writes to those who hear of it.
-            named.extend(driver.chain.told_by(&subject)?);
+            // Follow-up records also write to the subject's subscribers.
+            named.extend(driver.chain.subscribers_of(&subject)?);
         }
     }
     Ok(())

@@ -1,30 +1,30 @@
-//! What a light node keeps: that headers are the certified ones, records stand in their blocks, and subjects are what their records say.
+//! Checks a light node's ledger: headers are certified, records are included in their blocks, and subjects match their
+//! records.
 
-use super::{Check, LEDGER};
+use super::{Checker, LEDGER};
 use crate::error::NodeError;
 use ledger::history::Frontier;
 use ledger::{Hash, Header, InclusionProof, Record, Subject, Trusted, ValidatorSet};
 
-impl Check {
-    /// Checks the headers and records of a light node and the subjects they wrote. Gives the newest header that is trusted; none before the
-    /// first.
-    pub(super) fn light(&mut self) -> Result<Option<Header>, NodeError> {
-        // The node may be running: what is compared must be of one moment.
+impl Checker {
+    /// Checks a light node's headers, records and subjects. Returns the newest trusted header, if any.
+    pub(super) fn check_light(&mut self) -> Result<Option<Header>, NodeError> {
+        // The node may be running, so read from one snapshot.
         self.store.begin()?;
-        let checked = self.kept();
+        let checked = self.check_light_snapshot();
         self.store.roll_back()?;
         checked
     }
 
-    fn kept(&mut self) -> Result<Option<Header>, NodeError> {
+    fn check_light_snapshot(&mut self) -> Result<Option<Header>, NodeError> {
         let trusted = self.store.trusted()?;
         if trusted.as_ref().map(Trusted::genesis) != Some(&self.genesis) {
-            self.fault(LEDGER, None, None, "what is trusted is of another network");
+            self.report(LEDGER, None, None, "what is trusted is of another network");
         }
         let newest = trusted.and_then(|trusted| trusted.header().cloned());
         let height = newest.as_ref().map_or(0, |header| header.height);
-        if !self.store.marks_stand(height)? {
-            self.fault(
+        if !self.store.scan_heights_are_valid(height)? {
+            self.report(
                 LEDGER,
                 None,
                 None,
@@ -32,32 +32,32 @@ impl Check {
             );
         }
         for height in self.store.heights()? {
-            let what = match self.header_stands(height) {
+            let description = match self.is_header_valid(height) {
                 Ok(true) => continue,
                 Ok(false) => "the header is not the one that was certified".to_owned(),
                 Err(error) => error.to_string(),
             };
-            self.fault(LEDGER, Some(height), None, what);
+            self.report(LEDGER, Some(height), None, description);
         }
-        for number in self.store.placed()? {
-            if let Err(error) = self.placed(number) {
-                self.fault(LEDGER, None, None, error.to_string());
+        for number in self.store.positioned_numbers()? {
+            if let Err(error) = self.check_inclusion(number) {
+                self.report(LEDGER, None, None, error.to_string());
             }
         }
-        // What is wrong with a record is wrong with all that it wrote.
+        // A damaged record would also be reported for every subject it wrote.
         if self.faults.is_empty() {
             for subject in self.store.followed()? {
-                if let Err(error) = self.followed(&subject, height) {
-                    self.fault(LEDGER, None, None, error.to_string());
+                if let Err(error) = self.check_followed_subject(&subject, height) {
+                    self.report(LEDGER, None, None, error.to_string());
                 }
             }
         }
         Ok(newest)
     }
 
-    /// Whether a header is the one it is kept as. Those that were trusted themselves have a certificate, and the sets of that time are
-    /// here; the others were proved by later ones.
-    fn header_stands(&self, height: u64) -> Result<bool, NodeError> {
+    /// Whether a stored header is consistent. Directly trusted headers have a certificate and stored validator sets;
+    /// the others were proved by later headers.
+    fn is_header_valid(&self, height: u64) -> Result<bool, NodeError> {
         let Some((row, block)) = self.store.block_row(height)?.zip(self.store.block(height)?) else {
             return Ok(false);
         };
@@ -77,24 +77,24 @@ impl Check {
         Ok(set.unwrap_or_else(|| self.genesis.validators().clone()))
     }
 
-    fn placed(&mut self, number: u64) -> Result<(), NodeError> {
-        let nowhere = || NodeError::damaged(LEDGER, format!("record number {number} stands nowhere"));
-        let place = self.store.place(number)?.ok_or_else(nowhere)?;
+    fn check_inclusion(&mut self, number: u64) -> Result<(), NodeError> {
+        let unplaced = || NodeError::damaged(LEDGER, format!("record number {number} stands nowhere"));
+        let place = self.store.position(number)?.ok_or_else(unplaced)?;
         let at = (place.height, u32::try_from(place.index).unwrap_or(u32::MAX));
         let mut found = Err("it is missing".to_owned());
-        let read = self.store.lines(number, 1, |_, line| {
+        let read = self.store.for_each_line(number, 1, |_, line| {
             found = Record::parse(line).map_err(|error| error.to_string());
         });
         let record = match read.map_err(|error| error.to_string()).and(found) {
             Ok(record) => record,
-            Err(what) => {
-                self.no_record(at, number, &what);
+            Err(description) => {
+                self.report_unparsable(at, number, &description);
                 return Ok(());
             }
         };
-        // A header that cannot be read was named already.
+        // An unreadable header was already reported.
         let block = self.store.block(place.height).ok().flatten();
-        let stands = block.is_some_and(|block| {
+        let is_included = block.is_some_and(|block| {
             let proof = InclusionProof {
                 index: place.index,
                 count: block.header.records_count,
@@ -103,33 +103,36 @@ impl Check {
             proof.verify(&record.leaf(), &block.header.records_root)
         });
         let wrong = [
-            (!stands, "it does not stand there"),
+            (!is_included, "it does not stand there"),
             (record.verify_signature().is_err(), "its signature does not verify"),
-            (!self.store.is_found(&record.id(), number)?, "it is not found by its id"),
+            (
+                !self.store.is_indexed(&record.id(), number)?,
+                "it is not found by its id",
+            ),
         ];
-        for (_, what) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
-            self.at(at, Some(record.id()), what);
+        for (_, description) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
+            self.report_record(at, Some(record.id()), description);
         }
         Ok(())
     }
 
-    fn followed(&mut self, subject: &Subject, newest: u64) -> Result<(), NodeError> {
-        if self.store.seen(subject)? > Some(newest) {
-            let what = format!("how far subject {subject} was asked about is not known");
-            self.fault(LEDGER, None, None, what);
+    fn check_followed_subject(&mut self, subject: &Subject, newest: u64) -> Result<(), NodeError> {
+        if self.store.synced_height(subject)? > Some(newest) {
+            let description = format!("how far subject {subject} was asked about is not known");
+            self.report(LEDGER, None, None, description);
         }
         let certified = self.store.followed_value(subject)?;
         let Some(row) = self.store.subject(subject)? else {
             if certified.is_some() {
-                self.fault(LEDGER, None, None, format!("subject {subject} is missing"));
+                self.report(LEDGER, None, None, format!("subject {subject} is missing"));
             }
-            return Ok(()); // nothing was ever recorded about it
+            return Ok(()); // the subject has no records
         };
         let mut tree = Frontier::default();
         let mut changed = None;
-        for number in self.store.listed(row.number)? {
-            // One that is nowhere is missing in the tree.
-            if let Ok(stored) = self.store.stored(number) {
+        for number in self.store.contiguous_record_numbers(row.number)? {
+            // A missing record shows up as a tree mismatch.
+            if let Ok(stored) = self.store.stored_record(number) {
                 tree.push(&stored.record.id());
                 changed = Some(stored.height);
             }
@@ -137,7 +140,7 @@ impl Check {
         let state = self.store.state_bytes(subject)?.unwrap_or_default();
         let wrong = [
             (
-                certified != Some(row.value(Hash::of(&state)).hash()),
+                certified != Some(row.index_value(Hash::of(&state)).hash()),
                 "is not what the validators certified",
             ),
             (
@@ -149,8 +152,8 @@ impl Check {
                 "stands under another name",
             ),
         ];
-        for (_, what) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
-            self.fault(LEDGER, changed, None, format!("subject {subject} {what}"));
+        for (_, description) in wrong.into_iter().filter(|(wrong, _)| *wrong) {
+            self.report(LEDGER, changed, None, format!("subject {subject} {description}"));
         }
         Ok(())
     }

@@ -1,12 +1,12 @@
-//! That the file has the tables and indexes it was made with, and no others.
+//! Checks that the ledger database has exactly the expected tables and indexes.
 
-use super::Check;
+use super::Checker;
 use crate::store::LEDGER;
 use rusqlite::Connection;
 use std::collections::BTreeSet;
 
-/// The steps by which a ledger is made, in order.
-const STEPS: [&str; 6] = [
+/// The ledger's schema migrations, in order.
+const MIGRATIONS: [&str; 6] = [
     include_str!("../store/ledger.sql"),
     include_str!("../store/ledger-2.sql"),
     include_str!("../store/ledger-3.sql"),
@@ -15,25 +15,25 @@ const STEPS: [&str; 6] = [
     include_str!("../store/ledger-6.sql"),
 ];
 
-/// Name of a table or index, and the statement that made it.
-type Made = (String, Option<String>);
+/// The name of a table or index, and its `CREATE` statement.
+type SchemaObject = (String, Option<String>);
 
-fn made(file: &Connection) -> rusqlite::Result<BTreeSet<Made>> {
+fn read_schema(file: &Connection) -> rusqlite::Result<BTreeSet<SchemaObject>> {
     let mut statement = file.prepare("SELECT type || ' ' || name || ' of ' || tbl_name, sql FROM sqlite_schema")?;
     let rows = statement.query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?;
     rows.collect()
 }
 
-fn expected() -> rusqlite::Result<BTreeSet<Made>> {
+fn expected_schema() -> rusqlite::Result<BTreeSet<SchemaObject>> {
     let fresh = Connection::open_in_memory()?;
-    for step in STEPS {
+    for step in MIGRATIONS {
         fresh.execute_batch(step)?;
     }
-    made(&fresh)
+    read_schema(&fresh)
 }
 
-/// Goes through every index once: SQLite's own check passes over one that is empty.
-fn walk(file: &Connection) -> rusqlite::Result<()> {
+/// Scans every index once, because SQLite's own check skips empty ones.
+fn scan_indexes(file: &Connection) -> rusqlite::Result<()> {
     let mut statement = file.prepare(
         "SELECT tbl_name, name, coalesce(sql, '') FROM sqlite_schema
          WHERE type = 'index' AND (sql IS NOT NULL OR tbl_name = 'pending')",
@@ -45,28 +45,28 @@ fn walk(file: &Connection) -> rusqlite::Result<()> {
             .split_once(" WHERE ")
             .map(|(_, condition)| format!(" WHERE {condition}"));
         let condition = condition.unwrap_or_default();
-        // A mere count would be taken from whichever index is smallest.
+        // A plain count would use whichever index is smallest.
         let through = format!("SELECT count(*), max(1) FROM {table} INDEXED BY {name}{condition}");
         file.query_row(&through, [], |_| Ok(()))?;
     }
     Ok(())
 }
 
-impl Check {
-    /// Without an index everything still reads right, but a table may be read whole where a row was meant.
-    pub(super) fn schema(&mut self) {
-        let compared = expected().and_then(|expected| Ok((made(&self.store.connection)?, expected)));
+impl Checker {
+    /// A missing index does not change results, but turns look-ups into table scans.
+    pub(super) fn check_schema(&mut self) {
+        let compared = expected_schema().and_then(|expected| Ok((read_schema(&self.store.connection)?, expected)));
         match compared {
             Ok((found, expected)) => {
-                let differing: Vec<Made> = found.symmetric_difference(&expected).cloned().collect();
+                let differing: Vec<SchemaObject> = found.symmetric_difference(&expected).cloned().collect();
                 for (name, _) in differing {
-                    self.fault(LEDGER, None, None, format!("the {name} is not as it was made"));
+                    self.report(LEDGER, None, None, format!("the {name} is not as it was made"));
                 }
             }
-            Err(error) => self.fault(LEDGER, None, None, error.to_string()),
+            Err(error) => self.report(LEDGER, None, None, error.to_string()),
         }
-        if let Err(error) = walk(&self.store.connection) {
-            self.fault(LEDGER, None, None, format!("an index: {error}"));
+        if let Err(error) = scan_indexes(&self.store.connection) {
+            self.report(LEDGER, None, None, format!("an index: {error}"));
         }
     }
 }
@@ -77,11 +77,11 @@ mod tests {
     use crate::store::Store;
 
     #[test]
-    fn what_is_expected_is_what_a_fresh_ledger_has() {
+    fn expected_schema_matches_new_ledger() {
         let folder = std::env::temp_dir().join(format!("sealroad-schema-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
-        let fresh = made(&Store::open(&folder).unwrap().connection).unwrap();
+        let fresh = read_schema(&Store::open(&folder).unwrap().connection).unwrap();
         std::fs::remove_dir_all(&folder).unwrap();
-        assert_eq!(fresh, expected().unwrap());
+        assert_eq!(fresh, expected_schema().unwrap());
     }
 }

@@ -1,7 +1,7 @@
-//! Whether the tables (`views.db`) show what the ledger says.
+//! Checks that the views (`views.db`) agree with the ledger.
 
-use super::beside::is_unmade;
-use super::{Check, Written, told};
+use super::beside::has_no_schema;
+use super::{Checker, SubjectHistory, describe_fault};
 use crate::error::NodeError;
 use crate::store::{LEDGER, Store, open_reader, unsigned};
 use crate::views;
@@ -15,11 +15,11 @@ use systems::State;
 use systems::view::Row;
 
 const VIEWS: &str = "views.db";
-/// Where this stands, the next start makes the tables anew (see `views`).
-const MARK: &str = "views.damaged";
-const ANEW: &str = "the tables are made anew when Sealroad is next started";
+/// Marker file that makes the next start rebuild the views (see `views`).
+const REBUILD_MARKER: &str = "views.damaged";
+const REBUILD_ADVICE: &str = "the tables are made anew when Sealroad is next started";
 /// Members of a row that come from records and other rows, not from its subject's state.
-const GATHERED: [&str; 7] = [
+const AGGREGATED_MEMBERS: [&str; 7] = [
     "hs",
     "shipment",
     "recalled_lots",
@@ -29,59 +29,59 @@ const GATHERED: [&str; 7] = [
     "generated_number",
 ];
 
-impl Check {
-    /// Each row must be what its subject makes of it, as far as the tables have come; one row is in memory at a time.
-    pub(super) fn tables(&mut self, folder: &Path) -> Result<(), NodeError> {
-        // They can be derived at any time: that they are missing, or are to be made anew, is no fault.
+impl Checker {
+    /// Compares each row with its subject, up to the height that the views have reached, one row at a time.
+    pub(super) fn check_views(&mut self, folder: &Path) -> Result<(), NodeError> {
+        // Views are derived data: missing ones, or ones due for a rebuild, are not a fault.
         let file = folder.join(VIEWS);
-        if !file.exists() || folder.join(MARK).exists() || is_unmade(&file) {
+        if !file.exists() || folder.join(REBUILD_MARKER).exists() || has_no_schema(&file) {
             return Ok(());
         }
         let subjects = std::mem::take(&mut self.subjects);
-        let compared = self.differing(folder, &subjects);
+        let compared = self.find_mismatch(folder, &subjects);
         self.subjects = subjects;
-        let what = match compared {
+        let description = match compared {
             Ok(None) => return Ok(()),
-            Ok(Some(what)) => what,
+            Ok(Some(description)) => description,
             Err(error @ NodeError::Damaged { file: LEDGER, .. }) => {
-                let what = told(folder, error)?;
-                self.fault(LEDGER, None, None, what);
+                let description = describe_fault(folder, error)?;
+                self.report(LEDGER, None, None, description);
                 return Ok(());
             }
-            Err(error) => told(folder, error)?,
+            Err(error) => describe_fault(folder, error)?,
         };
-        // Where nothing can be written, the next check says so again.
-        let _marked = std::fs::write(folder.join(MARK), b"");
-        self.fault(VIEWS, None, None, format!("{what}: {ANEW}"));
+        // If the marker cannot be written, the next check reports the fault again.
+        let _marked = std::fs::write(folder.join(REBUILD_MARKER), b"");
+        self.report(VIEWS, None, None, format!("{description}: {REBUILD_ADVICE}"));
         Ok(())
     }
 
-    /// What the tables show otherwise than the ledger, if anything.
-    fn differing(
+    /// Describes a difference between the views and the ledger, if any.
+    fn find_mismatch(
         &self,
         folder: &Path,
-        subjects: &std::collections::HashMap<Subject, Written>,
+        subjects: &std::collections::HashMap<Subject, SubjectHistory>,
     ) -> Result<Option<String>, NodeError> {
         let views = open_reader(&folder.join(VIEWS), VIEWS, 1)?;
         let progress = views.query_row("SELECT height, code FROM progress", [], |row| {
             Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
         });
-        // A stop may have come before they said how far they are, and what other code made is made anew anyway.
-        let Some((shown, by)) = progress.optional()? else {
+        // A crash may have preceded the first progress row, and views built by other code are rebuilt anyway.
+        let Some((view_height, by)) = progress.optional()? else {
             return Ok(None);
         };
-        if by != views::code() {
+        if by != views::code_hash() {
             return Ok(None);
         }
         let pages: String = views.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?;
         if pages != "ok" {
             return Ok(Some(pages));
         }
-        let shown = unsigned(shown);
+        let view_height = unsigned(view_height);
         let (mut wrong, mut first, mut expected) = (0_u64, None, 0_u64);
-        for (subject, written) in subjects.iter().filter(|(_, written)| written.changed <= shown) {
+        for (subject, written) in subjects.iter().filter(|(_, written)| written.changed <= view_height) {
             expected += 1;
-            if !is_shown(&views, &self.store, subject, written)? {
+            if !row_matches(&views, &self.store, subject, written)? {
                 wrong += 1;
                 first.get_or_insert(subject);
             }
@@ -92,31 +92,36 @@ impl Check {
             )));
         }
         let rows: i64 = views.query_row("SELECT count(*) FROM rows", [], |row| row.get(0))?;
-        // More of them may come while this is checked, and of what the tables have not come to yet.
+        // Rows may be added during the check, also for subjects that the views had not reached.
         let known = subjects.len();
-        let beyond = unsigned(rows) < expected
-            || (usize::try_from(rows).is_ok_and(|rows| rows > known) && shown <= self.blocks.count());
-        Ok(beyond.then(|| format!("{rows} rows for {known} subjects")))
+        let count_is_wrong = unsigned(rows) < expected
+            || (usize::try_from(rows).is_ok_and(|rows| rows > known) && view_height <= self.blocks.count());
+        Ok(count_is_wrong.then(|| format!("{rows} rows for {known} subjects")))
     }
 }
 
-/// Whether the row of a subject says what the ledger says, or said when the row was written.
-fn is_shown(views: &Connection, store: &Store, subject: &Subject, written: &Written) -> Result<bool, NodeError> {
+/// Whether a subject's row matches the ledger, now or when the row was written.
+fn row_matches(
+    views: &Connection,
+    store: &Store,
+    subject: &Subject,
+    written: &SubjectHistory,
+) -> Result<bool, NodeError> {
     let Some(stored) = store.subject(subject)? else {
-        return Ok(true); // the states say so
+        return Ok(true); // reported by the state check
     };
-    // Written again while this is checked: the row may be older or newer.
+    // Modified during the check: the row may be older or newer.
     if stored.entry.changed != written.changed {
         return Ok(true);
     }
     let Some(last) = written.records.last() else {
         return Ok(true);
     };
-    let last = store.stored(*last)?.record;
+    let last = store.stored_record(*last)?.record;
     let later = Cell::new(false);
     let lookup = |other: &Subject| -> Option<Arc<State>> {
         let entry = store.subject(other).ok()??.entry;
-        // A row is written when its subject is, and does not follow when a firm it names has another name.
+        // A row is written with its subject and is not updated when a firm it names is renamed.
         later.set(later.get() || entry.changed > written.changed);
         Some(entry.state)
     };
@@ -132,7 +137,7 @@ fn is_shown(views: &Connection, store: &Store, subject: &Subject, written: &Writ
     let Ok(row) = serde_json::from_str::<Row>(&text) else {
         return Ok(false);
     };
-    // Only other rows say whether a recall is inherited, and only records which exceptions outlast a delivery.
+    // Inherited recalls depend on other rows, and exceptions that outlast a delivery depend on records.
     if row.recalled && ["lot", "item", "shipment"].contains(&row.r#type.as_str()) {
         expected.inherit_recall();
     }
@@ -148,13 +153,13 @@ fn is_shown(views: &Connection, store: &Store, subject: &Subject, written: &Writ
         row.due.clone().unwrap_or_default(),
         row.code.clone().unwrap_or_default(),
     ];
-    Ok(columns == sorted_by && (later.get() || said(&row) == said(&expected)))
+    Ok(columns == sorted_by && (later.get() || comparable_row(&row) == comparable_row(&expected)))
 }
 
-/// A row but for what the tables gather themselves.
-fn said(row: &Row) -> Option<Value> {
+/// A row without the members that the views aggregate themselves.
+fn comparable_row(row: &Row) -> Option<Value> {
     let mut row = serde_json::to_value(row).ok()?;
-    for member in GATHERED {
+    for member in AGGREGATED_MEMBERS {
         row.as_object_mut()?.remove(member);
     }
     Some(row)

@@ -1,4 +1,4 @@
-//! What a node that keeps whole blocks answers a light one.
+//! Serves light nodes' requests for headers and proved records from a full node's ledger.
 
 use crate::driver::Driver;
 use crate::error::NodeError;
@@ -12,22 +12,22 @@ use ledger::light::page::{
 use ledger::{Hash, Record, Subject, merkle};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-/// An answer is ended once it holds about so many bytes, or as many as whoever asks wants at most.
-pub const PAGE_BYTES: usize = 2 << 20;
-/// In one answer so many blocks are looked through …
-const BLOCKS: u64 = 256;
-/// … or so many records.
-const RECORDS: u64 = 16_384;
+/// A response ends at about this many bytes, or at the requester's own limit.
+pub const MAX_PAGE_BYTES: usize = 2 << 20;
+/// Maximum blocks scanned per response.
+const MAX_SCANNED_BLOCKS: u64 = 256;
+/// Maximum records scanned per response.
+const MAX_SCANNED_RECORDS: u64 = 16_384;
 
-/// The way from where a light node stands to the newest header.
+/// The validator set changes and newest header that take a light node from its trusted height to the head.
 ///
 /// # Errors
-/// Storage.
-pub fn headers(node: &Node, asked: &HeadersAsked) -> Result<HeadersTold, NodeError> {
-    node.read(|store| newer(store, asked))
+/// On storage errors.
+pub fn headers(node: &Node, request: &HeadersAsked) -> Result<HeadersTold, NodeError> {
+    node.read(|store| headers_response(store, request))
 }
 
-fn newer(store: &Store, asked: &HeadersAsked) -> Result<HeadersTold, NodeError> {
+fn headers_response(store: &Store, request: &HeadersAsked) -> Result<HeadersTold, NodeError> {
     let Some(newest) = store.newest()?.filter(|_| !store.light) else {
         return Ok(HeadersTold {
             changes: Vec::new(),
@@ -36,78 +36,92 @@ fn newer(store: &Store, asked: &HeadersAsked) -> Result<HeadersTold, NodeError> 
         });
     };
     let top = newest.header.height;
-    let changes = store.set_changes(asked.from, top + 1, CHANGES)?;
-    let reached = changes.last().map_or(asked.from, |change| change.header.height);
+    let changes = store.set_changes(request.from, top + 1, CHANGES)?;
+    let reached = changes.last().map_or(request.from, |change| change.header.height);
     let more = u32::try_from(changes.len()).is_ok_and(|count| count == CHANGES);
-    let ours = store.certified(asked.from)?;
+    let local = store.certified(request.from)?;
     Ok(HeadersTold {
         changes,
         head: Some(newest).filter(|_| top > reached && !more),
-        rival: ours.filter(|ours| asked.known.is_some_and(|known| known != ours.header.id())),
+        rival: local.filter(|local| request.known.is_some_and(|known| known != local.header.id())),
     })
 }
 
-/// What a light node is answered, stepped: by whoever has the driver.
+/// Serves light-node requests directly from the driver, for simulation.
 impl Driver {
     /// As [`headers`].
     ///
     /// # Errors
-    /// Storage.
-    pub fn headers_for(&self, asked: &HeadersAsked) -> Result<HeadersTold, NodeError> {
-        newer(&self.chain.store, asked)
+    /// On storage errors.
+    pub fn headers_for(&self, request: &HeadersAsked) -> Result<HeadersTold, NodeError> {
+        headers_response(&self.chain.store, request)
     }
 
     /// As [`page`].
     ///
     /// # Errors
-    /// Storage.
-    pub fn page_for(&mut self, asked: &PageAsked) -> Result<Option<Page>, NodeError> {
-        match stand(self, asked.subjects.clone())? {
-            Some(standing) => gather(&self.chain.store, standing, asked).map(Some),
+    /// On storage errors.
+    pub fn page_for(&mut self, request: &PageAsked) -> Result<Option<Page>, NodeError> {
+        match prove_subjects(self, request.subjects.clone())? {
+            Some(proved) => build_page(&self.chain.store, proved, request).map(Some),
             None => Ok(None),
         }
     }
 }
 
-/// A subject as the index knows it, and the first of its records that are wanted.
-struct Standing {
+/// A requested subject with its index proof and the first record wanted.
+struct ProvedSubject {
     known: Known,
     proved: Proved,
-    /// The subject's number here.
+    /// The subject's local number.
     number: Option<u64>,
 }
 
-/// What happened to subjects, and what else may concern whoever asks; none before the first block.
+/// A page of new records for the requested subjects, plus hints at others that may concern the requester; `None` before
+/// the first block.
 ///
 /// # Errors
-/// Storage.
-pub fn page(node: &Node, asked: PageAsked) -> Result<Option<Page>, NodeError> {
-    let known = asked.subjects.clone();
-    let Some(standing) = node.ask(move |driver| stand(driver, known))? else {
+/// On storage errors.
+pub fn page(node: &Node, request: PageAsked) -> Result<Option<Page>, NodeError> {
+    let known = request.subjects.clone();
+    let Some(proved) = node.with_driver(move |driver| prove_subjects(driver, known))? else {
         return Ok(None);
     };
-    node.read(|store| gather(store, standing, &asked).map(Some))
+    node.read(|store| build_page(store, proved, &request).map(Some))
 }
 
-fn gather(store: &Store, (head, standing): (Certified, Vec<Standing>), asked: &PageAsked) -> Result<Page, NodeError> {
-    let mut heard = match asked.from {
-        Some(from) => look(store, from, head.header.height, asked)?,
+fn build_page(
+    store: &Store,
+    (head, proved): (Certified, Vec<ProvedSubject>),
+    request: &PageAsked,
+) -> Result<Page, NodeError> {
+    let mut hints = match request.from {
+        Some(from) => scan_blocks(store, from, head.header.height, request)?,
         None => Heard::default(),
     };
-    if let Some(asked) = &asked.offers {
-        heard.offers = store.offers(asked)?;
+    if let Some(request) = &request.offers {
+        hints.offers = store.offers(request)?;
     }
-    let most = asked.most.and_then(|most| usize::try_from(most).ok());
-    Gathering::of(store, head, most.map_or(PAGE_BYTES, |most| most.clamp(1, PAGE_BYTES))).page(standing, heard)
+    let max_bytes = request.most.and_then(|max_bytes| usize::try_from(max_bytes).ok());
+    PageBuilder::new(
+        store,
+        head,
+        max_bytes.map_or(MAX_PAGE_BYTES, |max_bytes| max_bytes.clamp(1, MAX_PAGE_BYTES)),
+    )
+    .finish(proved, hints)
 }
 
-/// Where the subjects stand under the newest header: asked of the driver, which alone has the tree as of that header.
-fn stand(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Certified, Vec<Standing>)>, NodeError> {
+/// Proves the subjects' states against the newest header. Runs on the driver, which alone has the index tree as of that
+/// header.
+fn prove_subjects(
+    driver: &mut Driver,
+    known: Vec<Known>,
+) -> Result<Option<(Certified, Vec<ProvedSubject>)>, NodeError> {
     let chain = &driver.chain;
     let Some(head) = chain.store.certified(chain.height())?.filter(|_| !chain.store.light) else {
         return Ok(None);
     };
-    let standing = known.into_iter().map(|known| {
+    let proved = known.into_iter().map(|known| {
         let row = chain.store.subject(&known.subject)?;
         let proof = chain.tree.prove(&chain.store, &known.subject.index_key())?.proof;
         let present = match &row {
@@ -116,21 +130,21 @@ fn stand(driver: &mut Driver, known: Vec<Known>) -> Result<Option<(Certified, Ve
                 let damaged = || NodeError::damaged(crate::store::LEDGER, format!("the state of {}", known.subject));
                 let bytes = chain.store.state_bytes(&known.subject)?.ok_or_else(damaged)?;
                 let state = ledger::State::parse(&bytes).map_err(|_| damaged())?;
-                Some((row.value(state.hash()), state))
+                Some((row.index_value(state.hash()), state))
             }
         };
-        Ok(Standing {
+        Ok(ProvedSubject {
             number: row.map(|row| row.number),
             known,
             proved: Proved { present, proof },
         })
     });
-    let standing = standing.collect::<Result<_, NodeError>>()?;
-    Ok(Some((head, standing)))
+    let proved = proved.collect::<Result<_, NodeError>>()?;
+    Ok(Some((head, proved)))
 }
 
-/// Gathers the records of subjects and what proves them.
-struct Gathering<'a> {
+/// Builds a page of subjects' records with their proofs.
+struct PageBuilder<'a> {
     store: &'a Store,
     head: Certified,
     blocks: BTreeMap<u64, ShownBlock>,
@@ -138,11 +152,11 @@ struct Gathering<'a> {
     places: BTreeMap<u64, usize>,
     records: Vec<PlacedRecord>,
     bytes: usize,
-    most: usize,
+    max_bytes: usize,
 }
 
-impl<'a> Gathering<'a> {
-    const fn of(store: &'a Store, head: Certified, most: usize) -> Self {
+impl<'a> PageBuilder<'a> {
+    const fn new(store: &'a Store, head: Certified, max_bytes: usize) -> Self {
         Self {
             store,
             head,
@@ -151,68 +165,68 @@ impl<'a> Gathering<'a> {
             places: BTreeMap::new(),
             records: Vec::new(),
             bytes: 0,
-            most,
+            max_bytes,
         }
     }
 
-    fn page(mut self, standing: Vec<Standing>, heard: Heard) -> Result<Page, NodeError> {
-        let mut subjects = Vec::with_capacity(standing.len());
-        for one in standing {
-            if self.bytes >= self.most {
+    fn finish(mut self, proved: Vec<ProvedSubject>, hints: Heard) -> Result<Page, NodeError> {
+        let mut subjects = Vec::with_capacity(proved.len());
+        for one in proved {
+            if self.bytes >= self.max_bytes {
                 break;
             }
-            subjects.push(self.subject(one)?);
+            subjects.push(self.add_subject(one)?);
         }
         Ok(Page {
             blocks: self.blocks.into_values().collect(),
             head: self.head,
-            heard,
+            heard: hints,
             records: self.records,
             subjects,
         })
     }
 
-    fn subject(&mut self, standing: Standing) -> Result<Shown, NodeError> {
-        let count = standing.proved.present.as_ref().map_or(0, |(value, _)| value.count);
-        let missing = u32::try_from(count.saturating_sub(standing.known.have)).unwrap_or(u32::MAX);
+    fn add_subject(&mut self, proved: ProvedSubject) -> Result<Shown, NodeError> {
+        let count = proved.proved.present.as_ref().map_or(0, |(value, _)| value.count);
+        let missing = u32::try_from(count.saturating_sub(proved.known.have)).unwrap_or(u32::MAX);
         let mut numbers = Vec::new();
-        if let Some(number) = standing.number.filter(|_| missing > 0) {
-            numbers = self.store.touches(number, standing.known.have, missing)?;
+        if let Some(number) = proved.number.filter(|_| missing > 0) {
+            numbers = self.store.record_numbers(number, proved.known.have, missing)?;
         }
         let mut records = Vec::with_capacity(numbers.len());
         for number in &numbers {
-            records.push(self.record(*number)?);
-            if self.bytes >= self.most {
+            records.push(self.add_record(*number)?);
+            if self.bytes >= self.max_bytes {
                 break;
             }
         }
-        let whole = records.len() == numbers.len();
-        // A proof and a state weigh about as much as a record.
-        self.bytes += 64 * standing.proved.proof.siblings.len();
-        self.bytes += standing
+        let complete = records.len() == numbers.len();
+        // A proof and a state are about as large as a record.
+        self.bytes += 64 * proved.proved.proof.siblings.len();
+        self.bytes += proved
             .proved
             .present
             .as_ref()
             .map_or(0, |(_, state)| state.bytes().len());
         Ok(Shown {
-            subject: standing.known.subject,
+            subject: proved.known.subject,
             records,
-            proved: Some(standing.proved).filter(|_| whole),
+            proved: Some(proved.proved).filter(|_| complete),
         })
     }
 
-    /// The place in the page of a record, which is put there if it is not yet.
-    fn record(&mut self, number: u64) -> Result<usize, NodeError> {
+    /// Adds a record to the page unless it is there already, and returns its position.
+    fn add_record(&mut self, number: u64) -> Result<usize, NodeError> {
         if let Some(place) = self.places.get(&number) {
             return Ok(*place);
         }
-        let stored = self.store.stored(number)?;
+        let stored = self.store.stored_record(number)?;
         let damaged = || NodeError::damaged(crate::store::LEDGER, format!("record number {number}"));
         if !self.leaves.contains_key(&stored.height) {
             let row = self.store.block_row(stored.height)?.ok_or_else(damaged)?;
             self.leaves
                 .insert(stored.height, self.store.leaves(row.first, row.count)?);
-            self.show(stored.height)?;
+            self.add_block(stored.height)?;
         }
         let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
         let leaves = self.leaves.get(&stored.height).ok_or_else(damaged)?;
@@ -228,7 +242,7 @@ impl<'a> Gathering<'a> {
         Ok(self.records.len() - 1)
     }
 
-    fn show(&mut self, height: u64) -> Result<(), NodeError> {
+    fn add_block(&mut self, height: u64) -> Result<(), NodeError> {
         let head = self.head.header.height;
         if height == head {
             return Ok(());
@@ -244,26 +258,26 @@ impl<'a> Gathering<'a> {
     }
 }
 
-/// Looks through blocks above `from` for records that may concern whoever asks. A block whose subjects are too many for the rest of the
-/// answer waits for the next question; one that has more than an answer holds is told in parts, in their order.
-fn look(store: &Store, from: u64, head: u64, asked: &PageAsked) -> Result<Heard, NodeError> {
-    let parties: Vec<String> = asked.parties.iter().map(ToString::to_string).collect();
-    let keys: HashSet<[u8; 4]> = keys(&asked.keys);
+/// Scans blocks above `from` for subjects that may concern the requester. A block whose subjects do not fit in the rest
+/// of the response is left for the next request; one that exceeds a whole response is sent in ordered parts.
+fn scan_blocks(store: &Store, from: u64, head: u64, request: &PageAsked) -> Result<Heard, NodeError> {
+    let parties: Vec<String> = request.parties.iter().map(ToString::to_string).collect();
+    let keys: HashSet<[u8; 4]> = parse_key_prefixes(&request.keys);
     let mut touched = BTreeSet::new();
-    if asked.governing {
-        touched.extend(store.governing(u32::try_from(TOUCHED).unwrap_or(u32::MAX))?);
+    if request.governing {
+        touched.extend(store.governance_subjects(u32::try_from(TOUCHED).unwrap_or(u32::MAX))?);
     }
     let (mut until, mut records) = (from.min(head), 0);
-    while until < head && until - from < BLOCKS && records < RECORDS {
+    while until < head && until - from < MAX_SCANNED_BLOCKS && records < MAX_SCANNED_RECORDS {
         let mut found = BTreeSet::new();
         if let Some(block) = store.block_row(until + 1)?.filter(|block| block.count > 0) {
             records += block.count;
-            store.lines(block.first, block.count, |_, line| {
-                found.extend(concerns(line, &parties, &keys));
+            store.for_each_line(block.first, block.count, |_, line| {
+                found.extend(relevant_subjects(line, &parties, &keys));
             })?;
         }
-        let told = asked.after.as_ref().filter(|_| until == from);
-        found.retain(|subject| !touched.contains(subject) && told.is_none_or(|told| subject > told));
+        let sent_until = request.after.as_ref().filter(|_| until == from);
+        found.retain(|subject| !touched.contains(subject) && sent_until.is_none_or(|sent_until| subject > sent_until));
         if touched.len() + found.len() > TOUCHED {
             if until == from && touched.is_empty() {
                 touched.extend(found.into_iter().take(TOUCHED));
@@ -281,7 +295,7 @@ fn look(store: &Store, from: u64, head: u64, asked: &PageAsked) -> Result<Heard,
 }
 
 /// The subjects of a record that names one of the parties, governs the network, or writes a watched subject; else none.
-fn concerns(line: &[u8], parties: &[String], keys: &HashSet<[u8; 4]>) -> Vec<Subject> {
+fn relevant_subjects(line: &[u8], parties: &[String], keys: &HashSet<[u8; 4]>) -> Vec<Subject> {
     let Ok(text) = std::str::from_utf8(line) else {
         return Vec::new();
     };
@@ -303,7 +317,7 @@ fn concerns(line: &[u8], parties: &[String], keys: &HashSet<[u8; 4]>) -> Vec<Sub
     }
 }
 
-fn keys(text: &str) -> HashSet<[u8; 4]> {
+fn parse_key_prefixes(text: &str) -> HashSet<[u8; 4]> {
     let bytes = hex::decode(text).unwrap_or_default();
     bytes.as_chunks::<4>().0.iter().copied().collect()
 }

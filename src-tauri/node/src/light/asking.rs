@@ -1,271 +1,282 @@
-//! A light node's questions, and what is made of the answers.
+//! The light-node methods of [`Node`] and [`Driver`]: following subjects, building requests and applying responses.
 
-use super::Light;
+use super::LightClient;
 use crate::chain::Chain;
-use crate::driver::{Course, Driver};
+use crate::driver::{Driver, Mode};
 use crate::error::{Halt, NodeError};
 use crate::node::Node;
 use ledger::light::page::{Follower, HeadersAsked, HeadersTold, Page, Taken};
 use ledger::{Fork, Hash, LightError, Party, PublicKey, Record, Subject, Time, Trusted};
 
-/// What a screen shows of a light node.
+/// A light node's status, for display.
 #[derive(Clone, Debug)]
-pub struct Following {
-    /// How many subjects are followed, beside what is only on offer.
+pub struct LightStatus {
+    /// The number of followed subjects, excluding marketplace offers.
     pub subjects: u64,
-    /// How many of those wait for their first answer.
+    /// How many of those have not been fetched yet.
     pub waiting: u64,
-    /// Until when the node may go on from what it trusts: the end of the trusting period.
-    pub good_until: Time,
-    /// What stopped it.
+    /// The end of the trusting period.
+    pub trusted_until: Time,
+    /// The fork that halted the node, if any.
     pub fork: Option<Fork>,
 }
 
 impl Node {
-    /// Whether this node keeps the records of the subjects it follows, and no whole blocks.
+    /// Whether this node stores only the records of followed subjects, not full blocks.
     ///
     /// # Errors
-    /// The ledger cannot be opened.
+    /// If the ledger cannot be opened.
     pub fn is_light(&self) -> Result<bool, NodeError> {
         self.read(|store| Ok(store.light))
     }
 
-    /// What a light node follows and trusts; none where whole blocks are kept.
+    /// The light node's status; `None` on a full node.
     ///
     /// # Errors
-    /// Storage.
-    pub fn following(&self) -> Result<Option<Following>, NodeError> {
+    /// On storage errors.
+    pub fn light_status(&self) -> Result<Option<LightStatus>, NodeError> {
         self.read(|store| {
             let Some(trusted) = store.trusted()? else {
                 return Ok(None);
             };
             let (subjects, waiting) = store.count_followed()?;
-            Ok(Some(Following {
+            Ok(Some(LightStatus {
                 subjects,
                 waiting,
-                good_until: trusted.good_until(),
+                trusted_until: trusted.good_until(),
                 fork: store.fork()?,
             }))
         })
     }
 
-    /// Follows subjects from now on. What they are comes with one of the next answers.
+    /// Starts following subjects; their states arrive with a later response.
     ///
     /// # Errors
-    /// Storage; the node keeps whole blocks, or was stopped.
+    /// On storage errors, on a full node, or if the node has stopped.
     pub fn follow(&self, subjects: Vec<Subject>) -> Result<(), NodeError> {
-        self.ask(move |driver| driver.follow(subjects))
+        self.with_driver(move |driver| driver.follow(subjects))
     }
 
-    /// What a light node follows of a type (`product`) because it concerns its firm, and not because it is on offer; what changed last comes
-    /// first. Nothing where whole blocks are kept.
+    /// The followed subjects of a type (such as `product`) that concern our firm, excluding marketplace offers, most
+    /// recently changed first. Empty on a full node.
     ///
     /// # Errors
-    /// Storage.
-    pub fn concerning(&self, of: &str, most: u32) -> Result<Vec<Subject>, NodeError> {
-        self.read(|store| store.concerning(of, most))
+    /// On storage errors.
+    pub fn relevant_subjects(&self, subject_type: &str, limit: u32) -> Result<Vec<Subject>, NodeError> {
+        self.read(|store| store.watched_subjects_of_type(subject_type, limit))
     }
 
-    /// The height up to which all is here of a subject that a light node follows; 0 before the first answer, none where it is not followed.
+    /// The height up to which a followed subject is synced; 0 before the first response, `None` if it is not followed.
     ///
     /// # Errors
-    /// Storage.
-    pub fn seen(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
-        self.read(|store| store.seen(subject))
+    /// On storage errors.
+    pub fn synced_height(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
+        self.read(|store| store.synced_height(subject))
     }
 
-    /// A person gives a new checkpoint: it is trusted from now on.
+    /// Trusts a new checkpoint supplied by the user.
     ///
     /// # Errors
-    /// It is of another network or below what was seen here; storage.
-    pub fn pin(&self, trusted: Trusted) -> Result<(), NodeError> {
-        self.ask(move |driver| {
-            let (light, chain) = part(driver)?;
-            light.pin(chain, trusted)?;
+    /// If it is of another network or below the high-water mark, or on storage errors.
+    pub fn trust_checkpoint(&self, trusted: Trusted) -> Result<(), NodeError> {
+        self.with_driver(move |driver| {
+            let (light, chain) = light_and_chain(driver)?;
+            light.trust_checkpoint(chain, trusted)?;
             driver.halt = light.halt();
             Ok(())
         })
     }
 
-    /// Records that name this party concern us from now on.
-    pub(crate) fn concern(&self, party: Party) -> Result<(), NodeError> {
-        self.ask(move |driver| {
-            driver.concern(party);
+    /// Sets our party; records that name it concern us from now on.
+    pub(crate) fn set_party(&self, party: Party) -> Result<(), NodeError> {
+        self.with_driver(move |driver| {
+            driver.set_party(party);
             Ok(())
         })
     }
 }
 
-/// A light node, stepped: it is asked and told by whoever has its driver.
+/// The sans-IO light-node interface, used by the driver's owner.
 impl Driver {
-    /// Founds the ledger of a light node in an empty folder: it goes on from what is trusted.
+    /// Creates a light node's ledger in an empty folder, starting from `trusted`.
     ///
     /// # Errors
-    /// There is one already, or it cannot be written.
-    pub fn found_light(folder: &std::path::Path, trusted: &Trusted) -> Result<(), NodeError> {
-        Light::found(folder, trusted)
+    /// If a ledger exists already or the write fails.
+    pub fn create_light(folder: &std::path::Path, trusted: &Trusted) -> Result<(), NodeError> {
+        LightClient::create(folder, trusted)
     }
 
-    /// What a light node trusts; none where whole blocks are kept.
+    /// A light node's trusted state; `None` on a full node.
     #[must_use]
     pub fn trusted(&self) -> Option<&Trusted> {
-        self.light().map(Light::trusted)
+        self.light().map(LightClient::trusted)
     }
 
-    /// What is followed, and up to which height each is complete; 0 before the first answer.
+    /// The followed subjects, each with the height it is synced to; 0 before the first response.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn followed(&self) -> Result<Vec<(Subject, u64)>, NodeError> {
         let store = &self.chain.store;
         let all = store.followed()?.into_iter().map(|subject| {
-            let seen = store.seen(&subject)?.unwrap_or(0);
+            let seen = store.synced_height(&subject)?.unwrap_or(0);
             Ok((subject, seen))
         });
         all.collect()
     }
 
-    /// Height, place in its block and RecordId of each record of a subject that is kept here, in order.
+    /// The height, block index and RecordId of each stored record of a subject, in order.
     ///
     /// # Errors
-    /// Storage.
-    pub fn places(&self, subject: &Subject) -> Result<Vec<(u64, u32, Hash)>, NodeError> {
+    /// On storage errors.
+    pub fn record_positions(&self, subject: &Subject) -> Result<Vec<(u64, u32, Hash)>, NodeError> {
         let store = &self.chain.store;
         let Some(row) = store.subject(subject)? else {
             return Ok(Vec::new());
         };
-        let stored = store.stored_each(&store.touches(row.number, 0, u32::MAX)?)?;
+        let stored = store.stored_records(&store.record_numbers(row.number, 0, u32::MAX)?)?;
         let places = stored.into_iter();
         Ok(places
             .map(|stored| (stored.height, stored.index, stored.record.id()))
             .collect())
     }
 
-    /// Records of our own that are not known to be confirmed.
+    /// Our records that are not known to be confirmed.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn outbox(&self) -> Result<Vec<Record>, NodeError> {
         self.chain.store.pending()
     }
 
-    /// Follows subjects from now on.
+    /// Starts following subjects.
     ///
     /// # Errors
-    /// Storage; whole blocks are kept here.
+    /// On storage errors, or on a full node.
     pub fn follow(&mut self, subjects: Vec<Subject>) -> Result<(), NodeError> {
-        let (light, chain) = part(self)?;
-        light.want(&chain.store, subjects)
+        let (light, chain) = light_and_chain(self)?;
+        light.follow(&chain.store, subjects)
     }
 
-    /// The first four bytes of the index keys of what concerns us, in hexadecimal, joined; at most so many. Whoever follows more hears
-    /// of the others when they are asked for again.
-    pub(super) fn watched_keys(&self, most: usize) -> Result<String, NodeError> {
-        let watched = self.chain.store.watched(u32::try_from(most).unwrap_or(u32::MAX))?;
+    /// The concatenated hex of the 4-byte index key prefixes of up to `limit` subjects that concern us. Further
+    /// subjects are updated only by the periodic refresh.
+    pub(super) fn watched_keys(&self, limit: usize) -> Result<String, NodeError> {
+        let watched = self
+            .chain
+            .store
+            .watched_subjects(u32::try_from(limit).unwrap_or(u32::MAX))?;
         let keys = watched.iter().map(Subject::index_key);
         let bytes: Vec<u8> = keys.flat_map(|key| key.0.into_iter().take(4)).collect();
         Ok(hex::encode(bytes))
     }
 
-    /// What a peer says may concern us. False where it is to be heard again later.
-    pub(super) fn hear(&mut self, touched: &[Subject]) -> Result<bool, NodeError> {
-        let (light, chain) = part(self)?;
-        light.hear(&chain.store, touched)
+    /// Queues a peer's hints. Returns false if they must be requested again later.
+    pub(super) fn add_hints(&mut self, touched: &[Subject]) -> Result<bool, NodeError> {
+        let (light, chain) = light_and_chain(self)?;
+        light.add_hints(&chain.store, touched)
     }
 
-    /// Whether nothing that was named waits to be asked for.
-    pub(super) fn has_asked(&mut self) -> Result<bool, NodeError> {
-        Ok(part(self)?.0.has_asked())
+    /// Whether no subject is queued for a request.
+    pub(super) fn is_queue_empty(&mut self) -> Result<bool, NodeError> {
+        Ok(light_and_chain(self)?.0.is_queue_empty())
     }
 
-    /// Where we stand, as a question.
-    pub(super) fn headers_asked(&mut self) -> Result<HeadersAsked, NodeError> {
-        Ok(part(self)?.0.question())
+    /// A request for headers after the trusted one.
+    pub(super) fn headers_request(&mut self) -> Result<HeadersAsked, NodeError> {
+        Ok(light_and_chain(self)?.0.headers_request())
     }
 
-    /// Goes on by what a peer told. Inner: why not.
-    pub(super) fn headers_told(&mut self, told: &HeadersTold) -> Result<Result<bool, LightError>, NodeError> {
+    /// Advances trust through a peer's headers. The inner error is the failed check.
+    pub(super) fn apply_headers(&mut self, response: &HeadersTold) -> Result<Result<bool, LightError>, NodeError> {
         let now = self.time();
-        let (light, chain) = part(self)?;
-        let gone = light.advance(chain, now, told)?;
-        self.halt = match &gone {
+        let (light, chain) = light_and_chain(self)?;
+        let advanced = light.advance(chain, now, response)?;
+        self.halt = match &advanced {
             Err(LightError::TrustExpired) => Some(Halt::TrustExpired),
-            Err(LightError::FromFuture) if light.holds_later(told) => Some(Halt::ClockBehind),
+            Err(LightError::FromFuture) if light.is_valid_at_own_time(response) => Some(Halt::ClockBehind),
             _ => light.halt(),
         };
-        Ok(gone)
+        Ok(advanced)
     }
 
-    /// What is to be asked of subjects now: what we have of each, under what we trust. `outbox`: those that our own waiting records
-    /// write are asked for too.
-    pub(super) fn page_asked(&mut self, peer: PublicKey, outbox: bool) -> Result<(Trusted, Vec<Follower>), NodeError> {
+    /// The trusted state and the subjects to request, with how much of each we have. `outbox`: also request those that
+    /// our pending records write.
+    pub(super) fn subjects_to_request(
+        &mut self,
+        peer: PublicKey,
+        outbox: bool,
+    ) -> Result<(Trusted, Vec<Follower>), NodeError> {
         let now = self.time();
-        let (light, chain) = part(self)?;
+        let (light, chain) = light_and_chain(self)?;
         if outbox {
             light.watch_outbox(&chain.store)?;
         }
-        Ok((light.trusted().clone(), light.asks(&chain.store, &peer, now)?))
+        Ok((
+            light.trusted().clone(),
+            light.subjects_to_request(&chain.store, &peer, now)?,
+        ))
     }
 
-    /// What is on offer and is to be asked for now.
-    pub(super) fn offers_asked(&mut self, peer: &PublicKey) -> Result<Vec<Follower>, NodeError> {
-        let (light, chain) = part(self)?;
-        light.asks_offers(&chain.store, peer)
+    /// The marketplace offers to request now.
+    pub(super) fn offers_to_request(&mut self, peer: &PublicKey) -> Result<Vec<Follower>, NodeError> {
+        let (light, chain) = light_and_chain(self)?;
+        light.offers_to_request(&chain.store, peer)
     }
 
-    /// Whether a peer has more to tell of a subject that it has begun with.
-    pub(super) fn is_amid(&mut self, peer: &PublicKey) -> Result<bool, NodeError> {
-        Ok(part(self)?.0.is_amid(peer))
+    /// Whether a peer has sent only part of a subject's records.
+    pub(super) fn has_partial_subject(&mut self, peer: &PublicKey) -> Result<bool, NodeError> {
+        Ok(light_and_chain(self)?.0.has_partial_subject(peer))
     }
 
-    /// Keeps what a page was proved to say.
-    pub(super) fn page_told(&mut self, peer: &PublicKey, page: &Page, taken: Vec<Taken>) -> Result<(), NodeError> {
+    /// Stores a verified page.
+    pub(super) fn apply_page(&mut self, peer: &PublicKey, page: &Page, taken: Vec<Taken>) -> Result<(), NodeError> {
         let now = self.time();
-        let (light, chain) = part(self)?;
-        let kept = light.keep(chain, now, peer, page, taken)?;
-        self.settled.extend(kept.outcomes);
+        let (light, chain) = light_and_chain(self)?;
+        let applied = light.apply_page(chain, now, peer, page, taken)?;
+        self.settled.extend(applied.outcomes);
         Ok(())
     }
 }
 
-/// The light part of a driver, with the chain that it writes.
-fn part(driver: &mut Driver) -> Result<(&mut Light, &mut Chain), NodeError> {
-    match &mut driver.course {
-        Course::Light(light) => Ok((light, &mut driver.chain)),
-        Course::Alone(_) | Course::Agreeing(_) => Err(NodeError::Unknown("this node keeps whole blocks".to_owned())),
+/// The driver's light-client state and the chain it writes.
+fn light_and_chain(driver: &mut Driver) -> Result<(&mut LightClient, &mut Chain), NodeError> {
+    match &mut driver.mode {
+        Mode::Light(light) => Ok((light, &mut driver.chain)),
+        Mode::Solo(_) | Mode::Bft(_) => Err(NodeError::Unknown("this node keeps whole blocks".to_owned())),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use crate::clock::SystemClock;
-    use crate::driver::{Driver, Parts};
+    use crate::driver::{Driver, DriverConfig};
     use ledger::{Anchor, Evidence, Hash, Party, RecordDraft, SecretKey, Subject, Time, Trusted};
     use std::collections::BTreeMap;
     use std::sync::Arc;
 
-    /// A credit file tells with whom a firm trades. It is not taken along because a peer names it, or a record of ours is written to it.
+    /// A credit file reveals a firm's trading partners, so it is not fetched merely because a peer names it or one of
+    /// our records writes to it.
     #[test]
-    fn the_credit_file_of_another_firm_is_asked_for_by_a_person_only() {
+    fn foreign_credit_file_is_fetched_only_on_request() {
         let folder = std::env::temp_dir().join(format!("sealroad-files-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
         let file = include_bytes!("../../../../docs/vectors/evidence-sets-good.json");
         let genesis = Evidence::parse(file.trim_ascii_end()).unwrap().genesis;
-        Driver::found_light(&folder, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap();
-        let mut driver = Driver::open(Parts {
+        Driver::create_light(&folder, &Trusted::from_anchor(&Anchor::of(genesis))).unwrap();
+        let mut driver = Driver::open(DriverConfig {
             folder: folder.clone(),
-            vote: None,
+            vote_key: None,
             clock: Arc::new(SystemClock),
-            probe: None,
-            patience: consensus::Patience::default(),
-            follows: true,
+            failpoint: None,
+            timeouts: consensus::Timeouts::default(),
+            follow_only: true,
         })
         .unwrap();
         let keys = [1, 2].map(|firm| SecretKey::from_seed(&[firm; 32]));
         let parties = [&keys[0], &keys[1]].map(|key| Party::of(key.public()));
-        let [ours, theirs] = parties.map(|party| Subject::owned("credit", &party, "self").unwrap());
-        driver.concern(parties[0]);
-        let mut subjects = vec![ours.clone(), theirs.clone()];
+        let [own, foreign] = parties.map(|party| Subject::owned("credit", &party, "self").unwrap());
+        driver.set_party(parties[0]);
+        let mut subjects = vec![own.clone(), foreign.clone()];
         subjects.sort();
         let draft = RecordDraft {
             network: Hash::of(b""),
@@ -282,14 +293,14 @@ mod tests {
             commits: Vec::new(),
         };
         driver.chain.store.save_pending(&draft.sign(&keys[0]).unwrap()).unwrap();
-        let asked = |driver: &mut Driver| -> Vec<Subject> {
-            let (_, followers) = driver.page_asked(keys[1].public(), true).unwrap();
+        let requested = |driver: &mut Driver| -> Vec<Subject> {
+            let (_, followers) = driver.subjects_to_request(keys[1].public(), true).unwrap();
             followers.into_iter().map(|follower| follower.subject).collect()
         };
-        assert!(driver.hear(&subjects).unwrap());
-        assert_eq!(asked(&mut driver), [ours]);
-        driver.follow(vec![theirs]).unwrap();
-        assert_eq!(asked(&mut driver), subjects);
+        assert!(driver.add_hints(&subjects).unwrap());
+        assert_eq!(requested(&mut driver), [own]);
+        driver.follow(vec![foreign]).unwrap();
+        assert_eq!(requested(&mut driver), subjects);
         drop(driver);
         std::fs::remove_dir_all(&folder).unwrap();
     }

@@ -1,7 +1,8 @@
-//! The highest header that was ever seen here, in a file of its own: an older copy of the ledger must not take us back behind it.
+//! Rollback protection: the highest header ever trusted, stored in its own file so that an older copy of the ledger
+//! cannot go back behind it.
 
 use crate::error::NodeError;
-use crate::folder::write_whole;
+use crate::folder::write_atomic;
 use ledger::{Hash, Trusted};
 use serde::{Deserialize, Serialize};
 use std::path::{Path, PathBuf};
@@ -9,71 +10,71 @@ use std::path::{Path, PathBuf};
 const FILE: &str = "head.json";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Seen {
+struct Mark {
     block: Hash,
     height: u64,
 }
 
-/// The floor below which nothing is trusted any more.
+/// The height and block below which no header is trusted any more.
 #[derive(Debug)]
-pub struct Floor {
+pub struct HighWaterMark {
     path: PathBuf,
-    seen: Option<Seen>,
+    mark: Option<Mark>,
 }
 
-impl Floor {
-    /// Reads the file; a missing one is no floor.
+impl HighWaterMark {
+    /// Reads the file; a missing file means no mark.
     ///
     /// # Errors
-    /// It cannot be read, or is not ours.
+    /// If it cannot be read or parsed.
     pub fn open(folder: &Path) -> Result<Self, NodeError> {
         let path = folder.join(FILE);
-        let seen = match std::fs::read(&path) {
+        let mark = match std::fs::read(&path) {
             Ok(bytes) => Some(serde_json::from_slice(&bytes).map_err(|error| NodeError::damaged(FILE, error))?),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => None,
             Err(error) => return Err(NodeError::io(format!("read {}", path.display()))(error)),
         };
-        Ok(Self { path, seen })
+        Ok(Self { path, mark })
     }
 
-    /// What was seen counts no longer: after a fork it may stand on the branch that nobody goes on with.
+    /// Deletes the mark; after a fork it may be on the abandoned branch.
     ///
     /// # Errors
     /// The file cannot be removed.
-    pub fn forget(folder: &Path) -> Result<(), NodeError> {
+    pub fn clear(folder: &Path) -> Result<(), NodeError> {
         match std::fs::remove_file(folder.join(FILE)) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io("remove the floor")(error)),
             _ => Ok(()),
         }
     }
 
-    /// Whether this may be trusted: it is not below what was seen, and at the same height it is the same block.
+    /// Whether `trusted` is above the mark or is the marked block itself.
     pub fn allows(&self, trusted: &Trusted) -> bool {
         let block = trusted.header().map(ledger::Header::id);
-        self.seen.is_none_or(|seen| {
-            trusted.height() > seen.height || trusted.height() == seen.height && block == Some(seen.block)
+        self.mark.is_none_or(|mark| {
+            trusted.height() > mark.height || trusted.height() == mark.height && block == Some(mark.block)
         })
     }
 
-    /// Whether more was seen than this: then this is an older copy.
+    /// Whether the mark is above `trusted`, which is then from an older copy.
     pub fn is_above(&self, trusted: &Trusted) -> bool {
-        self.seen.is_some_and(|seen| seen.height > trusted.height())
+        self.mark.is_some_and(|mark| mark.height > trusted.height())
     }
 
-    /// This was seen.
+    /// Moves the mark to `trusted`.
     ///
     /// # Errors
-    /// It cannot be written.
+    /// If the write fails.
     pub fn raise(&mut self, trusted: &Trusted) -> Result<(), NodeError> {
         let Some(header) = trusted.header() else { return Ok(()) };
-        let seen = Seen {
+        let mark = Mark {
             block: header.id(),
             height: header.height,
         };
-        // Two numbers always have a JSON form.
-        let text = serde_json::to_vec(&seen).unwrap_or_default();
-        write_whole(&self.path, &text)?;
-        self.seen = Some(seen);
+        // Serialising a hash and a number cannot fail.
+        let text = serde_json::to_vec(&mark).unwrap_or_default();
+        write_atomic(&self.path, &text)?;
+        self.mark = Some(mark);
         Ok(())
     }
 }

@@ -1,10 +1,11 @@
-//! One look around of a light node, question by question: newer headers of a peer first, then what has happened to what it follows.
+//! One round of light-node sync with a peer: newer headers first, then changes to the followed subjects.
 //!
-//! No sockets, no threads and no clock in here: questions come out, answers go in. The simulation drives the very same code.
+//! Sans-IO, with no sockets, threads or clock: it returns requests and is fed responses. The simulation drives the same
+//! code.
 
-use super::offers::Named;
-use super::passed::passed;
-use super::question;
+use super::offers::OfferProgress;
+use super::page_request;
+use super::passed::quorum_height;
 use crate::driver::Driver;
 use crate::error::NodeError;
 use crate::node::Node;
@@ -16,88 +17,89 @@ use rand::SeedableRng;
 use rand::rngs::StdRng;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Points for an answer that is proved to be false: no honest node gives one, and whoever does is dropped at once.
-const FALSE: u32 = 1_000;
-/// Points for an answer that cannot be read.
-pub const UNREADABLE: u32 = 20;
-/// Answers asked for in one round, one after the other; the rest comes in the next. They hold more than the longest story of a subject that
-/// is kept: only the peer that began it can end it.
-const ROUNDS: usize = 512;
-/// Of so many followed subjects peers are asked at every new block which of them were written, whoever wrote them …
-const WATCHED: u64 = 64;
-/// … of more so often, in milliseconds: the question itself is as long as all their keys. It begins where the last such one ended.
-const WATCH_MILLIS: u64 = 60_000;
+/// Penalty for a provably false response, which no honest node sends; enough to drop the peer at once.
+const FALSE_RESPONSE_PENALTY: u32 = 1_000;
+/// Penalty for an unparsable response.
+pub const UNREADABLE_PENALTY: u32 = 20;
+/// Maximum pages per round; the rest follow in the next. They exceed the longest history that is stored, which must
+/// come from a single peer.
+const MAX_PAGES_PER_ROUND: usize = 512;
+/// With up to this many followed subjects, every new block is scanned for writes to any of them.
+const MAX_ALWAYS_WATCHED: u64 = 64;
+/// With more, that scan runs at this interval, in milliseconds, because the request lists all their keys. It resumes
+/// where the last one ended.
+const FULL_SCAN_INTERVAL_MILLIS: u64 = 60_000;
 
-/// Who has the driver: itself, or a node behind its threads.
-pub trait Holder {
-    /// Asks the driver.
+/// Access to the driver, either directly or through a node's threads.
+pub trait DriverAccess {
+    /// Runs a closure on the driver.
     ///
     /// # Errors
-    /// Those of the question; the node was stopped.
+    /// The closure's error, or if the node has stopped.
     fn with<T: Send + 'static>(
         &mut self,
-        question: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
+        task: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
     ) -> Result<T, NodeError>;
 }
 
-impl Holder for Driver {
+impl DriverAccess for Driver {
     fn with<T: Send + 'static>(
         &mut self,
-        question: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
+        task: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
     ) -> Result<T, NodeError> {
-        question(self)
+        task(self)
     }
 }
 
-impl Holder for &Node {
+impl DriverAccess for &Node {
     fn with<T: Send + 'static>(
         &mut self,
-        question: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
+        task: impl FnOnce(&mut Driver) -> Result<T, NodeError> + Send + 'static,
     ) -> Result<T, NodeError> {
-        self.ask(question)
+        self.with_driver(task)
     }
 }
 
-/// What a peer is asked.
+/// A light node's request to a peer.
 #[derive(Clone, Debug)]
-pub enum Question {
-    /// What is newer?
+pub enum SyncRequest {
+    /// Requests newer headers.
     Headers(HeadersAsked),
-    /// What has happened to what we follow?
+    /// Requests changes to followed subjects.
     Page(PageAsked),
 }
 
-impl Question {
-    /// As it travels.
+impl SyncRequest {
+    /// Encodes the request.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        // Questions always have a JSON form.
+        // Serialising a request cannot fail.
         match self {
-            Self::Headers(asked) => serde_json::to_vec(asked),
-            Self::Page(asked) => serde_json::to_vec(asked),
+            Self::Headers(request) => serde_json::to_vec(request),
+            Self::Page(request) => serde_json::to_vec(request),
         }
         .unwrap_or_default()
     }
 }
 
-/// What an answer leads to.
+/// The result of handling a response.
 #[derive(Clone, Debug, Default)]
-pub struct Answered {
-    /// To be asked of the same peer next; none: the look is over.
-    pub next: Option<Question>,
-    /// What the peer did that no honest one does, and points for it.
+pub struct SyncStep {
+    /// The next request to the same peer; `None` ends the round.
+    pub next: Option<SyncRequest>,
+    /// The peer's misbehaviour, if any: code and penalty points.
     pub blame: Option<(&'static str, u32)>,
 }
 
-impl Answered {
-    const fn asks(question: Question) -> Self {
+impl SyncStep {
+    const fn request(question: SyncRequest) -> Self {
         Self {
             next: Some(question),
             blame: None,
         }
     }
 
-    const fn blames(code: &'static str, points: u32) -> Self {
+    const fn penalise(code: &'static str, points: u32) -> Self {
         Self {
             next: None,
             blame: Some((code, points)),
@@ -105,358 +107,375 @@ impl Answered {
     }
 }
 
-/// A page that was asked for.
-struct Awaited {
-    asked: PageAsked,
+/// An outstanding page request.
+struct PendingPage {
+    request: PageAsked,
     trusted: Trusted,
     followers: Vec<Follower>,
-    /// Whether blocks are looked through for all that is followed, and not only for records that name us.
-    all: bool,
-    /// Whether nothing that concerns us was left to ask for, but what is on offer.
-    last: bool,
+    /// Whether blocks are scanned for all followed subjects, not only for records that name us.
+    full_scan: bool,
+    /// Whether only marketplace offers were left to request.
+    offers_only: bool,
     round: usize,
 }
 
 enum Stage {
-    /// `from`: the height above which was asked.
+    /// `from`: the height above which headers were requested.
     Headers {
         further: bool,
         from: u64,
     },
-    Page(Box<Awaited>),
+    Page(Box<PendingPage>),
 }
 
-/// The look that is under way.
-struct Open {
+/// The round in progress.
+struct ActiveRound {
     peer: PublicKey,
-    /// Something of ours waits in the outbox.
+    /// Whether our outbox is non-empty.
     waiting: bool,
     stage: Stage,
 }
 
-/// How a light node looks around, and what it remembers of its peers for that.
-pub struct Look {
-    /// The nodes of the validators that are known, by vote key.
+/// The sync state machine of a light node, with its per-peer progress.
+pub struct SyncRound {
+    /// The node keys of the known validators, by vote key.
     validators: BTreeMap<PublicKey, PublicKey>,
-    /// Whom records name that concern us.
+    /// Our party; records that name it concern us.
     party: Option<Party>,
-    /// Up to which block each peer has looked for records that name us: no peer's word counts for another's.
+    /// The height to which each peer has scanned for records that name us. Tracked per peer, since any may withhold.
     scanned: BTreeMap<PublicKey, u64>,
-    /// Up to which block each peer has looked for all that is followed: never further.
-    searched: BTreeMap<PublicKey, u64>,
-    /// The last subject that a peer named of a block which has more than one answer holds; for a question from there, about all or not.
-    cut: BTreeMap<PublicKey, (u64, bool, Subject)>,
-    /// When each peer had last looked for all that is followed up to the newest block.
-    watched: BTreeMap<PublicKey, u64>,
-    /// Who was asked for the subjects that govern the network.
-    governing: BTreeSet<PublicKey>,
-    /// What each peer has named of what is on offer.
-    named: Named,
-    /// The newest block of which the last page told, and ours when it was asked for.
+    /// The height to which each peer has scanned for all followed subjects; never above `scanned`.
+    fully_scanned: BTreeMap<PublicKey, u64>,
+    /// Each peer's cursor within a block too large for one response: start height, scan mode and last subject.
+    cursors: BTreeMap<PublicKey, (u64, bool, Subject)>,
+    /// When each peer last completed a scan for all followed subjects.
+    last_full_scan: BTreeMap<PublicKey, u64>,
+    /// Peers that were already asked for the governance subjects.
+    governance_requested: BTreeSet<PublicKey>,
+    /// Each peer's progress in listing marketplace offers.
+    offer_progress: OfferProgress,
+    /// The head height of the last page, and our trusted height when it was requested.
     pub heads: Option<(u64, u64)>,
-    open: Option<Open>,
+    active: Option<ActiveRound>,
 }
 
-impl Look {
-    /// For a party, among the validators with these nodes, by vote key.
+impl SyncRound {
+    /// Creates the state for a party, given the validators' node keys by vote key.
     #[must_use]
     pub const fn new(party: Option<Party>, validators: BTreeMap<PublicKey, PublicKey>) -> Self {
         Self {
             validators,
             party,
             scanned: BTreeMap::new(),
-            searched: BTreeMap::new(),
-            cut: BTreeMap::new(),
-            watched: BTreeMap::new(),
-            governing: BTreeSet::new(),
-            named: Named::new(),
+            fully_scanned: BTreeMap::new(),
+            cursors: BTreeMap::new(),
+            last_full_scan: BTreeMap::new(),
+            governance_requested: BTreeSet::new(),
+            offer_progress: OfferProgress::new(),
             heads: None,
-            open: None,
+            active: None,
         }
     }
 
-    /// From now on among these: some were voted in, others out.
-    pub fn among(&mut self, validators: BTreeMap<PublicKey, PublicKey>) {
+    /// Replaces the validators after the set has changed.
+    pub fn set_validators(&mut self, validators: BTreeMap<PublicKey, PublicKey>) {
         self.validators = validators;
     }
 
-    /// Begins to look, at one peer; what was under way is given up. `waiting`: the outbox is not empty.
+    /// Starts a round with a peer, abandoning any in progress. `waiting`: the outbox is not empty.
     ///
     /// # Errors
-    /// Storage; the node keeps whole blocks.
-    pub fn begin(&mut self, holder: &mut impl Holder, peer: PublicKey, waiting: bool) -> Result<Question, NodeError> {
-        self.open = None;
-        self.ask_headers(holder, peer, waiting, false)
+    /// On storage errors, or on a full node.
+    pub fn begin(
+        &mut self,
+        access: &mut impl DriverAccess,
+        peer: PublicKey,
+        waiting: bool,
+    ) -> Result<SyncRequest, NodeError> {
+        self.active = None;
+        self.request_headers(access, peer, waiting, false)
     }
 
-    /// The peer has answered. `millis` is a clock that only moves on.
+    /// Handles the peer's response. `millis` is monotonic time.
     ///
     /// # Errors
-    /// Storage.
-    pub fn answered(&mut self, holder: &mut impl Holder, millis: u64, body: &[u8]) -> Result<Answered, NodeError> {
-        let Some(Open { peer, waiting, stage }) = self.open.take() else {
-            return Ok(Answered::default());
+    /// On storage errors.
+    pub fn on_response(
+        &mut self,
+        access: &mut impl DriverAccess,
+        millis: u64,
+        body: &[u8],
+    ) -> Result<SyncStep, NodeError> {
+        let Some(ActiveRound { peer, waiting, stage }) = self.active.take() else {
+            return Ok(SyncStep::default());
         };
         match stage {
-            Stage::Headers { further, from } => self.headers(holder, millis, (peer, waiting, further, from), body),
-            Stage::Page(awaited) => self.page(holder, millis, peer, *awaited, body),
+            Stage::Headers { further, from } => self.on_headers(access, millis, (peer, waiting, further, from), body),
+            Stage::Page(pending) => self.on_page(access, millis, peer, *pending, body),
         }
     }
 
-    fn ask_headers(
+    fn request_headers(
         &mut self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         peer: PublicKey,
         waiting: bool,
         further: bool,
-    ) -> Result<Question, NodeError> {
-        let asked = holder.with(Driver::headers_asked)?;
-        let from = asked.from;
+    ) -> Result<SyncRequest, NodeError> {
+        let request = access.with(Driver::headers_request)?;
+        let from = request.from;
         let stage = Stage::Headers { further, from };
-        self.open = Some(Open { peer, waiting, stage });
-        Ok(Question::Headers(asked))
+        self.active = Some(ActiveRound { peer, waiting, stage });
+        Ok(SyncRequest::Headers(request))
     }
 
-    /// Goes on by the headers of a peer; then asks what they change.
-    fn headers(
+    /// Applies a peer's headers, then requests more headers or the first page.
+    fn on_headers(
         &mut self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         millis: u64,
         (peer, waiting, further, from): (PublicKey, bool, bool, u64),
         body: &[u8],
-    ) -> Result<Answered, NodeError> {
-        let Ok(told) = serde_json::from_slice::<HeadersTold>(body) else {
-            return Ok(Answered::blames("light.unreadable", UNREADABLE));
+    ) -> Result<SyncStep, NodeError> {
+        let Ok(response) = serde_json::from_slice::<HeadersTold>(body) else {
+            return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
-        let more = !told.changes.is_empty() && told.head.is_none();
-        match holder.with(move |driver| driver.headers_told(&told))? {
+        let more = !response.changes.is_empty() && response.head.is_none();
+        match access.with(move |driver| driver.apply_headers(&response))? {
             Ok(true) if more => {
-                let question = self.ask_headers(holder, peer, waiting, true)?;
-                Ok(Answered::asks(question))
+                let question = self.request_headers(access, peer, waiting, true)?;
+                Ok(SyncStep::request(question))
             }
-            Ok(advanced) => self.ask_page(holder, millis, peer, waiting && (further || advanced), 0),
-            // Whoever has nothing newer says so. An old head does no harm, but it is not what was asked for.
-            Err(LightError::NotAbove { offered, .. }) if offered < from => Ok(Answered::blames("light.old-head", 0)),
-            Err(error) => Ok(lie(&error).map_or_else(Answered::default, |code| Answered::blames(code, FALSE))),
+            Ok(advanced) => self.request_page(access, millis, peer, waiting && (further || advanced), 0),
+            // A peer with nothing newer sends no head. An old head is harmless, but was not requested.
+            Err(LightError::NotAbove { offered, .. }) if offered < from => Ok(SyncStep::penalise("light.old-head", 0)),
+            Err(error) => Ok(misbehaviour_code(&error).map_or_else(SyncStep::default, |code| {
+                SyncStep::penalise(code, FALSE_RESPONSE_PENALTY)
+            })),
         }
     }
 
-    fn ask_page(
+    fn request_page(
         &mut self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         millis: u64,
         peer: PublicKey,
         outbox: bool,
         round: usize,
-    ) -> Result<Answered, NodeError> {
+    ) -> Result<SyncStep, NodeError> {
         if round == 0 {
-            self.note_scanned(holder)?;
+            self.save_scan_progress(access)?;
         }
-        let (trusted, mut followers) = holder.with(move |driver| driver.page_asked(peer, outbox))?;
+        let (trusted, mut followers) = access.with(move |driver| driver.subjects_to_request(peer, outbox))?;
         let head = trusted.height();
-        let (begins, offers) = match round {
+        let (scan_start, offers) = match round {
             0 => (
-                self.begins(holder, millis, &peer, head)?,
-                self.named.question(holder, &peer, head)?,
+                self.scan_start(access, millis, &peer, head)?,
+                self.offer_progress.next_request(access, &peer, head)?,
             ),
             _ => (None, None),
         };
-        let last = begins.is_none() && offers.is_none() && followers.is_empty();
+        let last = scan_start.is_none() && offers.is_none() && followers.is_empty();
         if last {
-            followers = holder.with(move |driver| driver.offers_asked(&peer))?;
+            followers = access.with(move |driver| driver.offers_to_request(&peer))?;
         }
-        let mut asked = question(&followers);
-        asked.offers = offers;
-        let all = begins.is_some_and(|(_, all)| all);
-        if let Some((from, _)) = begins {
-            asked.from = Some(from);
-            let cut = self.cut.get(&peer).filter(|(at, of, _)| (*at, *of) == (from, all));
-            asked.after = cut.map(|(.., last)| last.clone());
-            asked.parties.extend(self.party);
-            asked.governing = !self.governing.contains(&peer);
+        let mut request = page_request(&followers);
+        request.offers = offers;
+        let all = scan_start.is_some_and(|(_, all)| all);
+        if let Some((from, _)) = scan_start {
+            request.from = Some(from);
+            let cut = self.cursors.get(&peer).filter(|(at, of, _)| (*at, *of) == (from, all));
+            request.after = cut.map(|(.., last)| last.clone());
+            request.parties.extend(self.party);
+            request.governing = !self.governance_requested.contains(&peer);
             if all {
-                asked.keys = holder.with(|driver| driver.watched_keys(KEYS))?;
+                request.keys = access.with(|driver| driver.watched_keys(KEYS))?;
             }
         }
-        if head == 0 || (followers.is_empty() && !looks(&asked)) {
-            return Ok(Answered::default());
+        if head == 0 || (followers.is_empty() && !wants_hints(&request)) {
+            return Ok(SyncStep::default());
         }
-        let awaited = Awaited {
-            asked: asked.clone(),
+        let pending = PendingPage {
+            request: request.clone(),
             trusted,
             followers,
-            all,
-            last,
+            full_scan: all,
+            offers_only: last,
             round,
         };
-        let stage = Stage::Page(Box::new(awaited));
+        let stage = Stage::Page(Box::new(pending));
         let waiting = false;
-        self.open = Some(Open { peer, waiting, stage });
-        Ok(Answered::asks(Question::Page(asked)))
+        self.active = Some(ActiveRound { peer, waiting, stage });
+        Ok(SyncStep::request(SyncRequest::Page(request)))
     }
 
-    /// From which block on a peer is to look for us, and whether for all that is followed; none where it has looked up to `head`.
-    fn begins(
+    /// The height from which a peer should scan, and whether for all followed subjects; `None` if it has reached
+    /// `head`.
+    fn scan_start(
         &self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         millis: u64,
         peer: &PublicKey,
         head: u64,
     ) -> Result<Option<(u64, bool)>, NodeError> {
-        let (scanned, searched) = match (self.scanned.get(peer), self.searched.get(peer)) {
+        let (scanned, searched) = match (self.scanned.get(peer), self.fully_scanned.get(peer)) {
             (Some(scanned), Some(searched)) => (*scanned, *searched),
             _ => {
-                let kept = holder.with(|driver| driver.chain.store.scanned())?;
-                (kept, kept)
+                let stored = access.with(|driver| driver.chain.store.scanned())?;
+                (stored, stored)
             }
         };
-        let watched = self.watched.get(peer);
-        let due = watched.is_none_or(|at| millis.saturating_sub(*at) >= WATCH_MILLIS);
-        let looked = if due { searched } else { scanned };
-        if looked >= head {
+        let watched = self.last_full_scan.get(peer);
+        let due = watched.is_none_or(|at| millis.saturating_sub(*at) >= FULL_SCAN_INTERVAL_MILLIS);
+        let scanned_to = if due { searched } else { scanned };
+        if scanned_to >= head {
             return Ok(None);
         }
-        let all = due || holder.with(|driver| driver.chain.store.count_followed())?.0 <= WATCHED;
+        let all = due || access.with(|driver| driver.chain.store.count_followed())?.0 <= MAX_ALWAYS_WATCHED;
         Ok(Some((if all { searched } else { scanned }, all)))
     }
 
-    /// Keeps a page about what we follow, and asks for the next.
-    fn page(
+    /// Verifies and stores a page, then requests the next.
+    fn on_page(
         &mut self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         millis: u64,
         peer: PublicKey,
-        awaited: Awaited,
+        pending: PendingPage,
         body: &[u8],
-    ) -> Result<Answered, NodeError> {
+    ) -> Result<SyncStep, NodeError> {
         let Ok(mut page) = Page::parse(body) else {
-            return Ok(Answered::blames("light.unreadable", UNREADABLE));
+            return Ok(SyncStep::penalise("light.unreadable", UNREADABLE_PENALTY));
         };
-        let (mut heard, head) = (std::mem::take(&mut page.heard), page.head.header.height);
+        let (mut hints, head) = (std::mem::take(&mut page.heard), page.head.header.height);
         let took = page.subjects.len();
-        self.heads = Some((head, awaited.trusted.height()));
-        if let Err(answered) = believe(holder, peer, &awaited, page)? {
-            return Ok(answered);
+        self.heads = Some((head, pending.trusted.height()));
+        if let Err(step) = verify_and_apply(access, peer, &pending, page)? {
+            return Ok(step);
         }
-        if let Some(asked) = &awaited.asked.offers {
-            self.named
-                .told(holder, peer, asked, std::mem::take(&mut heard.offers), head)?;
+        if let Some(request) = &pending.request.offers {
+            self.offer_progress
+                .on_offers(access, peer, request, std::mem::take(&mut hints.offers), head)?;
         }
-        self.hear(holder, millis, peer, &awaited, heard, head)?;
-        let round = awaited.round + 1;
-        // Of what is on offer one answer comes in each look: what concerns us is looked for again before the next.
-        let over = awaited.last && !holder.with(move |driver| driver.is_amid(&peer))?;
-        if over || round >= ROUNDS || (took == 0 && !looks(&awaited.asked)) {
-            return Ok(Answered::default());
+        self.on_hints(access, millis, peer, &pending, hints, head)?;
+        let round = pending.round + 1;
+        // Only one page of offers per round, so that subjects that concern us are synced between them.
+        let over = pending.offers_only && !access.with(move |driver| driver.has_partial_subject(&peer))?;
+        if over || round >= MAX_PAGES_PER_ROUND || (took == 0 && !wants_hints(&pending.request)) {
+            return Ok(SyncStep::default());
         }
-        self.ask_page(holder, millis, peer, false, round)
+        self.request_page(access, millis, peer, false, round)
     }
 
-    /// What a peer says may concern us, up to which block.
-    fn hear(
+    /// Queues a peer's hints and records how far it has scanned.
+    fn on_hints(
         &mut self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         millis: u64,
         peer: PublicKey,
-        Awaited { asked, all, .. }: &Awaited,
-        heard: Heard,
+        PendingPage {
+            request,
+            full_scan: all,
+            ..
+        }: &PendingPage,
+        hints: Heard,
         head: u64,
     ) -> Result<(), NodeError> {
-        let Some(from) = asked.from else { return Ok(()) };
-        // Subjects that govern come in an answer of their own if the first block has too many.
-        let cut = heard.until == from && !asked.governing && heard.touched.len() == TOUCHED;
-        let last = heard.touched.last().filter(|_| cut).cloned();
-        if !holder.with(move |driver| driver.hear(&heard.touched))? {
+        let Some(from) = request.from else { return Ok(()) };
+        // Governance subjects get a response of their own if the first block has too many subjects.
+        let cut = hints.until == from && !request.governing && hints.touched.len() == TOUCHED;
+        let last = hints.touched.last().filter(|_| cut).cloned();
+        if !access.with(move |driver| driver.add_hints(&hints.touched))? {
             return Ok(());
         }
         match last {
-            Some(last) => drop(self.cut.insert(peer, (from, *all, last))),
-            None => drop(self.cut.remove(&peer)),
+            Some(last) => drop(self.cursors.insert(peer, (from, *all, last))),
+            None => drop(self.cursors.remove(&peer)),
         }
-        let until = heard.until.clamp(from, head);
+        let until = hints.until.clamp(from, head);
         let scanned = self.scanned.entry(peer).or_insert(until);
         *scanned = until.max(*scanned);
         if *all {
-            self.searched.insert(peer, until);
-            // Until then it is asked on, however long that takes.
+            self.fully_scanned.insert(peer, until);
+            // The full scan continues until it reaches the head.
             if until == head {
-                self.watched.insert(peer, millis);
+                self.last_full_scan.insert(peer, millis);
             }
         }
-        if asked.governing {
-            self.governing.insert(peer);
+        if request.governing {
+            self.governance_requested.insert(peer);
         }
         Ok(())
     }
 
-    /// After the next start looking begins where enough of the peers have come, once all that was named on the way has been asked for: it is
-    /// known only in memory.
-    fn note_scanned(&self, holder: &mut impl Holder) -> Result<(), NodeError> {
-        let set = holder.with(|driver| Ok(driver.chain.validators().clone()))?;
-        let searched = passed(&set, |vote| self.searched.get(self.validators.get(vote)?).copied());
-        let named = passed(&set, |vote| self.named.up_to(self.validators.get(vote)?));
-        holder.with(move |driver| {
+    /// Persists the height that a quorum of peers has scanned, as the starting point after a restart. It waits until
+    /// all hints have been requested, because they are held only in memory.
+    fn save_scan_progress(&self, access: &mut impl DriverAccess) -> Result<(), NodeError> {
+        let set = access.with(|driver| Ok(driver.chain.validators().clone()))?;
+        let searched = quorum_height(&set, |vote| self.fully_scanned.get(self.validators.get(vote)?).copied());
+        let named = quorum_height(&set, |vote| self.offer_progress.up_to(self.validators.get(vote)?));
+        access.with(move |driver| {
             if let Some(mark) = searched
-                && driver.has_asked()?
+                && driver.is_queue_empty()?
                 && driver.chain.store.scanned()? < mark
             {
                 driver.chain.store.save_scanned(mark)?;
             }
-            // What was named of this is noted on disk.
+            // Listed offers are already stored on disk.
             match named {
-                Some(mark) if driver.chain.store.offers_named()? < mark => driver.chain.store.save_offers_named(mark),
+                Some(mark) if driver.chain.store.offers_listed()? < mark => driver.chain.store.save_offers_listed(mark),
                 _ => Ok(()),
             }
         })
     }
 }
 
-/// Whether a question is about more than what is followed.
-const fn looks(asked: &PageAsked) -> bool {
-    asked.from.is_some() || asked.offers.is_some()
+/// Whether a request asks for hints or offers, beyond the followed subjects.
+const fn wants_hints(request: &PageAsked) -> bool {
+    request.from.is_some() || request.offers.is_some()
 }
 
-/// Proves a page and keeps it. Inner: why it is not kept.
-fn believe(
-    holder: &mut impl Holder,
+/// Verifies and stores a page. The inner error is the outcome if it was not stored.
+fn verify_and_apply(
+    access: &mut impl DriverAccess,
     peer: PublicKey,
-    awaited: &Awaited,
+    pending: &PendingPage,
     page: Page,
-) -> Result<Result<(), Answered>, NodeError> {
-    let mut trusted = awaited.trusted.clone();
+) -> Result<Result<(), SyncStep>, NodeError> {
+    let mut trusted = pending.trusted.clone();
     if page.head.header.height > trusted.height() {
-        let told = HeadersTold {
+        let response = HeadersTold {
             changes: Vec::new(),
             head: Some(page.head.clone()),
             rival: None,
         };
-        if let Err(error) = holder.with(move |driver| driver.headers_told(&told))? {
-            // The set may have changed since the headers were told: that is asked for in the next round.
+        if let Err(error) = access.with(move |driver| driver.apply_headers(&response))? {
+            // The set may have changed since the headers were fetched; the next round requests it.
             let changed = matches!(error, LightError::WrongSet | LightError::NextSetMissing);
-            let lie = lie(&error).filter(|_| !changed);
-            return Ok(Err(
-                lie.map_or_else(Answered::default, |code| Answered::blames(code, FALSE))
-            ));
+            let misbehaviour = misbehaviour_code(&error).filter(|_| !changed);
+            return Ok(Err(misbehaviour.map_or_else(SyncStep::default, |code| {
+                SyncStep::penalise(code, FALSE_RESPONSE_PENALTY)
+            })));
         }
-        trusted = holder.with(move |driver| driver.page_asked(peer, false))?.0;
+        trusted = access.with(move |driver| driver.subjects_to_request(peer, false))?.0;
     }
     if page.head.header.height < trusted.height() {
-        return Ok(Err(Answered::default())); // late, which is no lie
+        return Ok(Err(SyncStep::default())); // the peer lags, which is not misbehaviour
     }
     let mut random = StdRng::from_seed(crate::random()?);
-    match verify(&page, &trusted, &awaited.followers, &mut random) {
+    match verify(&page, &trusted, &pending.followers, &mut random) {
         Ok(taken) => {
-            holder.with(move |driver| driver.page_told(&peer, &page, taken))?;
+            access.with(move |driver| driver.apply_page(&peer, &page, taken))?;
             Ok(Ok(()))
         }
-        // Somebody else may have taken us further in the meantime.
-        Err(PageError::WrongHead) => Ok(Err(Answered::default())),
-        Err(error) => Ok(Err(Answered::blames(error.code(), FALSE))),
+        // Another peer may have advanced our head meanwhile.
+        Err(PageError::WrongHead) => Ok(Err(SyncStep::default())),
+        Err(error) => Ok(Err(SyncStep::penalise(error.code(), FALSE_RESPONSE_PENALTY))),
     }
 }
 
-/// The code of what only a liar tells; none where honest nodes may say it too.
-fn lie(error: &LightError) -> Option<&'static str> {
+/// The misbehaviour code for an error that only a Byzantine peer causes; `None` if honest peers may cause it too.
+fn misbehaviour_code(error: &LightError) -> Option<&'static str> {
     match error {
         LightError::WrongNetwork => Some("light.wrong-network"),
         LightError::Commit(_) => Some("light.bad-certificate"),
@@ -464,7 +483,7 @@ fn lie(error: &LightError) -> Option<&'static str> {
         LightError::WrongNextSet | LightError::NoChange => Some("light.wrong-next-set"),
         LightError::TimeNotLater => Some("light.time"),
         LightError::NextSetMissing => Some("light.next-set-missing"),
-        // Late, ahead of our clock, or about the validators and not the peer.
+        // The peer lags, our clock is behind, or the fault is the validators' rather than the peer's.
         LightError::NotAbove { .. } | LightError::FromFuture | LightError::TrustExpired | LightError::Fork(_) => None,
     }
 }

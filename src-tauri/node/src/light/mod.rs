@@ -1,7 +1,6 @@
-//! A light node's part: what it trusts and how it goes on from there, which subjects it follows, and what it keeps of them.
+//! Light-node state: the trusted header and how it advances, the followed subjects and their stored records.
 //!
-//! No sockets and no threads in here. What others tell comes in, is proved by [`ledger::light`], and is kept; nothing is believed
-//! because of who said it.
+//! Sans-IO. Peers' responses are verified by [`ledger::light`] before they are stored; no peer is trusted.
 
 mod answer;
 mod asking;
@@ -11,10 +10,10 @@ mod look;
 mod offers;
 mod passed;
 
-pub use answer::{PAGE_BYTES, headers, page};
-pub use asking::Following;
-pub use floor::Floor;
-pub use look::{Answered, Look, Question, UNREADABLE};
+pub use answer::{MAX_PAGE_BYTES, headers, page};
+pub use asking::LightStatus;
+pub use floor::HighWaterMark;
+pub use look::{SyncRequest, SyncRound, SyncStep, UNREADABLE_PENALTY};
 
 use crate::chain::Chain;
 use crate::driver::Driver;
@@ -22,7 +21,7 @@ use crate::error::{Halt, NodeError};
 use crate::network::BadInvitation;
 use crate::node::Head;
 use crate::receipt::Outcome;
-use crate::store::{LEDGER, Place, Store};
+use crate::store::{LEDGER, RecordPosition, Store};
 use ledger::history::Frontier;
 use ledger::light::Certified;
 use ledger::light::page::{Follower, HeadersAsked, HeadersTold, Known, PageAsked, SUBJECTS};
@@ -31,58 +30,60 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use systems::{RuleSet, State};
 
-/// A followed subject of which nothing was heard for so long is asked about again, milliseconds: what one peer withholds another tells.
-const AGAIN_MILLIS: i64 = 6 * 3_600_000;
-/// So many of those at once.
-const AGAIN: u32 = 32;
-/// Records of subjects whose end has not come yet are held in memory, at most so many bytes.
-const STAGED_BYTES: usize = 64 << 20;
-/// Subjects that links lead to are followed up to so many, and as many again that are only on offer.
-const FOLLOWED: u64 = 100_000;
-/// So many subjects wait to be asked for at most because a peer named them.
-const HINTED: usize = 4_096;
+/// A followed subject with no update for this long is requested again, in milliseconds, so that another peer can supply
+/// what one withheld.
+const REFRESH_INTERVAL_MILLIS: i64 = 6 * 3_600_000;
+/// Maximum such subjects per request.
+const MAX_REFRESH_SUBJECTS: u32 = 32;
+/// Maximum bytes of records held in memory for subjects whose download is incomplete.
+const MAX_STAGED_BYTES: usize = 64 << 20;
+/// Maximum subjects followed through links; as many again are allowed for marketplace offers.
+const MAX_FOLLOWED: u64 = 100_000;
+/// Maximum subjects queued only because a peer hinted at them.
+const MAX_HINTED: usize = 4_096;
 
-/// Records of a subject that has more than one answer holds: nothing of it is believed before its end has come.
+/// Records of a subject that spans several responses; none is trusted until the last has arrived.
 ///
-/// Only the peer that began can end it: what one leaves out must not make the others look like liars.
-struct Staged {
+/// Only the peer that started may finish, so that its omissions cannot make other peers look Byzantine.
+struct StagedRecords {
     from: PublicKey,
     frontier: Frontier,
-    records: Vec<(Record, Place)>,
-    /// Headers that were trusted when the records came and may have been let go since, for newer ones.
+    records: Vec<(Record, RecordPosition)>,
+    /// Headers that were trusted when the records arrived and may since have been pruned.
     heads: Vec<Header>,
 }
 
-/// What the records of an answer changed here.
+/// The result of applying a response.
 #[derive(Debug, Default)]
-pub struct Kept {
-    /// What became of records of ours.
+pub struct AppliedPage {
+    /// The outcomes of our own records.
     pub outcomes: Vec<(Hash, Outcome)>,
-    /// Whether anything is new.
-    pub news: bool,
+    /// Whether anything changed.
+    pub changed: bool,
 }
 
 /// The light node's state.
-pub struct Light {
+pub struct LightClient {
     trusted: Trusted,
-    floor: Floor,
+    high_water_mark: HighWaterMark,
     fork: Option<Fork>,
-    staged: BTreeMap<Subject, Staged>,
-    /// Followed, and asked for next.
+    staged: BTreeMap<Subject, StagedRecords>,
+    /// Followed subjects to request next.
     wanted: BTreeSet<Subject>,
-    /// Named by a peer as touched, and not followed: looked at once, and followed if they do concern us.
+    /// Subjects that a peer reported as changed and that are not followed: fetched once, and followed if they concern
+    /// us.
     hinted: BTreeSet<Subject>,
-    /// Whom the records name that concern us.
+    /// Our party; records that name it concern us.
     party: Option<Party>,
     step: u64,
 }
 
-impl Light {
-    /// Founds the ledger of a light node.
+impl LightClient {
+    /// Creates a light node's ledger.
     ///
     /// # Errors
-    /// There is one already, or it cannot be written.
-    pub fn found(folder: &Path, trusted: &Trusted) -> Result<(), NodeError> {
+    /// If a ledger exists already or the write fails.
+    pub fn create(folder: &Path, trusted: &Trusted) -> Result<(), NodeError> {
         let store = Store::open(folder)?;
         if store.genesis()?.is_some() {
             return Err(NodeError::LedgerExists(folder.to_path_buf()));
@@ -90,25 +91,25 @@ impl Light {
         store.begin()?;
         store.set_meta("genesis", &trusted.genesis().to_bytes())?;
         store.save_trusted(trusted)?;
-        // What came before we were there concerns us only through what we will follow.
+        // Earlier blocks matter only through the subjects we will follow.
         store.save_scanned(trusted.height())?;
-        // What is on offer is for everybody, whenever it came.
-        store.save_offers_named(0)?;
-        begin_from(&store, trusted.genesis(), trusted)?;
+        // Offers are relevant to all nodes, however old they are.
+        store.save_offers_listed(0)?;
+        save_checkpoint_validators(&store, trusted.genesis(), trusted)?;
         store.commit()
     }
 
-    /// The light node of a ledger; none where whole blocks are kept.
+    /// Loads a ledger's light-node state; `None` for a full node.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn open(chain: &Chain, folder: &Path) -> Result<Option<Self>, NodeError> {
         let Some(trusted) = chain.store.trusted()? else {
             return Ok(None);
         };
-        chain.store.ask_for_newer()?;
+        chain.store.retry_too_new()?;
         Ok(Some(Self {
-            floor: Floor::open(folder)?,
+            high_water_mark: HighWaterMark::open(folder)?,
             fork: chain.store.fork()?,
             staged: BTreeMap::new(),
             wanted: BTreeSet::new(),
@@ -119,12 +120,12 @@ impl Light {
         }))
     }
 
-    /// What is trusted.
+    /// The trusted state.
     pub const fn trusted(&self) -> &Trusted {
         &self.trusted
     }
 
-    /// Why this node does not go on; none when all is well, as far as is known here.
+    /// Why this node is halted, if it is.
     pub fn halt(&self) -> Option<Halt> {
         if self.fork.is_some() {
             return Some(Halt::Fork);
@@ -133,65 +134,68 @@ impl Light {
         if self.trusted.header().is_some_and(unknown) {
             return Some(Halt::UpdateRequired);
         }
-        // What came after must be fetched again first.
-        self.floor.is_above(&self.trusted).then_some(Halt::RestoredBackup)
+        // The lost blocks must be fetched again first.
+        self.high_water_mark
+            .is_above(&self.trusted)
+            .then_some(Halt::RestoredBackup)
     }
 
-    /// The running number of the newest answer that brought records.
+    /// The sequence number of the latest response that contained records.
     pub const fn step(&self) -> u64 {
         self.step
     }
 
-    /// Where we stand, as a question to a peer.
-    pub fn question(&self) -> HeadersAsked {
+    /// A request for headers after the trusted one.
+    pub fn headers_request(&self) -> HeadersAsked {
         HeadersAsked {
             from: self.trusted.height(),
             known: self.trusted.header().map(ledger::Header::id),
         }
     }
 
-    /// Goes on by what a peer told, as far as it holds. True if the trusted height is another than before.
+    /// Advances trust through a peer's response as far as it verifies. Returns true if the trusted height changed.
     ///
     /// # Errors
-    /// Outer: storage. Inner: the first check that what was told fails; what came before it is kept.
+    /// Outer error: storage. Inner error: the first failed check; the steps before it are stored.
     pub fn advance(
         &mut self,
         chain: &mut Chain,
         now: Time,
-        told: &HeadersTold,
+        response: &HeadersTold,
     ) -> Result<Result<bool, LightError>, NodeError> {
         if let Some(fork) = &self.fork {
             return Ok(Err(LightError::Fork(Box::new(fork.clone()))));
         }
         let before = self.trusted.height();
-        let (next, failed) = self.followed(now, told);
+        let (next, failed) = self.verify_steps(now, response);
         if let Some(LightError::Fork(fork)) = &failed {
             chain.store.save_fork(fork)?;
             self.fork = Some(fork.as_ref().clone());
             return Ok(Err(LightError::Fork(fork.clone())));
         }
         if let Some(last) = next.last() {
-            // Below what was once seen a peer is late, or we are a copy of an older self: then we wait for one that is further.
-            if self.floor.allows(last) {
+            // Below the high-water mark, either the peer lags or we were restored from a backup; wait for a peer that
+            // is further ahead.
+            if self.high_water_mark.allows(last) {
                 self.trust(chain, &next)?;
             }
         }
         Ok(failed.map_or(Ok(self.trusted.height() != before), Err))
     }
 
-    /// The steps that hold, one after the other, and why the next does not.
-    fn followed(&self, now: Time, told: &HeadersTold) -> (Vec<Trusted>, Option<LightError>) {
+    /// Verifies the response step by step; returns the valid steps and the first error.
+    fn verify_steps(&self, now: Time, response: &HeadersTold) -> (Vec<Trusted>, Option<LightError>) {
         let mut steps: Vec<Trusted> = Vec::new();
-        if let Some(Err(error)) = told.rival.as_ref().map(|rival| self.trusted.refuse(rival)) {
+        if let Some(Err(error)) = response.rival.as_ref().map(|rival| self.trusted.refuse(rival)) {
             return (steps, Some(error));
         }
-        for change in &told.changes {
+        for change in &response.changes {
             match steps.last().unwrap_or(&self.trusted).change(change, now) {
                 Ok(next) => steps.push(next),
                 Err(error) => return (steps, Some(error)),
             }
         }
-        if let Some(Certified { commit, header }) = &told.head {
+        if let Some(Certified { commit, header }) = &response.head {
             match steps.last().unwrap_or(&self.trusted).advance(header, commit, now) {
                 Ok(next) => steps.push(next),
                 Err(error) => return (steps, Some(error)),
@@ -200,11 +204,11 @@ impl Light {
         (steps, None)
     }
 
-    /// Whether what was told holds at its own time: then it is no lie, and our clock is behind.
-    pub fn holds_later(&self, told: &HeadersTold) -> bool {
-        let last = told.changes.last().map(|change| &change.header);
-        let newest = told.head.as_ref().map(|head| &head.header).or(last);
-        newest.is_some_and(|newest| self.followed(newest.time, told).1.is_none())
+    /// Whether the response verifies at its own timestamp, in which case it is honest and our clock is behind.
+    pub fn is_valid_at_own_time(&self, response: &HeadersTold) -> bool {
+        let last = response.changes.last().map(|change| &change.header);
+        let newest = response.head.as_ref().map(|head| &head.header).or(last);
+        newest.is_some_and(|newest| self.verify_steps(newest.time, response).1.is_none())
     }
 
     fn trust(&mut self, chain: &mut Chain, steps: &[Trusted]) -> Result<(), NodeError> {
@@ -216,40 +220,41 @@ impl Light {
             return saved;
         }
         chain.store.commit()?;
-        self.floor.raise(newest)?;
+        self.high_water_mark.raise(newest)?;
         self.trusted = newest.clone();
         let head = newest.header().map(|header| Head {
             height: header.height,
             block: header.id(),
             time: header.time,
         });
-        chain.stand_at(head, newest.validators().clone())
+        chain.set_head(head, newest.validators().clone())
     }
 
-    /// A person gives a new checkpoint because the trusting period is over: it is trusted from now on.
+    /// Trusts a new checkpoint that the user supplies after the trusting period has expired.
     ///
     /// # Errors
-    /// Storage; of another network, or below what was seen. After a fork: see [`crate::begin_after_fork`].
-    pub fn pin(&mut self, chain: &mut Chain, trusted: Trusted) -> Result<(), NodeError> {
+    /// On storage errors, or if it is of another network or below the high-water mark. After a fork, see
+    /// [`crate::reset_after_fork`].
+    pub fn trust_checkpoint(&mut self, chain: &mut Chain, trusted: Trusted) -> Result<(), NodeError> {
         if self.fork.is_some() {
             return Err(NodeError::Halted(Halt::Fork));
         }
         if trusted.network() != self.trusted.network() {
             return Err(BadInvitation::OtherNetwork.into());
         }
-        if !self.floor.allows(&trusted) {
+        if !self.high_water_mark.allows(&trusted) {
             return Err(BadInvitation::Older.into());
         }
         let genesis = chain.genesis.clone();
-        begin_from(&chain.store, &genesis, &trusted)?;
+        save_checkpoint_validators(&chain.store, &genesis, &trusted)?;
         self.trust(chain, &[trusted])
     }
 
-    /// Follows a subject from now on, and asks for it next.
+    /// Follows these subjects and requests them next.
     ///
     /// # Errors
-    /// Storage.
-    pub fn want(&mut self, store: &Store, subjects: impl IntoIterator<Item = Subject>) -> Result<(), NodeError> {
+    /// On storage errors.
+    pub fn follow(&mut self, store: &Store, subjects: impl IntoIterator<Item = Subject>) -> Result<(), NodeError> {
         for subject in subjects {
             store.follow(&subject)?;
             self.wanted.insert(subject);
@@ -257,21 +262,24 @@ impl Light {
         Ok(())
     }
 
-    /// Records that name this party concern us from now on.
-    pub const fn concern(&mut self, party: Party) {
+    /// Sets our party; records that name it concern us from now on.
+    pub const fn set_party(&mut self, party: Party) {
         self.party = Some(party);
     }
 
-    /// What is to be asked next of a peer, and what we have of each.
+    /// The subjects to request from a peer next, with how much of each we have.
     ///
     /// # Errors
-    /// Storage.
-    pub fn asks(&self, store: &Store, peer: &PublicKey, now: Time) -> Result<Vec<Follower>, NodeError> {
+    /// On storage errors.
+    pub fn subjects_to_request(&self, store: &Store, peer: &PublicKey, now: Time) -> Result<Vec<Follower>, NodeError> {
         let first = self.wanted.iter().chain(&self.hinted);
         let mut subjects: Vec<Subject> = first.take(SUBJECTS).cloned().collect();
-        let room = u32::try_from(SUBJECTS - subjects.len()).unwrap_or(0);
-        let never = store.followed_before(Time::MIN.plus_millis(1), room)?;
-        let due = store.followed_before(now.plus_millis(-AGAIN_MILLIS), AGAIN.min(room))?;
+        let remaining = u32::try_from(SUBJECTS - subjects.len()).unwrap_or(0);
+        let never = store.followed_before(Time::MIN.plus_millis(1), remaining)?;
+        let due = store.followed_before(
+            now.plus_millis(-REFRESH_INTERVAL_MILLIS),
+            MAX_REFRESH_SUBJECTS.min(remaining),
+        )?;
         subjects.extend(never.into_iter().chain(due));
         subjects.sort_unstable();
         subjects.dedup();
@@ -289,61 +297,62 @@ impl Light {
         Ok(Follower { frontier, subject })
     }
 
-    /// What a peer says may concern us proves nothing: what is followed is asked for, the rest looked at. False where too much waits
-    /// already, and the peer is to be heard again later.
+    /// Queues a peer's unverified hints: followed subjects are requested, others fetched once. Returns false if the
+    /// queue is full and the hints must be requested again later.
     ///
     /// # Errors
-    /// Storage.
-    pub fn hear(&mut self, store: &Store, touched: &[Subject]) -> Result<bool, NodeError> {
-        if self.hinted.len() > HINTED {
+    /// On storage errors.
+    pub fn add_hints(&mut self, store: &Store, touched: &[Subject]) -> Result<bool, NodeError> {
+        if self.hinted.len() > MAX_HINTED {
             return Ok(false);
         }
         for subject in touched {
-            match store.seen(subject)? {
+            match store.synced_height(subject)? {
                 Some(_) => drop(self.wanted.insert(subject.clone())),
-                None if self.is_their_file(subject) => {}
+                None if self.is_foreign_credit_file(subject) => {}
                 None => drop(self.hinted.insert(subject.clone())),
             }
         }
         Ok(true)
     }
 
-    /// Whether nothing that was named waits to be asked for.
-    pub fn has_asked(&self) -> bool {
+    /// Whether no subject is queued for a request.
+    pub fn is_queue_empty(&self) -> bool {
         self.wanted.is_empty() && self.hinted.is_empty()
     }
 
-    /// Whether a subject that a peer named does concern us: it governs the network, or one of its records names us.
-    fn concerns(&self, subject: &Subject, records: &[(Record, Place)]) -> bool {
+    /// Whether a hinted subject concerns us: it governs the network, or one of its records names us.
+    fn concerns(&self, subject: &Subject, records: &[(Record, RecordPosition)]) -> bool {
         let party = self.party.as_ref().map(ToString::to_string);
         let named = |party: String| records.iter().any(|(record, _)| record.text().contains(&party));
         subject.as_str().starts_with("alliance:") || party.is_some_and(named)
     }
 
-    /// Whether a subject is another firm's credit file: it hears of all that firm's trade, and is followed by who asks for it and nobody else.
-    fn is_their_file(&self, subject: &Subject) -> bool {
-        systems::only_hears(subject) && subject.owner() != self.party
+    /// Whether a subject is another firm's credit file. It covers all of that firm's trade, so it is followed only on
+    /// request.
+    fn is_foreign_credit_file(&self, subject: &Subject) -> bool {
+        systems::is_sink(subject) && subject.owner() != self.party
     }
 
-    /// Subjects that our own waiting records write: whether they stand in a block is asked for first.
+    /// Follows the subjects that our pending records write, to learn first whether those are confirmed.
     ///
     /// # Errors
-    /// Storage.
+    /// On storage errors.
     pub fn watch_outbox(&mut self, store: &Store) -> Result<(), NodeError> {
-        // All that a record writes: of a record that stands in a block, what it did not write yet would be out of date.
+        // Follow every subject a record writes; once it is confirmed, any omitted one would be stale.
         let pending = store.pending()?;
         let subjects = pending.iter().flat_map(Record::subjects);
         let subjects: Vec<Subject> = subjects
-            .filter(|subject| !self.is_their_file(subject))
+            .filter(|subject| !self.is_foreign_credit_file(subject))
             .take(SUBJECTS)
             .cloned()
             .collect();
-        self.want(store, subjects)
+        self.follow(store, subjects)
     }
 }
 
-/// Makes a light node's ledger one that keeps whole blocks, with nothing but the genesis and the outbox in it.
-pub fn keep_whole(folder: &Path) -> Result<(), NodeError> {
+/// Converts a light node's ledger into a full node's, containing only the genesis and the outbox.
+pub fn convert_to_full_node(folder: &Path) -> Result<(), NodeError> {
     if !folder.join(LEDGER).exists() {
         return Ok(());
     }
@@ -351,32 +360,32 @@ pub fn keep_whole(folder: &Path) -> Result<(), NodeError> {
     if !store.light {
         return Ok(());
     }
-    let (genesis, pending, given_up) = (store.genesis()?, store.pending()?, store.aside()?);
+    let (genesis, pending, rejected) = (store.genesis()?, store.pending()?, store.rejected_records()?);
     let genesis = genesis.ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?;
     drop(store);
-    // Beside the old file until the new one stands: a stop in between loses no record that was signed.
-    let aside = folder.join("whole");
-    let failed = |what: &Path| NodeError::io(format!("write {}", what.display()));
-    let _left_over = std::fs::remove_dir_all(&aside);
-    std::fs::create_dir_all(&aside).map_err(failed(&aside))?;
-    Driver::found(&aside, &genesis)?;
-    let whole = Store::open(&aside)?;
-    pending.iter().try_for_each(|record| whole.save_pending(record))?;
-    given_up
+    // Built in a subfolder and then swapped in, so that a crash loses no signed record.
+    let staging = folder.join("whole");
+    let failed = |path: &Path| NodeError::io(format!("write {}", path.display()));
+    let _left_over = std::fs::remove_dir_all(&staging);
+    std::fs::create_dir_all(&staging).map_err(failed(&staging))?;
+    Driver::create(&staging, &genesis)?;
+    let full_store = Store::open(&staging)?;
+    pending.iter().try_for_each(|record| full_store.save_pending(record))?;
+    rejected
         .iter()
-        .try_for_each(|one| whole.set_aside(&one.record, &one.why, one.at))?;
-    drop(whole);
-    crate::store::checkpoint(&aside.join(LEDGER))?;
-    for beside in ["ledger.db-wal", "ledger.db-shm"] {
-        let _none = std::fs::remove_file(folder.join(beside));
+        .try_for_each(|one| full_store.save_rejected(&one.record, &one.violation, one.at))?;
+    drop(full_store);
+    crate::store::checkpoint(&staging.join(LEDGER))?;
+    for log_file in ["ledger.db-wal", "ledger.db-shm"] {
+        let _none = std::fs::remove_file(folder.join(log_file));
     }
-    crate::folder::rename(&aside.join(LEDGER), &folder.join(LEDGER))?;
-    std::fs::remove_dir_all(&aside).map_err(failed(&aside))
+    crate::folder::rename(&staging.join(LEDGER), &folder.join(LEDGER))?;
+    std::fs::remove_dir_all(&staging).map_err(failed(&staging))
 }
 
-/// What every light node follows: who governs, who certifies, and what we are ourselves.
+/// The subjects that every light node follows: governance, the validators and our own party.
 #[must_use]
-pub fn ours(party: Option<&Party>, set: &ValidatorSet) -> Vec<Subject> {
+pub fn core_subjects(party: Option<&Party>, set: &ValidatorSet) -> Vec<Subject> {
     let mut subjects = vec![Subject::validators()];
     for validator in set.validators() {
         subjects.push(Subject::validator(&validator.key));
@@ -388,8 +397,8 @@ pub fn ours(party: Option<&Party>, set: &ValidatorSet) -> Vec<Subject> {
     subjects
 }
 
-/// The question about these.
-fn question(followers: &[Follower]) -> PageAsked {
+/// Builds the page request for these subjects.
+fn page_request(followers: &[Follower]) -> PageAsked {
     let known = followers.iter().map(|follower| Known {
         have: follower.frontier.count(),
         subject: follower.subject.clone(),
@@ -400,14 +409,14 @@ fn question(followers: &[Follower]) -> PageAsked {
     }
 }
 
-/// The party of the subject that says whether it is a member.
-fn member(subject: &Subject) -> Option<Party> {
+/// The party of a membership subject.
+fn member_party(subject: &Subject) -> Option<Party> {
     let key = subject.as_str().strip_prefix("alliance:member/")?;
     format!("did:key:{key}").parse().ok()
 }
 
-/// A checkpoint's set is in force from its own height on.
-fn begin_from(store: &Store, genesis: &Genesis, trusted: &Trusted) -> Result<(), NodeError> {
+/// Stores a checkpoint's validator set as in force from the checkpoint's height.
+fn save_checkpoint_validators(store: &Store, genesis: &Genesis, trusted: &Trusted) -> Result<(), NodeError> {
     let height = trusted.height();
     if height == 0 || store.validators_at(height)?.as_ref().unwrap_or(genesis.validators()) == trusted.validators() {
         return Ok(());

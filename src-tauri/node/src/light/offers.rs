@@ -1,7 +1,8 @@
-//! What is on offer: a desktop knows the listings of all sellers, and what they stand on. That comes after all that concerns its own firm.
+//! Syncs marketplace offers to a light node: all sellers' listings and the subjects they link to, at lower priority
+//! than the firm's own subjects.
 
-use super::look::Holder;
-use super::{FOLLOWED, Light};
+use super::look::DriverAccess;
+use super::{LightClient, MAX_FOLLOWED};
 use crate::error::NodeError;
 use crate::store::Store;
 use ledger::light::page::{Follower, OFFERS, Offer, OffersAsked, SUBJECTS};
@@ -9,80 +10,80 @@ use ledger::{Party, PublicKey, Subject};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-/// Of one seller so many listings are followed at most: nobody fills all places alone.
-const OF_ONE: u64 = 10_000;
+/// Maximum listings followed per seller, so that no seller can fill all slots.
+const MAX_LISTINGS_PER_SELLER: u64 = 10_000;
 
-/// How far a peer is with naming what has changed, from the newest down.
+/// A peer's progress in listing changed offers, newest first.
 #[derive(Default)]
-struct Way {
-    /// All up to this height was named.
+struct PeerProgress {
+    /// All offers up to this height have been listed.
     above: u64,
-    /// All up to this one will have been when the rest is named …
+    /// The height that the current pass will complete.
     until: u64,
-    /// … which comes after this.
+    /// The cursor of the current pass.
     after: Option<Offer>,
 }
 
-/// What each peer has named of what is on offer: no peer's word counts for another's.
-pub struct Named(BTreeMap<PublicKey, Way>);
+/// Each peer's progress in listing offers. Tracked per peer, since any may withhold.
+pub struct OfferProgress(BTreeMap<PublicKey, PeerProgress>);
 
-impl Named {
-    /// Nothing yet.
+impl OfferProgress {
+    /// Creates empty progress.
     pub const fn new() -> Self {
         Self(BTreeMap::new())
     }
 
-    /// The height up to which a peer has named all.
+    /// The height up to which a peer has listed all offers.
     pub fn up_to(&self, peer: &PublicKey) -> Option<u64> {
-        self.0.get(peer).map(|way| way.above)
+        self.0.get(peer).map(|progress| progress.above)
     }
 
-    /// What a peer is to name next. Nothing while what was named still waits to be asked for: so the newest is here first, and whoever names
-    /// what does not exist holds up the others no longer than it takes to ask for that.
-    pub fn question(
+    /// The next offers request for a peer. `None` while listed offers are still to be fetched, so that the newest
+    /// arrive first and bogus entries delay the rest only briefly.
+    pub fn next_request(
         &self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         peer: &PublicKey,
         head: u64,
     ) -> Result<Option<OffersAsked>, NodeError> {
         let (above, after) = match self.0.get(peer) {
-            Some(way) => (way.above, way.after.clone()),
-            None => (holder.with(|driver| driver.chain.store.offers_named())?, None),
+            Some(progress) => (progress.above, progress.after.clone()),
+            None => (access.with(|driver| driver.chain.store.offers_listed())?, None),
         };
-        if above >= head || holder.with(|driver| Ok(!driver.chain.store.offers_due(1)?.is_empty()))? {
+        if above >= head || access.with(|driver| Ok(!driver.chain.store.offers_due(1)?.is_empty()))? {
             return Ok(None);
         }
         Ok(Some(OffersAsked { above, after }))
     }
 
-    /// What a peer has named when its newest block was `head`.
-    pub fn told(
+    /// Handles the offers that a peer listed at height `head`.
+    pub fn on_offers(
         &mut self,
-        holder: &mut impl Holder,
+        access: &mut impl DriverAccess,
         peer: PublicKey,
-        asked: &OffersAsked,
+        request: &OffersAsked,
         offers: Vec<Offer>,
         head: u64,
     ) -> Result<(), NodeError> {
         let last = offers.last().filter(|_| offers.len() >= OFFERS).cloned();
         if !offers.is_empty() {
-            holder.with(move |driver| hear(&driver.chain.store, &offers))?;
+            access.with(move |driver| store_offers(&driver.chain.store, &offers))?;
         }
-        let way = self.0.entry(peer).or_default();
-        if asked.after.is_none() {
-            way.until = head;
+        let progress = self.0.entry(peer).or_default();
+        if request.after.is_none() {
+            progress.until = head;
         }
-        way.above = if last.is_none() { way.until } else { asked.above };
-        way.after = last;
+        progress.above = if last.is_none() { progress.until } else { request.above };
+        progress.after = last;
         Ok(())
     }
 }
 
-/// Notes what a peer says is on offer, which proves nothing: listings are followed from now on, as far as there is room, and what is followed
-/// is asked for again where it may be newer.
-fn hear(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
+/// Stores a peer's unverified offers: new listings are followed while there is capacity, and followed ones that may
+/// have changed are requested again.
+fn store_offers(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
     store.begin()?;
-    match note(store, offers) {
+    match insert_offers(store, offers) {
         Ok(()) => store.commit(),
         Err(error) => {
             store.roll_back()?;
@@ -91,21 +92,21 @@ fn hear(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
     }
 }
 
-fn note(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
-    let mut room = FOLLOWED.saturating_sub(store.count_offered()?);
+fn insert_offers(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
+    let mut capacity = MAX_FOLLOWED.saturating_sub(store.count_offered()?);
     let mut listings: BTreeMap<Party, u64> = BTreeMap::new();
     for Offer { changed, subject } in offers {
-        match (store.seen(subject)?, seller(subject)) {
-            (Some(seen), _) if seen < *changed => store.ask_again(subject)?,
-            (None, Some(seller)) if room > 0 => {
+        match (store.synced_height(subject)?, seller(subject)) {
+            (Some(seen), _) if seen < *changed => store.mark_for_refetch(subject)?,
+            (None, Some(seller)) if capacity > 0 => {
                 let listings = match listings.entry(seller) {
                     Entry::Occupied(known) => known.into_mut(),
                     Entry::Vacant(new) => new.insert(store.count_listings(&seller)?),
                 };
-                if *listings < OF_ONE {
-                    store.offer(subject)?;
+                if *listings < MAX_LISTINGS_PER_SELLER {
+                    store.follow_offer(subject)?;
                     *listings += 1;
-                    room -= 1;
+                    capacity -= 1;
                 }
             }
             _ => {}
@@ -114,30 +115,30 @@ fn note(store: &Store, offers: &[Offer]) -> Result<(), NodeError> {
     Ok(())
 }
 
-/// Whose listing it is, if it is one.
+/// The seller, if the subject is a listing.
 fn seller(subject: &Subject) -> Option<Party> {
     subject.owner().filter(|_| subject.as_str().starts_with("listing:"))
 }
 
-/// Whether a subject has to do with many who have nothing to do with each other: a listing, or a certificate, which covers other goods too.
-/// Where it does not name us it is followed as what is on offer, whatever led there.
+/// Whether a subject is shared by unrelated firms: a listing, or a certificate, which covers other goods too. Unless it
+/// names us, it is followed only as an offer, however it was reached.
 pub fn is_public(subject: &Subject) -> bool {
     ["certificate:", "listing:"]
         .iter()
         .any(|of| subject.as_str().starts_with(of))
 }
 
-impl Light {
-    /// What is on offer and to be asked for next.
-    pub fn asks_offers(&self, store: &Store, peer: &PublicKey) -> Result<Vec<Follower>, NodeError> {
+impl LightClient {
+    /// The offers to request next.
+    pub fn offers_to_request(&self, store: &Store, peer: &PublicKey) -> Result<Vec<Follower>, NodeError> {
         let due = store.offers_due(u32::try_from(SUBJECTS).unwrap_or(u32::MAX))?;
         due.into_iter()
             .map(|subject| self.follower(store, peer, subject))
             .collect()
     }
 
-    /// Whether a peer has begun to tell of a subject that has more records than one answer holds: only it can go on.
-    pub fn is_amid(&self, peer: &PublicKey) -> bool {
+    /// Whether a peer has sent only part of a subject's records; only that peer can continue.
+    pub fn has_partial_subject(&self, peer: &PublicKey) -> bool {
         self.staged.values().any(|staged| staged.from == *peer)
     }
 }
@@ -148,30 +149,30 @@ mod tests {
     use ledger::{SecretKey, Time};
 
     #[test]
-    fn listings_are_taken_up_and_what_concerns_us_is_none_of_them() {
+    fn offers_track_listings_separately_from_followed_subjects() {
         let folder = std::env::temp_dir().join(format!("sealroad-offered-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
         let store = Store::open(&folder).unwrap();
         let seller = Party::of(SecretKey::from_seed(&[7; 32]).public());
         let [listing, product] = ["listing", "product"].map(|of| Subject::owned(of, &seller, "P-1").unwrap());
-        let named = |changed: u64| {
+        let receive_offers = |changed: u64| {
             let offers = [&listing, &product].map(|subject| Offer {
                 changed,
                 subject: subject.clone(),
             });
-            hear(&store, &offers).unwrap();
+            store_offers(&store, &offers).unwrap();
             store.offers_due(9).unwrap()
         };
-        assert_eq!(named(5), std::slice::from_ref(&listing));
+        assert_eq!(receive_offers(5), std::slice::from_ref(&listing));
         let now = Time::MIN.plus_millis(10);
-        store.save_seen(&listing, 5, now, None).unwrap();
-        assert!(named(5).is_empty());
-        assert_eq!(named(6), std::slice::from_ref(&listing), "it has changed");
+        store.save_synced(&listing, 5, now, None).unwrap();
+        assert!(receive_offers(5).is_empty());
+        assert_eq!(receive_offers(6), std::slice::from_ref(&listing), "it has changed");
         assert_eq!(store.count_followed().unwrap().0, 0);
         store.follow(&listing).unwrap();
-        assert!(named(6).is_empty());
+        assert!(receive_offers(6).is_empty());
         assert_eq!(store.count_followed().unwrap().0, 1);
-        assert!(!store.let_go(&listing).unwrap());
+        assert!(!store.unfollow_offer(&listing).unwrap());
         drop(store);
         std::fs::remove_dir_all(&folder).unwrap();
     }

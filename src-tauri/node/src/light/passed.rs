@@ -1,12 +1,14 @@
-//! How far the peers of a light node have come together.
+//! Computes the height that a quorum of validators has reached.
 
 use ledger::{PublicKey, ValidatorSet};
 
-/// How far more than two thirds of those who validate now have come. The rest does not hold it back, dead, lying or unknown; and who may be
-/// faulty, less than a third, does not push it on: some of those who have come so far are honest.
-pub fn passed(set: &ValidatorSet, come: impl Fn(&PublicKey) -> Option<u64>) -> Option<u64> {
+/// The height reached by more than two thirds of the current validators' weight. The rest, whether offline, Byzantine
+/// or unknown, can neither hold it back nor push it forward, since every quorum includes honest validators.
+pub fn quorum_height(set: &ValidatorSet, height_of: impl Fn(&PublicKey) -> Option<u64>) -> Option<u64> {
     let marks = set.validators().iter();
-    let mut marks: Vec<(u64, u64)> = marks.filter_map(|one| Some((come(&one.key)?, one.weight))).collect();
+    let mut marks: Vec<(u64, u64)> = marks
+        .filter_map(|one| Some((height_of(&one.key)?, one.weight)))
+        .collect();
     marks.sort_unstable_by(|one, other| other.cmp(one));
     let mut weight = 0;
     let enough = marks.into_iter().find(|(_, more)| {
@@ -18,7 +20,7 @@ pub fn passed(set: &ValidatorSet, come: impl Fn(&PublicKey) -> Option<u64>) -> O
 
 #[cfg(test)]
 mod tests {
-    use super::passed;
+    use super::quorum_height;
     use ledger::{Party, PublicKey, SecretKey, Validator, ValidatorSet};
     use std::collections::BTreeMap;
 
@@ -26,23 +28,25 @@ mod tests {
         SecretKey::from_seed(&[u8::try_from(at).unwrap(); 32]).public()
     }
 
-    /// The mark of validators that weigh so much and have come so far.
-    fn mark(validators: &[(u64, Option<u64>)]) -> Option<u64> {
+    /// The quorum height of validators with these weights and heights.
+    fn quorum_height_of(validators: &[(u64, Option<u64>)]) -> Option<u64> {
         let validator = |(at, (weight, _)): (usize, &(u64, Option<u64>))| Validator {
             key: key(at),
             party: Party::of(key(at)),
             weight: *weight,
         };
         let set = ValidatorSet::new(validators.iter().enumerate().map(validator).collect()).unwrap();
-        let come = validators.iter().enumerate();
-        let mut come: BTreeMap<PublicKey, u64> = come.filter_map(|(at, (_, come))| Some((key(at), (*come)?))).collect();
-        // However far somebody has come who validates no more.
-        come.insert(key(99), u64::MAX);
-        passed(&set, |vote| come.get(vote).copied())
+        let reached = validators.iter().enumerate();
+        let mut reached: BTreeMap<PublicKey, u64> = reached
+            .filter_map(|(at, (_, reached))| Some((key(at), (*reached)?)))
+            .collect();
+        // A former validator's height is ignored.
+        reached.insert(key(99), u64::MAX);
+        quorum_height(&set, |vote| reached.get(vote).copied())
     }
 
     #[test]
-    fn less_than_a_third_neither_holds_the_mark_back_nor_pushes_it_on() {
+    fn minority_cannot_stall_or_advance_quorum_height() {
         let equal: [(&[Option<u64>], Option<u64>); 5] = [
             (&[Some(7)], Some(7)),
             (&[Some(7), None, Some(9)], None),
@@ -51,10 +55,14 @@ mod tests {
             (&[None, Some(7), Some(8), Some(0), Some(7), Some(9), Some(9)], Some(7)),
         ];
         for (marks, expected) in equal {
-            let validators: Vec<_> = marks.iter().map(|come| (1, *come)).collect();
-            assert_eq!(mark(&validators), expected, "{marks:?}");
+            let validators: Vec<_> = marks.iter().map(|reached| (1, *reached)).collect();
+            assert_eq!(quorum_height_of(&validators), expected, "{marks:?}");
         }
         let heavy = [(7, Some(5)), (1, Some(9)), (1, Some(9)), (1, Some(9))];
-        assert_eq!(mark(&heavy), Some(5), "three of four that weigh less than a third");
+        assert_eq!(
+            quorum_height_of(&heavy),
+            Some(5),
+            "three of four that weigh less than a third"
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! Where a peer listens.
+//! Parses and formats peer addresses (`host:port`).
 
 use std::fmt;
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
@@ -6,8 +6,8 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-/// Characters of a name (RFC 1035, 2.3.4).
-const NAME: usize = 253;
+/// Maximum length of a host name (RFC 1035, 2.3.4).
+const MAX_NAME_CHARS: usize = 253;
 
 /// A name or address, and a port: `validator.example:4747`, `192.0.2.1:4747`, `[2001:db8::1]:4747`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -20,21 +20,21 @@ pub struct Address {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Host {
     Name(String),
-    Number(IpAddr),
+    Ip(IpAddr),
 }
 
-/// Not a name or address and a port.
+/// The text is not a valid `host:port`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not host:port")]
 pub struct AddressError;
 
 impl Address {
-    /// It is this machine itself: no proxy leads there.
+    /// Whether the address is this machine, which is never reached through a proxy.
     #[must_use]
     pub fn is_loopback(&self) -> bool {
         match &self.host {
             Host::Name(name) => name == "localhost" || name.ends_with(".localhost"),
-            Host::Number(address) => address.to_canonical().is_loopback(),
+            Host::Ip(address) => address.to_canonical().is_loopback(),
         }
     }
 }
@@ -42,7 +42,7 @@ impl Address {
 impl From<SocketAddr> for Address {
     fn from(address: SocketAddr) -> Self {
         Self {
-            host: Host::Number(address.ip()),
+            host: Host::Ip(address.ip()),
             port: address.port(),
         }
     }
@@ -61,18 +61,19 @@ impl FromStr for Address {
             return Err(AddressError);
         }
         let host = match host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
-            Some(six) => Host::Number(IpAddr::V6(six.parse::<Ipv6Addr>().map_err(|_| AddressError)?)),
+            Some(six) => Host::Ip(IpAddr::V6(six.parse::<Ipv6Addr>().map_err(|_| AddressError)?)),
             None => match host.parse() {
-                Ok(four) => Host::Number(IpAddr::V4(four)),
-                Err(_) => Host::Name(name(host)?),
+                Ok(four) => Host::Ip(IpAddr::V4(four)),
+                Err(_) => Host::Name(parse_host_name(host)?),
             },
         };
         Ok(Self { host, port })
     }
 }
 
-/// A name of letters, digits and hyphens (RFC 1123, 2.1), in lower case; a last part of digits would be an address.
-fn name(text: &str) -> Result<String, AddressError> {
+/// Parses a host name of letters, digits and hyphens (RFC 1123, 2.1) into lower case. An all-digit last label is
+/// rejected, as it would be an IP address.
+fn parse_host_name(text: &str) -> Result<String, AddressError> {
     let part = |part: &str| {
         (1..=63).contains(&part.len())
             && !part.starts_with('-')
@@ -80,7 +81,7 @@ fn name(text: &str) -> Result<String, AddressError> {
             && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     };
     let last = text.rsplit('.').next().unwrap_or_default();
-    if text.len() > NAME || !text.split('.').all(part) || last.bytes().all(|byte| byte.is_ascii_digit()) {
+    if text.len() > MAX_NAME_CHARS || !text.split('.').all(part) || last.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(AddressError);
     }
     Ok(text.to_ascii_lowercase())
@@ -90,7 +91,7 @@ impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.host {
             Host::Name(name) => write!(f, "{name}:{}", self.port),
-            Host::Number(address) => SocketAddr::new(*address, self.port).fmt(f),
+            Host::Ip(address) => SocketAddr::new(*address, self.port).fmt(f),
         }
     }
 }

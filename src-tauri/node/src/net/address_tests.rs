@@ -1,7 +1,9 @@
+//! Tests of peer address parsing.
+
 use super::*;
 
 #[test]
-fn addresses_are_read_as_written() {
+fn parses_valid_addresses_and_rejects_invalid_ones() {
     for text in ["a.example:1", "192.0.2.1:4747", "[2001:db8::1]:65535", "localhost:80"] {
         assert_eq!(text.parse::<Address>().unwrap().to_string(), text);
     }
@@ -32,7 +34,7 @@ fn addresses_are_read_as_written() {
 }
 
 #[test]
-fn this_machine_is_known_by_all_its_names() {
+fn detects_all_forms_of_loopback() {
     let loopback = |text: &str| text.parse::<Address>().unwrap().is_loopback();
     assert!(loopback("127.0.0.1:1") && loopback("127.9.9.9:1") && loopback("[::1]:1") && loopback("LOCALHOST:1"));
     assert!(loopback("[::ffff:127.0.0.1]:1"));

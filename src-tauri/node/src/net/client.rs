@@ -1,4 +1,4 @@
-//! Asks a peer something, within the same table of limits: what a peer answers is as little trusted as what it asks.
+//! The HTTPS client for peer requests. Responses are untrusted and subject to the same route limits as requests.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -11,60 +11,60 @@ use serde::Deserialize;
 use tokio::time::timeout_at;
 
 use super::address::Address;
-use super::pace::Pace;
-use super::peers::{Book, Failure, Standing};
-use super::tls::{HandshakeFault, Identity};
-use super::wire::{Limits, NETWORK_HEADER, Path, Refusal, Row, VERSION, VERSION_HEADER};
+use super::pace::MinThroughput;
+use super::peers::{BanStatus, PeerBook, RequestFailure};
+use super::tls::{HandshakeFault, TlsIdentity};
+use super::wire::{Limits, NETWORK_HEADER, Path, Refusal, Route, VERSION, VERSION_HEADER};
 
-/// Peers whose connections are kept.
-const KEPT: usize = 128;
-/// Quiet connections kept for one peer.
-const QUIET: usize = 4;
-/// Greatest body of a refusal, in bytes.
-const WORDS: usize = 4096;
-/// Greatest length of a code or of words in a refusal.
-const CODE: usize = 200;
+/// Maximum peers with pooled connections.
+const MAX_POOLED_PEERS: usize = 128;
+/// Maximum idle connections per peer.
+const MAX_IDLE_PER_PEER: usize = 4;
+/// Maximum size of a refusal body, in bytes.
+const MAX_REFUSAL_BYTES: usize = 4096;
+/// Maximum length of a refusal's code or message.
+const MAX_REFUSAL_CHARS: usize = 200;
 
-/// Why there is no answer, by what the caller can do.
+/// Why a request failed, grouped by what the caller can do.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum AskError {
-    /// Nobody is there, or we know no address: try later, or another peer.
+pub enum RequestError {
+    /// The peer is offline or has no known address: retry later or try another peer.
     #[error("unreachable: {what}")]
     Unreachable {
-        /// What the system said.
+        /// The underlying error.
         what: String,
     },
-    /// The peer said no. Whether it helps to ask again is in the code.
+    /// The peer refused the request; the code shows whether a retry may help.
     #[error("refused: {code} {what}")]
     Refused {
-        /// HTTP status; 0 where it was refused on our side.
+        /// HTTP status; 0 if it was refused locally.
         status: u16,
         /// The peer's code.
         code: String,
-        /// The peer's words.
+        /// The peer's message.
         what: String,
-        /// How long it said to wait.
+        /// The peer's `Retry-After` delay.
         wait: Duration,
     },
-    /// It took longer than the table allows: ask another peer.
+    /// The request exceeded the route's time limit: try another peer.
     #[error("too slow")]
     TooSlow,
-    /// The question or the answer is larger than the table allows.
+    /// The request or response exceeds the route's size limit.
     #[error("larger than agreed")]
     TooLarge,
-    /// Somebody else answered at all its addresses: its address is wrong, or somebody stands between.
+    /// Another key answered at all of the peer's addresses: they are wrong, or there is a man in the middle.
     #[error("another key answered")]
     WrongKey,
-    /// It broke off, or the answer made no sense.
+    /// The connection broke or the response was malformed.
     #[error("broken off: {what}")]
     Broken {
-        /// What happened.
+        /// The underlying error.
         what: String,
     },
 }
 
-impl AskError {
-    /// Code for words.
+impl RequestError {
+    /// The stable code, used as the translation key.
     #[must_use]
     pub fn code(&self) -> &str {
         match self {
@@ -77,30 +77,32 @@ impl AskError {
         }
     }
 
-    /// The same question may be answered later.
+    /// Whether the same request may succeed later.
     #[must_use]
-    pub fn passes(&self) -> bool {
+    pub fn is_transient(&self) -> bool {
         match self {
             Self::Unreachable { .. } | Self::TooSlow | Self::WrongKey | Self::Broken { .. } => true,
             Self::TooLarge => false,
             Self::Refused { status, code, .. } => {
-                Refusal::of(code).map_or(matches!(status, 429 | 503), Refusal::passes)
+                Refusal::from_code(code).map_or(matches!(status, 429 | 503), Refusal::is_transient)
             }
         }
     }
 
-    /// It may have been too much for the way there: less may get through.
+    /// Whether the link may be too slow, so that a smaller request could succeed.
     #[must_use]
     pub fn is_slow(&self) -> bool {
         match self {
             Self::TooSlow | Self::Broken { .. } => true,
-            Self::Refused { code, .. } => matches!(Refusal::of(code), Some(Refusal::TooSlow | Refusal::BrokenOff)),
+            Self::Refused { code, .. } => {
+                matches!(Refusal::from_code(code), Some(Refusal::TooSlow | Refusal::Truncated))
+            }
             Self::Unreachable { .. } | Self::TooLarge | Self::WrongKey => false,
         }
     }
 
-    /// What it costs the peer. Whoever answers with another key is not the peer.
-    const fn points(&self) -> u32 {
+    /// The peer's penalty points. A wrong key costs none, as the responder is not the peer.
+    const fn penalty(&self) -> u32 {
         match self {
             Self::Unreachable { .. } | Self::Refused { .. } | Self::WrongKey => 0,
             Self::TooSlow | Self::Broken { .. } => 2,
@@ -108,13 +110,13 @@ impl AskError {
         }
     }
 
-    /// The peer answered, though with a no of its own: nothing is wrong with the way there.
+    /// Whether the peer's application refused the request, so that the transport itself works.
     #[must_use]
-    pub fn is_answer(&self) -> bool {
+    pub fn is_application_refusal(&self) -> bool {
         matches!(self, Self::Refused { code, .. } if !code.starts_with("net."))
     }
 
-    fn refused_here(refusal: Refusal, wait: Duration) -> Self {
+    fn refused_locally(refusal: Refusal, wait: Duration) -> Self {
         Self::Refused {
             status: 0,
             code: refusal.code().to_owned(),
@@ -124,28 +126,28 @@ impl AskError {
     }
 }
 
-/// What a peer says with a refusal.
+/// The JSON body of a refusal.
 #[derive(Default, Deserialize)]
-struct Words {
+struct RefusalBody {
     refused: String,
     #[serde(default)]
     what: String,
 }
 
-/// Connections to a peer: those to this machine itself go past every proxy.
+/// HTTP clients by peer and loopback flag; loopback connections bypass proxies.
 type Agents = BTreeMap<(PublicKey, bool), (Instant, reqwest::Client)>;
 
-/// Asks peers.
-pub struct Client {
-    identity: Identity,
+/// Sends requests to peers over pooled connections.
+pub struct PeerClient {
+    identity: TlsIdentity,
     network: String,
     limits: Limits,
-    book: Arc<Book>,
+    book: Arc<PeerBook>,
     agents: Mutex<Agents>,
 }
 
-impl Client {
-    pub fn new(identity: Identity, network: Hash, limits: Limits, book: Arc<Book>) -> Self {
+impl PeerClient {
+    pub fn new(identity: TlsIdentity, network: Hash, limits: Limits, book: Arc<PeerBook>) -> Self {
         Self {
             identity,
             network: network.to_string(),
@@ -159,75 +161,76 @@ impl Client {
         &self.limits
     }
 
-    pub const fn book(&self) -> &Arc<Book> {
+    pub const fn book(&self) -> &Arc<PeerBook> {
         &self.book
     }
 
-    /// Closes what is connected but quiet: after a pause the other ends may long be gone.
-    pub fn hang_up(&self) {
+    /// Closes idle connections, which may be dead after the machine slept.
+    pub fn close_idle(&self) {
         self.agents.lock().unwrap_or_else(PoisonError::into_inner).clear();
     }
 
-    /// Asks, at each address of the peer until it answers. Runs on the network's own threads.
-    pub async fn ask(&self, peer: PublicKey, path: Path, query: &str, body: Bytes) -> Result<Bytes, AskError> {
-        let row = self.limits.row(path);
-        if body.len() > row.request {
-            return Err(AskError::TooLarge);
+    /// Sends a request, trying each of the peer's addresses until one answers. Runs on the transport's threads.
+    pub async fn request(&self, peer: PublicKey, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
+        let route = self.limits.route(path);
+        if body.len() > route.max_request {
+            return Err(RequestError::TooLarge);
         }
-        if let Standing::Dropped(wait) = self.book.standing(&peer, Instant::now()) {
-            return Err(AskError::refused_here(Refusal::Dropped, wait));
+        if let BanStatus::Banned(wait) = self.book.ban_status(&peer, Instant::now()) {
+            return Err(RequestError::refused_locally(Refusal::Banned, wait));
         }
-        let mut failed = AskError::Unreachable {
+        let mut failed = RequestError::Unreachable {
             what: "no address".to_owned(),
         };
         for address in self.book.addresses(&peer) {
-            match self.ask_at(peer, &address, row, query, body.clone()).await {
+            match self.request_at(peer, &address, route, query, body.clone()).await {
                 Ok(answer) => {
-                    self.book.reached(&peer, &address, Instant::now());
+                    self.book.on_success(&peer, &address, Instant::now());
                     return Ok(answer);
                 }
-                Err(error) if error.is_answer() => {
-                    self.book.reached(&peer, &address, Instant::now());
+                Err(error) if error.is_application_refusal() => {
+                    self.book.on_success(&peer, &address, Instant::now());
                     return Err(error);
                 }
                 Err(error) => failed = error,
             }
-            if !matches!(failed, AskError::Unreachable { .. } | AskError::WrongKey) {
+            if !matches!(failed, RequestError::Unreachable { .. } | RequestError::WrongKey) {
                 break;
             }
         }
         let at_least = match &failed {
-            AskError::Refused { wait, .. } => *wait,
+            RequestError::Refused { wait, .. } => *wait,
             _ => Duration::ZERO,
         };
-        let failure = Failure {
+        let failure = RequestFailure {
             code: failed.code(),
-            points: failed.points(),
-            at_least,
-            away: matches!(failed, AskError::Unreachable { .. } | AskError::WrongKey),
-            // Without randomness the whole wait is kept: no harm but a little time.
-            draw: crate::random().map_or(0, u64::from_le_bytes),
+            points: failed.penalty(),
+            retry_after: at_least,
+            unreachable: matches!(failed, RequestError::Unreachable { .. } | RequestError::WrongKey),
+            // Without randomness the back-off has no jitter, which is harmless.
+            jitter: crate::random().map_or(0, u64::from_le_bytes),
         };
-        self.book.failed(peer, &failure, Instant::now());
-        if matches!(failed, AskError::Refused { status: 1.., .. }) && failed.passes() {
-            // Whoever is too busy to answer is there; who never serves this is not whom we look for.
-            self.book.heard(&peer, Instant::now());
+        self.book.on_failure(peer, &failure, Instant::now());
+        if matches!(failed, RequestError::Refused { status: 1.., .. }) && failed.is_transient() {
+            // A transient refusal shows that the peer is online; a permanent one does not show that it serves this
+            // route.
+            self.book.mark_seen(&peer, Instant::now());
         }
         Err(failed)
     }
 
-    /// The connections to a peer.
-    fn agent(&self, peer: PublicKey, loopback: bool) -> Result<reqwest::Client, AskError> {
+    /// The pooled HTTP client for a peer.
+    fn agent(&self, peer: PublicKey, loopback: bool) -> Result<reqwest::Client, RequestError> {
         let now = Instant::now();
         let mut agents = self.agents.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((used, agent)) = agents.get_mut(&(peer, loopback)) {
             *used = now;
             return Ok(agent.clone());
         }
-        let broken = |error: &dyn std::error::Error| AskError::Broken {
+        let broken = |error: &dyn std::error::Error| RequestError::Broken {
             what: error.to_string(),
         };
-        let pinned = self.identity.client(peer).map_err(|error| broken(&error))?;
+        let pinned = self.identity.client_config(peer).map_err(|error| broken(&error))?;
         let mut builder = reqwest::Client::builder()
             .tls_backend_preconfigured(pinned)
             .https_only(true)
@@ -235,15 +238,15 @@ impl Client {
             .redirect(reqwest::redirect::Policy::none())
             .referer(false)
             .tcp_nodelay(true)
-            .connect_timeout(self.limits.handshake)
-            .pool_max_idle_per_host(QUIET)
-            // Sooner than the other side hangs up: what is sent into a closing connection is lost.
-            .pool_idle_timeout(self.limits.head / 2);
+            .connect_timeout(self.limits.handshake_timeout)
+            .pool_max_idle_per_host(MAX_IDLE_PER_PEER)
+            // Shorter than the server's idle timeout, since a request sent on a closing connection is lost.
+            .pool_idle_timeout(self.limits.header_timeout / 2);
         if loopback {
             builder = builder.no_proxy();
         }
         let agent = builder.build().map_err(|error| broken(&error))?;
-        if agents.len() >= KEPT {
+        if agents.len() >= MAX_POOLED_PEERS {
             let oldest = agents.iter().min_by_key(|(_, (used, _))| *used).map(|(key, _)| *key);
             if let Some(oldest) = oldest {
                 agents.remove(&oldest);
@@ -253,29 +256,29 @@ impl Client {
         Ok(agent)
     }
 
-    async fn ask_at(
+    async fn request_at(
         &self,
         peer: PublicKey,
         address: &Address,
-        row: &Row,
+        route: &Route,
         query: &str,
         body: Bytes,
-    ) -> Result<Bytes, AskError> {
+    ) -> Result<Bytes, RequestError> {
         let agent = self.agent(peer, address.is_loopback())?;
         let mark = if query.is_empty() { "" } else { "?" };
-        let url = format!("https://{address}{}{mark}{query}", row.url);
+        let url = format!("https://{address}{}{mark}{query}", route.url);
         let mut request = agent
-            .request(row.method.clone(), url)
+            .request(route.method.clone(), url)
             .header(NETWORK_HEADER, &self.network)
             .header(VERSION_HEADER, VERSION)
-            .timeout(row.within);
+            .timeout(route.timeout);
         if !body.is_empty() {
             request = request.body(body);
         }
-        let response = request.send().await.map_err(|error| failure(&error))?;
+        let response = request.send().await.map_err(|error| classify_error(&error))?;
         let status = response.status().as_u16();
         if response.status().is_success() {
-            return self.take_in(response, row.reply).await;
+            return self.read_body(response, route.max_reply).await;
         }
         let wait = response
             .headers()
@@ -284,66 +287,69 @@ impl Client {
         let wait = wait
             .and_then(|seconds| seconds.parse().ok())
             .map_or(Duration::ZERO, Duration::from_secs);
-        let words = self.take_in(response, WORDS).await.unwrap_or_default();
-        let words: Words = serde_json::from_slice(&words).unwrap_or_default();
-        let short = |text: &str| -> String { text.chars().take(CODE).collect() };
-        let code = if words.refused.is_empty() {
+        let refusal = self.read_body(response, MAX_REFUSAL_BYTES).await.unwrap_or_default();
+        let refusal: RefusalBody = serde_json::from_slice(&refusal).unwrap_or_default();
+        let short = |text: &str| -> String { text.chars().take(MAX_REFUSAL_CHARS).collect() };
+        let code = if refusal.refused.is_empty() {
             "net.refused".to_owned()
         } else {
-            short(&words.refused)
+            short(&refusal.refused)
         };
-        Err(AskError::Refused {
+        Err(RequestError::Refused {
             status,
             code,
-            what: short(&words.what),
+            what: short(&refusal.what),
             wait,
         })
     }
 
-    /// The body of an answer, at most `most` bytes of it, and no slower than agreed.
-    async fn take_in(&self, mut response: reqwest::Response, most: usize) -> Result<Bytes, AskError> {
+    /// Reads a response body of at most `max_bytes`, enforcing the minimum throughput.
+    async fn read_body(&self, mut response: reqwest::Response, max_bytes: usize) -> Result<Bytes, RequestError> {
         let declared = response
             .content_length()
             .map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
-        if declared.is_some_and(|bytes| bytes > most) {
-            return Err(AskError::TooLarge);
+        if declared.is_some_and(|bytes| bytes > max_bytes) {
+            return Err(RequestError::TooLarge);
         }
-        let pace = Pace {
-            least: self.limits.pace,
+        let pace = MinThroughput {
+            bytes_per_second: self.limits.min_bytes_per_second,
             grace: self.limits.grace,
         };
         let start = Instant::now();
-        let mut taken = BytesMut::with_capacity(declared.unwrap_or(0));
+        let mut buffer = BytesMut::with_capacity(declared.unwrap_or(0));
         loop {
-            let deadline = pace.deadline(start, taken.len() as u64);
+            let deadline = pace.deadline(start, buffer.len() as u64);
             let next = timeout_at(deadline.into(), response.chunk()).await;
-            match next.map_err(|_| AskError::TooSlow)?.map_err(|error| failure(&error))? {
-                None => return Ok(taken.freeze()),
-                Some(part) if taken.len() + part.len() > most => return Err(AskError::TooLarge),
-                Some(part) => taken.extend_from_slice(&part),
+            match next
+                .map_err(|_| RequestError::TooSlow)?
+                .map_err(|error| classify_error(&error))?
+            {
+                None => return Ok(buffer.freeze()),
+                Some(part) if buffer.len() + part.len() > max_bytes => return Err(RequestError::TooLarge),
+                Some(part) => buffer.extend_from_slice(&part),
             }
         }
     }
 }
 
-/// What a failure of the connection means.
-fn failure(error: &reqwest::Error) -> AskError {
+/// Classifies a connection error.
+fn classify_error(error: &reqwest::Error) -> RequestError {
     let mut what = error.to_string();
     let mut source = std::error::Error::source(error);
     while let Some(cause) = source {
         what = cause.to_string();
         source = cause.source();
     }
-    match HandshakeFault::inside(error) {
-        Some(HandshakeFault::Key) => AskError::WrongKey,
-        Some(fault @ HandshakeFault::RefusedUs) => AskError::Refused {
+    match HandshakeFault::from_source_chain(error) {
+        Some(HandshakeFault::Key) => RequestError::WrongKey,
+        Some(fault @ HandshakeFault::RefusedUs) => RequestError::Refused {
             status: 0,
             code: fault.code().to_owned(),
             what,
             wait: Duration::ZERO,
         },
-        _ if error.is_connect() => AskError::Unreachable { what },
-        _ if error.is_timeout() => AskError::TooSlow,
-        _ => AskError::Broken { what },
+        _ if error.is_connect() => RequestError::Unreachable { what },
+        _ if error.is_timeout() => RequestError::TooSlow,
+        _ => RequestError::Broken { what },
     }
 }

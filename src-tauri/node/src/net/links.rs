@@ -1,7 +1,7 @@
-//! A one-way stream of messages to a peer, in order. What waits goes together in one request; when too much waits the oldest go, for
-//! consensus repeats what still matters.
+//! An ordered one-way message stream to a peer. Queued messages are batched into one request; on overflow the oldest
+//! are dropped, as consensus resends what still matters.
 //!
-//! A message may arrive twice when a reply was lost on the way; receivers know what they have seen.
+//! Delivery is at least once: a message is resent if the reply is lost, and receivers deduplicate.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,26 +12,26 @@ use ledger::PublicKey;
 use tokio::sync::{Notify, watch};
 use tokio::task::AbortHandle;
 
-use super::client::Client;
+use super::client::PeerClient;
 use super::frames::{self, FrameError};
-use super::peers::Book;
+use super::peers::PeerBook;
 use super::wire::Path;
 
-/// After a failure nothing is tried again sooner, whatever the book says.
-const LEAST_WAIT: Duration = Duration::from_millis(50);
+/// Minimum delay after a failure, regardless of the peer book.
+const MIN_RETRY_DELAY: Duration = Duration::from_millis(50);
 
-/// What a link has done.
+/// A link's counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LinkCounts {
-    /// Messages that wait.
+    /// Queued messages.
     pub waiting: usize,
-    /// Messages the peer took.
+    /// Messages the peer accepted.
     pub sent: u64,
-    /// Requests in which it took them.
+    /// Successful requests.
     pub requests: u64,
-    /// Messages dropped because too many waited.
+    /// Messages dropped on overflow.
     pub dropped: u64,
-    /// Messages the peer refused for good.
+    /// Messages the peer refused permanently.
     pub refused: u64,
     /// Requests that failed.
     pub failures: u64,
@@ -48,15 +48,16 @@ struct Queue {
 
 impl Queue {
     fn pop(&mut self) -> bool {
-        let Some((_, gone)) = self.messages.pop_front() else {
+        let Some((_, removed)) = self.messages.pop_front() else {
             return false;
         };
-        self.bytes -= gone.len();
+        self.bytes -= removed.len();
         true
     }
 
-    /// Removes what is done, up to and with number `last`. What was dropped meanwhile is gone already. → how many.
-    fn done(&mut self, last: u64) -> u64 {
+    /// Removes the messages up to and including number `last`, and returns how many; some may have been dropped
+    /// meanwhile.
+    fn remove_through(&mut self, last: u64) -> u64 {
         let mut count = 0;
         while self.messages.front().is_some_and(|(number, _)| *number <= last) && self.pop() {
             count += 1;
@@ -65,12 +66,12 @@ impl Queue {
     }
 }
 
-struct Waiting {
+struct SharedQueue {
     queue: Mutex<Queue>,
-    more: Notify,
+    not_empty: Notify,
 }
 
-impl Waiting {
+impl SharedQueue {
     fn queue(&self) -> MutexGuard<'_, Queue> {
         self.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -78,46 +79,55 @@ impl Waiting {
 
 /// A one-way stream to a peer. It ends when this is dropped.
 pub struct Link {
-    waiting: Arc<Waiting>,
-    greatest: usize,
-    most: usize,
-    most_bytes: usize,
+    shared: Arc<SharedQueue>,
+    max_message_bytes: usize,
+    max_messages: usize,
+    max_queued_bytes: usize,
     task: AbortHandle,
 }
 
 impl Link {
-    pub(super) fn start(client: Arc<Client>, peer: PublicKey, path: Path, threads: &tokio::runtime::Handle) -> Self {
-        let waiting = Arc::new(Waiting {
+    pub(super) fn start(
+        client: Arc<PeerClient>,
+        peer: PublicKey,
+        path: Path,
+        threads: &tokio::runtime::Handle,
+    ) -> Self {
+        let shared = Arc::new(SharedQueue {
             queue: Mutex::default(),
-            more: Notify::new(),
+            not_empty: Notify::new(),
         });
-        let greatest = client.limits().row(path).request.saturating_sub(frames::LENGTH);
-        let (most, most_bytes) = (client.limits().link_messages.max(1), client.limits().link_bytes);
+        let max_bytes = client
+            .limits()
+            .route(path)
+            .max_request
+            .saturating_sub(frames::PREFIX_BYTES);
+        let (max_messages, max_queued_bytes) = (client.limits().link_messages.max(1), client.limits().link_bytes);
         let task = threads
-            .spawn(run(client, peer, path, Arc::clone(&waiting)))
+            .spawn(run(client, peer, path, Arc::clone(&shared)))
             .abort_handle();
         Self {
-            waiting,
-            greatest,
-            most,
-            most_bytes: most_bytes.max(greatest),
+            shared,
+            max_message_bytes: max_bytes,
+            max_messages,
+            max_queued_bytes: max_queued_bytes.max(max_bytes),
             task,
         }
     }
 
-    /// Puts a message at the end of what waits; never blocks.
+    /// Queues a message; never blocks.
     ///
     /// # Errors
-    /// It is empty, or larger than one request may be.
+    /// If it is empty or exceeds the request size limit.
     pub fn send(&self, message: Bytes) -> Result<(), FrameError> {
         if message.is_empty() {
             return Err(FrameError::Empty);
         }
-        if message.len() > self.greatest {
+        if message.len() > self.max_message_bytes {
             return Err(FrameError::TooLarge(message.len()));
         }
-        let mut queue = self.waiting.queue();
-        while queue.messages.len() >= self.most || queue.bytes + message.len() > self.most_bytes {
+        let mut queue = self.shared.queue();
+        while queue.messages.len() >= self.max_messages || queue.bytes + message.len() > self.max_queued_bytes {
             if !queue.pop() {
                 break;
             }
@@ -128,14 +138,14 @@ impl Link {
         queue.bytes += message.len();
         queue.messages.push_back((number, message));
         drop(queue);
-        self.waiting.more.notify_one();
+        self.shared.not_empty.notify_one();
         Ok(())
     }
 
-    /// What it has done.
+    /// The link's counters.
     #[must_use]
     pub fn counts(&self) -> LinkCounts {
-        let queue = self.waiting.queue();
+        let queue = self.shared.queue();
         LinkCounts {
             waiting: queue.messages.len(),
             ..queue.counts
@@ -149,12 +159,13 @@ impl Drop for Link {
     }
 }
 
-/// As many of the oldest messages as fit into one request, joined, and the number of the last; none when none wait.
-fn batch(queue: &Queue, greatest: usize) -> Option<(u64, Bytes)> {
+/// Frames as many of the oldest messages as fit in one request, with the last one's number; `None` if the queue is
+/// empty.
+fn next_batch(queue: &Queue, max_bytes: usize) -> Option<(u64, Bytes)> {
     let (mut bytes, mut count) = (0, 0_usize);
-    for (_, message) in queue.messages.iter().take(frames::MOST) {
-        bytes += frames::LENGTH + message.len();
-        if bytes > greatest {
+    for (_, message) in queue.messages.iter().take(frames::MAX_MESSAGES) {
+        bytes += frames::PREFIX_BYTES + message.len();
+        if bytes > max_bytes {
             break;
         }
         count += 1;
@@ -164,47 +175,48 @@ fn batch(queue: &Queue, greatest: usize) -> Option<(u64, Bytes)> {
     Some((*last, body))
 }
 
-/// Leaves a peer alone for as long as the book says, and at least for `least`.
-async fn rest(book: &Book, peer: &PublicKey, least: Duration, woken: &mut watch::Receiver<u64>) {
+/// Waits out the peer's back-off, and at least `min_delay`.
+async fn wait_for_backoff(book: &PeerBook, peer: &PublicKey, min_delay: Duration, woken: &mut watch::Receiver<u64>) {
     let due = || {
         let now = Instant::now();
-        now + book.wait(peer, now).max(least)
+        now + book.backoff_remaining(peer, now).max(min_delay)
     };
     let mut until = due();
     while until > Instant::now() {
         tokio::select! {
             () = tokio::time::sleep_until(until.into()) => {}
-            // The book outlives its links. Never later than before: others who fail to reach the peer would put it off for ever.
+            // The book outlives its links. Never extend the wait, or other callers' failures could postpone it for
+            // ever.
             _ = woken.changed() => until = until.min(due()),
         }
     }
 }
 
-/// Sends for ever, one request at a time, so that the order is kept.
-async fn run(client: Arc<Client>, peer: PublicKey, path: Path, waiting: Arc<Waiting>) {
-    let greatest = client.limits().row(path).request;
+/// The send loop; one request at a time preserves the order.
+async fn run(client: Arc<PeerClient>, peer: PublicKey, path: Path, shared: Arc<SharedQueue>) {
+    let max_bytes = client.limits().route(path).max_request;
     let mut woken = client.book().woken();
-    let mut least = Duration::ZERO;
+    let mut min_delay = Duration::ZERO;
     loop {
-        rest(client.book(), &peer, least, &mut woken).await;
-        least = Duration::ZERO;
-        let next = batch(&waiting.queue(), greatest);
+        wait_for_backoff(client.book(), &peer, min_delay, &mut woken).await;
+        min_delay = Duration::ZERO;
+        let next = next_batch(&shared.queue(), max_bytes);
         let Some((last, body)) = next else {
-            waiting.more.notified().await;
+            shared.not_empty.notified().await;
             continue;
         };
-        let sent = client.ask(peer, path, "", body).await;
-        let mut queue = waiting.queue();
+        let sent = client.request(peer, path, "", body).await;
+        let mut queue = shared.queue();
         match sent {
             Ok(_) => {
                 queue.counts.requests += 1;
-                queue.counts.sent += queue.done(last);
+                queue.counts.sent += queue.remove_through(last);
             }
             Err(error) => {
                 queue.counts.failures += 1;
-                least = LEAST_WAIT;
-                if !error.passes() {
-                    queue.counts.refused += queue.done(last);
+                min_delay = MIN_RETRY_DELAY;
+                if !error.is_transient() {
+                    queue.counts.refused += queue.remove_through(last);
                 }
             }
         }

@@ -1,8 +1,8 @@
-//! Bytes between nodes known by their keys: HTTP/1.1 over TLS 1.3, both sides with the self-signed certificate of an Ed25519 node key
-//! and nothing else to trust. It knows nothing of records, consensus or storage.
+//! Transport between nodes identified by key: HTTP/1.1 over TLS 1.3, with mutual authentication by self-signed
+//! certificates of Ed25519 node keys and no other trust root. It is independent of records, consensus and storage.
 //!
-//! What may be asked, how large, how often and by whom is in one table ([`TABLE`]). A peer that breaks it is refused by name, slowed,
-//! then dropped, and the [`Book`] says why.
+//! One table ([`ROUTES`]) defines each route's size limits, rate limit and required role. A peer that violates it is
+//! refused with a code, then throttled, then banned; the [`PeerBook`] records why.
 
 mod address;
 mod client;
@@ -21,13 +21,13 @@ mod wake;
 mod wire;
 
 pub use address::{Address, AddressError};
-pub use client::AskError;
+pub use client::RequestError;
 pub use frames::{FrameError, decode as decode_frames, encode as encode_frames};
 pub use links::{Link, LinkCounts};
-pub use peers::{Book, BookFull, PeerView, Presence, Source, Standing};
-pub use places::Crowd;
-pub use reply::{Answers, Ask, Body, Later, Reply};
-pub use wire::{DOCUMENT, Limits, PIECE, Path, Refusal, Role, Row, TABLE};
+pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
+pub use places::SlotStats;
+pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody};
+pub use wire::{Limits, MAX_CHUNK_BYTES, MAX_DOCUMENT_BYTES, Path, ROUTES, Refusal, Role, Route};
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -41,81 +41,81 @@ use tokio::task::JoinHandle;
 use tokio_rustls::TlsAcceptor;
 
 use crate::error::NodeError;
-use client::Client;
-use server::Shared;
-use tls::Identity;
-use wake::Watchman;
+use client::PeerClient;
+use server::ServerState;
+use tls::TlsIdentity;
+use wake::SleepDetector;
 
-/// Threads for looking up names and such, besides those that answer.
-const OTHERS: usize = 8;
-/// How long [`Net::stop`] waits for answers being worked out.
-const STOP: Duration = Duration::from_secs(3);
+/// Extra blocking threads for DNS look-ups and similar, besides the request handlers.
+const EXTRA_BLOCKING_THREADS: usize = 8;
+/// How long [`Transport::stop`] waits for running handlers.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// What a network needs to start.
-pub struct NetConfig {
+/// The configuration of a [`Transport`].
+pub struct TransportConfig {
     /// Our node key; never a vote or party key.
     pub key: Arc<SecretKey>,
-    /// The network (hash of its genesis): others are not answered.
+    /// The network id (hash of its genesis); peers of other networks are refused.
     pub network: Hash,
-    /// Where to listen; `None` for a node that only asks. Port 0: any.
+    /// The listen address; `None` for a client-only node. Port 0 picks any free port.
     pub listen: Option<SocketAddr>,
-    /// Threads that move bytes, at least 1.
+    /// The number of I/O threads, at least 1.
     pub workers: usize,
-    /// What we grant, and expect.
+    /// The limits applied to requests and responses.
     pub limits: Limits,
 }
 
-/// What a screen shows of the network.
+/// The transport's status, for display.
 #[derive(Clone, Debug)]
-pub struct NetView {
+pub struct TransportStatus {
     /// All peers, by key.
     pub peers: Vec<PeerView>,
-    /// How full it is here.
-    pub crowd: Crowd,
-    /// What went wrong before a key was known, and what was cut, by code.
+    /// Inbound connection statistics.
+    pub slots: SlotStats,
+    /// Counts, by code, of failures before a peer's key was known and of aborted transfers.
     pub faults: BTreeMap<&'static str, u64>,
 }
 
-/// Our end of the network: its threads, and what they share.
-pub struct Net {
+/// This node's network endpoint: its runtime, client and server.
+pub struct Transport {
     runtime: Mutex<Option<Runtime>>,
     threads: Handle,
-    client: Arc<Client>,
-    shared: Arc<Shared>,
+    client: Arc<PeerClient>,
+    shared: Arc<ServerState>,
     acceptor: TlsAcceptor,
-    listening: Mutex<Option<Listening>>,
+    listening: Mutex<Option<Listener>>,
 }
 
-/// A door that is open.
-struct Listening {
+/// An open listening socket.
+struct Listener {
     address: SocketAddr,
-    taking: JoinHandle<()>,
+    accept_task: JoinHandle<()>,
 }
 
-impl Net {
-    /// Starts listening, where asked to, and is ready to ask.
+impl Transport {
+    /// Starts the transport, listening if an address is configured.
     ///
     /// # Errors
-    /// The address is taken, or the system gives no threads or sockets.
-    pub fn start(config: NetConfig, answers: Arc<dyn Answers>) -> Result<Self, NodeError> {
-        let book = Arc::new(Book::new(config.key.public()));
+    /// If the address is in use, or threads or sockets cannot be created.
+    pub fn start(config: TransportConfig, handler: Arc<dyn PeerService>) -> Result<Self, NodeError> {
+        let book = Arc::new(PeerBook::new(config.key.public()));
         let listen = config.listen;
-        let identity = Identity::new(config.key)
+        let identity = TlsIdentity::new(config.key)
             .map_err(std::io::Error::other)
             .map_err(NodeError::io("node certificate"))?;
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(config.workers.max(1))
-            .max_blocking_threads(config.limits.answers + OTHERS)
+            .max_blocking_threads(config.limits.max_handlers + EXTRA_BLOCKING_THREADS)
             .thread_name("net")
             .enable_all()
             .build()
             .map_err(NodeError::io("network threads"))?;
-        let shared = Shared::new(config.network, config.limits.clone(), answers, Arc::clone(&book));
+        let shared = ServerState::new(config.network, config.limits.clone(), handler, Arc::clone(&book));
         let shared = Arc::new(shared);
-        let tls = identity.server().map_err(std::io::Error::other);
+        let tls = identity.server_config().map_err(std::io::Error::other);
         let acceptor = TlsAcceptor::from(Arc::new(tls.map_err(NodeError::io("server certificate"))?));
-        let client = Arc::new(Client::new(identity, config.network, config.limits, book));
-        runtime.spawn(watch(Arc::clone(&client)));
+        let client = Arc::new(PeerClient::new(identity, config.network, config.limits, book));
+        runtime.spawn(watch_for_resume(Arc::clone(&client)));
         let net = Self {
             threads: runtime.handle().clone(),
             runtime: Mutex::new(Some(runtime)),
@@ -128,14 +128,14 @@ impl Net {
         Ok(net)
     }
 
-    /// From now on we listen there and nowhere else; nowhere at all where nothing is given. Connections that are open stay.
+    /// Moves the listener to `at`, or stops listening if it is `None`. Open connections are not affected.
     ///
     /// # Errors
-    /// The address is taken, or the system gives no sockets; then we listen nowhere.
+    /// If the address is in use or no socket can be created; the node then listens nowhere.
     pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), NodeError> {
         let mut listening = self.listening.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(before) = listening.take() {
-            before.taking.abort();
+            before.accept_task.abort();
         }
         let Some(at) = at else { return Ok(()) };
         let failed = || NodeError::io(format!("listen on {at}"));
@@ -144,13 +144,13 @@ impl Net {
         let address = listener.local_addr().map_err(failed())?;
         let _inside = self.threads.enter();
         let listener = tokio::net::TcpListener::from_std(listener).map_err(failed())?;
-        let taking = server::accept(listener, self.acceptor.clone(), Arc::clone(&self.shared));
-        let taking = self.threads.spawn(taking);
-        *listening = Some(Listening { address, taking });
+        let accept_task = server::accept(listener, self.acceptor.clone(), Arc::clone(&self.shared));
+        let accept_task = self.threads.spawn(accept_task);
+        *listening = Some(Listener { address, accept_task });
         Ok(())
     }
 
-    /// Where we listen.
+    /// The listen address.
     #[must_use]
     pub fn address(&self) -> Option<SocketAddr> {
         let listening = self.listening.lock().unwrap_or_else(PoisonError::into_inner);
@@ -159,16 +159,16 @@ impl Net {
 
     /// The peer book.
     #[must_use]
-    pub fn book(&self) -> &Book {
+    pub fn book(&self) -> &PeerBook {
         self.client.book()
     }
 
-    /// What a screen shows.
+    /// The current status, for display.
     #[must_use]
-    pub fn view(&self) -> NetView {
-        NetView {
+    pub fn status(&self) -> TransportStatus {
+        TransportStatus {
             peers: self.book().view(Instant::now()),
-            crowd: self.shared.places.crowd(),
+            slots: self.shared.slots.stats(),
             faults: self
                 .shared
                 .faults
@@ -178,64 +178,71 @@ impl Net {
         }
     }
 
-    /// Asks a peer of the book.
+    /// Sends a request to a peer in the peer book.
     ///
     /// # Errors
-    /// There is no answer; see [`AskError`].
-    pub async fn ask(&self, peer: PublicKey, path: Path, query: &str, body: Bytes) -> Result<Bytes, AskError> {
+    /// If the request fails; see [`RequestError`].
+    pub async fn request(&self, peer: PublicKey, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
         let (client, query) = (Arc::clone(&self.client), query.to_owned());
-        let asked = self
+        let task = self
             .threads
-            .spawn(async move { client.ask(peer, path, &query, body).await });
-        asked.await.unwrap_or_else(|_| Err(stopped()))
+            .spawn(async move { client.request(peer, path, &query, body).await });
+        task.await.unwrap_or_else(|_| Err(stopped()))
     }
 
-    /// The same for a thread that may block.
+    /// The blocking form of [`Self::request`].
     ///
     /// # Errors
-    /// There is no answer; see [`AskError`].
-    pub fn ask_blocking(&self, peer: PublicKey, path: Path, query: &str, body: Bytes) -> Result<Bytes, AskError> {
+    /// If the request fails; see [`RequestError`].
+    pub fn request_blocking(
+        &self,
+        peer: PublicKey,
+        path: Path,
+        query: &str,
+        body: Bytes,
+    ) -> Result<Bytes, RequestError> {
         let (client, query) = (Arc::clone(&self.client), query.to_owned());
         let (sender, answer) = std::sync::mpsc::sync_channel(1);
         drop(self.threads.spawn(async move {
-            // Nobody waits for it any more: fine.
-            let _unheard = sender.send(client.ask(peer, path, &query, body).await);
+            // The caller may have hung up.
+            let _ignored = sender.send(client.request(peer, path, &query, body).await);
         }));
         answer.recv().unwrap_or_else(|_| Err(stopped()))
     }
 
-    /// Asks a peer for others and notes them. → how many were new.
+    /// Requests a peer's known peers and stores them. Returns how many were new.
     ///
     /// # Errors
-    /// There is no answer, or it is no list of peers.
-    pub fn learn_from(&self, peer: PublicKey) -> Result<usize, AskError> {
-        let told = self.ask_blocking(peer, Path::Peers, "", Bytes::new())?;
+    /// If the request fails or the response is not a peer list.
+    pub fn discover_peers(&self, peer: PublicKey) -> Result<usize, RequestError> {
+        let body = self.request_blocking(peer, Path::Peers, "", Bytes::new())?;
         let now = Instant::now();
-        self.book().learn(&told, now).map_err(|error| {
+        self.book().add_discovered(&body, now).map_err(|error| {
             self.book()
-                .blame(peer, "net.bad-peers", Refusal::TooLarge.points(), now);
-            AskError::Broken {
+                .blame(peer, "net.bad-peers", Refusal::TooLarge.penalty(), now);
+            RequestError::Broken {
                 what: error.to_string(),
             }
         })
     }
 
-    /// A stream of messages to a peer, as [`decode_frames`] reads them at the other end.
+    /// Opens a one-way message stream to a peer, which reads it with [`decode_frames`].
     #[must_use]
     pub fn link(&self, peer: PublicKey, path: Path) -> Link {
         Link::start(Arc::clone(&self.client), peer, path, &self.threads)
     }
 
-    /// Ends all connections, links and threads; answers being worked out are waited for a little. Call it from a thread that may block.
+    /// Closes all connections, links and threads, waiting briefly for running handlers. Call it from a thread that may
+    /// block.
     pub fn stop(&self) {
         let runtime = self.runtime.lock().unwrap_or_else(PoisonError::into_inner).take();
         if let Some(runtime) = runtime {
-            runtime.shutdown_timeout(STOP);
+            runtime.shutdown_timeout(SHUTDOWN_TIMEOUT);
         }
     }
 }
 
-impl Drop for Net {
+impl Drop for Transport {
     fn drop(&mut self) {
         let runtime = self.runtime.get_mut().unwrap_or_else(PoisonError::into_inner).take();
         if let Some(runtime) = runtime {
@@ -244,18 +251,18 @@ impl Drop for Net {
     }
 }
 
-/// Makes ring the cryptography of every TLS client of this process that names none. Our own name it; but any other client of `reqwest`
-/// in the process stops the thread that builds it without this, even if it only speaks plain HTTP on loopback.
-pub fn install_cryptography() {
-    // Somebody was first: fine.
+/// Installs ring as the process's default TLS crypto provider. Our own clients select it explicitly, but any other
+/// `reqwest` client panics without a default, even for plain HTTP on loopback.
+pub fn install_crypto_provider() {
+    // A provider may be installed already.
     let _installed = rustls::crypto::ring::default_provider().install_default();
 }
 
-/// The address under which this machine reaches others, and they may reach it; loopback where there is no network. Nothing is sent.
+/// This machine's outbound IP address, or loopback if there is no network. Nothing is sent.
 #[must_use]
 pub fn own_address() -> IpAddr {
     let found = std::net::UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).and_then(|socket| {
-        // Of the documentation (RFC 5737): where it would be sent says which of our addresses it would come from.
+        // Connecting a UDP socket to a documentation address (RFC 5737) reveals which local address would be used.
         socket.connect((Ipv4Addr::new(192, 0, 2, 1), 9))?;
         socket.local_addr()
     });
@@ -263,19 +270,19 @@ pub fn own_address() -> IpAddr {
     usable.unwrap_or(Ipv4Addr::LOCALHOST.into())
 }
 
-fn stopped() -> AskError {
-    AskError::Unreachable {
+fn stopped() -> RequestError {
+    RequestError::Unreachable {
         what: "the network has stopped".to_owned(),
     }
 }
 
-/// After a pause of the machine everything is tried at once, and over new connections.
-async fn watch(client: Arc<Client>) {
-    let mut watchman = Watchman::new(Instant::now(), SystemTime::now());
+/// Drops connections and resets back-off after the machine resumes from sleep.
+async fn watch_for_resume(client: Arc<PeerClient>) {
+    let mut detector = SleepDetector::new(Instant::now(), SystemTime::now());
     loop {
-        tokio::time::sleep(wake::LOOK).await;
-        if watchman.look(Instant::now(), SystemTime::now()) {
-            client.hang_up();
+        tokio::time::sleep(wake::POLL_INTERVAL).await;
+        if detector.poll(Instant::now(), SystemTime::now()) {
+            client.close_idle();
             client.book().wake();
         }
     }

@@ -1,4 +1,4 @@
-//! A reply on its way, cut when it grows beyond the table or takes too long.
+//! The HTTP response body, aborted when it exceeds the route's size or time limit.
 
 use std::io;
 use std::pin::Pin;
@@ -14,56 +14,56 @@ use tokio::time::Sleep;
 use super::server::Connection;
 use super::wire::Refusal;
 
-/// Where the bytes of a reply come from.
-pub enum Source {
-    /// They are here, and so much room is taken by them.
+/// The source of a response's bytes.
+pub enum BodySource {
+    /// A complete body, with the permit for the memory it occupies.
     Whole(Option<Bytes>, Option<OwnedSemaphorePermit>),
-    /// Drawn on a thread; `None` is the end, and a channel that closes before means that the thread failed.
-    Drawn(mpsc::Receiver<Option<Bytes>>),
-    /// As they come, the first perhaps here; the end is when nobody can send any more.
-    News(Option<Bytes>, mpsc::Receiver<Bytes>),
+    /// Chunks produced on a thread. `None` marks the end; a channel that closes earlier means that the thread failed.
+    Streamed(mpsc::Receiver<Option<Bytes>>),
+    /// Long-poll chunks, the first possibly received already; ends when all senders are dropped.
+    LongPoll(Option<Bytes>, mpsc::Receiver<Bytes>),
 }
 
-impl Source {
-    /// The next part, `None` at the end.
-    fn next(&mut self, context: &mut Context<'_>) -> Poll<Option<io::Result<Bytes>>> {
+impl BodySource {
+    /// Polls the next chunk; `None` at the end.
+    fn poll_chunk(&mut self, context: &mut Context<'_>) -> Poll<Option<io::Result<Bytes>>> {
         match self {
             Self::Whole(bytes, _) => Poll::Ready(bytes.take().map(Ok)),
-            Self::Drawn(parts) => parts.poll_recv(context).map(|part| match part {
+            Self::Streamed(parts) => parts.poll_recv(context).map(|part| match part {
                 Some(part) => part.map(Ok),
                 None => Some(Err(io::Error::other("the answer broke off"))),
             }),
-            Self::News(first, news) => match first.take() {
+            Self::LongPoll(first, receiver) => match first.take() {
                 Some(first) => Poll::Ready(Some(Ok(first))),
-                None => news.poll_recv(context).map(|part| part.map(Ok)),
+                None => receiver.poll_recv(context).map(|part| part.map(Ok)),
             },
         }
     }
 }
 
-/// The body of a reply. While it exists its connection is at work.
-pub struct Outgoing {
-    source: Source,
+/// A response body. Its connection counts as busy while it exists.
+pub struct ResponseBody {
+    source: BodySource,
     connection: Arc<Connection>,
-    left: usize,
+    remaining: usize,
     until: Instant,
-    late: Option<Pin<Box<Sleep>>>,
+    timeout: Option<Pin<Box<Sleep>>>,
 }
 
-impl Outgoing {
-    /// At most `most` bytes, until `until`.
-    pub fn new(connection: &Arc<Connection>, source: Source, most: usize, until: Instant) -> Self {
+impl ResponseBody {
+    /// A body limited to `max_bytes` and to the deadline `until`.
+    pub fn new(connection: &Arc<Connection>, source: BodySource, max_bytes: usize, until: Instant) -> Self {
         Self {
             source,
             connection: Arc::clone(connection),
-            left: most,
+            remaining: max_bytes,
             until,
-            late: None,
+            timeout: None,
         }
     }
 }
 
-impl Body for Outgoing {
+impl Body for ResponseBody {
     type Data = Bytes;
     type Error = io::Error;
 
@@ -72,13 +72,13 @@ impl Body for Outgoing {
         context: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, io::Error>>> {
         let this = &mut *self;
-        let part = match this.source.next(context) {
+        let part = match this.source.poll_chunk(context) {
             Poll::Ready(None) => return Poll::Ready(None),
             Poll::Ready(Some(part)) => part?,
             Poll::Pending => {
                 let until = this.until;
                 let late = this
-                    .late
+                    .timeout
                     .get_or_insert_with(|| Box::pin(tokio::time::sleep_until(until.into())));
                 return late
                     .as_mut()
@@ -86,28 +86,28 @@ impl Body for Outgoing {
                     .map(|()| Some(Err(io::Error::from(io::ErrorKind::TimedOut))));
             }
         };
-        let Some(left) = this.left.checked_sub(part.len()) else {
-            this.connection.shared.count(Refusal::ReplyTooLarge.code());
+        let Some(remaining) = this.remaining.checked_sub(part.len()) else {
+            this.connection.shared.count_fault(Refusal::ReplyTooLarge.code());
             return Poll::Ready(Some(Err(io::Error::other(Refusal::ReplyTooLarge.code()))));
         };
-        this.left = left;
+        this.remaining = remaining;
         Poll::Ready(Some(Ok(Frame::data(part))))
     }
 
     fn is_end_stream(&self) -> bool {
-        matches!(&self.source, Source::Whole(None, _))
+        matches!(&self.source, BodySource::Whole(None, _))
     }
 
     fn size_hint(&self) -> SizeHint {
         match &self.source {
-            Source::Whole(bytes, _) => SizeHint::with_exact(bytes.as_ref().map_or(0, Bytes::len) as u64),
-            Source::Drawn(_) | Source::News(..) => SizeHint::default(),
+            BodySource::Whole(bytes, _) => SizeHint::with_exact(bytes.as_ref().map_or(0, Bytes::len) as u64),
+            BodySource::Streamed(_) | BodySource::LongPoll(..) => SizeHint::default(),
         }
     }
 }
 
-impl Drop for Outgoing {
+impl Drop for ResponseBody {
     fn drop(&mut self) {
-        self.connection.place.busy(false);
+        self.connection.slot.set_busy(false);
     }
 }

@@ -1,4 +1,4 @@
-//! How fast bytes must come and go. A peer may be slow for a while, but not for long: what it holds here belongs to others too.
+//! Enforces a minimum transfer rate, so that a slow peer cannot hold shared resources for long.
 
 use std::io;
 use std::pin::Pin;
@@ -10,54 +10,54 @@ use std::time::{Duration, Instant};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::Sleep;
 
-/// A least rate that holds once a grace has passed.
+/// A minimum rate that applies after a grace period.
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
-    /// Bytes a second, at least 1.
-    pub least: u32,
-    /// How long nothing is demanded.
+pub struct MinThroughput {
+    /// Bytes per second, at least 1.
+    pub bytes_per_second: u32,
+    /// The initial period in which no rate is required.
     pub grace: Duration,
 }
 
-impl Pace {
-    /// When `bytes` are no longer enough for something that began at `start`.
+impl MinThroughput {
+    /// The time at which a transfer that began at `start` and has moved `bytes` becomes too slow.
     #[must_use]
     pub fn deadline(self, start: Instant, bytes: u64) -> Instant {
-        let millis = bytes.saturating_mul(1000) / u64::from(self.least.max(1));
-        // A year is for ever here, and adds without overflow.
+        let millis = bytes.saturating_mul(1000) / u64::from(self.bytes_per_second.max(1));
+        // Capped at a year, so that the addition cannot overflow.
         let earned = Duration::from_millis(millis.min(31_536_000_000));
         start + self.grace.max(earned)
     }
 }
 
-/// A reply on its way.
+/// The progress of the response being written.
 #[derive(Clone, Copy, Debug)]
-struct Written {
+struct ResponseProgress {
     since: Instant,
     until: Instant,
     bytes: u64,
 }
 
-/// What a connection's I/O and the request under way tell each other.
+/// State shared between a connection's I/O and its current request.
 #[derive(Debug, Default)]
 pub struct Progress {
-    /// Bytes read since the last reply was done.
+    /// Bytes read since the last request arrived.
     read: AtomicU64,
-    /// The reply on its way.
-    reply: Mutex<Option<Written>>,
-    cut: AtomicBool,
+    /// The response being written.
+    reply: Mutex<Option<ResponseProgress>>,
+    timed_out: AtomicBool,
 }
 
 impl Progress {
-    /// A request has come.
-    pub fn asked(&self) {
+    /// Resets the counters when a request arrives.
+    pub fn on_request(&self) {
         self.read.store(0, Ordering::Relaxed);
         *self.reply.lock().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
-    /// The reply begins, to be taken before `until`.
-    pub fn answered(&self, now: Instant, until: Instant) {
-        let written = Written {
+    /// Starts timing a response that must be read before `until`.
+    pub fn on_response(&self, now: Instant, until: Instant) {
+        let written = ResponseProgress {
             since: now,
             until,
             bytes: 0,
@@ -65,72 +65,73 @@ impl Progress {
         *self.reply.lock().unwrap_or_else(PoisonError::into_inner) = Some(written);
     }
 
-    /// The next request has begun to come.
-    pub fn begun(&self) -> bool {
+    /// Whether bytes of the next request have arrived.
+    pub fn has_request_started(&self) -> bool {
         self.read.load(Ordering::Relaxed) > 0
     }
 
-    /// The connection was cut because the reply was taken too slowly.
-    pub fn cut(&self) -> bool {
-        self.cut.load(Ordering::Relaxed)
+    /// Whether the connection was aborted because the peer read the response too slowly.
+    pub fn timed_out(&self) -> bool {
+        self.timed_out.load(Ordering::Relaxed)
     }
 }
 
-/// A connection that is cut when a reply is taken too slowly.
-pub struct Paced<S> {
+/// A connection that is aborted when the peer reads a response too slowly.
+pub struct ThroughputGuard<S> {
     inner: S,
-    pace: Pace,
+    min_throughput: MinThroughput,
     progress: Arc<Progress>,
-    patience: Option<Pin<Box<Sleep>>>,
+    stall_timer: Option<Pin<Box<Sleep>>>,
 }
 
-impl<S> Paced<S> {
-    /// Watches over `inner`.
-    pub fn new(inner: S, pace: Pace, progress: Arc<Progress>) -> Self {
+impl<S> ThroughputGuard<S> {
+    /// Wraps `inner`.
+    pub fn new(inner: S, min_throughput: MinThroughput, progress: Arc<Progress>) -> Self {
         Self {
             inner,
-            pace,
+            min_throughput,
             progress,
-            patience: None,
+            stall_timer: None,
         }
     }
 
-    /// `written` more bytes have left.
-    fn went(&mut self, written: usize) {
-        self.patience = None;
+    /// Counts `written` more bytes as sent.
+    fn on_written(&mut self, written: usize) {
+        self.stall_timer = None;
         let mut reply = self.progress.reply.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(reply) = reply.as_mut() {
             reply.bytes = reply.bytes.saturating_add(written as u64);
         }
     }
 
-    /// Nothing can leave now: ready once that has lasted too long.
-    fn stuck(&mut self, context: &mut Context<'_>) -> Poll<io::Error> {
-        let sleep = match &mut self.patience {
+    /// Called while writing is blocked; ready with an error once the deadline passes.
+    fn poll_stalled(&mut self, context: &mut Context<'_>) -> Poll<io::Error> {
+        let sleep = match &mut self.stall_timer {
             Some(sleep) => sleep,
             None => {
                 let reply = *self.progress.reply.lock().unwrap_or_else(PoisonError::into_inner);
                 let until = match reply {
-                    Some(reply) => self.pace.deadline(reply.since, reply.bytes).min(reply.until),
-                    None => self.pace.deadline(Instant::now(), 0),
+                    Some(reply) => self.min_throughput.deadline(reply.since, reply.bytes).min(reply.until),
+                    None => self.min_throughput.deadline(Instant::now(), 0),
                 };
-                self.patience.insert(Box::pin(tokio::time::sleep_until(until.into())))
+                self.stall_timer
+                    .insert(Box::pin(tokio::time::sleep_until(until.into())))
             }
         };
         ready!(sleep.as_mut().poll(context));
-        self.progress.cut.store(true, Ordering::Relaxed);
+        self.progress.timed_out.store(true, Ordering::Relaxed);
         Poll::Ready(io::Error::new(io::ErrorKind::TimedOut, "the reply is taken too slowly"))
     }
 
-    fn watch<T>(&mut self, context: &mut Context<'_>, done: Poll<io::Result<T>>) -> Poll<io::Result<T>> {
+    fn fail_if_stalled<T>(&mut self, context: &mut Context<'_>, done: Poll<io::Result<T>>) -> Poll<io::Result<T>> {
         match done {
-            Poll::Pending => self.stuck(context).map(Err),
+            Poll::Pending => self.poll_stalled(context).map(Err),
             ready => ready,
         }
     }
 }
 
-impl<S: AsyncRead + Unpin> AsyncRead for Paced<S> {
+impl<S: AsyncRead + Unpin> AsyncRead for ThroughputGuard<S> {
     fn poll_read(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -144,13 +145,13 @@ impl<S: AsyncRead + Unpin> AsyncRead for Paced<S> {
     }
 }
 
-impl<S: AsyncWrite + Unpin> AsyncWrite for Paced<S> {
+impl<S: AsyncWrite + Unpin> AsyncWrite for ThroughputGuard<S> {
     fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         let done = Pin::new(&mut self.inner).poll_write(context, bytes);
         if let Poll::Ready(Ok(written)) = &done {
-            self.went(*written);
+            self.on_written(*written);
         }
-        self.watch(context, done)
+        self.fail_if_stalled(context, done)
     }
 
     fn poll_write_vectored(
@@ -160,9 +161,9 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for Paced<S> {
     ) -> Poll<io::Result<usize>> {
         let done = Pin::new(&mut self.inner).poll_write_vectored(context, slices);
         if let Poll::Ready(Ok(written)) = &done {
-            self.went(*written);
+            self.on_written(*written);
         }
-        self.watch(context, done)
+        self.fail_if_stalled(context, done)
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -172,13 +173,13 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for Paced<S> {
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         let done = Pin::new(&mut self.inner).poll_flush(context);
         if matches!(done, Poll::Ready(Ok(()))) {
-            self.patience = None;
+            self.stall_timer = None;
         }
-        self.watch(context, done)
+        self.fail_if_stalled(context, done)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         let done = Pin::new(&mut self.inner).poll_shutdown(context);
-        self.watch(context, done)
+        self.fail_if_stalled(context, done)
     }
 }

@@ -1,4 +1,4 @@
-//! The peer book: where peers are, how they behaved, and when to try again.
+//! The peer book: peers' addresses, penalty scores and retry back-off.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -12,189 +12,190 @@ use tokio::sync::watch;
 use super::address::Address;
 use super::wire::Refusal;
 
-/// Peers in the book.
-pub const PEERS: usize = 1024;
-/// Addresses of one peer.
-pub const ADDRESSES: usize = 4;
-/// Peers told to another at once.
-pub const TOLD: usize = 64;
-/// Different codes counted for a peer; what another calls its refusals is not ours to bound.
-const CODES: usize = 32;
+/// Maximum peers in the book.
+pub const MAX_PEERS: usize = 1024;
+/// Maximum addresses per peer.
+pub const MAX_ADDRESSES: usize = 4;
+/// Maximum peers shared in one response.
+pub const MAX_SHARED_PEERS: usize = 64;
+/// Maximum distinct refusal codes counted per peer, since the peer chooses them.
+const MAX_CODES: usize = 32;
 
-/// Points at which a peer is slowed …
-pub const SLOWED_AT: u32 = 50;
-/// … for so long.
-pub const SLOWED: Duration = Duration::from_secs(10);
-/// Points at which a peer is dropped …
-pub const DROPPED_AT: u32 = 200;
-/// … for so long.
-pub const DROPPED: Duration = Duration::from_secs(600);
-/// One point is forgiven after this time.
-const FORGIVEN: Duration = Duration::from_secs(1);
+/// Penalty points at which a peer is throttled.
+pub const THROTTLE_THRESHOLD: u32 = 50;
+/// How long a peer is throttled.
+pub const THROTTLE_DURATION: Duration = Duration::from_secs(10);
+/// Penalty points at which a peer is banned.
+pub const BAN_THRESHOLD: u32 = 200;
+/// How long a peer is banned.
+pub const BAN_DURATION: Duration = Duration::from_secs(600);
+/// One penalty point decays per this interval.
+const PENALTY_DECAY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The first wait after a failure; it doubles with each …
-const FIRST_WAIT: Duration = Duration::from_millis(250);
-/// … up to this.
-const LONGEST_WAIT: Duration = Duration::from_secs(30);
-/// The longest wait for a peer that was away and asks us something. Some can speak to us and never be reached.
-const ASKED_WAIT: Duration = Duration::from_secs(1);
+/// The initial back-off, doubled after each failure.
+const INITIAL_BACKOFF: Duration = Duration::from_millis(250);
+/// The maximum back-off.
+const MAX_BACKOFF: Duration = Duration::from_secs(30);
+/// The maximum back-off for an unreachable peer that sends us a request. It is not zero, because some peers can connect
+/// to us but never be reached.
+const BACKOFF_AFTER_INBOUND: Duration = Duration::from_secs(1);
 
-/// How a peer came into the book. The later outrank the earlier.
+/// How a peer entered the book. Later variants outrank earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Source {
-    /// It asked us.
+pub enum PeerSource {
+    /// It sent us a request.
     Asked,
-    /// Another peer told us.
+    /// Another peer shared it.
     Told,
-    /// An invitation, or the user.
+    /// It came from an invitation or from the user.
     Invited,
 }
 
-/// Whether a peer is heard.
+/// Whether a peer's requests are served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
-    /// Yes.
-    Heard,
-    /// Not for this long.
-    Slowed(Duration),
-    /// Not for this long, and it broke limits again after having been slowed.
-    Dropped(Duration),
+pub enum BanStatus {
+    /// They are served.
+    Allowed,
+    /// They are refused for this long.
+    Throttled(Duration),
+    /// They are refused for this long, because it violated limits again after being throttled.
+    Banned(Duration),
 }
 
-/// Whether a peer is there, as far as is known.
+/// Whether a peer is online, as far as is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// It was not tried yet.
+    /// It has not been contacted yet.
     Untried,
-    /// Something came from it, and nothing has failed since.
-    There,
-    /// For so long all has failed that was asked of it.
-    Gone(Duration),
+    /// It was seen, and no request has failed since.
+    Online,
+    /// All requests to it have failed for this long.
+    Offline(Duration),
 }
 
 #[derive(Debug)]
-struct Entry {
-    source: Source,
+struct PeerEntry {
+    source: PeerSource,
     addresses: Vec<Address>,
     points: u32,
-    judged: Instant,
-    slowed: Option<Instant>,
-    dropped: Option<Instant>,
+    scored_at: Instant,
+    throttled_until: Option<Instant>,
+    banned_until: Option<Instant>,
     seen: Option<Instant>,
     touched: Instant,
     failures: u32,
-    gone: Option<Instant>,
-    wait: Option<Instant>,
-    /// Until when it is left alone if it asks us something.
-    asked_wait: Option<Instant>,
+    offline_since: Option<Instant>,
+    retry_at: Option<Instant>,
+    /// The shorter end of the back-off that applies if it sends us a request.
+    retry_at_if_inbound: Option<Instant>,
     refused_by_us: BTreeMap<String, u64>,
-    refused_by_them: BTreeMap<String, u64>,
+    refused_by_peer: BTreeMap<String, u64>,
 }
 
-/// A peer, for a screen.
+/// A peer's status, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerView {
     /// Its node key.
     pub key: PublicKey,
-    /// How it came into the book.
-    pub source: Source,
-    /// Where it is, best first.
+    /// How it entered the book.
+    pub source: PeerSource,
+    /// Its addresses, best first.
     pub addresses: Vec<Address>,
-    /// Points against it.
+    /// Its penalty points.
     pub points: u32,
-    /// How it stands.
-    pub standing: Standing,
-    /// How long ago something last came from it.
+    /// Whether it is throttled or banned.
+    pub ban_status: BanStatus,
+    /// The time since it was last seen.
     pub seen: Option<Duration>,
-    /// Failures in a row.
+    /// Consecutive failures.
     pub failures: u32,
-    /// How long until it is tried again.
+    /// The remaining back-off.
     pub wait: Duration,
-    /// What we refused it, by code.
+    /// Counts of its requests that we refused, by code.
     pub refused_by_us: BTreeMap<String, u64>,
-    /// What it refused us, or failed in, by code.
-    pub refused_by_them: BTreeMap<String, u64>,
+    /// Counts of our requests that it refused or that failed, by code.
+    pub refused_by_peer: BTreeMap<String, u64>,
 }
 
-/// A peer as peers tell it each other.
+/// An entry of the peer-exchange response.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Told {
+struct SharedPeer {
     key: PublicKey,
     addresses: Vec<Address>,
 }
 
-/// Something asked of a peer that came to nothing.
+/// A failed request to a peer.
 #[derive(Clone, Copy, Debug)]
-pub struct Failure<'a> {
-    /// Why.
+pub struct RequestFailure<'a> {
+    /// The error code.
     pub code: &'a str,
-    /// What it costs the peer.
+    /// The penalty points.
     pub points: u32,
-    /// How long the peer itself said to wait.
-    pub at_least: Duration,
-    /// Nobody with its key was there.
-    pub away: bool,
-    /// Random, for the jitter.
-    pub draw: u64,
+    /// The delay that the peer asked for.
+    pub retry_after: Duration,
+    /// Whether no node with its key could be reached.
+    pub unreachable: bool,
+    /// A random number for the jitter.
+    pub jitter: u64,
 }
 
-/// The book. The time is always given, so that a test needs none.
-pub struct Book {
+/// The peer book. The time is always passed in, so that tests need no clock.
+pub struct PeerBook {
     own: PublicKey,
-    entries: Mutex<BTreeMap<PublicKey, Entry>>,
+    entries: Mutex<BTreeMap<PublicKey, PeerEntry>>,
     woken: watch::Sender<u64>,
 }
 
-/// A book is full of invited peers, or a peer has as many addresses as it may.
+/// The book is full of invited peers, or a peer has the maximum number of addresses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the peer book is full")]
-pub struct BookFull;
+pub struct PeerBookFull;
 
-fn count(counts: &mut BTreeMap<String, u64>, code: &str) {
-    let known = counts.contains_key(code) || counts.len() < CODES;
+fn count_code(counts: &mut BTreeMap<String, u64>, code: &str) {
+    let known = counts.contains_key(code) || counts.len() < MAX_CODES;
     let code = if known { code } else { "net.other" };
     *counts.entry(code.to_owned()).or_default() += 1;
 }
 
-fn left(until: Option<Instant>, now: Instant) -> Duration {
+fn remaining(until: Option<Instant>, now: Instant) -> Duration {
     until.map_or(Duration::ZERO, |until| until.saturating_duration_since(now))
 }
 
-impl Entry {
-    fn new(source: Source, now: Instant) -> Self {
+impl PeerEntry {
+    fn new(source: PeerSource, now: Instant) -> Self {
         Self {
             source,
             addresses: Vec::new(),
             points: 0,
-            judged: now,
-            slowed: None,
-            dropped: None,
+            scored_at: now,
+            throttled_until: None,
+            banned_until: None,
             seen: None,
             touched: now,
             failures: 0,
-            gone: None,
-            wait: None,
-            asked_wait: None,
+            offline_since: None,
+            retry_at: None,
+            retry_at_if_inbound: None,
             refused_by_us: BTreeMap::new(),
-            refused_by_them: BTreeMap::new(),
+            refused_by_peer: BTreeMap::new(),
         }
     }
 
     fn points(&self, now: Instant) -> u32 {
-        let forgiven = now.saturating_duration_since(self.judged).as_secs() / FORGIVEN.as_secs();
+        let forgiven = now.saturating_duration_since(self.scored_at).as_secs() / PENALTY_DECAY_INTERVAL.as_secs();
         self.points.saturating_sub(u32::try_from(forgiven).unwrap_or(u32::MAX))
     }
 
-    fn standing(&self, now: Instant) -> Standing {
-        let (slowed, dropped) = (left(self.slowed, now), left(self.dropped, now));
+    fn ban_status(&self, now: Instant) -> BanStatus {
+        let (slowed, dropped) = (remaining(self.throttled_until, now), remaining(self.banned_until, now));
         if !dropped.is_zero() {
-            Standing::Dropped(dropped)
+            BanStatus::Banned(dropped)
         } else if !slowed.is_zero() {
-            Standing::Slowed(slowed)
+            BanStatus::Throttled(slowed)
         } else {
-            Standing::Heard
+            BanStatus::Allowed
         }
     }
 
@@ -203,19 +204,19 @@ impl Entry {
             return;
         }
         self.points = self.points(now).saturating_add(points);
-        self.judged = now;
-        if self.points >= DROPPED_AT {
-            self.dropped = Some(now + DROPPED);
-            // It comes back with a clean sheet, not to be dropped for the next trifle.
+        self.scored_at = now;
+        if self.points >= BAN_THRESHOLD {
+            self.banned_until = Some(now + BAN_DURATION);
+            // Reset the score, so that a minor fault after the ban does not trigger another.
             self.points = 0;
-        } else if self.points >= SLOWED_AT && left(self.slowed, now).is_zero() {
-            self.slowed = Some(now + SLOWED);
+        } else if self.points >= THROTTLE_THRESHOLD && remaining(self.throttled_until, now).is_zero() {
+            self.throttled_until = Some(now + THROTTLE_DURATION);
         }
     }
 }
 
-impl Book {
-    /// An empty book of the node with this key.
+impl PeerBook {
+    /// An empty book for the node with this key.
     #[must_use]
     pub fn new(own: PublicKey) -> Self {
         Self {
@@ -225,46 +226,47 @@ impl Book {
         }
     }
 
-    fn entries(&self) -> MutexGuard<'_, BTreeMap<PublicKey, Entry>> {
+    fn entries(&self) -> MutexGuard<'_, BTreeMap<PublicKey, PeerEntry>> {
         self.entries.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Does something with a peer's entry, made if there is room: a lesser one goes, the longest untouched first.
-    fn with<T>(
+    /// Runs `act` on a peer's entry, creating it if needed. A full book evicts the lowest-ranked, least recently used
+    /// entry.
+    fn with_entry<T>(
         &self,
         key: PublicKey,
-        source: Source,
+        source: PeerSource,
         now: Instant,
-        act: impl FnOnce(&mut Entry) -> T,
-    ) -> Result<T, BookFull> {
+        act: impl FnOnce(&mut PeerEntry) -> T,
+    ) -> Result<T, PeerBookFull> {
         let mut entries = self.entries();
-        if !entries.contains_key(&key) && entries.len() >= PEERS {
+        if !entries.contains_key(&key) && entries.len() >= MAX_PEERS {
             let lesser = entries
                 .iter()
-                .filter(|(_, entry)| entry.source <= source && entry.source < Source::Invited);
+                .filter(|(_, entry)| entry.source <= source && entry.source < PeerSource::Invited);
             let oldest = lesser
                 .min_by_key(|(_, entry)| (entry.source, entry.touched))
                 .map(|(key, _)| *key);
-            entries.remove(&oldest.ok_or(BookFull)?);
+            entries.remove(&oldest.ok_or(PeerBookFull)?);
         }
-        let entry = entries.entry(key).or_insert_with(|| Entry::new(source, now));
+        let entry = entries.entry(key).or_insert_with(|| PeerEntry::new(source, now));
         entry.source = entry.source.max(source);
         entry.touched = now;
         Ok(act(entry))
     }
 
-    /// Notes a peer of an invitation, or that the user named. Its addresses come before those heard elsewhere.
+    /// Adds a peer from an invitation or from the user. These addresses take priority over discovered ones.
     ///
     /// # Errors
-    /// The book is full of such peers.
-    pub fn invite(&self, key: PublicKey, addresses: &[Address], now: Instant) -> Result<(), BookFull> {
+    /// If the book is full of invited peers.
+    pub fn invite(&self, key: PublicKey, addresses: &[Address], now: Instant) -> Result<(), PeerBookFull> {
         if key == self.own {
             return Ok(());
         }
-        self.with(key, Source::Invited, now, |entry| {
+        self.with_entry(key, PeerSource::Invited, now, |entry| {
             let mut all = addresses.to_vec();
             all.extend(entry.addresses.drain(..).filter(|known| !addresses.contains(known)));
-            all.truncate(ADDRESSES);
+            all.truncate(MAX_ADDRESSES);
             entry.addresses = all;
         })
     }
@@ -274,24 +276,25 @@ impl Book {
         self.entries().remove(key);
     }
 
-    /// Notes what another peer told (the body of a reply to `Peers`). An address heard there is only a place to look: whoever
-    /// answers must prove the key. → how many peers were new.
+    /// Adds the peers from a `Peers` response and returns how many were new. The addresses are only hints: the
+    /// responder must prove the key.
     ///
     /// # Errors
-    /// It is not a list of at most [`TOLD`] peers with at most [`ADDRESSES`] addresses each; nothing was noted.
-    pub fn learn(&self, body: &[u8], now: Instant) -> Result<usize, serde_json::Error> {
+    /// Unless it is a list of at most [`MAX_SHARED_PEERS`] peers with at most [`MAX_ADDRESSES`] addresses each; nothing
+    /// is then added.
+    pub fn add_discovered(&self, body: &[u8], now: Instant) -> Result<usize, serde_json::Error> {
         use serde::de::Error as _;
-        let told: Vec<Told> = serde_json::from_slice(body)?;
-        if told.len() > TOLD || told.iter().any(|peer| peer.addresses.len() > ADDRESSES) {
+        let shared: Vec<SharedPeer> = serde_json::from_slice(body)?;
+        if shared.len() > MAX_SHARED_PEERS || shared.iter().any(|peer| peer.addresses.len() > MAX_ADDRESSES) {
             return Err(serde_json::Error::custom("more than agreed"));
         }
         let mut new = 0;
-        for peer in told.into_iter().filter(|peer| peer.key != self.own) {
+        for peer in shared.into_iter().filter(|peer| peer.key != self.own) {
             new += usize::from(!self.entries().contains_key(&peer.key));
-            // A full book has no room for hearsay, and that is no fault of who told it.
-            let _full = self.with(peer.key, Source::Told, now, |entry| {
+            // A full book drops discovered peers; that is not the sender's fault.
+            let _full = self.with_entry(peer.key, PeerSource::Told, now, |entry| {
                 for address in peer.addresses {
-                    if entry.addresses.len() < ADDRESSES && !entry.addresses.contains(&address) {
+                    if entry.addresses.len() < MAX_ADDRESSES && !entry.addresses.contains(&address) {
                         entry.addresses.push(address);
                     }
                 }
@@ -300,28 +303,28 @@ impl Book {
         Ok(new)
     }
 
-    /// What we tell others: peers we were invited to or have reached, the last seen first.
+    /// The body of a `Peers` response: invited or previously reached peers, most recently seen first.
     #[must_use]
-    pub fn tell(&self, now: Instant) -> Bytes {
+    pub fn peers_response(&self, now: Instant) -> Bytes {
         let entries = self.entries();
-        let mut worth: Vec<_> = entries
+        let mut shareable: Vec<_> = entries
             .iter()
-            .filter(|(_, entry)| !entry.addresses.is_empty() && left(entry.dropped, now).is_zero())
-            .filter(|(_, entry)| entry.source == Source::Invited || entry.seen.is_some())
+            .filter(|(_, entry)| !entry.addresses.is_empty() && remaining(entry.banned_until, now).is_zero())
+            .filter(|(_, entry)| entry.source == PeerSource::Invited || entry.seen.is_some())
             .collect();
-        worth.sort_by_key(|(key, entry)| (std::cmp::Reverse(entry.seen), **key));
-        let told: Vec<Told> = worth
+        shareable.sort_by_key(|(key, entry)| (std::cmp::Reverse(entry.seen), **key));
+        let shared: Vec<SharedPeer> = shareable
             .into_iter()
-            .take(TOLD)
-            .map(|(key, entry)| Told {
+            .take(MAX_SHARED_PEERS)
+            .map(|(key, entry)| SharedPeer {
                 key: *key,
                 addresses: entry.addresses.clone(),
             })
             .collect();
-        serde_json::to_vec(&told).unwrap_or_default().into()
+        serde_json::to_vec(&shared).unwrap_or_default().into()
     }
 
-    /// Where a peer is, best first.
+    /// A peer's addresses, best first.
     #[must_use]
     pub fn addresses(&self, key: &PublicKey) -> Vec<Address> {
         self.entries()
@@ -330,41 +333,44 @@ impl Book {
             .unwrap_or_default()
     }
 
-    /// Whether a peer is heard.
+    /// Whether a peer is throttled or banned.
     #[must_use]
-    pub fn standing(&self, key: &PublicKey, now: Instant) -> Standing {
+    pub fn ban_status(&self, key: &PublicKey, now: Instant) -> BanStatus {
         self.entries()
             .get(key)
-            .map_or(Standing::Heard, |entry| entry.standing(now))
+            .map_or(BanStatus::Allowed, |entry| entry.ban_status(now))
     }
 
-    /// Counts against a peer what was found wrong in something it sent.
+    /// Penalises a peer for something it sent.
     pub fn blame(&self, key: PublicKey, code: &str, points: u32, now: Instant) {
-        // In a full book a stranger takes the place of a stranger; only when all are invited is he not noted.
-        let _full = self.with(key, Source::Asked, now, |entry| {
-            count(&mut entry.refused_by_us, code);
+        // In a full book an unknown peer evicts another; it goes unrecorded only if all are invited.
+        let _full = self.with_entry(key, PeerSource::Asked, now, |entry| {
+            count_code(&mut entry.refused_by_us, code);
             entry.blame(points, now);
         });
     }
 
-    /// We refused a peer.
-    pub fn refused_them(&self, key: PublicKey, refusal: Refusal, now: Instant) {
-        self.blame(key, refusal.code(), refusal.points(), now);
+    /// Records that we refused a peer's request.
+    pub fn on_refused_request(&self, key: PublicKey, refusal: Refusal, now: Instant) {
+        self.blame(key, refusal.code(), refusal.penalty(), now);
     }
 
-    /// A peer of the book asked us something proper, or had at least a no for us.
-    pub fn heard(&self, key: &PublicKey, now: Instant) {
+    /// Marks a known peer as seen, after a valid request or a transient refusal from it.
+    pub fn mark_seen(&self, key: &PublicKey, now: Instant) {
         if let Some(entry) = self.entries().get_mut(key) {
             (entry.seen, entry.touched) = (Some(now), now);
-            entry.gone = None;
+            entry.offline_since = None;
         }
     }
 
-    /// A peer asks us something, so it is there: whoever waits for it to come back tries soon.
-    pub fn asked(&self, key: &PublicKey) {
+    /// Shortens an unreachable peer's back-off, because its request shows that it is online.
+    pub fn on_inbound_request(&self, key: &PublicKey) {
         let sooner = self.entries().get_mut(key).is_some_and(|entry| {
-            let sooner = entry.asked_wait.take().filter(|until| entry.wait > Some(*until));
-            entry.wait = sooner.or(entry.wait);
+            let sooner = entry
+                .retry_at_if_inbound
+                .take()
+                .filter(|until| entry.retry_at > Some(*until));
+            entry.retry_at = sooner.or(entry.retry_at);
             sooner.is_some()
         });
         if sooner {
@@ -372,60 +378,60 @@ impl Book {
         }
     }
 
-    /// A peer answered at this address: it is tried first from now on, and at once.
-    pub fn reached(&self, key: &PublicKey, address: &Address, now: Instant) {
+    /// Records a response from this address: it is tried first from now on, and the back-off is reset.
+    pub fn on_success(&self, key: &PublicKey, address: &Address, now: Instant) {
         if let Some(entry) = self.entries().get_mut(key) {
             (entry.seen, entry.touched) = (Some(now), now);
-            (entry.failures, entry.gone, entry.wait) = (0, None, None);
+            (entry.failures, entry.offline_since, entry.retry_at) = (0, None, None);
             if let Some(place) = entry.addresses.iter().position(|one| one == address) {
                 entry.addresses[..=place].rotate_right(1);
             }
         }
     }
 
-    /// A peer refused us, or failed: counted, and it is left alone for a while. → for how long.
-    pub fn failed(&self, key: PublicKey, failure: &Failure<'_>, now: Instant) -> Duration {
-        let noted = self.with(key, Source::Asked, now, |entry| {
-            count(&mut entry.refused_by_them, failure.code);
+    /// Records a refused or failed request and starts a back-off, whose length it returns.
+    pub fn on_failure(&self, key: PublicKey, failure: &RequestFailure<'_>, now: Instant) -> Duration {
+        let noted = self.with_entry(key, PeerSource::Asked, now, |entry| {
+            count_code(&mut entry.refused_by_peer, failure.code);
             entry.blame(failure.points, now);
-            let wait = back_off(entry.failures, failure.draw).max(failure.at_least.min(DROPPED));
+            let wait = back_off(entry.failures, failure.jitter).max(failure.retry_after.min(BAN_DURATION));
             entry.failures = entry.failures.saturating_add(1);
-            entry.gone.get_or_insert(now);
-            entry.wait = Some(now + wait);
-            entry.asked_wait = failure.away.then_some(now + ASKED_WAIT);
+            entry.offline_since.get_or_insert(now);
+            entry.retry_at = Some(now + wait);
+            entry.retry_at_if_inbound = failure.unreachable.then_some(now + BACKOFF_AFTER_INBOUND);
             wait
         });
-        noted.unwrap_or(LONGEST_WAIT)
+        noted.unwrap_or(MAX_BACKOFF)
     }
 
-    /// Whether a peer is there.
+    /// Whether a peer is online.
     #[must_use]
     pub fn presence(&self, key: &PublicKey, now: Instant) -> Presence {
-        let times = self.entries().get(key).map(|entry| (entry.gone, entry.seen));
+        let times = self.entries().get(key).map(|entry| (entry.offline_since, entry.seen));
         match times.unwrap_or_default() {
-            (Some(since), _) => Presence::Gone(now.saturating_duration_since(since)),
-            (None, Some(_)) => Presence::There,
+            (Some(since), _) => Presence::Offline(now.saturating_duration_since(since)),
+            (None, Some(_)) => Presence::Online,
             (None, None) => Presence::Untried,
         }
     }
 
-    /// How long to leave a peer alone.
+    /// A peer's remaining back-off.
     #[must_use]
-    pub fn wait(&self, key: &PublicKey, now: Instant) -> Duration {
+    pub fn backoff_remaining(&self, key: &PublicKey, now: Instant) -> Duration {
         self.entries()
             .get(key)
-            .map_or(Duration::ZERO, |entry| left(entry.wait, now))
+            .map_or(Duration::ZERO, |entry| remaining(entry.retry_at, now))
     }
 
-    /// The machine slept, or the network is back: what failed before says nothing now. Whoever waits tries at once.
+    /// Resets all back-offs after the machine slept or the network came back, and wakes waiting senders.
     pub fn wake(&self) {
         for entry in self.entries().values_mut() {
-            (entry.failures, entry.gone, entry.wait) = (0, None, None);
+            (entry.failures, entry.offline_since, entry.retry_at) = (0, None, None);
         }
         self.woken.send_modify(|times| *times += 1);
     }
 
-    /// Changes when whoever waits for a peer should look again how long.
+    /// Changes whenever waiting senders should recheck their back-off.
     pub(super) fn woken(&self) -> watch::Receiver<u64> {
         self.woken.subscribe()
     }
@@ -433,27 +439,27 @@ impl Book {
     /// All peers, by key.
     #[must_use]
     pub fn view(&self, now: Instant) -> Vec<PeerView> {
-        let view = |(key, entry): (&PublicKey, &Entry)| PeerView {
+        let view = |(key, entry): (&PublicKey, &PeerEntry)| PeerView {
             key: *key,
             source: entry.source,
             addresses: entry.addresses.clone(),
             points: entry.points(now),
-            standing: entry.standing(now),
+            ban_status: entry.ban_status(now),
             seen: entry.seen.map(|seen| now.saturating_duration_since(seen)),
             failures: entry.failures,
-            wait: left(entry.wait, now),
+            wait: remaining(entry.retry_at, now),
             refused_by_us: entry.refused_by_us.clone(),
-            refused_by_them: entry.refused_by_them.clone(),
+            refused_by_peer: entry.refused_by_peer.clone(),
         };
         self.entries().iter().map(view).collect()
     }
 }
 
-/// The wait after `failures` earlier failures: doubled each time, and between half of that and all of it as `draw` falls, so that
-/// those who lost a peer together do not come back together.
+/// The delay after `failures` earlier failures: exponential, with jitter between half and all of it by `draw`, so that
+/// nodes that lost a peer together do not retry together.
 #[must_use]
 pub fn back_off(failures: u32, draw: u64) -> Duration {
-    let full = FIRST_WAIT.saturating_mul(1 << failures.min(16)).min(LONGEST_WAIT);
+    let full = INITIAL_BACKOFF.saturating_mul(1 << failures.min(16)).min(MAX_BACKOFF);
     let half = full / 2;
     half + Duration::from_millis(draw % (u64::try_from(half.as_millis()).unwrap_or(0) + 1))
 }

@@ -1,4 +1,4 @@
-//! Who is connected, and who gives way when there is no room: the rule stands at [`Limits::connections`].
+//! Inbound connection slots and their eviction; the policy is described at [`Limits::connections`].
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -8,24 +8,24 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use ledger::PublicKey;
 use tokio::sync::Notify;
 
-use super::rate::household;
+use super::rate::subnet;
 use super::wire::{Limits, Role};
 
-struct Taken {
+struct SlotEntry {
     address: IpAddr,
     key: Option<(PublicKey, Role)>,
     busy: bool,
-    /// When something last happened here, as a number that only grows.
-    moved: u64,
-    leave: Arc<Notify>,
+    /// The sequence number of the last activity.
+    last_active: u64,
+    evicted: Arc<Notify>,
 }
 
-impl Taken {
+impl SlotEntry {
     fn role(&self) -> Option<Role> {
         self.key.map(|(_, role)| role)
     }
 
-    fn is_of(&self, key: &PublicKey) -> bool {
+    fn has_key(&self, key: &PublicKey) -> bool {
         self.key.is_some_and(|(own, _)| own == *key)
     }
 }
@@ -33,159 +33,169 @@ impl Taken {
 #[derive(Default)]
 struct Inner {
     next: u64,
-    taken: BTreeMap<u64, Taken>,
-    turned_away: u64,
-    made_room: u64,
+    entries: BTreeMap<u64, SlotEntry>,
+    refused: u64,
+    evicted: u64,
 }
 
 impl Inner {
-    fn count(&self, of: impl Fn(&Taken) -> bool) -> usize {
-        self.taken.values().filter(|taken| of(taken)).count()
+    fn count(&self, of: impl Fn(&SlotEntry) -> bool) -> usize {
+        self.entries.values().filter(|entry| of(entry)).count()
     }
 
-    /// Numbers places and what happens there.
-    fn number(&mut self) -> u64 {
+    /// The next sequence number, used for slot ids and activity.
+    fn next_sequence(&mut self) -> u64 {
         self.next += 1;
         self.next
     }
 
-    /// One of those `here`, of whom there may be `most`, gives way.
-    fn make_room(&mut self, most: usize, here: impl Fn(&Taken) -> bool) -> bool {
-        let may_go = |taken: &Taken| here(taken) && taken.role() != Some(Role::Validator);
-        let (mut nameless, mut of_address, mut of_key) = (0_usize, BTreeMap::new(), BTreeMap::new());
-        for taken in self.taken.values().filter(|taken| may_go(taken)) {
-            nameless += usize::from(taken.key.is_none());
-            *of_address.entry(taken.address).or_insert(0_usize) += 1;
-            *of_key.entry(taken.key).or_insert(0_usize) += 1;
+    /// Evicts one connection of the group matching `in_group`, whose capacity is `capacity`.
+    fn evict_from(&mut self, capacity: usize, in_group: impl Fn(&SlotEntry) -> bool) -> bool {
+        let evictable = |entry: &SlotEntry| in_group(entry) && entry.role() != Some(Role::Validator);
+        let (mut unauthenticated, mut of_address, mut of_key) = (0_usize, BTreeMap::new(), BTreeMap::new());
+        for entry in self.entries.values().filter(|entry| evictable(entry)) {
+            unauthenticated += usize::from(entry.key.is_none());
+            *of_address.entry(entry.address).or_insert(0_usize) += 1;
+            *of_key.entry(entry.key).or_insert(0_usize) += 1;
         }
-        let nameless_first = nameless >= most.div_ceil(2);
-        let order = |taken: &Taken| {
-            let (address, key) = (of_address.get(&taken.address), of_key.get(&taken.key));
-            let later = taken.key.is_none() != nameless_first;
-            (later, taken.role(), taken.busy, Reverse((address, key)), taken.moved)
+        let unauthenticated_first = unauthenticated >= capacity.div_ceil(2);
+        let order = |entry: &SlotEntry| {
+            let (address, key) = (of_address.get(&entry.address), of_key.get(&entry.key));
+            let later = entry.key.is_none() != unauthenticated_first;
+            (
+                later,
+                entry.role(),
+                entry.busy,
+                Reverse((address, key)),
+                entry.last_active,
+            )
         };
-        let all = self.taken.iter().filter(|(_, taken)| may_go(taken));
-        let first = all.min_by_key(|(_, taken)| order(taken)).map(|(id, _)| *id);
-        self.send_away(first)
+        let all = self.entries.iter().filter(|(_, entry)| evictable(entry));
+        let first = all.min_by_key(|(_, entry)| order(entry)).map(|(id, _)| *id);
+        self.evict(first)
     }
 
-    /// Of the connections of a key the one that is quiet for longest gives way, if one is quiet.
-    fn make_room_of(&mut self, key: &PublicKey) -> bool {
-        let quiet = self.taken.iter().filter(|(_, taken)| taken.is_of(key) && !taken.busy);
-        let first = quiet.min_by_key(|(_, taken)| taken.moved).map(|(id, _)| *id);
-        self.send_away(first)
+    /// Evicts the key's longest-idle connection, if any is idle.
+    fn evict_idle_of(&mut self, key: &PublicKey) -> bool {
+        let idle = self
+            .entries
+            .iter()
+            .filter(|(_, entry)| entry.has_key(key) && !entry.busy);
+        let first = idle.min_by_key(|(_, entry)| entry.last_active).map(|(id, _)| *id);
+        self.evict(first)
     }
 
-    fn send_away(&mut self, id: Option<u64>) -> bool {
-        let Some(gone) = id.and_then(|id| self.taken.remove(&id)) else {
+    fn evict(&mut self, id: Option<u64>) -> bool {
+        let Some(removed) = id.and_then(|id| self.entries.remove(&id)) else {
             return false;
         };
-        gone.leave.notify_one();
-        self.made_room += 1;
+        removed.evicted.notify_one();
+        self.evicted += 1;
         true
     }
 }
 
-/// The connections others have to us.
+/// The inbound connections.
 #[derive(Default)]
-pub struct Places(Mutex<Inner>);
+pub struct ConnectionSlots(Mutex<Inner>);
 
-/// How full it is.
+/// Inbound connection statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Crowd {
-    /// Connections now.
+pub struct SlotStats {
+    /// Open connections.
     pub connections: usize,
-    /// Connections turned away for want of room.
-    pub turned_away: u64,
-    /// Connections ended to make room for others.
-    pub made_room: u64,
+    /// Connections refused for lack of a slot.
+    pub refused: u64,
+    /// Connections evicted for others.
+    pub evicted: u64,
 }
 
-impl Places {
+impl ConnectionSlots {
     fn inner(&self) -> MutexGuard<'_, Inner> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// How full it is.
-    pub fn crowd(&self) -> Crowd {
+    /// The current statistics.
+    pub fn stats(&self) -> SlotStats {
         let inner = self.inner();
-        Crowd {
-            connections: inner.taken.len(),
-            turned_away: inner.turned_away,
-            made_room: inner.made_room,
+        SlotStats {
+            connections: inner.entries.len(),
+            refused: inner.refused,
+            evicted: inner.evicted,
         }
     }
 
-    /// A place for a new connection, if there is room or can be made.
-    pub fn take(self: &Arc<Self>, address: IpAddr, limits: &Limits) -> Option<Place> {
-        let address = household(address);
+    /// Acquires a slot for a new connection, evicting another if necessary and possible.
+    pub fn acquire(self: &Arc<Self>, address: IpAddr, limits: &Limits) -> Option<ConnectionSlot> {
+        let address = subnet(address);
         let mut inner = self.inner();
-        let neighbour = |taken: &Taken| taken.address == address;
-        let room = if inner.count(neighbour) >= limits.of_address {
-            inner.make_room(limits.of_address, neighbour)
+        let neighbour = |entry: &SlotEntry| entry.address == address;
+        let has_slot = if inner.count(neighbour) >= limits.connections_per_address {
+            inner.evict_from(limits.connections_per_address, neighbour)
         } else {
-            inner.taken.len() < limits.connections || inner.make_room(limits.connections, |_| true)
+            inner.entries.len() < limits.connections || inner.evict_from(limits.connections, |_| true)
         };
-        if !room {
-            inner.turned_away += 1;
+        if !has_slot {
+            inner.refused += 1;
             return None;
         }
-        let (id, leave) = (inner.number(), Arc::new(Notify::new()));
-        let taken = Taken {
+        let (id, eviction) = (inner.next_sequence(), Arc::new(Notify::new()));
+        let entry = SlotEntry {
             address,
             key: None,
             busy: false,
-            moved: id,
-            leave: Arc::clone(&leave),
+            last_active: id,
+            evicted: Arc::clone(&eviction),
         };
-        inner.taken.insert(id, taken);
-        Some(Place {
+        inner.entries.insert(id, entry);
+        Some(ConnectionSlot {
             id,
-            places: Arc::clone(self),
-            leave,
+            slots: Arc::clone(self),
+            eviction,
         })
     }
 }
 
-/// One connection's place, given back when dropped.
-pub struct Place {
+/// One connection's slot, released on drop.
+pub struct ConnectionSlot {
     id: u64,
-    places: Arc<Places>,
-    leave: Arc<Notify>,
+    slots: Arc<ConnectionSlots>,
+    eviction: Arc<Notify>,
 }
 
-impl Place {
-    /// Ready when others need the place.
-    pub async fn needed(&self) {
-        self.leave.notified().await;
+impl ConnectionSlot {
+    /// Completes when the connection is evicted.
+    pub async fn evicted(&self) {
+        self.eviction.notified().await;
     }
 
-    /// The key is known now. `false`: it has too many connections, all of them at work; otherwise one that is quiet gives way.
-    /// One too many counts as nameless: not even a validator holds more places than a key may.
-    pub fn known(&self, key: PublicKey, role: Role, limits: &Limits) -> bool {
-        let mut inner = self.places.inner();
-        let room = inner.count(|taken| taken.is_of(&key)) < limits.of_key || inner.make_room_of(&key);
-        self.happens(&mut inner, |taken| taken.key = room.then_some((key, role)));
-        room
+    /// Records the authenticated key, evicting one of its idle connections if it is at its limit. Returns false if all
+    /// are busy; the surplus connection then counts as unauthenticated, even for a validator.
+    pub fn authenticate(&self, key: PublicKey, role: Role, limits: &Limits) -> bool {
+        let mut inner = self.slots.inner();
+        let has_slot =
+            inner.count(|entry| entry.has_key(&key)) < limits.connections_per_key || inner.evict_idle_of(&key);
+        self.update(&mut inner, |entry| entry.key = has_slot.then_some((key, role)));
+        has_slot
     }
 
-    /// A request is, or no longer is, under way.
-    pub fn busy(&self, busy: bool) {
-        self.happens(&mut self.places.inner(), |taken| taken.busy = busy);
+    /// Sets whether a request is in progress.
+    pub fn set_busy(&self, busy: bool) {
+        self.update(&mut self.slots.inner(), |entry| entry.busy = busy);
     }
 
-    fn happens(&self, inner: &mut Inner, what: impl FnOnce(&mut Taken)) {
-        let now = inner.number();
-        if let Some(taken) = inner.taken.get_mut(&self.id) {
-            taken.moved = now;
-            what(taken);
+    fn update(&self, inner: &mut Inner, change: impl FnOnce(&mut SlotEntry)) {
+        let now = inner.next_sequence();
+        if let Some(entry) = inner.entries.get_mut(&self.id) {
+            entry.last_active = now;
+            change(entry);
         }
     }
 }
 
-impl Drop for Place {
+impl Drop for ConnectionSlot {
     fn drop(&mut self) {
-        self.places.inner().taken.remove(&self.id);
+        self.slots.inner().entries.remove(&self.id);
     }
 }
 

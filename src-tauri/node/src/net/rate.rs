@@ -1,4 +1,4 @@
-//! How often somebody may ask: a bucket for each path, refilled as time passes.
+//! Request rate limiting: one token bucket per client and path.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv6Addr};
@@ -6,61 +6,61 @@ use std::time::{Duration, Instant};
 
 use ledger::PublicKey;
 
-use super::wire::{Path, Role, Row};
+use super::wire::{Path, Role, Route};
 
-/// Askers remembered at once. Whoever has full buckets can be forgotten.
-const REMEMBERED: usize = 4096;
+/// Maximum clients tracked. Clients with full buckets can be forgotten.
+const MAX_CLIENTS: usize = 4096;
 
-/// Whose requests are counted together. A new key costs a stranger nothing, so strangers are counted by address.
+/// The identity that requests are counted against. New keys cost nothing, so unknown peers are counted by address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Asker {
+pub enum RateKey {
     /// A member or validator.
     Key(PublicKey),
-    /// Everyone unknown behind an address.
+    /// All unknown peers behind one address.
     Address(IpAddr),
 }
 
-impl Asker {
-    /// Whose bucket it is.
+impl RateKey {
+    /// The rate-limit key of a peer.
     #[must_use]
-    pub fn of(key: PublicKey, role: Role, address: IpAddr) -> Self {
+    pub fn for_peer(key: PublicKey, role: Role, address: IpAddr) -> Self {
         match role {
-            Role::Stranger => Self::Address(household(address)),
+            Role::Unknown => Self::Address(subnet(address)),
             Role::Member | Role::Validator => Self::Key(key),
         }
     }
 }
 
-/// What one subscriber is given: an IPv4 address, or an IPv6 prefix of 64 bits (RFC 6177 gives a site at least one).
+/// The address block of one subscriber: an IPv4 address, or a 64-bit IPv6 prefix (RFC 6177 gives a site at least one).
 #[must_use]
-pub fn household(address: IpAddr) -> IpAddr {
+pub fn subnet(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(six) => IpAddr::V6(Ipv6Addr::from_bits(six.to_bits() >> 64 << 64)),
         four @ IpAddr::V4(_) => four,
     }
 }
 
-/// The buckets of one asker: for each path, when its bucket will be full again if nothing more is asked.
+/// One client's buckets: for each path, when the bucket will be full again.
 type Buckets = BTreeMap<Path, Instant>;
 
-/// The buckets of all askers.
+/// The buckets of all clients.
 #[derive(Debug, Default)]
-pub struct Rates(BTreeMap<Asker, Buckets>);
+pub struct RateLimiter(BTreeMap<RateKey, Buckets>);
 
-impl Rates {
-    /// Takes one request out of the bucket.
+impl RateLimiter {
+    /// Takes one token from the bucket.
     ///
     /// # Errors
-    /// The bucket is empty; how long until it no longer is.
-    pub fn take(&mut self, asker: Asker, row: &Row, now: Instant) -> Result<(), Duration> {
-        if self.0.len() >= REMEMBERED && !self.0.contains_key(&asker) {
-            self.forget(now);
+    /// If the bucket is empty: the time until the next token.
+    pub fn try_acquire(&mut self, client: RateKey, route: &Route, now: Instant) -> Result<(), Duration> {
+        if self.0.len() >= MAX_CLIENTS && !self.0.contains_key(&client) {
+            self.evict(now);
         }
-        let each = Duration::from_secs(60) / row.per_minute.max(1);
-        let full = self.0.entry(asker).or_default().entry(row.path).or_insert(now);
+        let each = Duration::from_secs(60) / route.per_minute.max(1);
+        let full = self.0.entry(client).or_default().entry(route.path).or_insert(now);
         let after = (*full).max(now) + each;
-        let room = each.saturating_mul(row.burst);
-        match after.duration_since(now).checked_sub(room) {
+        let burst_window = each.saturating_mul(route.burst);
+        match after.duration_since(now).checked_sub(burst_window) {
             Some(wait) if !wait.is_zero() => Err(wait),
             _ => {
                 *full = after;
@@ -69,20 +69,20 @@ impl Rates {
         }
     }
 
-    /// Forgets whoever was quiet; when all ask at once, those who have asked least, a quarter of all.
-    fn forget(&mut self, now: Instant) {
+    /// Forgets idle clients; if all are active, the least active quarter.
+    fn evict(&mut self, now: Instant) {
         self.0.retain(|_, buckets| buckets.values().any(|full| *full > now));
-        if self.0.len() < REMEMBERED {
+        if self.0.len() < MAX_CLIENTS {
             return;
         }
-        let mut least: Vec<(Instant, Asker)> = self
+        let mut by_activity: Vec<(Instant, RateKey)> = self
             .0
             .iter()
-            .map(|(asker, buckets)| (buckets.values().copied().max().unwrap_or(now), *asker))
+            .map(|(client, buckets)| (buckets.values().copied().max().unwrap_or(now), *client))
             .collect();
-        least.sort_unstable();
-        for (_, asker) in least.into_iter().take(REMEMBERED / 4) {
-            self.0.remove(&asker);
+        by_activity.sort_unstable();
+        for (_, client) in by_activity.into_iter().take(MAX_CLIENTS / 4) {
+            self.0.remove(&client);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What is asked, and what is answered.
+//! The request and response types of the transport, and the trait that handles requests.
 
 use bytes::Bytes;
 use ledger::PublicKey;
@@ -6,98 +6,102 @@ use tokio::sync::mpsc;
 
 use super::wire::{Path, Role};
 
-/// Parts that wait until the peer takes them.
-const WAITING: usize = 4;
-/// Characters of the words that go with a refusal.
-const WHAT: usize = 200;
+/// Chunks buffered until the peer reads them.
+const MAX_BUFFERED_CHUNKS: usize = 4;
+/// Maximum characters of a refusal's message.
+const MAX_MESSAGE_CHARS: usize = 200;
 
-/// Who answers. Every call is on a thread of its own that may block; `role` must not, it is asked before anything is read.
-pub trait Answers: Send + Sync + 'static {
-    /// Who this peer is to us.
+/// Handles peers' requests. Each call runs on its own thread and may block, except `role`, which is called before the
+/// body is read.
+pub trait PeerService: Send + Sync + 'static {
+    /// The peer's role.
     fn role(&self, peer: &PublicKey) -> Role;
-    /// Answers what is within the limits of its path.
-    fn answer(&self, from: PublicKey, ask: Ask) -> Reply;
+    /// Handles a request that is within its route's limits.
+    fn handle(&self, from: PublicKey, request: PeerRequest) -> Reply;
 }
 
-/// A question that is within the limits of its path.
+/// A request that is within its route's limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ask {
-    /// What is asked.
+pub struct PeerRequest {
+    /// The route.
     pub path: Path,
-    /// What stands after `?`, as it came.
+    /// The raw query string.
     pub query: String,
     /// The body.
     pub body: Bytes,
 }
 
-/// An answer.
+/// A response to a peer.
 #[derive(Debug)]
 pub struct Reply {
-    /// HTTP status; below 300 the asker takes it as an answer, otherwise as a refusal.
+    /// HTTP status; below 300 is a success, anything else a refusal.
     pub status: u16,
     /// The body.
-    pub body: Body,
-    /// What was wrong with the question, by code, and what it costs the asker in points of its score.
+    pub body: ReplyBody,
+    /// The requester's misbehaviour, if any: code and penalty points.
     pub fault: Option<(&'static str, u32)>,
 }
 
-/// The bytes of an answer.
-pub enum Body {
-    /// All there is.
+/// A response body.
+pub enum ReplyBody {
+    /// A complete body.
     Whole(Bytes),
-    /// Drawn one by one, on a thread, as the peer takes them.
-    Parts(Box<dyn Iterator<Item = Bytes> + Send>),
-    /// To come; no thread waits for it. Made by [`later`].
-    Later(mpsc::Receiver<Bytes>),
+    /// Chunks produced on a thread as the peer reads them.
+    Streamed(Box<dyn Iterator<Item = Bytes> + Send>),
+    /// A long poll that occupies no thread. Created by [`Reply::long_poll`].
+    LongPollSender(mpsc::Receiver<Bytes>),
 }
 
-impl std::fmt::Debug for Body {
+impl std::fmt::Debug for ReplyBody {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Whole(bytes) => write!(f, "{} bytes", bytes.len()),
-            Self::Parts(_) => f.write_str("parts"),
-            Self::Later(_) => f.write_str("later"),
+            Self::Streamed(_) => f.write_str("parts"),
+            Self::LongPollSender(_) => f.write_str("later"),
         }
     }
 }
 
 impl Reply {
-    /// A whole answer.
+    /// A response with a complete body.
     #[must_use]
     pub fn whole(body: impl Into<Bytes>) -> Self {
-        Self::of(200, Body::Whole(body.into()))
+        Self::new(200, ReplyBody::Whole(body.into()))
     }
 
-    /// An answer in parts.
+    /// A streamed response.
     #[must_use]
-    pub fn parts(parts: impl Iterator<Item = Bytes> + Send + 'static) -> Self {
-        Self::of(200, Body::Parts(Box::new(parts)))
+    pub fn streamed(parts: impl Iterator<Item = Bytes> + Send + 'static) -> Self {
+        Self::new(200, ReplyBody::Streamed(Box::new(parts)))
     }
 
-    /// An answer that waits for news, and where the news go. Without any within three quarters of the path's time the asker is
-    /// answered with nothing (status 204).
+    /// A long-poll response and its sender. If nothing is sent within three quarters of the route's time limit, the
+    /// response is empty (status 204).
     #[must_use]
-    pub fn later() -> (Later, Self) {
-        let (sender, receiver) = mpsc::channel(WAITING);
-        (Later(sender), Self::of(200, Body::Later(receiver)))
+    pub fn long_poll() -> (LongPollSender, Self) {
+        let (sender, receiver) = mpsc::channel(MAX_BUFFERED_CHUNKS);
+        (
+            LongPollSender(sender),
+            Self::new(200, ReplyBody::LongPollSender(receiver)),
+        )
     }
 
-    /// A refusal by name, as JSON `{"refused":code,"what":what}`.
+    /// A refusal with a code, as JSON `{"refused":code,"what":what}`.
     #[must_use]
     pub fn refused(status: u16, code: &str, what: &str) -> Self {
-        let what: String = what.chars().take(WHAT).collect();
+        let what: String = what.chars().take(MAX_MESSAGE_CHARS).collect();
         let body = serde_json::json!({ "refused": code, "what": what });
-        Self::of(status, Body::Whole(body.to_string().into()))
+        Self::new(status, ReplyBody::Whole(body.to_string().into()))
     }
 
-    /// The question was one that no honest peer asks.
+    /// Penalises the requester for a request that no honest peer sends.
     #[must_use]
-    pub const fn costing(mut self, code: &'static str, points: u32) -> Self {
+    pub const fn with_penalty(mut self, code: &'static str, points: u32) -> Self {
         self.fault = Some((code, points));
         self
     }
 
-    const fn of(status: u16, body: Body) -> Self {
+    const fn new(status: u16, body: ReplyBody) -> Self {
         Self {
             status,
             body,
@@ -106,19 +110,19 @@ impl Reply {
     }
 }
 
-/// Where the parts of a later answer go. The answer ends when this is dropped.
+/// The sender of a long-poll response, which ends when this is dropped.
 #[derive(Debug)]
-pub struct Later(mpsc::Sender<Bytes>);
+pub struct LongPollSender(mpsc::Sender<Bytes>);
 
-impl Later {
-    /// Sends a part. `false`: the peer is gone, or has not taken what was sent before.
+impl LongPollSender {
+    /// Sends a chunk. Returns false if the peer has disconnected or has not read the earlier chunks.
     pub fn send(&self, part: Bytes) -> bool {
         self.0.try_send(part).is_ok()
     }
 
-    /// Nobody waits any more.
+    /// Whether the peer has stopped waiting.
     #[must_use]
-    pub fn is_gone(&self) -> bool {
+    pub fn is_closed(&self) -> bool {
         self.0.is_closed()
     }
 }

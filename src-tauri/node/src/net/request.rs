@@ -1,4 +1,5 @@
-//! One request: judged by the table, read within its limits, answered on a thread of its own.
+//! Serves one request: checks it against the route table, reads the body within limits and runs the handler on a
+//! blocking thread.
 
 use std::future::poll_fn;
 use std::pin::Pin;
@@ -12,24 +13,24 @@ use hyper::{Request, Response, StatusCode};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 use tokio::time::timeout_at;
 
-use super::outgoing::{Outgoing, Source};
-use super::peers::Standing;
-use super::rate::Asker;
-use super::reply::{Ask, Body, Reply};
+use super::outgoing::{BodySource, ResponseBody};
+use super::peers::BanStatus;
+use super::rate::RateKey;
+use super::reply::{PeerRequest, Reply, ReplyBody};
 use super::server::Connection;
-use super::wire::{NETWORK_HEADER, Path, QUERY, Refusal, Role, Row, VERSION, VERSION_HEADER};
+use super::wire::{MAX_QUERY_BYTES, NETWORK_HEADER, Path, Refusal, Role, Route, VERSION, VERSION_HEADER};
 
-/// Bytes of a body of unknown length that are reserved at a time.
-const STEP: usize = 64 * 1024;
-/// Parts of an answer that wait until the peer takes them.
-const DRAWN: usize = 2;
+/// Bytes reserved at a time for a body of unknown length.
+const RESERVE_STEP_BYTES: usize = 64 * 1024;
+/// Response chunks buffered until the peer reads them.
+const MAX_BUFFERED_CHUNKS: usize = 2;
 
-/// A refusal.
+/// A refused request.
 struct Refused {
     refusal: Refusal,
-    /// How long to wait before the same may pass.
+    /// The delay after which a retry may succeed.
     wait: Option<Duration>,
-    /// Some of the request was not read, so nothing more can follow on this connection.
+    /// Part of the request is unread, so the connection cannot be reused.
     unread: bool,
 }
 
@@ -57,46 +58,46 @@ impl Refused {
     }
 }
 
-/// An answer whose bytes can go.
-struct Answered {
+/// A response that is ready to send.
+struct ReadyResponse {
     status: u16,
-    source: Source,
+    source: BodySource,
     fault: Option<(&'static str, u32)>,
 }
 
-/// Answers a request; whatever it is, there is an answer.
-pub async fn respond(connection: Arc<Connection>, request: Request<Incoming>) -> Response<Outgoing> {
+/// Serves a request; always produces a response.
+pub async fn respond(connection: Arc<Connection>, request: Request<Incoming>) -> Response<ResponseBody> {
     let start = Instant::now();
-    connection.progress.asked();
-    connection.place.busy(true);
-    let answered = answer(&connection, request, start).await;
+    connection.progress.on_request();
+    connection.slot.set_busy(true);
+    let ready = serve(&connection, request, start).await;
     let now = Instant::now();
-    let until = (start + connection.shared.limits.longest()).max(now + connection.shared.limits.grace);
-    connection.progress.answered(now, until);
-    match answered {
-        Ok((answered, row)) => {
-            match answered.fault {
+    let until = (start + connection.shared.limits.longest_timeout()).max(now + connection.shared.limits.grace);
+    connection.progress.on_response(now, until);
+    match ready {
+        Ok((ready, route)) => {
+            match ready.fault {
                 Some((code, points)) => connection.shared.book.blame(connection.peer, code, points, now),
-                None => connection.shared.book.heard(&connection.peer, now),
+                None => connection.shared.book.mark_seen(&connection.peer, now),
             }
-            let outgoing = Outgoing::new(&connection, answered.source, row.reply, start + row.within);
+            let outgoing = ResponseBody::new(&connection, ready.source, route.max_reply, start + route.timeout);
             let mut response = Response::new(outgoing);
-            *response.status_mut() = StatusCode::from_u16(answered.status).unwrap_or(StatusCode::OK);
+            *response.status_mut() = StatusCode::from_u16(ready.status).unwrap_or(StatusCode::OK);
             response
         }
         Err(refused) => refuse(&connection, &refused, now),
     }
 }
 
-/// Says no by name.
-fn refuse(connection: &Arc<Connection>, refused: &Refused, now: Instant) -> Response<Outgoing> {
+/// Builds a refusal response with its code.
+fn refuse(connection: &Arc<Connection>, refused: &Refused, now: Instant) -> Response<ResponseBody> {
     let Refused { refusal, wait, unread } = *refused;
-    connection.shared.book.refused_them(connection.peer, refusal, now);
-    let said = serde_json::json!({ "refused": refusal.code(), "what": "" }).to_string();
+    connection.shared.book.on_refused_request(connection.peer, refusal, now);
+    let body = serde_json::json!({ "refused": refusal.code(), "what": "" }).to_string();
     let within = connection.shared.limits.grace;
-    let size = said.len();
-    let source = Source::Whole(Some(said.into()), None);
-    let mut response = Response::new(Outgoing::new(connection, source, size, now + within));
+    let size = body.len();
+    let source = BodySource::Whole(Some(body.into()), None);
+    let mut response = Response::new(ResponseBody::new(connection, source, size, now + within));
     *response.status_mut() = StatusCode::from_u16(refusal.status()).unwrap_or(StatusCode::BAD_REQUEST);
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
@@ -104,166 +105,169 @@ fn refuse(connection: &Arc<Connection>, refused: &Refused, now: Instant) -> Resp
         headers.insert(header::CONNECTION, HeaderValue::from_static("close"));
     }
     if let Some(wait) = wait {
-        // Rounded up: after that it is granted.
+        // Rounded up, so that a retry after it succeeds.
         headers.insert(header::RETRY_AFTER, HeaderValue::from(wait.as_secs() + 1));
     }
     response
 }
 
-async fn answer(
+async fn serve(
     connection: &Arc<Connection>,
     request: Request<Incoming>,
     start: Instant,
-) -> Result<(Answered, &Row), Refused> {
+) -> Result<(ReadyResponse, &Route), Refused> {
     let unread = !request.body().is_end_stream();
-    let judged = judge(connection, &request, start);
-    let (row, role) = judged.map_err(|refused| refused.unread(unread))?;
-    connection.shared.book.asked(&connection.peer);
+    let admitted = admit(connection, &request, start);
+    let (route, role) = admitted.map_err(|refused| refused.unread(unread))?;
+    connection.shared.book.on_inbound_request(&connection.peer);
     let (parts, body) = request.into_parts();
-    let taken = take_in(connection, body, row, start).await;
-    let (body, held) = taken.map_err(|refused| refused.unread(true))?;
-    let ask = Ask {
-        path: row.path,
+    let buffer = read_body(connection, body, route, start).await;
+    let (body, held) = buffer.map_err(|refused| refused.unread(true))?;
+    let peer_request = PeerRequest {
+        path: route.path,
         query: parts.uri.query().unwrap_or_default().to_owned(),
         body,
     };
-    if row.path == Path::Peers {
-        let told = connection.shared.book.tell(start);
-        return Ok((whole(200, told), row));
+    if route.path == Path::Peers {
+        let peers = connection.shared.book.peers_response(start);
+        return Ok((whole(200, peers), route));
     }
-    let until = start + row.within;
-    let mut worked = work(connection, ask, role, held, until).await?;
-    if let Source::Whole(Some(bytes), held) = &mut worked.source {
-        if bytes.len() > row.reply {
+    let until = start + route.timeout;
+    let mut worked = run_handler(connection, peer_request, role, held, until).await?;
+    if let BodySource::Whole(Some(bytes), held) = &mut worked.source {
+        if bytes.len() > route.max_reply {
             return Err(Refusal::ReplyTooLarge.into());
         }
-        *held = Some(room(&connection.shared.replies, bytes.len())?);
+        *held = Some(reserve_memory(&connection.shared.response_budget, bytes.len())?);
     }
-    let Source::News(None, mut news) = worked.source else {
-        return Ok((worked, row));
+    let BodySource::LongPoll(None, mut chunks) = worked.source else {
+        return Ok((worked, route));
     };
-    // Until something is to be said nothing is: the asker measures our pace from our first word on.
-    let patience = start + row.within * 3 / 4;
-    let first = timeout_at(patience.into(), news.recv()).await.ok().flatten();
-    let answered = match first {
-        Some(_) => Answered {
-            source: Source::News(first, news),
+    // Send no headers before the first chunk, because the client measures throughput from the first byte.
+    let poll_deadline = start + route.timeout * 3 / 4;
+    let first = timeout_at(poll_deadline.into(), chunks.recv()).await.ok().flatten();
+    let ready = match first {
+        Some(_) => ReadyResponse {
+            source: BodySource::LongPoll(first, chunks),
             ..worked
         },
         None => whole(204, Bytes::new()),
     };
-    Ok((answered, row))
+    Ok((ready, route))
 }
 
-const fn whole(status: u16, bytes: Bytes) -> Answered {
-    Answered {
+const fn whole(status: u16, bytes: Bytes) -> ReadyResponse {
+    ReadyResponse {
         status,
-        source: Source::Whole(Some(bytes), None),
+        source: BodySource::Whole(Some(bytes), None),
         fault: None,
     }
 }
 
-/// Everything that can be said before the body is read.
-fn judge<'a>(
+/// Runs all checks that do not need the body.
+fn admit<'a>(
     connection: &'a Connection,
     request: &Request<Incoming>,
     now: Instant,
-) -> Result<(&'a Row, Role), Refused> {
+) -> Result<(&'a Route, Role), Refused> {
     let shared = &connection.shared;
     if connection.surplus {
         return Err(Refusal::TooManyConnections.into());
     }
-    match shared.book.standing(&connection.peer, now) {
-        Standing::Heard => {}
-        Standing::Slowed(wait) => return Err(Refused::after(Refusal::Slowed, wait)),
-        Standing::Dropped(wait) => return Err(Refused::after(Refusal::Dropped, wait)),
+    match shared.book.ban_status(&connection.peer, now) {
+        BanStatus::Allowed => {}
+        BanStatus::Throttled(wait) => return Err(Refused::after(Refusal::Throttled, wait)),
+        BanStatus::Banned(wait) => return Err(Refused::after(Refusal::Banned, wait)),
     }
     let headers = request.headers();
-    if one(headers, NETWORK_HEADER) != Some(shared.network.to_string().as_bytes()) {
+    if single_header(headers, NETWORK_HEADER) != Some(shared.network.to_string().as_bytes()) {
         return Err(Refusal::WrongNetwork.into());
     }
-    if one(headers, VERSION_HEADER) != Some(VERSION.as_bytes()) {
+    if single_header(headers, VERSION_HEADER) != Some(VERSION.as_bytes()) {
         return Err(Refusal::WrongVersion.into());
     }
-    let row = shared.limits.at(request.uri().path()).ok_or(Refusal::UnknownPath)?;
-    if *request.method() != row.method {
+    let route = shared
+        .limits
+        .route_for_url(request.uri().path())
+        .ok_or(Refusal::UnknownPath)?;
+    if *request.method() != route.method {
         return Err(Refusal::WrongMethod.into());
     }
-    if request.uri().query().is_some_and(|query| query.len() > QUERY) {
+    if request.uri().query().is_some_and(|query| query.len() > MAX_QUERY_BYTES) {
         return Err(Refusal::QueryTooLong.into());
     }
-    let role = shared.answers.role(&connection.peer);
-    if role < row.who {
+    let role = shared.service.role(&connection.peer);
+    if role < route.min_role {
         return Err(Refusal::NotAllowed.into());
     }
-    let asker = Asker::of(connection.peer, role, connection.address);
+    let rate_key = RateKey::for_peer(connection.peer, role, connection.address);
     let mut rates = shared.rates.lock().unwrap_or_else(PoisonError::into_inner);
     rates
-        .take(asker, row, now)
+        .try_acquire(rate_key, route, now)
         .map_err(|wait| Refused::after(Refusal::Rate, wait))?;
-    Ok((row, role))
+    Ok((route, role))
 }
 
-/// The value of a header that stands there exactly once.
-fn one<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a [u8]> {
+/// The value of a header that occurs exactly once.
+fn single_header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a [u8]> {
     let mut values = headers.get_all(name).iter();
     let (first, second) = (values.next(), values.next());
     first.filter(|_| second.is_none()).map(HeaderValue::as_bytes)
 }
 
-/// Room for `bytes` more, of all that may be held for all peers.
-fn room(all: &Arc<Semaphore>, bytes: usize) -> Result<OwnedSemaphorePermit, Refused> {
+/// Reserves `bytes` from a memory budget shared by all peers.
+fn reserve_memory(all: &Arc<Semaphore>, bytes: usize) -> Result<OwnedSemaphorePermit, Refused> {
     let kib = u32::try_from(bytes.div_ceil(1024)).map_err(|_| Refusal::TooLarge)?;
     Arc::clone(all)
         .try_acquire_many_owned(kib)
         .map_err(|_| Refusal::Busy.into())
 }
 
-/// The body, and the room it takes.
-async fn take_in(
+/// Reads the body; returns it with its memory reservation.
+async fn read_body(
     connection: &Connection,
     mut body: Incoming,
-    row: &Row,
+    route: &Route,
     start: Instant,
 ) -> Result<(Bytes, OwnedSemaphorePermit), Refused> {
     let declared = body
         .size_hint()
         .exact()
         .map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
-    if declared.is_some_and(|bytes| bytes > row.request) {
+    if declared.is_some_and(|bytes| bytes > route.max_request) {
         return Err(Refusal::TooLarge.into());
     }
-    let mut reserved = declared.unwrap_or(STEP.min(row.request));
-    let mut held = room(&connection.shared.held, reserved)?;
-    let mut taken = BytesMut::with_capacity(reserved);
-    let pace = connection.shared.pace();
+    let mut reserved = declared.unwrap_or(RESERVE_STEP_BYTES.min(route.max_request));
+    let mut held = reserve_memory(&connection.shared.request_budget, reserved)?;
+    let mut buffer = BytesMut::with_capacity(reserved);
+    let pace = connection.shared.min_throughput();
     loop {
-        let deadline = pace.deadline(start, taken.len() as u64).min(start + row.within);
+        let deadline = pace.deadline(start, buffer.len() as u64).min(start + route.timeout);
         let next = timeout_at(
             deadline.into(),
             poll_fn(|context| Pin::new(&mut body).poll_frame(context)),
         );
         let frame = match next.await.map_err(|_| Refusal::TooSlow)? {
             None => break,
-            Some(frame) => frame.map_err(|_| Refusal::BrokenOff)?,
+            Some(frame) => frame.map_err(|_| Refusal::Truncated)?,
         };
-        // Trailers say nothing here.
+        // Trailers are ignored.
         let Ok(bytes) = frame.into_data() else { continue };
-        let size = taken.len() + bytes.len();
-        if size > row.request {
+        let size = buffer.len() + bytes.len();
+        if size > route.max_request {
             return Err(Refusal::TooLarge.into());
         }
         if size > reserved {
-            let more = STEP.max(size - reserved);
-            held.merge(room(&connection.shared.held, more)?);
+            let more = RESERVE_STEP_BYTES.max(size - reserved);
+            held.merge(reserve_memory(&connection.shared.request_budget, more)?);
             reserved += more;
         }
-        taken.extend_from_slice(&bytes);
+        buffer.extend_from_slice(&bytes);
     }
-    Ok((taken.freeze(), held))
+    Ok((buffer.freeze(), held))
 }
 
-/// A permit of `semaphore` before `until`.
+/// Acquires a permit of `semaphore` before `until`.
 async fn permit(semaphore: Arc<Semaphore>, until: Instant) -> Result<OwnedSemaphorePermit, Refused> {
     match timeout_at(until.into(), semaphore.acquire_owned()).await {
         Ok(Ok(permit)) => Ok(permit),
@@ -271,37 +275,37 @@ async fn permit(semaphore: Arc<Semaphore>, until: Instant) -> Result<OwnedSemaph
     }
 }
 
-/// Has the answer worked out on a thread. Whoever asked may be gone before; the thread comes to its end all the same.
-async fn work(
+/// Runs the handler on a blocking thread, which finishes even if the client disconnects.
+async fn run_handler(
     connection: &Arc<Connection>,
-    ask: Ask,
+    peer_request: PeerRequest,
     role: Role,
     held: OwnedSemaphorePermit,
     until: Instant,
-) -> Result<Answered, Refused> {
-    let mut desk = Vec::new();
-    for queue in connection.shared.desks.queues(role) {
-        desk.push(permit(queue, until).await?);
+) -> Result<ReadyResponse, Refused> {
+    let mut permits = Vec::new();
+    for queue in connection.shared.handler_permits.semaphores_for(role) {
+        permits.push(permit(queue, until).await?);
     }
-    let (said, answered) = oneshot::channel();
-    let (answers, peer) = (Arc::clone(&connection.shared.answers), connection.peer);
-    // It is not waited for: a fault in it is seen by what it no longer says.
+    let (response_sender, ready) = oneshot::channel();
+    let (service, peer) = (Arc::clone(&connection.shared.service), connection.peer);
+    // The task is not awaited; a panic shows as a dropped sender.
     drop(tokio::task::spawn_blocking(move || {
-        let _until_done = (held, desk);
-        let Reply { status, body, fault } = answers.answer(peer, ask);
-        let mut drawing = None;
+        let _until_done = (held, permits);
+        let Reply { status, body, fault } = service.handle(peer, peer_request);
+        let mut stream = None;
         let source = match body {
-            Body::Whole(bytes) => Source::Whole(Some(bytes), None),
-            Body::Later(news) => Source::News(None, news),
-            Body::Parts(parts) => {
-                let (sender, receiver) = mpsc::channel(DRAWN);
-                drawing = Some((parts, sender));
-                Source::Drawn(receiver)
+            ReplyBody::Whole(bytes) => BodySource::Whole(Some(bytes), None),
+            ReplyBody::LongPollSender(chunks) => BodySource::LongPoll(None, chunks),
+            ReplyBody::Streamed(parts) => {
+                let (sender, receiver) = mpsc::channel(MAX_BUFFERED_CHUNKS);
+                stream = Some((parts, sender));
+                BodySource::Streamed(receiver)
             }
         };
-        let answered = Answered { status, source, fault };
-        if said.send(answered).is_ok()
-            && let Some((parts, sender)) = drawing
+        let ready = ReadyResponse { status, source, fault };
+        if response_sender.send(ready).is_ok()
+            && let Some((parts, sender)) = stream
         {
             let all = parts.map(Some).chain(std::iter::once(None));
             for part in all {
@@ -311,8 +315,8 @@ async fn work(
             }
         }
     }));
-    match timeout_at(until.into(), answered).await {
-        Ok(Ok(answered)) => Ok(answered),
+    match timeout_at(until.into(), ready).await {
+        Ok(Ok(ready)) => Ok(ready),
         Ok(Err(_)) => Err(Refusal::Fault.into()),
         Err(_) => Err(Refusal::Busy.into()),
     }

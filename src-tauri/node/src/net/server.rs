@@ -1,4 +1,4 @@
-//! Takes connections and answers what is asked on them, within the table of limits.
+//! Accepts TLS connections and serves their HTTP requests within the configured limits.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -15,63 +15,63 @@ use tokio::sync::Semaphore;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::server::TlsStream;
 
-use super::pace::{Pace, Paced, Progress};
-use super::peers::Book;
-use super::places::{Place, Places};
-use super::rate::Rates;
-use super::reply::Answers;
+use super::pace::{MinThroughput, Progress, ThroughputGuard};
+use super::peers::PeerBook;
+use super::places::{ConnectionSlot, ConnectionSlots};
+use super::rate::RateLimiter;
+use super::reply::PeerService;
 use super::request::respond;
-use super::tls::{HandshakeFault, proved_key};
+use super::tls::{HandshakeFault, authenticated_key};
 use super::wire::{Limits, Role};
 
-/// How long nothing is accepted after accepting failed.
-const BREATH: Duration = Duration::from_millis(100);
-/// Headers of a request: ours have six, a proxy may add some.
-const HEADERS: usize = 32;
-/// Bytes of a request's head, and of what is read ahead.
-const HEAD: usize = 64 * 1024;
-/// Connections answered with a refusal have this long to read it.
-const FAREWELL: Duration = Duration::from_secs(2);
+/// The pause after a failed `accept`.
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
+/// Maximum headers per request: ours have six, and a proxy may add some.
+const MAX_HEADERS: usize = 32;
+/// Maximum bytes of a request's head and of the read buffer.
+const MAX_HEAD_BYTES: usize = 64 * 1024;
+/// How long a surplus connection has to read its refusal.
+const SURPLUS_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What all connections share.
-pub struct Shared {
+/// The state shared by all inbound connections.
+pub struct ServerState {
     pub network: Hash,
     pub limits: Limits,
-    pub answers: Arc<dyn Answers>,
-    pub book: Arc<Book>,
-    pub places: Arc<Places>,
-    pub rates: Mutex<Rates>,
-    pub desks: Desks,
-    /// Bytes of request bodies that may still be taken in, in KiB.
-    pub held: Arc<Semaphore>,
-    /// Bytes of whole replies that may still wait to be taken, in KiB.
-    pub replies: Arc<Semaphore>,
+    pub service: Arc<dyn PeerService>,
+    pub book: Arc<PeerBook>,
+    pub slots: Arc<ConnectionSlots>,
+    pub rates: Mutex<RateLimiter>,
+    pub handler_permits: HandlerPermits,
+    /// The remaining memory budget for request bodies, in KiB.
+    pub request_budget: Arc<Semaphore>,
+    /// The remaining memory budget for buffered responses, in KiB.
+    pub response_budget: Arc<Semaphore>,
     pub faults: Mutex<BTreeMap<&'static str, u64>>,
 }
 
-/// Answers that may be worked out at once. Strangers have at most half of them, and with members three quarters, so that validators
-/// always find some.
-pub struct Desks {
+/// Limits concurrent handlers. Unknown peers may use half, and together with members three quarters, so that some are
+/// always free for validators.
+pub struct HandlerPermits {
     all: Arc<Semaphore>,
     not_validators: Arc<Semaphore>,
-    strangers: Arc<Semaphore>,
+    unknown_peers: Arc<Semaphore>,
 }
 
-impl Desks {
-    fn new(answers: usize) -> Self {
+impl HandlerPermits {
+    fn new(handlers: usize) -> Self {
         let of = |share: usize| Arc::new(Semaphore::new(share.max(1)));
         Self {
-            all: of(answers),
-            not_validators: of(answers * 3 / 4),
-            strangers: of(answers / 2),
+            all: of(handlers),
+            not_validators: of(handlers * 3 / 4),
+            unknown_peers: of(handlers / 2),
         }
     }
 
-    /// What somebody of this role has to wait for, one after the other.
-    pub fn queues(&self, role: Role) -> Vec<Arc<Semaphore>> {
-        let queues = [&self.strangers, &self.not_validators, &self.all];
+    /// The semaphores that a peer of this role must acquire, in order.
+    pub fn semaphores_for(&self, role: Role) -> Vec<Arc<Semaphore>> {
+        let queues = [&self.unknown_peers, &self.not_validators, &self.all];
         let first = match role {
-            Role::Stranger => 0,
+            Role::Unknown => 0,
             Role::Member => 1,
             Role::Validator => 2,
         };
@@ -79,123 +79,129 @@ impl Desks {
     }
 }
 
-impl Shared {
-    pub fn new(network: Hash, limits: Limits, answers: Arc<dyn Answers>, book: Arc<Book>) -> Self {
+impl ServerState {
+    pub fn new(network: Hash, limits: Limits, handlers: Arc<dyn PeerService>, book: Arc<PeerBook>) -> Self {
         Self {
             network,
-            desks: Desks::new(limits.answers),
-            held: Arc::new(Semaphore::new(limits.held / 1024)),
-            replies: Arc::new(Semaphore::new(limits.held / 1024)),
+            handler_permits: HandlerPermits::new(limits.max_handlers),
+            request_budget: Arc::new(Semaphore::new(limits.max_buffered_bytes / 1024)),
+            response_budget: Arc::new(Semaphore::new(limits.max_buffered_bytes / 1024)),
             limits,
-            answers,
+            service: handlers,
             book,
-            places: Arc::default(),
+            slots: Arc::default(),
             rates: Mutex::default(),
             faults: Mutex::default(),
         }
     }
 
-    pub fn pace(&self) -> Pace {
-        Pace {
-            least: self.limits.pace,
+    pub fn min_throughput(&self) -> MinThroughput {
+        MinThroughput {
+            bytes_per_second: self.limits.min_bytes_per_second,
             grace: self.limits.grace,
         }
     }
 
-    /// Counts what cannot be laid to a key.
-    pub fn count(&self, code: &'static str) {
+    /// Counts a fault that cannot be attributed to a key.
+    pub fn count_fault(&self, code: &'static str) {
         let mut faults = self.faults.lock().unwrap_or_else(PoisonError::into_inner);
         *faults.entry(code).or_default() += 1;
     }
 }
 
-/// One connection whose key is proved.
+/// An authenticated inbound connection.
 pub struct Connection {
-    pub shared: Arc<Shared>,
+    pub shared: Arc<ServerState>,
     pub peer: PublicKey,
     pub address: IpAddr,
-    pub place: Place,
-    /// It has no room: its first request is refused by name.
+    pub slot: ConnectionSlot,
+    /// The key has too many connections, so this one's first request is refused.
     pub surplus: bool,
     pub progress: Arc<Progress>,
 }
 
-/// Takes connections for ever, each for itself.
-pub async fn accept(listener: TcpListener, acceptor: TlsAcceptor, shared: Arc<Shared>) {
+/// The accept loop; spawns a task per connection.
+pub async fn accept(listener: TcpListener, acceptor: TlsAcceptor, shared: Arc<ServerState>) {
     loop {
         let (stream, address) = match listener.accept().await {
             Ok((stream, address)) => (stream, address.ip()),
             Err(_) => {
-                // It broke off while it waited, or this process has no file handles left: others will end.
-                tokio::time::sleep(BREATH).await;
+                // The connection was reset while queued, or the process is out of file handles until others close.
+                tokio::time::sleep(ACCEPT_RETRY_DELAY).await;
                 continue;
             }
         };
-        let Some(place) = shared.places.take(address, &shared.limits) else {
+        let Some(slot) = shared.slots.acquire(address, &shared.limits) else {
             continue;
         };
         let (acceptor, shared) = (acceptor.clone(), Arc::clone(&shared));
         tokio::spawn(async move {
-            // A delay for the sake of fuller packets would be felt in every vote; without this things still work.
+            // Nagle's algorithm would delay every vote; failing to disable it only costs latency.
             let _slower = stream.set_nodelay(true);
-            serve(stream, address, place, acceptor, shared).await;
+            serve(stream, address, slot, acceptor, shared).await;
         });
     }
 }
 
-async fn serve(stream: TcpStream, address: IpAddr, place: Place, acceptor: TlsAcceptor, shared: Arc<Shared>) {
-    let shaken = tokio::select! {
-        shaken = tokio::time::timeout(shared.limits.handshake, acceptor.accept(stream)) => shaken,
-        () = place.needed() => return,
+async fn serve(
+    stream: TcpStream,
+    address: IpAddr,
+    slot: ConnectionSlot,
+    acceptor: TlsAcceptor,
+    shared: Arc<ServerState>,
+) {
+    let handshake = tokio::select! {
+        handshake = tokio::time::timeout(shared.limits.handshake_timeout, acceptor.accept(stream)) => handshake,
+        () = slot.evicted() => return,
     };
-    let stream = match shaken {
+    let stream = match handshake {
         Ok(Ok(stream)) => stream,
-        Ok(Err(error)) => return shared.count(HandshakeFault::of(&error).code()),
-        Err(_) => return shared.count(HandshakeFault::Slow.code()),
+        Ok(Err(error)) => return shared.count_fault(HandshakeFault::classify(&error).code()),
+        Err(_) => return shared.count_fault(HandshakeFault::Slow.code()),
     };
-    let Ok(peer) = proved_key(stream.get_ref().1.peer_certificates()) else {
-        return shared.count(HandshakeFault::Key.code());
+    let Ok(peer) = authenticated_key(stream.get_ref().1.peer_certificates()) else {
+        return shared.count_fault(HandshakeFault::Key.code());
     };
-    let role = shared.answers.role(&peer);
-    let surplus = !place.known(peer, role, &shared.limits);
+    let role = shared.service.role(&peer);
+    let surplus = !slot.authenticate(peer, role, &shared.limits);
     let connection = Connection {
         peer,
         address,
-        place,
+        slot,
         surplus,
         progress: Arc::default(),
         shared,
     };
-    converse(stream, Arc::new(connection)).await;
+    serve_http(stream, Arc::new(connection)).await;
 }
 
-/// Request after request, until one side has enough.
-async fn converse(stream: TlsStream<TcpStream>, connection: Arc<Connection>) {
+/// Serves requests on a connection until either side closes it.
+async fn serve_http(stream: TlsStream<TcpStream>, connection: Arc<Connection>) {
     let shared = &connection.shared;
-    let paced = Paced::new(stream, shared.pace(), Arc::clone(&connection.progress));
+    let guarded = ThroughputGuard::new(stream, shared.min_throughput(), Arc::clone(&connection.progress));
     let service = service_fn(|request| {
         let connection = Arc::clone(&connection);
         async move { Ok::<_, Infallible>(respond(connection, request).await) }
     });
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new())
-        .header_read_timeout(shared.limits.head)
-        .max_headers(HEADERS)
-        .max_buf_size(HEAD);
-    let talk = http.serve_connection(TokioIo::new(paced), service);
+        .header_read_timeout(shared.limits.header_timeout)
+        .max_headers(MAX_HEADERS)
+        .max_buf_size(MAX_HEAD_BYTES);
+    let serving = http.serve_connection(TokioIo::new(guarded), service);
     let ended = tokio::select! {
-        ended = talk => ended,
-        () = connection.place.needed() => return,
-        () = tokio::time::sleep(FAREWELL), if connection.surplus => return,
+        ended = serving => ended,
+        () = connection.slot.evicted() => return,
+        () = tokio::time::sleep(SURPLUS_TIMEOUT), if connection.surplus => return,
     };
     let Err(error) = ended else { return };
-    if connection.progress.cut() {
-        shared.count("net.slow-reader");
+    if connection.progress.timed_out() {
+        shared.count_fault("net.slow-reader");
     } else if error.is_timeout() {
-        if connection.progress.begun() {
-            shared.count("net.slow-head");
+        if connection.progress.has_request_started() {
+            shared.count_fault("net.slow-head");
         }
     } else if error.is_parse() {
-        shared.count("net.no-http");
+        shared.count_fault("net.no-http");
     }
 }

@@ -1,7 +1,7 @@
-//! TLS 1.3 between node keys: the certificate is only the envelope of an Ed25519 key, and the key is the identity.
+//! Mutual TLS 1.3 between node keys: the certificate only wraps an Ed25519 key, which is the identity.
 //!
-//! Nothing else of a certificate is looked at: no name, no authority, no expiry (design: peers are known by key). Sessions are not
-//! resumed, so that every connection proves the key anew.
+//! Names, issuers and expiry are ignored, because peers are known by key. Sessions are not resumed, so that every
+//! connection proves the key.
 
 use std::fmt;
 use std::sync::Arc;
@@ -19,19 +19,19 @@ use rustls::{
     ServerConfig, SignatureAlgorithm, SignatureScheme,
 };
 
-/// What stands before the 32 bytes of an Ed25519 key in its SubjectPublicKeyInfo (RFC 8410, 4).
-const SPKI: [u8; 12] = [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00];
+/// The prefix of an Ed25519 key's 32 bytes in its SubjectPublicKeyInfo (RFC 8410, 4).
+const SPKI_PREFIX: [u8; 12] = [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00];
 
-/// Why a certificate is not that of the peer we speak to.
+/// Why a peer's certificate is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum KeyRefused {
+pub enum CertificateRejection {
     /// More than one certificate.
     #[error("a chain of certificates where one is expected")]
     Chain,
     /// Not the certificate of a canonical Ed25519 key of prime order.
     #[error("not the certificate of an Ed25519 key")]
     NoKey,
-    /// Another key than the one expected.
+    /// The key is not the expected one.
     #[error("another key than expected")]
     OtherKey,
 }
@@ -39,22 +39,22 @@ pub enum KeyRefused {
 /// Why a handshake failed, for counting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HandshakeFault {
-    /// The peer showed no certificate.
+    /// The peer presented no certificate.
     NoCertificate,
-    /// The peer cannot, or will not, speak TLS 1.3.
+    /// The peer does not support TLS 1.3.
     Version,
     /// The certificate is not one of the expected Ed25519 key.
     Key,
     /// The peer refused us.
     RefusedUs,
-    /// Not TLS, or broken off.
+    /// Not TLS, or the connection broke.
     Broken,
-    /// Not done in time.
+    /// The handshake timed out.
     Slow,
 }
 
 impl HandshakeFault {
-    /// Code for words.
+    /// The stable code, used as the translation key.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -67,19 +67,19 @@ impl HandshakeFault {
         }
     }
 
-    /// What an error of a handshake means.
+    /// Classifies a handshake error.
     #[must_use]
-    pub fn of(error: &(dyn std::error::Error + 'static)) -> Self {
-        tls_error(error).map_or(Self::Broken, Self::meant)
+    pub fn classify(error: &(dyn std::error::Error + 'static)) -> Self {
+        tls_error(error).map_or(Self::Broken, Self::from_tls_error)
     }
 
-    /// What a TLS error somewhere inside another means, if there is one.
+    /// Classifies the TLS error in an error's source chain, if there is one.
     #[must_use]
-    pub fn inside(error: &(dyn std::error::Error + 'static)) -> Option<Self> {
-        tls_error(error).map(Self::meant)
+    pub fn from_source_chain(error: &(dyn std::error::Error + 'static)) -> Option<Self> {
+        tls_error(error).map(Self::from_tls_error)
     }
 
-    fn meant(error: &Error) -> Self {
+    fn from_tls_error(error: &Error) -> Self {
         match error {
             Error::NoCertificatesPresented => Self::NoCertificate,
             Error::PeerIncompatible(
@@ -97,7 +97,7 @@ impl HandshakeFault {
     }
 }
 
-/// The TLS error somewhere inside another; an I/O error hides what it holds from `source`.
+/// Finds the TLS error in a source chain; an I/O error hides its inner error from `source`.
 fn tls_error<'a>(error: &'a (dyn std::error::Error + 'static)) -> Option<&'a Error> {
     let mut next = Some(error);
     while let Some(error) = next {
@@ -113,32 +113,32 @@ fn tls_error<'a>(error: &'a (dyn std::error::Error + 'static)) -> Option<&'a Err
     None
 }
 
-/// Our own key, as TLS shows it: made once for all connections.
+/// Our TLS identity, built once for all connections.
 #[derive(Clone)]
-pub struct Identity {
+pub struct TlsIdentity {
     certified: Arc<CertifiedKey>,
     provider: Arc<CryptoProvider>,
 }
 
-impl Identity {
-    /// The self-signed certificate of our node key. The secret key stays where it is and only signs.
+impl TlsIdentity {
+    /// Builds the self-signed certificate of our node key. The secret key is not exported; it only signs.
     ///
     /// # Errors
-    /// The certificate cannot be made.
+    /// If the certificate cannot be built.
     pub fn new(key: Arc<SecretKey>) -> Result<Self, rcgen::Error> {
-        let ours = OurKey {
+        let signing_key = OurKey {
             public: key.public(),
             secret: key,
         };
-        let certificate = rcgen::CertificateParams::default().self_signed(&ours)?;
+        let certificate = rcgen::CertificateParams::default().self_signed(&signing_key)?;
         let chain = vec![certificate.der().clone()];
         Ok(Self {
-            certified: Arc::new(CertifiedKey::new(chain, Arc::new(ours))),
+            certified: Arc::new(CertifiedKey::new(chain, Arc::new(signing_key))),
             provider: Arc::new(rustls::crypto::ring::default_provider()),
         })
     }
 
-    /// The certificate, and what signs for it.
+    /// The certificate with its signing key.
     pub const fn certified(&self) -> &Arc<CertifiedKey> {
         &self.certified
     }
@@ -147,29 +147,29 @@ impl Identity {
         Arc::new(SingleCertAndKey::from(Arc::clone(self.certified())))
     }
 
-    /// How we answer: TLS 1.3 only, and whoever asks shows a certificate.
+    /// The server configuration: TLS 1.3 only, with a client certificate required.
     ///
     /// # Errors
-    /// The cryptography at hand cannot do TLS 1.3.
-    pub fn server(&self) -> Result<ServerConfig, Error> {
+    /// If the crypto provider lacks TLS 1.3.
+    pub fn server_config(&self) -> Result<ServerConfig, Error> {
         let mut config = ServerConfig::builder_with_provider(Arc::clone(&self.provider))
             .with_protocol_versions(&[&rustls::version::TLS13])?
-            .with_client_cert_verifier(Arc::new(KeyCheck { expected: None }))
+            .with_client_cert_verifier(Arc::new(KeyVerifier { expected: None }))
             .with_cert_resolver(self.resolver());
         config.send_tls13_tickets = 0;
         config.max_early_data_size = 0;
         Ok(config)
     }
 
-    /// How we ask one peer: TLS 1.3 only, and only that key will do.
+    /// The client configuration for one peer: TLS 1.3 only, pinned to its key.
     ///
     /// # Errors
-    /// The cryptography at hand cannot do TLS 1.3.
-    pub fn client(&self, peer: PublicKey) -> Result<ClientConfig, Error> {
+    /// If the crypto provider lacks TLS 1.3.
+    pub fn client_config(&self, peer: PublicKey) -> Result<ClientConfig, Error> {
         let mut config = ClientConfig::builder_with_provider(Arc::clone(&self.provider))
             .with_protocol_versions(&[&rustls::version::TLS13])?
             .dangerous()
-            .with_custom_certificate_verifier(Arc::new(KeyCheck { expected: Some(peer) }))
+            .with_custom_certificate_verifier(Arc::new(KeyVerifier { expected: Some(peer) }))
             .with_client_cert_resolver(self.resolver());
         config.resumption = Resumption::disabled();
         config.enable_sni = false;
@@ -177,7 +177,7 @@ impl Identity {
     }
 }
 
-/// The node key in the forms that certificates and handshakes sign with.
+/// Adapts the node key to the signing traits of rcgen and rustls.
 struct OurKey {
     secret: Arc<SecretKey>,
     public: PublicKey,
@@ -235,41 +235,44 @@ impl Signer for OurKey {
 ///
 /// # Errors
 /// Unless it is the certificate of one canonical Ed25519 key.
-pub fn key_of(certificate: &CertificateDer<'_>) -> Result<PublicKey, KeyRefused> {
-    let parsed = ParsedCertificate::try_from(certificate).map_err(|_| KeyRefused::NoKey)?;
+pub fn key_of(certificate: &CertificateDer<'_>) -> Result<PublicKey, CertificateRejection> {
+    let parsed = ParsedCertificate::try_from(certificate).map_err(|_| CertificateRejection::NoKey)?;
     let info = parsed.subject_public_key_info();
-    let bytes = info.as_ref().strip_prefix(&SPKI).ok_or(KeyRefused::NoKey)?;
-    let bytes: [u8; 32] = bytes.try_into().map_err(|_| KeyRefused::NoKey)?;
-    PublicKey::from_bytes(bytes).map_err(|_| KeyRefused::NoKey)
+    let bytes = info
+        .as_ref()
+        .strip_prefix(&SPKI_PREFIX)
+        .ok_or(CertificateRejection::NoKey)?;
+    let bytes: [u8; 32] = bytes.try_into().map_err(|_| CertificateRejection::NoKey)?;
+    PublicKey::from_bytes(bytes).map_err(|_| CertificateRejection::NoKey)
 }
 
-/// The key a finished handshake has proved.
+/// The key that a completed handshake has authenticated.
 ///
 /// # Errors
 /// As [`key_of`]; also when there is no certificate or more than one.
-pub fn proved_key(chain: Option<&[CertificateDer<'_>]>) -> Result<PublicKey, KeyRefused> {
+pub fn authenticated_key(chain: Option<&[CertificateDer<'_>]>) -> Result<PublicKey, CertificateRejection> {
     match chain {
         Some([one]) => key_of(one),
-        Some([]) | None => Err(KeyRefused::NoKey),
-        Some(_) => Err(KeyRefused::Chain),
+        Some([]) | None => Err(CertificateRejection::NoKey),
+        Some(_) => Err(CertificateRejection::Chain),
     }
 }
 
 /// Accepts one Ed25519 certificate, of the expected key where one is expected.
 #[derive(Debug)]
-pub(super) struct KeyCheck {
+pub(super) struct KeyVerifier {
     pub(super) expected: Option<PublicKey>,
 }
 
-impl KeyCheck {
+impl KeyVerifier {
     fn check(&self, certificate: &CertificateDer<'_>, others: &[CertificateDer<'_>]) -> Result<(), Error> {
         let checked = if others.is_empty() {
             key_of(certificate)
         } else {
-            Err(KeyRefused::Chain)
+            Err(CertificateRejection::Chain)
         };
         let refused = match (checked, self.expected) {
-            (Ok(key), Some(expected)) if key != expected => KeyRefused::OtherKey,
+            (Ok(key), Some(expected)) if key != expected => CertificateRejection::OtherKey,
             (Ok(_), _) => return Ok(()),
             (Err(refused), _) => refused,
         };
@@ -277,7 +280,7 @@ impl KeyCheck {
         Err(Error::InvalidCertificate(other))
     }
 
-    fn signature(
+    fn verify_handshake_signature(
         message: &[u8],
         certificate: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
@@ -290,7 +293,7 @@ impl KeyCheck {
     }
 }
 
-impl ServerCertVerifier for KeyCheck {
+impl ServerCertVerifier for KeyVerifier {
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,
@@ -318,7 +321,7 @@ impl ServerCertVerifier for KeyCheck {
         certificate: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        Self::signature(message, certificate, signed)
+        Self::verify_handshake_signature(message, certificate, signed)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
@@ -326,7 +329,7 @@ impl ServerCertVerifier for KeyCheck {
     }
 }
 
-impl ClientCertVerifier for KeyCheck {
+impl ClientCertVerifier for KeyVerifier {
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
         &[]
     }
@@ -356,7 +359,7 @@ impl ClientCertVerifier for KeyCheck {
         certificate: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        Self::signature(message, certificate, signed)
+        Self::verify_handshake_signature(message, certificate, signed)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

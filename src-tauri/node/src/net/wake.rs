@@ -1,33 +1,39 @@
-//! Notices that the machine slept.
+//! Detects that the machine has resumed from sleep.
 
 use std::time::{Duration, Instant, SystemTime};
 
-/// How often one looks.
-pub const LOOK: Duration = Duration::from_secs(2);
-/// A look that comes so much late means that nothing ran meanwhile, or that the clock was set.
-const PAUSE: Duration = Duration::from_secs(15);
+/// The polling interval.
+pub const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// A poll this late means that nothing ran meanwhile, or that the clock was set.
+const SLEEP_THRESHOLD: Duration = Duration::from_secs(15);
 
-/// When one looked last, by both clocks: while the machine sleeps some systems stop the one that only counts.
+/// The time of the last poll on both clocks, because some systems stop the monotonic clock during sleep.
 #[derive(Clone, Copy, Debug)]
-pub struct Watchman {
-    counted: Instant,
-    clock: SystemTime,
+pub struct SleepDetector {
+    monotonic: Instant,
+    wall_clock: SystemTime,
 }
 
-impl Watchman {
-    /// Begins.
+impl SleepDetector {
+    /// Starts at the given times.
     #[must_use]
-    pub const fn new(counted: Instant, clock: SystemTime) -> Self {
-        Self { counted, clock }
+    pub const fn new(monotonic: Instant, clock: SystemTime) -> Self {
+        Self {
+            monotonic,
+            wall_clock: clock,
+        }
     }
 
-    /// Looks: whether there was a pause since the last look.
-    pub fn look(&mut self, counted: Instant, clock: SystemTime) -> bool {
-        let by_count = counted.saturating_duration_since(self.counted);
-        // A clock set back says nothing.
-        let by_clock = clock.duration_since(self.clock).unwrap_or_default();
-        *self = Self { counted, clock };
-        by_count.max(by_clock) >= LOOK + PAUSE
+    /// Whether the machine slept since the last poll.
+    pub fn poll(&mut self, monotonic: Instant, clock: SystemTime) -> bool {
+        let monotonic_gap = monotonic.saturating_duration_since(self.monotonic);
+        // A clock that was set back is not evidence of sleep.
+        let by_clock = clock.duration_since(self.wall_clock).unwrap_or_default();
+        *self = Self {
+            monotonic,
+            wall_clock: clock,
+        };
+        monotonic_gap.max(by_clock) >= POLL_INTERVAL + SLEEP_THRESHOLD
     }
 }
 

@@ -1,23 +1,25 @@
+//! Tests of sleep detection.
+
 use super::*;
 
 #[test]
-fn a_pause_is_seen_by_either_clock_and_once() {
-    let (counted, clock) = (Instant::now(), SystemTime::now());
-    let long = LOOK + PAUSE;
-    let mut watchman = Watchman::new(counted, clock);
-    assert!(!watchman.look(counted + LOOK, clock + LOOK));
+fn detects_sleep_once_on_either_clock() {
+    let (monotonic, clock) = (Instant::now(), SystemTime::now());
+    let long = POLL_INTERVAL + SLEEP_THRESHOLD;
+    let mut detector = SleepDetector::new(monotonic, clock);
+    assert!(!detector.poll(monotonic + POLL_INTERVAL, clock + POLL_INTERVAL));
     assert!(
-        watchman.look(counted + 2 * LOOK, clock + LOOK + long),
+        detector.poll(monotonic + 2 * POLL_INTERVAL, clock + POLL_INTERVAL + long),
         "only the clock went on"
     );
-    assert!(!watchman.look(counted + 3 * LOOK, clock + 2 * LOOK + long));
+    assert!(!detector.poll(monotonic + 3 * POLL_INTERVAL, clock + 2 * POLL_INTERVAL + long));
     assert!(
-        watchman.look(counted + 3 * LOOK + long, clock),
+        detector.poll(monotonic + 3 * POLL_INTERVAL + long, clock),
         "nothing ran, and the clock was set back"
     );
-    assert!(!watchman.look(counted + 4 * LOOK + long, clock + LOOK));
+    assert!(!detector.poll(monotonic + 4 * POLL_INTERVAL + long, clock + POLL_INTERVAL));
     assert!(
-        !watchman.look(counted + 4 * LOOK + long, clock),
+        !detector.poll(monotonic + 4 * POLL_INTERVAL + long, clock),
         "set back alone is no pause"
     );
 }

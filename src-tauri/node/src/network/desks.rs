@@ -1,274 +1,292 @@
-//! Desktops of other firms to which a person introduced ours: who they are, and what was last said between them and us.
+//! The contacts (other firms' desktops added by the user), the status of the exchange with each, and the handler for
+//! their messages.
 
-use super::door::unreadable;
-use super::poll::Polling;
-use super::rooms::Rooms;
+use super::door::malformed_reply;
+use super::poll::WakeSignal;
+use super::rooms::SendWindows;
 use crate::clock::{Clock, SystemClock};
 use crate::error::NodeError;
-use crate::exchange::{Contact, Exchanged, NotKept, Opened, RECORD_BYTES};
+use crate::exchange::{Contact, ExchangeMessage, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 use crate::net::Reply;
 use crate::node::Node;
-use crate::openings::Shown;
+use crate::openings::OpeningBatch;
 use crate::private::PrivateFields;
-use crate::shelf::{PREFIX, Shelf};
+use crate::shelf::{ATTACHMENT_PREFIX, AttachmentIndex};
 use ledger::{Hash, Opening, PublicKey, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 
-/// Points for what cannot be read …
-pub const UNREADABLE: u32 = 20;
-/// For an opening that does not open what its record names.
+/// Penalty for an unparsable message.
+pub const UNREADABLE_PENALTY: u32 = 20;
+/// Misbehaviour code for an opening that does not match its record's commitment.
 pub const BAD_OPENING: &str = "net.bad-opening";
-/// … and for what no honest desktop says: a message with a forged record, or with evidence that does not hold.
-pub const UNTRUE: u32 = 10;
+/// Penalty for a message with a forged record or invalid evidence.
+pub const FORGERY_PENALTY: u32 = 10;
 
-/// An answer of so many bytes gets through over any way.
-const SMALL: usize = 64 << 10;
+/// A response of this many bytes gets through on any link.
+const SMALL_RESPONSE_BYTES: usize = 64 << 10;
 
-/// How it goes with a desktop.
+/// The status of the exchange with one contact.
 #[derive(Clone, Debug, Default)]
-pub struct Talk {
-    /// When it last answered or asked.
-    pub heard: Option<Time>,
-    /// Records of ours that it does not keep, and why.
-    pub not_kept: Vec<NotKept>,
-    /// Why it could not be reached the last time, a code; none: it could.
-    pub failed: Option<String>,
+pub struct ContactStatus {
+    /// When it last responded or sent a request.
+    pub last_seen: Option<Time>,
+    /// Our records that it refused, with the reasons.
+    pub refused: Vec<PeerRefusal>,
+    /// The error code of the last attempt to reach it; `None` if that succeeded.
+    pub last_error: Option<String>,
 }
 
-/// The desktops that we speak to.
+/// The contacts and their exchange state.
 #[derive(Default)]
-pub struct Desks {
+pub struct Contacts {
     contacts: RwLock<BTreeMap<PublicKey, Contact>>,
-    talks: Mutex<BTreeMap<PublicKey, Talk>>,
-    rooms: Mutex<Rooms>,
-    /// Who got an answer that was not small, and has not spoken since.
-    answered: Mutex<BTreeSet<PublicKey>>,
-    /// Counts what is new, for screens.
-    step: AtomicU64,
-    pub bell: Polling,
-    /// What private fields of records open: the documents that they name, and the others. None where nobody keeps any.
-    kept: OnceLock<(Arc<Shelf>, Arc<PrivateFields>)>,
+    statuses: Mutex<BTreeMap<PublicKey, ContactStatus>>,
+    send_windows: Mutex<SendWindows>,
+    /// Contacts that were sent a large response and have not made a request since.
+    awaiting_ack: Mutex<BTreeSet<PublicKey>>,
+    /// A change counter for the UI.
+    version: AtomicU64,
+    pub exchange_signal: WakeSignal,
+    /// The stores of attachments and of other private fields; unset if disclosure is not enabled.
+    stores: OnceLock<(Arc<AttachmentIndex>, Arc<PrivateFields>)>,
     /// Wakes the thread that fetches documents.
-    pub fetch: Polling,
+    pub fetch_signal: WakeSignal,
 }
 
-impl Desks {
-    /// Exactly these from now on.
+impl Contacts {
+    /// Replaces the contacts.
     pub fn set(&self, contacts: Vec<Contact>) {
         let contacts: BTreeMap<_, _> = contacts.into_iter().map(|contact| (contact.node, contact)).collect();
         *self.contacts.write().unwrap_or_else(PoisonError::into_inner) = contacts;
-        // After that, since whoever notes something looks at the contacts first.
-        self.talks().retain(|node, _| self.get(node).is_some());
-        self.bell.ring();
-        self.fetch.ring();
+        // Prune after replacing, because writers check the contacts first.
+        self.statuses().retain(|node, _| self.get(node).is_some());
+        self.exchange_signal.notify();
+        self.fetch_signal.notify();
     }
 
-    /// From now on private fields are shown, and documents given and fetched.
-    pub fn keep(&self, shelf: Arc<Shelf>, private: Arc<PrivateFields>) {
-        // A second time they would be the same again.
-        let _kept = self.kept.set((shelf, private));
+    /// Enables disclosing private fields, and serving and fetching documents.
+    pub fn enable_disclosure(&self, attachments: Arc<AttachmentIndex>, private: Arc<PrivateFields>) {
+        // A second call would pass the same stores.
+        let _already_set = self.stores.set((attachments, private));
     }
 
-    /// The documents.
-    pub fn shelf(&self) -> Option<Arc<Shelf>> {
-        self.kept.get().map(|(shelf, _)| Arc::clone(shelf))
+    /// The attachment index, if enabled.
+    pub fn attachments(&self) -> Option<Arc<AttachmentIndex>> {
+        self.stores.get().map(|(attachments, _)| Arc::clone(attachments))
     }
 
-    /// The desktop of a node key.
+    /// The contact with this node key.
     pub fn get(&self, node: &PublicKey) -> Option<Contact> {
         let contacts = self.contacts.read().unwrap_or_else(PoisonError::into_inner);
         contacts.get(node).cloned()
     }
 
-    /// Everybody.
+    /// All contacts.
     pub fn all(&self) -> Vec<Contact> {
         let contacts = self.contacts.read().unwrap_or_else(PoisonError::into_inner);
         contacts.values().cloned().collect()
     }
 
-    fn talks(&self) -> MutexGuard<'_, BTreeMap<PublicKey, Talk>> {
-        self.talks.lock().unwrap_or_else(PoisonError::into_inner)
+    fn statuses(&self) -> MutexGuard<'_, BTreeMap<PublicKey, ContactStatus>> {
+        self.statuses.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// How it goes with each.
-    pub fn view(&self) -> BTreeMap<PublicKey, Talk> {
-        self.talks().clone()
+    /// The status of each contact.
+    pub fn status_snapshot(&self) -> BTreeMap<PublicKey, ContactStatus> {
+        self.statuses().clone()
     }
 
-    /// Counts up whenever something is other than before.
-    pub fn step(&self) -> u64 {
-        self.step.load(Ordering::Relaxed)
+    /// A counter that increases with every change.
+    pub fn version(&self) -> u64 {
+        self.version.load(Ordering::Relaxed)
     }
 
-    /// What a desktop said of our records, as far as they wait here.
-    pub fn note(&self, node: &Node, from: PublicKey, said: &Exchanged) -> Result<(), NodeError> {
+    /// Updates a contact's status with its verdicts on our pending records.
+    pub fn update_status(&self, node: &Node, from: PublicKey, message: &ExchangeMessage) -> Result<(), NodeError> {
         let known = self
-            .talks()
+            .statuses()
             .get(&from)
-            .map(|talk| talk.not_kept.clone())
+            .map(|status| status.refused.clone())
             .unwrap_or_default();
-        let ids = known.iter().chain(&said.not_kept).map(|one| one.id);
+        let ids = known.iter().chain(&message.refused).map(|one| one.id);
         let waiting: BTreeSet<Hash> = node.read(|store| {
             let waits = ids.map(|id| Ok(store.is_pending(&id)?.then_some(id)));
             waits.filter_map(Result::transpose).collect()
         })?;
-        let mut talks = self.talks();
+        let mut statuses = self.statuses();
         if self.get(&from).is_none() {
-            // Forgotten while it spoke.
+            // The contact was removed meanwhile.
             return Ok(());
         }
-        let talk = talks.entry(from).or_default();
-        let before = (talk.not_kept.clone(), talk.failed.clone(), talk.heard.is_some());
-        talk.heard = Some(SystemClock.now());
-        talk.failed = None;
-        talk.not_kept
-            .retain(|one| waiting.contains(&one.id) && !said.have.contains(&one.id));
-        for one in said.not_kept.iter().filter(|one| waiting.contains(&one.id)) {
-            talk.not_kept.retain(|known| known.id != one.id);
-            talk.not_kept.push(one.clone());
+        let status = statuses.entry(from).or_default();
+        let before = (
+            status.refused.clone(),
+            status.last_error.clone(),
+            status.last_seen.is_some(),
+        );
+        status.last_seen = Some(SystemClock.now());
+        status.last_error = None;
+        status
+            .refused
+            .retain(|one| waiting.contains(&one.id) && !message.have.contains(&one.id));
+        for one in message.refused.iter().filter(|one| waiting.contains(&one.id)) {
+            status.refused.retain(|known| known.id != one.id);
+            status.refused.push(one.clone());
         }
-        if before != (talk.not_kept.clone(), talk.failed.clone(), true) {
-            self.stir();
+        if before != (status.refused.clone(), status.last_error.clone(), true) {
+            self.mark_changed();
         }
         Ok(())
     }
 
-    pub fn note_failed(&self, node: PublicKey, code: &str) {
-        let mut talks = self.talks();
+    pub fn note_failure(&self, node: PublicKey, code: &str) {
+        let mut statuses = self.statuses();
         if self.get(&node).is_none() {
             return;
         }
-        let talk = talks.entry(node).or_default();
-        if talk.failed.as_deref() != Some(code) {
-            talk.failed = Some(code.to_owned());
-            self.stir();
+        let status = statuses.entry(node).or_default();
+        if status.last_error.as_deref() != Some(code) {
+            status.last_error = Some(code.to_owned());
+            self.mark_changed();
         }
     }
 
-    fn rooms(&self) -> MutexGuard<'_, Rooms> {
-        self.rooms.lock().unwrap_or_else(PoisonError::into_inner)
+    fn send_windows(&self) -> MutexGuard<'_, SendWindows> {
+        self.send_windows.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn answered(&self) -> MutexGuard<'_, BTreeSet<PublicKey>> {
-        self.answered.lock().unwrap_or_else(PoisonError::into_inner)
+    fn awaiting_ack(&self) -> MutexGuard<'_, BTreeSet<PublicKey>> {
+        self.awaiting_ack.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Bytes of records that get to a desktop in one message.
-    pub fn room(&self, node: &PublicKey) -> usize {
-        self.rooms().of(node, RECORD_BYTES)
+    /// The record bytes to send to a contact in one message.
+    pub fn send_window(&self, node: &PublicKey) -> usize {
+        self.send_windows().size_for(node, MAX_RECORD_BYTES)
     }
 
-    /// A message to a desktop got there, or not in time.
-    pub fn note_passed(&self, node: PublicKey, in_time: bool) {
+    /// Grows or shrinks a contact's send window, by whether a message arrived in time.
+    pub fn adjust_send_window(&self, node: PublicKey, in_time: bool) {
         match in_time {
-            true => self.rooms().grow(&node),
-            false => self.rooms().shrink(node, RECORD_BYTES),
+            true => self.send_windows().grow(&node),
+            false => self.send_windows().shrink(node, MAX_RECORD_BYTES),
         }
     }
 
-    /// Whether our last answer got to a desktop, which now speaks again, shows in whether it says what became of that.
-    fn note_answer(&self, node: PublicKey, said: &Exchanged) {
-        if self.answered().remove(&node) {
-            let judges = !(said.have.is_empty() && said.not_kept.is_empty() && said.wanted.is_empty());
-            self.note_passed(node, judges);
+    /// Infers whether our last large response arrived from whether the contact's next message has verdicts on it.
+    fn note_acknowledgement(&self, node: PublicKey, message: &ExchangeMessage) {
+        if self.awaiting_ack().remove(&node) {
+            let acknowledged = !(message.have.is_empty() && message.refused.is_empty() && message.wanted.is_empty());
+            self.adjust_send_window(node, acknowledged);
         }
     }
 
-    /// There is something to show.
-    pub fn stir(&self) {
-        self.step.fetch_add(1, Ordering::Relaxed);
+    /// Signals a change to the UI.
+    pub fn mark_changed(&self) {
+        self.version.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// What is made of the openings that a desktop shows, and of what it says of ours. To be heard when its records are here.
-    /// True: one of them is what no honest desktop shows.
-    pub fn look_at(&self, node: &Node, contact: &Contact, said: Openings) -> Result<(Vec<Opened>, bool), NodeError> {
-        let Some((shelf, private)) = self.kept.get() else {
+    /// Verifies a contact's openings and records its verdicts on ours. Call it after importing its records. The flag is
+    /// true if an opening shows misbehaviour.
+    pub fn receive_openings(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        disclosures: Disclosures,
+    ) -> Result<(Vec<OpeningVerdict>, bool), NodeError> {
+        let Some((attachments, private)) = self.stores.get() else {
             return Ok((Vec::new(), false));
         };
-        if let Some(at) = said.restored {
-            shelf.show_again(node, contact, at)?;
-            private.show_again(contact, Some(at))?;
+        if let Some(at) = disclosures.restored_at {
+            attachments.requeue_all(node, contact, at)?;
+            private.requeue_all(contact, Some(at))?;
         }
-        let (of_documents, others) = said.opened.into_iter().partition(|one| one.name.starts_with(PREFIX));
-        private.heard(contact, others)?;
-        let news = shelf.heard(contact, of_documents)?;
-        let (documents, others) = said.shown.into_iter().partition(|one| one.name.starts_with(PREFIX));
-        let mut opened = shelf.look_at(node, contact, documents)?;
-        opened.extend(private.look_at(node, contact, others)?);
-        if news || !opened.is_empty() {
-            self.stir();
-            self.fetch.ring();
+        let (of_documents, others) = disclosures
+            .verdicts
+            .into_iter()
+            .partition(|one| one.name.starts_with(ATTACHMENT_PREFIX));
+        private.on_verdicts(contact, others)?;
+        let changed = attachments.on_verdicts(contact, of_documents)?;
+        let (documents, others) = disclosures
+            .openings
+            .into_iter()
+            .partition(|one| one.name.starts_with(ATTACHMENT_PREFIX));
+        let mut opened = attachments.receive_openings(node, contact, documents)?;
+        opened.extend(private.receive_openings(node, contact, others)?);
+        if changed || !opened.is_empty() {
+            self.mark_changed();
+            self.fetch_signal.notify();
         }
-        // That there is no room here is not their fault.
+        // Our quota being full is not the peer's fault.
         let mut rules = opened.iter().filter_map(|one| one.rule.as_deref());
-        let lied = rules.any(|rule| rule != "documents.full");
-        Ok((opened, lied))
+        let misbehaved = rules.any(|rule| rule != "documents.full");
+        Ok((opened, misbehaved))
     }
 
-    /// When our desk was last brought back from a backup, if it was.
-    pub fn restored(&self) -> Option<Time> {
-        self.shelf()?.restored()
+    /// When our local store was last restored from a backup, if ever.
+    pub fn restored_at(&self) -> Option<Time> {
+        self.attachments()?.restored_at()
     }
 
-    /// The openings that a desktop is to be shown now.
-    pub fn to_show(&self, node: &Node, contact: &Contact) -> Result<Vec<Opening>, NodeError> {
-        let mut shown = Shown::default();
-        if let Some((shelf, private)) = self.kept.get() {
-            shelf.to_show(node, contact, &mut shown)?;
-            private.to_show(node, contact, &mut shown)?;
+    /// The openings to send to a contact now.
+    pub fn openings_to_send(&self, node: &Node, contact: &Contact) -> Result<Vec<Opening>, NodeError> {
+        let mut batch = OpeningBatch::default();
+        if let Some((attachments, private)) = self.stores.get() {
+            attachments.collect_due(node, contact, &mut batch)?;
+            private.collect_due(node, contact, &mut batch)?;
         }
-        Ok(shown.openings)
+        Ok(batch.openings)
     }
 
-    /// What a desktop says to us, and what it is answered.
-    pub fn answer(&self, node: &Node, contact: &Contact, body: &[u8]) -> Result<Reply, NodeError> {
-        let Ok(mut said) = Exchanged::parse(body) else {
-            return Ok(unreadable("exchange"));
+    /// Handles a contact's exchange request.
+    pub fn handle_exchange(&self, node: &Node, contact: &Contact, body: &[u8]) -> Result<Reply, NodeError> {
+        let Ok(mut message) = ExchangeMessage::parse(body) else {
+            return Ok(malformed_reply("exchange"));
         };
-        let openings = openings(&mut said);
-        let wanted = said.wanted.clone();
-        self.note_answer(contact.node, &said);
-        self.note(node, contact.node, &said)?;
-        let (mut answer, heard) = node.said_to_us(contact, said)?;
-        if heard.news {
-            self.stir();
-            self.bell.ring();
+        let openings = take_disclosures(&mut message);
+        let wanted = message.wanted.clone();
+        self.note_acknowledgement(contact.node, &message);
+        self.update_status(node, contact.node, &message)?;
+        let (mut answer, outcome) = node.receive_exchange(contact, message)?;
+        if outcome.changed {
+            self.mark_changed();
+            self.exchange_signal.notify();
         }
-        let Exchanged { evidence, records, .. } = node.to_say(contact, &wanted, self.room(&contact.node))?;
+        let ExchangeMessage { evidence, records, .. } =
+            node.build_exchange(contact, &wanted, self.send_window(&contact.node))?;
         (answer.evidence, answer.records) = (evidence, records);
-        let (opened, lied) = self.look_at(node, contact, openings)?;
-        (answer.opened, answer.openings) = (opened, self.to_show(node, contact)?);
-        answer.restored = self.restored();
+        let (opened, misbehaved) = self.receive_openings(node, contact, openings)?;
+        (answer.opened, answer.openings) = (opened, self.openings_to_send(node, contact)?);
+        answer.restored = self.restored_at();
         let bytes = answer.to_bytes();
         let bytes = bytes.map_err(|error| NodeError::Unknown(error.to_string()))?;
-        if bytes.len() > SMALL {
-            self.answered().insert(contact.node);
+        if bytes.len() > SMALL_RESPONSE_BYTES {
+            self.awaiting_ack().insert(contact.node);
         }
         let reply = Reply::whole(bytes);
-        Ok(match (heard.fault, lied) {
-            (Some(code), _) => reply.costing(code, UNTRUE),
-            (None, true) => reply.costing(BAD_OPENING, UNREADABLE),
+        Ok(match (outcome.fault, misbehaved) {
+            (Some(code), _) => reply.with_penalty(code, FORGERY_PENALTY),
+            (None, true) => reply.with_penalty(BAD_OPENING, UNREADABLE_PENALTY),
             (None, false) => reply,
         })
     }
 }
 
-/// What a message says of private fields.
-pub struct Openings {
-    /// Shown to us.
-    shown: Vec<Opening>,
-    /// What is said of those that we showed.
-    opened: Vec<Opened>,
-    /// When the other desk was brought back.
-    restored: Option<Time>,
+/// The parts of a message that concern private fields.
+pub struct Disclosures {
+    /// The openings disclosed to us.
+    openings: Vec<Opening>,
+    /// The verdicts on our openings.
+    verdicts: Vec<OpeningVerdict>,
+    /// When the sender's local store was restored.
+    restored_at: Option<Time>,
 }
 
-pub fn openings(said: &mut Exchanged) -> Openings {
-    Openings {
-        shown: std::mem::take(&mut said.openings),
-        opened: std::mem::take(&mut said.opened),
-        restored: said.restored,
+pub fn take_disclosures(message: &mut ExchangeMessage) -> Disclosures {
+    Disclosures {
+        openings: std::mem::take(&mut message.openings),
+        verdicts: std::mem::take(&mut message.opened),
+        restored_at: message.restored,
     }
 }

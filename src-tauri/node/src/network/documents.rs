@@ -1,12 +1,12 @@
-//! Documents between desktops: pieces of ours to their readers, and theirs fetched in the background, on a thread of its own so that
-//! no record waits for a document.
+//! Transfers documents between desktops in chunks: serves ours to their readers and downloads theirs on a separate
+//! thread, so that records never wait for documents.
 
-use super::desks::Desks;
-use super::door::{member, unreadable};
+use super::desks::Contacts;
+use super::door::{malformed_reply, query_param};
 use crate::error::NodeError;
 use crate::exchange::Contact;
-use crate::net::{AskError, Net, PIECE, Path, Reply};
-use crate::shelf::{Enclosure, Shelf};
+use crate::net::{MAX_CHUNK_BYTES, Path, Reply, RequestError, Transport};
+use crate::shelf::{Attachment, AttachmentIndex};
 use bytes::Bytes;
 use ledger::{Hash, Party, PublicKey};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,46 +14,46 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-/// How often is looked whether something can be fetched that nobody rang for.
-const EASY: Duration = Duration::from_secs(10);
-/// How long a document waits whose author cannot be reached …
-const LATER: Duration = Duration::from_secs(5);
-/// … and one of which a wrong piece, or another document, was given.
-const MUCH_LATER: Duration = Duration::from_secs(300);
-/// Least time between two pieces of one author: what the table of limits grants without end, 10 a second.
-const BREATH: Duration = Duration::from_millis(100);
-/// Points for a piece or a document that is not what was asked for.
-const WRONG: u32 = 20;
+/// The polling interval when no download was signalled.
+const IDLE_INTERVAL: Duration = Duration::from_secs(10);
+/// Retry delay when a document's author is unreachable.
+const RETRY_DELAY: Duration = Duration::from_secs(5);
+/// Retry delay after a wrong chunk or document.
+const BAD_DATA_RETRY_DELAY: Duration = Duration::from_secs(300);
+/// Minimum time between two chunks from one author: the route's sustained rate of 10 per second.
+const MIN_CHUNK_INTERVAL: Duration = Duration::from_millis(100);
+/// Penalty for a chunk or document other than the one requested.
+const BAD_DATA_PENALTY: u32 = 20;
 
-/// Which piece of which document is asked for.
+/// A request for one chunk of a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PieceAsked {
+pub struct ChunkRequest {
     /// SHA-256 of the document.
     pub hash: Hash,
-    /// Bytes of it before the piece.
+    /// The chunk's byte offset.
     pub offset: u64,
-    /// Bytes of the piece, 1 to [`PIECE`].
+    /// The chunk's length, 1 to [`MAX_CHUNK_BYTES`].
     pub length: u64,
 }
 
-impl PieceAsked {
-    /// Reads the query of a question.
+impl ChunkRequest {
+    /// Parses a query string.
     ///
     /// # Errors
-    /// What of it cannot be read.
+    /// The name of the invalid part.
     pub fn parse(query: &str) -> Result<Self, &'static str> {
-        let number = |name| member(query, name).and_then(|text| text.parse::<u64>().ok());
-        let hash = member(query, "hash").and_then(|text| text.parse::<Hash>().ok());
+        let number = |name| query_param(query, name).and_then(|text| text.parse::<u64>().ok());
+        let hash = query_param(query, "hash").and_then(|text| text.parse::<Hash>().ok());
         let (Some(hash), Some(offset), Some(length)) = (hash, number("offset"), number("length")) else {
             return Err("document");
         };
-        if !(1..=PIECE).contains(&length) {
+        if !(1..=MAX_CHUNK_BYTES).contains(&length) {
             return Err("length");
         }
         Ok(Self { hash, offset, length })
     }
 
-    /// The query that asks for it.
+    /// Encodes the request as a query string.
     #[must_use]
     pub fn to_query(&self) -> String {
         let Self { hash, offset, length } = self;
@@ -61,211 +61,241 @@ impl PieceAsked {
     }
 }
 
-/// A piece of a document of ours, for who may read it. Who may not is not told whether we have it. Pictures of goods are for everybody.
-pub fn serve(shelf: &Shelf, contact: &Contact, query: &str) -> Result<Reply, NodeError> {
-    let PieceAsked { hash, offset, length } = match PieceAsked::parse(query) {
-        Ok(asked) => asked,
-        Err(what) => return Ok(unreadable(what)),
+/// Serves a chunk of our document to an authorised reader; others cannot learn whether we have it. Product pictures are
+/// public.
+pub fn serve(attachments: &AttachmentIndex, contact: &Contact, query: &str) -> Result<Reply, NodeError> {
+    let ChunkRequest { hash, offset, length } = match ChunkRequest::parse(query) {
+        Ok(request) => request,
+        Err(what) => return Ok(malformed_reply(what)),
     };
-    let Some(one) = shelf.for_reader(&contact.party, &hash) else {
+    let Some(attachment) = attachments.for_reader(&contact.party, &hash) else {
         let refused = || Reply::refused(403, "documents.not-a-reader", "");
-        return Ok(shelf.documents().picture(&hash)?.map_or_else(refused, Reply::whole));
+        return Ok(attachments
+            .documents()
+            .picture(&hash)?
+            .map_or_else(refused, Reply::whole));
     };
-    if offset >= one.document.bytes {
+    if offset >= attachment.document.bytes {
         return Ok(Reply::refused(416, "documents.out-of-range", ""));
     }
-    // What our disk has spoilt would be laid to us as a lie.
-    let piece = match shelf.is_sound(&hash)? {
-        true => shelf.documents().piece(&hash, offset, length)?,
+    // Serving data that our disk has corrupted would get us penalised.
+    let chunk = match attachments.is_intact(&hash)? {
+        true => attachments.documents().read_chunk(&hash, offset, length)?,
         false => None,
     };
-    let Some(piece) = piece else {
+    let Some(chunk) = chunk else {
         return Ok(Reply::refused(404, "documents.not-here", ""));
     };
-    if offset + piece.len() as u64 >= one.document.bytes {
-        shelf.fetched(&contact.node, one)?;
+    if offset + chunk.len() as u64 >= attachment.document.bytes {
+        attachments.mark_fetched(&contact.node, attachment)?;
     }
-    Ok(Reply::whole(piece))
+    Ok(Reply::whole(chunk))
 }
 
-/// Why a document did not come.
-enum Missed {
-    /// Its author's desktop cannot be reached, or does not give it now; a code.
-    Later(String),
-    /// What it gave is not the document.
-    Wrong(&'static str),
+/// Why a download failed.
+enum DownloadFailure {
+    /// The author's desktop is unreachable or does not serve it now; with the error code.
+    Unavailable(String),
+    /// The data served is not the document.
+    BadData(&'static str),
 }
 
-struct Fetching {
-    net: Arc<Net>,
-    desks: Arc<Desks>,
-    /// When an author is asked for a document again, unless somebody rings.
-    due: BTreeMap<(Party, Hash), Instant>,
-    /// When an author is asked for a document again who gave something else.
-    doubted: BTreeMap<(Party, Hash), Instant>,
-    /// Whose pieces are here of a document. Not where some are older than this process: what is wrong with them may be our disk's doing.
-    begun: BTreeMap<Hash, Party>,
+struct Downloader {
+    transport: Arc<Transport>,
+    contacts: Arc<Contacts>,
+    /// When to retry an author's document, unless woken earlier.
+    retry_at: BTreeMap<(Party, Hash), Instant>,
+    /// When to retry an author that served wrong data.
+    distrusted_until: BTreeMap<(Party, Hash), Instant>,
+    /// The source of each partial download. Absent if some chunks predate this process, since our own disk may have
+    /// corrupted those.
+    partial_sources: BTreeMap<Hash, Party>,
 }
 
-/// Starts the thread.
-pub fn start(net: Arc<Net>, desks: Arc<Desks>) -> Result<JoinHandle<()>, NodeError> {
-    let mut fetching = Fetching {
-        net,
-        desks: Arc::clone(&desks),
-        due: BTreeMap::new(),
-        doubted: BTreeMap::new(),
-        begun: BTreeMap::new(),
+/// Starts the download thread.
+pub fn start(net: Arc<Transport>, contacts: Arc<Contacts>) -> Result<JoinHandle<()>, NodeError> {
+    let mut downloader = Downloader {
+        transport: net,
+        contacts: Arc::clone(&contacts),
+        retry_at: BTreeMap::new(),
+        distrusted_until: BTreeMap::new(),
+        partial_sources: BTreeMap::new(),
     };
     std::thread::Builder::new()
         .name("documents".to_owned())
         .spawn(move || {
-            let mut rest = EASY;
+            let mut delay = IDLE_INTERVAL;
             loop {
                 let before = Instant::now();
-                if !desks.fetch.wait(rest) {
+                if !contacts.fetch_signal.wait(delay) {
                     return;
                 }
-                if before.elapsed() < rest {
-                    fetching.due.clear();
+                if before.elapsed() < delay {
+                    downloader.retry_at.clear();
                 }
-                rest = fetching.round();
+                delay = downloader.round();
             }
         })
         .map_err(NodeError::io("start the thread documents"))
 }
 
-impl Fetching {
-    /// One look, and the next piece from each author, so that none of them holds up the documents of the others for longer than that takes.
-    /// Gives how long to rest.
+impl Downloader {
+    /// Fetches one chunk from each author, so that none delays the others for longer than that. Returns the time to
+    /// wait.
     fn round(&mut self) -> Duration {
-        let Some(shelf) = self.desks.shelf() else {
-            return EASY;
+        let Some(attachments) = self.contacts.attachments() else {
+            return IDLE_INTERVAL;
         };
-        let missing = shelf.missing();
-        let named: BTreeSet<(Party, Hash)> = missing.iter().map(|one| (one.author, one.document.hash)).collect();
-        self.due.retain(|one, _| named.contains(one));
-        self.begun.retain(|hash, author| named.contains(&(*author, *hash)));
-        let mut asked = BTreeSet::new();
-        for one in missing {
-            let hash = one.document.hash;
+        let missing = attachments.missing();
+        let named: BTreeSet<(Party, Hash)> = missing
+            .iter()
+            .map(|attachment| (attachment.author, attachment.document.hash))
+            .collect();
+        self.retry_at.retain(|attachment, _| named.contains(attachment));
+        self.partial_sources
+            .retain(|hash, author| named.contains(&(*author, *hash)));
+        let mut contacted = BTreeSet::new();
+        for attachment in missing {
+            let hash = attachment.document.hash;
             // Another author may have given the last of it just now.
-            let here = shelf.documents().size(&hash).is_some();
-            if here || self.waits(&one) || !asked.insert(one.author) {
+            let here = attachments.documents().size(&hash).is_some();
+            if here || self.is_deferred(&attachment) || !contacted.insert(attachment.author) {
                 continue;
             }
-            let missed = self.fetch(&shelf, &one).err();
+            let missed = self.fetch_chunk(&attachments, &attachment).err();
             let failed = match &missed {
                 None => None,
-                Some(Missed::Later(code)) => {
-                    self.due.insert((one.author, hash), Instant::now() + LATER);
+                Some(DownloadFailure::Unavailable(code)) => {
+                    self.retry_at
+                        .insert((attachment.author, hash), Instant::now() + RETRY_DELAY);
                     Some(code.as_str())
                 }
-                Some(Missed::Wrong(code)) => {
-                    self.doubted.insert((one.author, hash), Instant::now() + MUCH_LATER);
+                Some(DownloadFailure::BadData(code)) => {
+                    self.distrusted_until
+                        .insert((attachment.author, hash), Instant::now() + BAD_DATA_RETRY_DELAY);
                     Some(*code)
                 }
             };
-            if shelf.note_failed(&hash, failed) || failed.is_none() {
-                self.desks.stir();
+            if attachments.set_download_error(&hash, failed) || failed.is_none() {
+                self.contacts.mark_changed();
             }
         }
-        if shelf.missing().iter().any(|one| !self.waits(one)) {
-            return BREATH;
+        if attachments
+            .missing()
+            .iter()
+            .any(|attachment| !self.is_deferred(attachment))
+        {
+            return MIN_CHUNK_INTERVAL;
         }
         let now = Instant::now();
-        let next = self.due.values().map(|due| due.saturating_duration_since(now)).min();
-        next.unwrap_or(EASY).max(BREATH)
+        let next = self
+            .retry_at
+            .values()
+            .map(|due| due.saturating_duration_since(now))
+            .min();
+        next.unwrap_or(IDLE_INTERVAL).max(MIN_CHUNK_INTERVAL)
     }
 
-    /// Whether an author is not to be asked for a document yet, or another one is giving it.
-    fn waits(&self, one: &Enclosure) -> bool {
-        let (now, hash) = (Instant::now(), one.document.hash);
+    /// Whether this author is backing off for the document, or another author is serving it.
+    fn is_deferred(&self, attachment: &Attachment) -> bool {
+        let (now, hash) = (Instant::now(), attachment.document.hash);
         let pauses = |author: Party| {
-            let times = [&self.due, &self.doubted].into_iter();
+            let times = [&self.retry_at, &self.distrusted_until].into_iter();
             let mut times = times.filter_map(|times| times.get(&(author, hash)));
             times.any(|due| *due > now)
         };
-        let giving = self.begun.get(&hash).filter(|author| **author != one.author);
-        pauses(one.author) || giving.is_some_and(|author| !pauses(*author))
+        let current_source = self
+            .partial_sources
+            .get(&hash)
+            .filter(|author| **author != attachment.author);
+        pauses(attachment.author) || current_source.is_some_and(|author| !pauses(*author))
     }
 
-    /// Whether pieces of a document that are here may be gone on from with this author's: those of two need not be of one document.
-    fn goes_on(&self, one: &Enclosure) -> bool {
-        let begun = self.begun.get(&one.document.hash);
-        begun.is_none_or(|author| *author == one.author)
+    /// Whether the partial download may continue from this author; chunks from two authors need not belong together.
+    fn can_resume(&self, attachment: &Attachment) -> bool {
+        let source = self.partial_sources.get(&attachment.document.hash);
+        source.is_none_or(|author| *author == attachment.author)
     }
 
-    /// The desktop that showed it to us, else another of its author's that can be reached.
-    fn giver(&self, one: &Enclosure) -> Option<PublicKey> {
-        let contacts = self.desks.all();
+    /// The desktop that disclosed the document, else another of its author's with a known address.
+    fn source_node(&self, attachment: &Attachment) -> Option<PublicKey> {
+        let contacts = self.contacts.all();
         let reached = contacts
             .iter()
-            .filter(|contact| contact.party == one.author && !contact.addresses.is_empty());
+            .filter(|contact| contact.party == attachment.author && !contact.addresses.is_empty());
         let mut nodes = reached.map(|contact| contact.node);
-        let first = nodes.clone().find(|node| Some(*node) == one.from);
+        let first = nodes.clone().find(|node| Some(*node) == attachment.from);
         first.or_else(|| nodes.next())
     }
 
-    /// Fetches the next piece of a document; after the last it gets its name.
-    fn fetch(&mut self, shelf: &Shelf, one: &Enclosure) -> Result<(), Missed> {
-        let named = &one.document;
-        let stored = |error: NodeError| Missed::Later(error.code().to_owned());
-        let giver = self
-            .giver(one)
-            .ok_or_else(|| Missed::Later("documents.no-way".to_owned()))?;
-        let documents = shelf.documents();
-        let here = documents.coming(&named.hash);
-        let mut have = match self.goes_on(one) {
+    /// Fetches a document's next chunk, and verifies the document after the last.
+    fn fetch_chunk(&mut self, attachments: &AttachmentIndex, attachment: &Attachment) -> Result<(), DownloadFailure> {
+        let named = &attachment.document;
+        let stored = |error: NodeError| DownloadFailure::Unavailable(error.code().to_owned());
+        let source = self
+            .source_node(attachment)
+            .ok_or_else(|| DownloadFailure::Unavailable("documents.no-way".to_owned()))?;
+        let documents = attachments.documents();
+        let here = documents.partial_size(&named.hash);
+        let mut have = match self.can_resume(attachment) {
             true if here <= named.bytes => here,
             _ => 0,
         };
         if have < named.bytes {
-            let length = PIECE.min(named.bytes - have);
-            let asked = PieceAsked {
+            let length = MAX_CHUNK_BYTES.min(named.bytes - have);
+            let request = ChunkRequest {
                 hash: named.hash,
                 offset: have,
                 length,
             };
             let answer = self
-                .net
-                .ask_blocking(giver, Path::Documents, &asked.to_query(), Bytes::new());
-            let piece = answer.map_err(|error: AskError| Missed::Later(error.code().to_owned()))?;
-            if piece.len() as u64 != length {
-                return Err(self.wrong(shelf, one, giver, "documents.wrong-length"));
+                .transport
+                .request_blocking(source, Path::Documents, &request.to_query(), Bytes::new());
+            let chunk = answer.map_err(|error: RequestError| DownloadFailure::Unavailable(error.code().to_owned()))?;
+            if chunk.len() as u64 != length {
+                return Err(self.on_bad_data(attachments, attachment, source, "documents.wrong-length"));
             }
             if have == 0 {
-                documents.forget_coming(&named.hash).map_err(stored)?;
-                self.begun.insert(named.hash, one.author);
+                documents.delete_partial(&named.hash).map_err(stored)?;
+                self.partial_sources.insert(named.hash, attachment.author);
             }
-            documents.add(&named.hash, &piece).map_err(stored)?;
+            documents.append_chunk(&named.hash, &chunk).map_err(stored)?;
             have += length;
         }
         if have < named.bytes {
             return Ok(());
         }
-        match documents.finish(&named.hash).map_err(stored)? {
+        match documents.finish_download(&named.hash).map_err(stored)? {
             true => Ok(()),
-            false => Err(self.wrong(shelf, one, giver, "documents.wrong-hash")),
+            false => Err(self.on_bad_data(attachments, attachment, source, "documents.wrong-hash")),
         }
     }
 
-    /// What came is not the document: nothing of it is kept, and it counts against who gave it, unless our own disk may have spoilt it. What
-    /// another author has given stays.
-    fn wrong(&mut self, shelf: &Shelf, one: &Enclosure, giver: PublicKey, code: &'static str) -> Missed {
-        let hash = one.document.hash;
-        if self.goes_on(one)
-            && let Err(error) = shelf.documents().forget_coming(&hash)
+    /// Discards a wrong download and penalises its source, unless our own disk may be at fault. Another author's chunks
+    /// are not discarded.
+    fn on_bad_data(
+        &mut self,
+        attachments: &AttachmentIndex,
+        attachment: &Attachment,
+        source: PublicKey,
+        code: &'static str,
+    ) -> DownloadFailure {
+        let hash = attachment.document.hash;
+        if self.can_resume(attachment)
+            && let Err(error) = attachments.documents().delete_partial(&hash)
         {
-            return Missed::Later(error.code().to_owned());
+            return DownloadFailure::Unavailable(error.code().to_owned());
         }
-        let fresh = self.begun.get(&hash) == Some(&one.author);
+        let fresh = self.partial_sources.get(&hash) == Some(&attachment.author);
         if fresh {
-            self.begun.remove(&hash);
+            self.partial_sources.remove(&hash);
         }
         if !fresh && code == "documents.wrong-hash" {
-            return Missed::Later(code.to_owned());
+            return DownloadFailure::Unavailable(code.to_owned());
         }
-        self.net.book().blame(giver, code, WRONG, Instant::now());
-        Missed::Wrong(code)
+        self.transport
+            .book()
+            .blame(source, code, BAD_DATA_PENALTY, Instant::now());
+        DownloadFailure::BadData(code)
     }
 }

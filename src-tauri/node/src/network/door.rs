@@ -1,146 +1,147 @@
-//! What others may ask, and what they get.
+//! Routes peers' requests to the node and builds the responses.
 
-use super::desks::Desks;
+use super::desks::Contacts;
 use super::documents;
-use super::validators::Validators;
-use crate::agreement::said::{SAID_BYTES, Said, records};
+use super::validators::ValidatorDirectory;
+use crate::agreement::said::{MAX_MESSAGE_BYTES, PeerMessage, records};
 use crate::error::NodeError;
-use crate::net::{Answers, Ask, Path, Reply, Role, decode_frames, encode_frames};
+use crate::net::{Path, PeerRequest, PeerService, Reply, Role, decode_frames, encode_frames};
 use crate::node::Node;
 use bytes::Bytes;
 use ledger::light::page::{HeadersAsked, KEYS, PARTIES, PageAsked, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
 use std::sync::{Arc, Weak};
 
-/// Points for what no honest node sends: five such and it is dropped.
-const UNREADABLE: u32 = 20;
+/// Penalty for a malformed request, which no honest node sends.
+const UNREADABLE_PENALTY: u32 = 20;
 
-/// The door of a node.
-pub struct Door {
+/// The handler for peers' requests.
+pub struct RequestHandler {
     node: Weak<Node>,
-    validators: Arc<Validators>,
-    /// The desktops that may speak to ours. A desktop serves nobody but those.
-    desks: Arc<Desks>,
+    validators: Arc<ValidatorDirectory>,
+    /// The contacts; a desktop serves only these.
+    contacts: Arc<Contacts>,
 }
 
-impl Door {
-    /// A door at which these come as validators, and these desktops as who they are.
-    pub const fn new(node: Weak<Node>, validators: Arc<Validators>, desks: Arc<Desks>) -> Self {
+impl RequestHandler {
+    /// Creates a handler that recognises these validators and contacts.
+    pub const fn new(node: Weak<Node>, validators: Arc<ValidatorDirectory>, contacts: Arc<Contacts>) -> Self {
         Self {
             node,
             validators,
-            desks,
+            contacts,
         }
     }
 
-    /// What a desktop of another firm hands over.
+    /// Handles a contact's direct exchange.
     fn exchange(&self, node: &Node, from: &PublicKey, body: &Bytes) -> Result<Reply, NodeError> {
-        let Some(contact) = self.desks.get(from) else {
+        let Some(contact) = self.contacts.get(from) else {
             return Ok(Reply::refused(403, "exchange.stranger", "nobody introduced you here"));
         };
-        self.desks.answer(node, &contact, body)
+        self.contacts.handle_exchange(node, &contact, body)
     }
 
     fn consensus(&self, node: &Node, from: PublicKey, body: &Bytes) -> Result<Reply, NodeError> {
-        let Ok(frames) = decode_frames(body, SAID_BYTES) else {
-            return Ok(unreadable("frames"));
+        let Ok(frames) = decode_frames(body, MAX_MESSAGE_BYTES) else {
+            return Ok(malformed_reply("frames"));
         };
-        self.validators.comes();
+        self.validators.note_inbound();
         for frame in frames {
-            match Said::parse(&frame) {
-                Ok(said) => {
-                    if let Said::Height(height) = said {
-                        let ours = node.head().map_or(0, |head| head.height);
-                        self.validators.tells(from, height, ours);
+            match PeerMessage::parse(&frame) {
+                Ok(message) => {
+                    if let PeerMessage::Height(height) = message {
+                        let own_height = node.head().map_or(0, |head| head.height);
+                        self.validators.note_height(from, height, own_height);
                     }
-                    node.hear(from, said)?;
+                    node.receive_message(from, message)?;
                 }
-                Err(error) => return Ok(unreadable(error.0)),
+                Err(error) => return Ok(malformed_reply(error.0)),
             }
         }
         Ok(Reply::whole(Bytes::new()))
     }
 
-    /// What a desktop of another firm fetches.
+    /// Serves a document chunk to a contact.
     fn document(&self, from: &PublicKey, query: &str) -> Result<Reply, NodeError> {
-        match (self.desks.get(from), self.desks.shelf()) {
-            (Some(contact), Some(shelf)) => documents::serve(&shelf, &contact, query),
+        match (self.contacts.get(from), self.contacts.attachments()) {
+            (Some(contact), Some(attachments)) => documents::serve(&attachments, &contact, query),
             (None, _) => Ok(Reply::refused(403, "exchange.stranger", "nobody introduced you here")),
             (_, None) => Ok(Reply::refused(404, "net.not-served", "this node does not serve it")),
         }
     }
 }
 
-impl Answers for Door {
+impl PeerService for RequestHandler {
     fn role(&self, peer: &PublicKey) -> Role {
-        // Whoever brings records brings them signed by a member, or they enter no block; so every key may ask, within its limits.
+        // A validator treats every key as a member, within the limits: records enter a block only if a member signed
+        // them.
         if self.validators.has(peer) {
             Role::Validator
-        } else if !self.validators.seats_us() && self.desks.get(peer).is_none() {
-            Role::Stranger
+        } else if !self.validators.includes_self() && self.contacts.get(peer).is_none() {
+            Role::Unknown
         } else {
             Role::Member
         }
     }
 
-    fn answer(&self, from: PublicKey, ask: Ask) -> Reply {
+    fn handle(&self, from: PublicKey, request: PeerRequest) -> Reply {
         let Some(node) = self.node.upgrade() else {
             return Reply::refused(503, "net.stopped", "the node is stopping");
         };
-        if !self.validators.seats_us() && !matches!(ask.path, Path::Exchange | Path::Documents) {
+        if !self.validators.includes_self() && !matches!(request.path, Path::Exchange | Path::Documents) {
             return Reply::refused(404, "net.not-served", "this node does not serve it");
         }
-        let answered = match ask.path {
-            Path::Exchange => self.exchange(&node, &from, &ask.body),
-            Path::Documents => self.document(&from, &ask.query),
-            Path::Consensus => self.consensus(&node, from, &ask.body),
-            Path::Records => bring(&node, &ask.body),
-            Path::RecordStatus => status(&node, &ask.body),
+        let answered = match request.path {
+            Path::Exchange => self.exchange(&node, &from, &request.body),
+            Path::Documents => self.document(&from, &request.query),
+            Path::Consensus => self.consensus(&node, from, &request.body),
+            Path::Records => submit_records(&node, &request.body),
+            Path::RecordStatus => record_status(&node, &request.body),
             Path::Head => head(&node),
-            Path::Blocks => blocks(&node, &ask.query),
-            Path::Evidence => evidence(&node, &ask.query),
-            Path::Light => headers(&node, &ask.body),
-            Path::Follow => follow(&node, &ask.body),
+            Path::Blocks => blocks(&node, &request.query),
+            Path::Evidence => evidence(&node, &request.query),
+            Path::Light => headers(&node, &request.body),
+            Path::Follow => follow(&node, &request.body),
             Path::RecordsWanted | Path::Peers => {
                 Ok(Reply::refused(404, "net.not-served", "this node does not serve it"))
             }
         };
-        answered.unwrap_or_else(|error| refused(&error))
+        answered.unwrap_or_else(|error| error_reply(&error))
     }
 }
 
-fn refused(error: &NodeError) -> Reply {
+fn error_reply(error: &NodeError) -> Reply {
     let status = match error {
         NodeError::Busy | NodeError::Stopped | NodeError::DiskFull => 503,
         NodeError::Unknown(_) => 404,
         _ => 500,
     };
-    // What is wrong with our storage is nobody's business but ours.
+    // Do not reveal details of our storage errors.
     Reply::refused(status, error.code(), "")
 }
 
-/// What no honest node asks.
-pub fn unreadable(what: &str) -> Reply {
-    Reply::refused(400, "net.unreadable", what).costing("net.unreadable", UNREADABLE)
+/// Refuses a malformed request and penalises the sender.
+pub fn malformed_reply(what: &str) -> Reply {
+    Reply::refused(400, "net.unreadable", what).with_penalty("net.unreadable", UNREADABLE_PENALTY)
 }
 
-fn bring(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
+fn submit_records(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     let Ok(records) = records(body) else {
-        return Ok(unreadable("records"));
+        return Ok(malformed_reply("records"));
     };
-    node.bring(records)?;
+    node.submit_remote(records)?;
     Ok(Reply::whole(Bytes::new()))
 }
 
-/// For each RecordId where it stands: its height and place in the block, or nothing.
-fn status(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
+/// Returns each RecordId's height and block index, or null.
+fn record_status(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
     let (ids, over) = body.as_chunks::<32>();
     if !over.is_empty() {
-        return Ok(unreadable("ids"));
+        return Ok(malformed_reply("ids"));
     }
     let mut places = Vec::with_capacity(ids.len());
     for id in ids {
-        places.push(node.place(&Hash(*id))?);
+        places.push(node.record_position(&Hash(*id))?);
     }
     let body = serde_json::to_vec(&places).map_err(|error| NodeError::Unknown(error.to_string()))?;
     Ok(Reply::whole(body))
@@ -162,43 +163,43 @@ fn head(node: &Node) -> Result<Reply, NodeError> {
     Ok(Reply::whole(body))
 }
 
-/// The value of a member of the query, which is not escaped: numbers and subjects need none.
-pub fn member<'a>(query: &'a str, name: &str) -> Option<&'a str> {
+/// The value of a query parameter, not unescaped: numbers and subjects need no escaping.
+pub fn query_param<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     query
         .split('&')
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
 fn blocks(node: &Node, query: &str) -> Result<Reply, NodeError> {
-    let Some(from) = member(query, "from").and_then(|text| text.parse().ok()) else {
-        return Ok(unreadable("from"));
+    let Some(from) = query_param(query, "from").and_then(|text| text.parse().ok()) else {
+        return Ok(malformed_reply("from"));
     };
-    let decided = node.read(|store| crate::agreement::decided(store, from))?;
+    let decided = node.read(|store| crate::agreement::decided_blocks(store, from))?;
     let frames: Vec<Bytes> = decided
         .into_iter()
-        .map(|one| Bytes::from(Said::Block(Box::new(one)).to_bytes()))
+        .map(|one| Bytes::from(PeerMessage::Block(Box::new(one)).to_bytes()))
         .collect();
     Ok(Reply::whole(encode_frames(frames.iter())))
 }
 
 fn headers(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
-    let Ok(asked) = serde_json::from_slice::<HeadersAsked>(body) else {
-        return Ok(unreadable("question"));
+    let Ok(request) = serde_json::from_slice::<HeadersAsked>(body) else {
+        return Ok(malformed_reply("question"));
     };
-    let told = crate::light::headers(node, &asked)?;
-    let body = serde_json::to_vec(&told).map_err(|error| NodeError::Unknown(error.to_string()))?;
+    let response = crate::light::headers(node, &request)?;
+    let body = serde_json::to_vec(&response).map_err(|error| NodeError::Unknown(error.to_string()))?;
     Ok(Reply::whole(body))
 }
 
 fn follow(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
-    let asked = serde_json::from_slice::<PageAsked>(body).ok();
-    let fits = |asked: &PageAsked| {
-        asked.subjects.len() <= SUBJECTS && asked.parties.len() <= PARTIES && asked.keys.len() <= 8 * KEYS
+    let request = serde_json::from_slice::<PageAsked>(body).ok();
+    let fits = |request: &PageAsked| {
+        request.subjects.len() <= SUBJECTS && request.parties.len() <= PARTIES && request.keys.len() <= 8 * KEYS
     };
-    let Some(asked) = asked.filter(fits) else {
-        return Ok(unreadable("question"));
+    let Some(request) = request.filter(fits) else {
+        return Ok(malformed_reply("question"));
     };
-    let Some(page) = crate::light::page(node, asked)? else {
+    let Some(page) = crate::light::page(node, request)? else {
         return Ok(Reply::refused(503, "net.no-block", "no block yet"));
     };
     let body = page.to_bytes().map_err(|error| NodeError::Unknown(error.to_string()))?;
@@ -206,11 +207,11 @@ fn follow(node: &Node, body: &Bytes) -> Result<Reply, NodeError> {
 }
 
 fn evidence(node: &Node, query: &str) -> Result<Reply, NodeError> {
-    let asked = |name: &str| member(query, name).and_then(|text| text.parse::<Subject>().ok());
-    let file = match (asked("subject"), asked("standing")) {
+    let subject_param = |name: &str| query_param(query, name).and_then(|text| text.parse::<Subject>().ok());
+    let file = match (subject_param("subject"), subject_param("standing")) {
         (Some(subject), _) => node.evidence(&subject, Vec::new())?,
-        (None, Some(subject)) => node.standing(&subject)?,
-        (None, None) => return Ok(unreadable("subject")),
+        (None, Some(subject)) => node.state_proof(&subject)?,
+        (None, None) => return Ok(malformed_reply("subject")),
     };
     Ok(Reply::whole(file))
 }

@@ -1,12 +1,12 @@
-//! How a light node asks: for newer headers, one peer after the other, and for what has happened to the subjects it follows.
+//! A light node's network I/O: runs sync rounds against the validators in turn and fetches evidence from them.
 
-use super::poll::Poll;
-use super::validators::Validators;
+use super::poll::Poller;
+use super::validators::ValidatorDirectory;
 use crate::error::NodeError;
-use crate::exchange::{is_good, is_standing};
-use crate::light::{PAGE_BYTES, Question, UNREADABLE};
-use crate::loops::Reach;
-use crate::net::{AskError, Net, Path};
+use crate::exchange::{is_valid_evidence, is_valid_state_proof};
+use crate::light::{MAX_PAGE_BYTES, SyncRequest, UNREADABLE_PENALTY};
+use crate::loops::ProofProvider;
+use crate::net::{Path, RequestError, Transport};
 use crate::node::Node;
 use bytes::Bytes;
 use ledger::light::page::PageAsked;
@@ -15,39 +15,40 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Instant;
 
-impl Poll {
-    /// One look around of a light node, at the next of the validators. False: that one did not tell all that was asked.
-    pub fn follow(&mut self, node: &Node, waiting: bool) -> bool {
+impl Poller {
+    /// Runs one sync round with the next validator. Returns false if it did not complete.
+    pub fn sync_round(&mut self, node: &Node, waiting: bool) -> bool {
         let Some(peer) = self.next_validator() else {
             return false;
         };
-        self.look.among(self.validators.nodes());
-        let mut holder = node;
-        // What cannot be read or kept now is asked for again in the next round.
-        let Ok(first) = self.look.begin(&mut holder, peer, waiting) else {
+        self.sync.set_validators(self.validators.nodes());
+        let mut access = node;
+        // After a storage error the next round requests it again.
+        let Ok(first) = self.sync.begin(&mut access, peer, waiting) else {
             return false;
         };
         let mut next = Some(first);
-        while let Some(question) = next {
-            let body = match question {
-                Question::Headers(_) => self
-                    .net
-                    .ask_blocking(peer, Path::Light, "", Bytes::from(question.to_bytes())),
-                Question::Page(asked) => self.ask_page(peer, asked),
+        while let Some(next_request) = next {
+            let body = match next_request {
+                SyncRequest::Headers(_) => {
+                    self.transport
+                        .request_blocking(peer, Path::Light, "", Bytes::from(next_request.to_bytes()))
+                }
+                SyncRequest::Page(request) => self.request_page(peer, request),
             };
-            // Whoever does not answer is in the book.
+            // The peer book has recorded the failure.
             let Ok(body) = body else {
                 return false;
             };
             let now = u64::try_from(self.started.elapsed().as_millis()).unwrap_or(u64::MAX);
-            let Ok(answered) = self.look.answered(&mut holder, now, &body) else {
+            let Ok(answered) = self.sync.on_response(&mut access, now, &body) else {
                 return false;
             };
-            if let Some((theirs, ours)) = self.look.heads.take() {
-                self.validators.tells(peer, theirs, ours);
+            if let Some((peer_height, own_height)) = self.sync.heads.take() {
+                self.validators.note_height(peer, peer_height, own_height);
             }
             if let Some((code, points)) = answered.blame {
-                self.net.book().blame(peer, code, points, Instant::now());
+                self.transport.book().blame(peer, code, points, Instant::now());
                 return false;
             }
             next = answered.next;
@@ -55,48 +56,51 @@ impl Poll {
         true
     }
 
-    /// Asks for as much at once as gets through.
-    fn ask_page(&mut self, peer: PublicKey, asked: PageAsked) -> Result<Bytes, AskError> {
-        let most = u64::try_from(self.pages.of(&peer, PAGE_BYTES)).ok();
-        let asked = Question::Page(PageAsked { most, ..asked });
+    /// Requests a page sized to the peer's adaptive window.
+    fn request_page(&mut self, peer: PublicKey, request: PageAsked) -> Result<Bytes, RequestError> {
+        let max_bytes = u64::try_from(self.page_windows.size_for(&peer, MAX_PAGE_BYTES)).ok();
+        let request = SyncRequest::Page(PageAsked {
+            most: max_bytes,
+            ..request
+        });
         let body = self
-            .net
-            .ask_blocking(peer, Path::Follow, "", Bytes::from(asked.to_bytes()));
+            .transport
+            .request_blocking(peer, Path::Follow, "", Bytes::from(request.to_bytes()));
         match &body {
-            Ok(_) => self.pages.grow(&peer),
-            Err(error) if error.is_slow() => self.pages.shrink(peer, PAGE_BYTES),
+            Ok(_) => self.page_windows.grow(&peer),
+            Err(error) if error.is_slow() => self.page_windows.shrink(peer, MAX_PAGE_BYTES),
             Err(_) => {}
         }
         body
     }
 }
 
-/// Whether a file about a subject holds in a network, not below a height.
-type Judge = fn(&[u8], &Subject, &Anchor, Option<u64>) -> bool;
+/// Verifies a file about a subject against an anchor and a minimum height.
+type ProofVerifier = fn(&[u8], &Subject, &Anchor, Option<u64>) -> bool;
 
-/// Asks validators for evidence.
-pub struct Asking {
+/// Fetches evidence from validators.
+pub struct ProofClient {
     node: Weak<Node>,
-    net: Arc<Net>,
-    validators: Arc<Validators>,
-    turn: AtomicUsize,
+    transport: Arc<Transport>,
+    validators: Arc<ValidatorDirectory>,
+    rotation: AtomicUsize,
 }
 
-impl Asking {
-    /// Of these.
-    pub const fn of(node: Weak<Node>, net: Arc<Net>, validators: Arc<Validators>) -> Self {
+impl ProofClient {
+    /// Creates a client for these validators.
+    pub const fn new(node: Weak<Node>, net: Arc<Transport>, validators: Arc<ValidatorDirectory>) -> Self {
         Self {
             node,
-            net,
+            transport: net,
             validators,
-            turn: AtomicUsize::new(0),
+            rotation: AtomicUsize::new(0),
         }
     }
 
-    /// What the first of them gives that has it.
-    fn ask(&self, what: &str, subject: &Subject, holds: Judge) -> Result<Vec<u8>, NodeError> {
+    /// Returns the first valid file that a validator supplies.
+    fn fetch(&self, what: &str, subject: &Subject, verify: ProofVerifier) -> Result<Vec<u8>, NodeError> {
         let node = self.node.upgrade().ok_or(NodeError::Stopped)?;
-        let first = self.turn.fetch_add(1, Ordering::Relaxed);
+        let first = self.rotation.fetch_add(1, Ordering::Relaxed);
         let validators = self.validators.others();
         let mut answered = false;
         for at in 0..validators.len() {
@@ -104,29 +108,33 @@ impl Asking {
                 break;
             };
             let query = format!("{what}={subject}");
-            let bytes = match self.net.ask_blocking(*peer, Path::Evidence, &query, Bytes::new()) {
+            let bytes = match self
+                .transport
+                .request_blocking(*peer, Path::Evidence, &query, Bytes::new())
+            {
                 Ok(bytes) => bytes,
                 Err(error) if error.is_slow() => {
-                    // It may be the way, which leads to the others too. That so much did not come in time says nothing of who is there.
-                    self.net.book().heard(peer, Instant::now());
+                    // Our own link may be slow, which affects all validators; a timeout on a large file does not show
+                    // that the peer is offline.
+                    self.transport.book().mark_seen(peer, Instant::now());
                     return Err(NodeError::Unreachable);
                 }
                 Err(error) => {
-                    answered |= error.is_answer();
+                    answered |= error.is_application_refusal();
                     continue;
                 }
             };
             answered = true;
             let known = node.head().map(|head| head.height);
-            if holds(&bytes, subject, &node.anchor(), known) {
+            if verify(&bytes, subject, &node.anchor(), known) {
                 return Ok(bytes.to_vec());
             }
-            // Whoever is only behind us has told no lie.
-            let (code, points) = match holds(&bytes, subject, &node.anchor(), None) {
+            // A peer that merely lags is not penalised.
+            let (code, points) = match verify(&bytes, subject, &node.anchor(), None) {
                 true => ("light.old-evidence", 0),
-                false => ("light.bad-evidence", UNREADABLE),
+                false => ("light.bad-evidence", UNREADABLE_PENALTY),
             };
-            self.net.book().blame(*peer, code, points, Instant::now());
+            self.transport.book().blame(*peer, code, points, Instant::now());
         }
         Err(match answered {
             true => NodeError::Unknown(subject.to_string()),
@@ -135,17 +143,17 @@ impl Asking {
     }
 }
 
-impl Reach for Asking {
+impl ProofProvider for ProofClient {
     fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
-        with_openings(&self.ask("subject", subject, is_good)?, openings)
+        with_openings(&self.fetch("subject", subject, is_valid_evidence)?, openings)
     }
 
-    fn standing(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
-        self.ask("standing", subject, is_standing)
+    fn state_proof(&self, subject: &Subject) -> Result<Vec<u8>, NodeError> {
+        self.fetch("standing", subject, is_valid_state_proof)
     }
 }
 
-/// Evidence with openings of private fields beside it.
+/// Adds openings of private fields to an evidence file.
 pub fn with_openings(bytes: &[u8], openings: Vec<Opening>) -> Result<Vec<u8>, NodeError> {
     if openings.is_empty() {
         return Ok(bytes.to_vec());

@@ -1,4 +1,5 @@
-//! A node among others: what it says goes out over the links, what others ask is answered from the ledger.
+//! The peer-to-peer protocols on top of the transport: sends the node's messages over links and serves peers' requests
+//! from the ledger.
 
 mod desks;
 mod documents;
@@ -11,98 +12,98 @@ mod spread;
 mod talks;
 mod validators;
 
-pub use documents::PieceAsked;
+pub use documents::ChunkRequest;
 pub use follow::with_openings;
-pub(crate) use papers::INVITATION;
-pub use papers::{BadInvitation, Invitation, SEAT, Seat};
+pub(crate) use papers::INVITATION_FILE;
+pub use papers::{BadInvitation, Invitation, VALIDATOR_FILE, ValidatorDescriptor};
 
 use crate::documents::picture_type;
 use crate::error::NodeError;
 use crate::exchange::Contact;
-use crate::net::{Address, Limits, Net, NetConfig, NetView, PIECE, Path, Presence};
+use crate::net::{Address, Limits, MAX_CHUNK_BYTES, Path, Presence, Transport, TransportConfig, TransportStatus};
 use crate::node::Node;
 use crate::private::PrivateFields;
-use crate::shelf::Shelf;
+use crate::shelf::AttachmentIndex;
 use bytes::Bytes;
-use desks::Desks;
-pub use desks::Talk;
-use door::Door;
-use follow::Asking;
+pub use desks::ContactStatus;
+use desks::Contacts;
+use door::RequestHandler;
+use follow::ProofClient;
 use ledger::{Hash, Party, PublicKey, SecretKey};
-use poll::Polling;
-use spread::Links;
+use poll::WakeSignal;
+use spread::ValidatorLinks;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Instant;
-use validators::Validators;
+use validators::ValidatorDirectory;
 
-/// How a node takes part in a network.
-pub struct Membership {
-    /// Its own node key; never a vote or party key.
+/// The configuration with which a node joins a network.
+pub struct NetworkConfig {
+    /// Its node key; never a vote or party key.
     pub key: SecretKey,
-    /// Where it listens; a node that only asks listens nowhere.
+    /// The listen address; `None` for a client-only node.
     pub listen: Option<SocketAddr>,
-    /// Where the validators are.
-    pub seats: Vec<Seat>,
-    /// Whom the records name that concern us.
+    /// The validators' keys and addresses.
+    pub validators: Vec<ValidatorDescriptor>,
+    /// Our party; records that name it concern us.
     pub party: Option<Party>,
-    /// Threads that move bytes.
+    /// The number of I/O threads.
     pub workers: usize,
-    /// What we grant, and expect.
+    /// The limits applied to requests and responses.
     pub limits: Limits,
 }
 
-/// A node's end of the network.
+/// A node's connection to the network, with its background threads.
 pub struct Network {
-    net: Arc<Net>,
-    links: Arc<Links>,
-    validators: Arc<Validators>,
+    transport: Arc<Transport>,
+    links: Arc<ValidatorLinks>,
+    validators: Arc<ValidatorDirectory>,
     key: PublicKey,
-    polling: Arc<Polling>,
-    desks: Arc<Desks>,
+    poll_signal: Arc<WakeSignal>,
+    contacts: Arc<Contacts>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
 
 impl Network {
-    /// Opens the door and the links.
+    /// Starts the server, the links and the background threads.
     ///
     /// # Errors
-    /// The address is taken, or the system gives no threads or sockets.
-    pub fn start(node: &Arc<Node>, membership: Membership) -> Result<Self, NodeError> {
+    /// If the address is in use, or threads or sockets cannot be created.
+    pub fn start(node: &Arc<Node>, membership: NetworkConfig) -> Result<Self, NodeError> {
         let key = membership.key.public();
-        let desks = Arc::new(Desks::default());
-        let validators = Arc::new(Validators::new(key, membership.seats.clone()));
-        let door = Door::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&desks));
-        let config = NetConfig {
+        let contacts = Arc::new(Contacts::default());
+        let validators = Arc::new(ValidatorDirectory::new(key, membership.validators.clone()));
+        let handler = RequestHandler::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&contacts));
+        let config = TransportConfig {
             key: Arc::new(membership.key),
             network: node.network(),
             listen: membership.listen,
             workers: membership.workers,
             limits: membership.limits,
         };
-        let talks = config.limits.talks;
-        let net = Arc::new(Net::start(config, Arc::new(door))?);
-        for seat in &membership.seats {
-            invite(&net, seat.node, &seat.addresses)?;
+        let max_exchanges = config.limits.max_exchanges;
+        let net = Arc::new(Transport::start(config, Arc::new(handler))?);
+        for validator in &membership.validators {
+            invite(&net, validator.node, &validator.addresses)?;
         }
-        let (links, fetching) = Links::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators))?;
+        let (links, fetching) = ValidatorLinks::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators))?;
         let links = Arc::new(links);
-        node.spread(Arc::clone(&links) as Arc<dyn crate::loops::Spread>)?;
+        node.set_broadcast(Arc::clone(&links) as Arc<dyn crate::loops::Broadcast>)?;
         let mut threads = vec![fetching];
         if let Some(party) = membership.party {
-            node.concern(party)?;
+            node.set_party(party)?;
         }
         if node.is_light()? {
-            node.follow(crate::light::ours(
+            node.follow(crate::light::core_subjects(
                 membership.party.as_ref(),
                 &node.validators_of(u64::MAX)?,
             ))?;
-            let asking = Asking::of(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators));
-            node.reach_by(Arc::new(asking));
+            let provider = ProofClient::new(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators));
+            node.set_proof_provider(Arc::new(provider));
         }
-        let polling = Arc::new(Polling::default());
+        let polling = Arc::new(WakeSignal::default());
         threads.push(poll::start(
             Arc::downgrade(node),
             Arc::clone(&net),
@@ -110,60 +111,60 @@ impl Network {
             membership.party,
             Arc::clone(&polling),
         )?);
-        // At a validator too: its firm may work at the same machine.
+        // Also on a validator, whose firm may work on the same machine.
         threads.push(talks::start(
             Arc::downgrade(node),
             Arc::clone(&net),
-            Arc::clone(&desks),
-            talks,
+            Arc::clone(&contacts),
+            max_exchanges,
         )?);
-        threads.push(documents::start(Arc::clone(&net), Arc::clone(&desks))?);
+        threads.push(documents::start(Arc::clone(&net), Arc::clone(&contacts))?);
         Ok(Self {
-            net,
+            transport: net,
             links,
             validators,
             key,
-            polling,
-            desks,
+            poll_signal: polling,
+            contacts,
             threads: Mutex::new(threads),
         })
     }
 
-    /// From now on the validators sit here: whoever was voted in is spoken to, and heard as one, and whoever was voted out no more. With a
-    /// seat of our own we are one of them.
+    /// Replaces the known validators: links are opened to new ones and closed to removed ones. If the list includes our
+    /// node key, we are one of them.
     ///
     /// # Errors
-    /// The peer book is full.
-    pub fn know(&self, seats: &[Seat]) -> Result<(), NodeError> {
-        let others = seats.iter().filter(|seat| seat.node != self.key);
-        for seat in others.filter(|seat| !self.validators.is_known(seat)) {
-            invite(&self.net, seat.node, &seat.addresses)?;
-            self.links.add(seat.node);
+    /// If the peer book is full.
+    pub fn set_validators(&self, descriptors: &[ValidatorDescriptor]) -> Result<(), NodeError> {
+        let others = descriptors.iter().filter(|validator| validator.node != self.key);
+        for validator in others.filter(|validator| !self.validators.is_known(validator)) {
+            invite(&self.transport, validator.node, &validator.addresses)?;
+            self.links.add(validator.node);
         }
-        for gone in self.validators.replace(seats) {
-            self.links.remove(&gone);
-            // A desktop that we know may have the same node.
-            if self.desks.get(&gone).is_none() {
-                self.net.book().forget(&gone);
+        for removed in self.validators.replace(descriptors) {
+            self.links.remove(&removed);
+            // A contact may use the same node key.
+            if self.contacts.get(&removed).is_none() {
+                self.transport.book().forget(&removed);
             }
         }
         Ok(())
     }
 
-    /// Whether the validator with this vote key is there.
+    /// Whether the validator with this vote key is online.
     #[must_use]
     pub fn presence(&self, vote: &PublicKey) -> Presence {
         match self.validators.nodes().get(vote) {
-            // Where we cannot listen the others hear us, and we hear nobody.
-            Some(node) if *node == self.key && self.address().is_some() => Presence::There,
+            // If we cannot listen, we can send to the others but receive nothing.
+            Some(node) if *node == self.key && self.address().is_some() => Presence::Online,
             Some(node) if *node == self.key => Presence::Untried,
-            Some(node) => self.net.book().presence(node, Instant::now()),
+            Some(node) => self.transport.book().presence(node, Instant::now()),
             None => Presence::Untried,
         }
     }
 
-    /// Whether the validator with this vote key answers and confirms nothing: its newest block is far below ours, or it says no more how far
-    /// it is.
+    /// Whether the validator with this vote key responds but does not confirm: its head is far below ours, or it has
+    /// stopped announcing its height.
     #[must_use]
     pub fn is_behind(&self, vote: &PublicKey) -> bool {
         let nodes = self.validators.nodes();
@@ -171,60 +172,61 @@ impl Network {
         node.is_some_and(|node| self.validators.is_behind(node))
     }
 
-    /// From now on exactly these desktops of other firms are spoken to, and heard.
+    /// Replaces the contacts with which records are exchanged directly.
     ///
     /// # Errors
-    /// They are more than fit.
-    pub fn meet(&self, contacts: Vec<Contact>) -> Result<(), NodeError> {
+    /// If they do not fit in the peer book.
+    pub fn set_contacts(&self, contacts: Vec<Contact>) -> Result<(), NodeError> {
         for contact in &contacts {
-            invite(&self.net, contact.node, &contact.addresses)?;
+            invite(&self.transport, contact.node, &contact.addresses)?;
         }
-        self.desks.set(contacts);
+        self.contacts.set(contacts);
         Ok(())
     }
 
-    /// From now on private fields of records are shown to their readers, and the documents that some of them name are given and fetched.
-    pub fn keep(&self, shelf: Arc<Shelf>, private: Arc<PrivateFields>) {
-        self.desks.keep(shelf, private);
+    /// Enables disclosing private fields to their readers, and serving and fetching the attached documents.
+    pub fn enable_disclosure(&self, attachments: Arc<AttachmentIndex>, private: Arc<PrivateFields>) {
+        self.contacts.enable_disclosure(attachments, private);
     }
 
-    /// Asks the desktop of a firm for a picture of its goods. None: nobody introduced it here, it cannot be reached now, or has none such.
+    /// Fetches a product picture from the seller's desktop. `None` if the seller is not a contact, is unreachable or
+    /// lacks the picture.
     #[must_use]
-    pub fn picture(&self, seller: &Party, hash: &Hash) -> Option<Vec<u8>> {
-        let asked = PieceAsked {
+    pub fn fetch_picture(&self, seller: &Party, hash: &Hash) -> Option<Vec<u8>> {
+        let request = ChunkRequest {
             hash: *hash,
             offset: 0,
-            length: PIECE,
+            length: MAX_CHUNK_BYTES,
         };
-        let theirs = |contact: &Contact| contact.party == *seller && !contact.addresses.is_empty();
+        let is_seller = |contact: &Contact| contact.party == *seller && !contact.addresses.is_empty();
         let ask = |contact: Contact| {
-            let answer = self
-                .net
-                .ask_blocking(contact.node, Path::Documents, &asked.to_query(), Bytes::new());
+            let answer =
+                self.transport
+                    .request_blocking(contact.node, Path::Documents, &request.to_query(), Bytes::new());
             answer.ok().map(|bytes| bytes.to_vec())
         };
-        let mut answers = self.desks.all().into_iter().filter(theirs).filter_map(ask);
+        let mut answers = self.contacts.all().into_iter().filter(is_seller).filter_map(ask);
         answers.find(|bytes| picture_type(bytes).is_some() && Hash::of(bytes) == *hash)
     }
 
-    /// How it goes with each of the desktops.
+    /// The status of each contact.
     #[must_use]
-    pub fn talks(&self) -> BTreeMap<PublicKey, Talk> {
-        self.desks.view()
+    pub fn contact_statuses(&self) -> BTreeMap<PublicKey, ContactStatus> {
+        self.contacts.status_snapshot()
     }
 
-    /// Counts up whenever something between desktops is other than before.
+    /// A counter that increases whenever a direct exchange changes anything.
     #[must_use]
-    pub fn talked(&self) -> u64 {
-        self.desks.step()
+    pub fn exchange_version(&self) -> u64 {
+        self.contacts.version()
     }
 
-    /// From now on we listen there, or nowhere.
+    /// Moves the listener to `at`, or stops listening.
     ///
     /// # Errors
-    /// The address is taken, or the system gives no sockets.
+    /// If the address is in use or no socket can be created.
     pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), NodeError> {
-        self.net.listen(at)
+        self.transport.listen(at)
     }
 
     /// Our node key.
@@ -233,40 +235,40 @@ impl Network {
         &self.key
     }
 
-    /// Where we listen.
+    /// The listen address.
     #[must_use]
     pub fn address(&self) -> Option<SocketAddr> {
-        self.net.address()
+        self.transport.address()
     }
 
-    /// What a screen shows.
+    /// The transport's status, for display.
     #[must_use]
-    pub fn view(&self) -> NetView {
-        self.net.view()
+    pub fn status(&self) -> TransportStatus {
+        self.transport.status()
     }
 
-    /// There is something new in the outbox: it is brought at once.
-    pub fn nudge(&self) {
-        self.polling.ring();
-        self.desks.bell.ring();
+    /// Signals new outbox records, so that they are sent at once.
+    pub fn notify_outbox(&self) {
+        self.poll_signal.notify();
+        self.contacts.exchange_signal.notify();
     }
 
-    /// The double votes that were seen here and not taken from here yet.
+    /// Takes the double votes observed since the last call.
     #[must_use]
     pub fn take_offences(&self) -> Vec<ledger::DoubleVote> {
         self.links.take_offences()
     }
 
-    /// Ends all links, connections and threads.
+    /// Stops all links, connections and threads.
     pub fn stop(&self) {
         self.links.stop();
-        self.polling.stop();
-        self.desks.bell.stop();
-        self.desks.fetch.stop();
-        self.net.stop();
+        self.poll_signal.stop();
+        self.contacts.exchange_signal.stop();
+        self.contacts.fetch_signal.stop();
+        self.transport.stop();
         let threads = std::mem::take(&mut *self.threads.lock().unwrap_or_else(PoisonError::into_inner));
         for thread in threads {
-            // A thread that panicked has said so already.
+            // A panicked thread has already reported its panic.
             let _ended = thread.join();
         }
     }
@@ -278,8 +280,8 @@ impl Drop for Network {
     }
 }
 
-/// Notes where somebody is whom we were told to know: a book that is full of strangers still takes him.
-fn invite(net: &Net, node: PublicKey, addresses: &[Address]) -> Result<(), NodeError> {
+/// Adds a configured peer to the book, evicting unknown peers if it is full.
+fn invite(net: &Transport, node: PublicKey, addresses: &[Address]) -> Result<(), NodeError> {
     net.book()
         .invite(node, addresses, Instant::now())
         .map_err(|error| NodeError::Unknown(error.to_string()))

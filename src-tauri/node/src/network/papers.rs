@@ -1,4 +1,4 @@
-//! The small documents by which firms found a network and let others in.
+//! The membership files with which firms found and join a network: validator descriptors and invitations.
 
 use crate::error::NodeError;
 use crate::net::Address;
@@ -6,40 +6,40 @@ use ledger::{Anchor, Checkpoint, Genesis, Party, PublicKey, Trusted};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
-/// File in the data folder that says which network it belongs to and where its validators are.
-pub const INVITATION: &str = "network.json";
-/// File in the data folder with the seat that was made here.
-pub const SEAT: &str = "seat.json";
+/// The file in the data folder that identifies its network and lists the validators.
+pub const INVITATION_FILE: &str = "network.json";
+/// The file in the data folder with this node's own validator descriptor.
+pub const VALIDATOR_FILE: &str = "seat.json";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum SeatForm {
+enum DescriptorForm {
     #[serde(rename = "sealroad-seat.1")]
     One,
 }
 
-/// Where a validator sits: what its operator hands to the founders, and what an invitation tells newcomers.
+/// A validator's keys, name and addresses, as handed to the founders and listed in invitations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Seat {
-    form: SeatForm,
-    /// Where its node listens; at least one.
+pub struct ValidatorDescriptor {
+    form: DescriptorForm,
+    /// Its listen addresses; at least one.
     pub addresses: Vec<Address>,
-    /// What people call it.
+    /// Its display name.
     pub name: String,
-    /// Key of its node, by which connections know it.
+    /// Its node key, which authenticates its connections.
     pub node: PublicKey,
-    /// Who operates it.
+    /// The party that operates it.
     pub party: Party,
     /// Its vote key.
     pub vote: PublicKey,
 }
 
-impl Seat {
-    /// A seat.
+impl ValidatorDescriptor {
+    /// Creates a descriptor.
     #[must_use]
     pub const fn new(name: String, party: Party, vote: PublicKey, node: PublicKey, addresses: Vec<Address>) -> Self {
         Self {
-            form: SeatForm::One,
+            form: DescriptorForm::One,
             addresses,
             name,
             node,
@@ -55,46 +55,47 @@ enum InvitationForm {
     One,
 }
 
-/// All a newcomer needs: what to trust, and whom to ask. Whoever takes it trusts whoever gave it, as with an anchor.
+/// Everything needed to join a network: the trust root and the validators' addresses. Like an anchor, it is only as
+/// trustworthy as its source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Invitation {
     form: InvitationForm,
-    /// A certified header to begin from; without it a newcomer begins at the genesis, which it may for as long as that is not older
-    /// than the trusting period.
+    /// A certified header to start from. Without it a new node starts at the genesis, which must be within the trusting
+    /// period.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checkpoint: Option<Checkpoint>,
     /// The network's genesis document.
     pub genesis: Genesis,
-    /// Where its validators are.
-    pub seats: Vec<Seat>,
+    /// The validators' descriptors.
+    pub seats: Vec<ValidatorDescriptor>,
 }
 
-/// What is wrong with an invitation.
+/// Why an invitation is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadInvitation {
-    /// It is not written as one: not one at all, cut off, or of a newer form.
+    /// It cannot be parsed: not an invitation, truncated, or of a newer form.
     #[error("not an invitation: {0}")]
     Unreadable(String),
-    /// It names so many validators; [`ledger::limits::VALIDATORS`] are possible.
+    /// It lists this many validators; the limit is [`ledger::limits::VALIDATORS`].
     #[error("{0} validators, at most {SEATS}")]
     TooMany(usize),
-    /// It does not say where this validator can be reached.
+    /// The named validator has no address.
     #[error("{0} has no address")]
     NoAddress(String),
-    /// The block a newcomer would begin from is not certified by the validators of its time.
+    /// Its checkpoint is not certified by the validators of that height.
     #[error("its checkpoint does not hold: {0}")]
     Uncertified(String),
-    /// It is to another network than ours, or contradicts itself about which.
+    /// It is for another network, or its checkpoint and genesis disagree.
     #[error("its checkpoint is of another network")]
     OtherNetwork,
-    /// It begins from an older block than was seen here already.
+    /// Its checkpoint is older than a block already seen here.
     #[error("its checkpoint is below what was seen here")]
     Older,
 }
 
 impl BadInvitation {
-    /// Code for words, `node.invitation-other-network`.
+    /// The stable code, such as `node.invitation-other-network`, used as the translation key.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -107,45 +108,45 @@ impl BadInvitation {
         }
     }
 
-    /// What its sentence needs. What a parser says is left out: it is in none of the user's languages.
+    /// The values for the translated message. Parser messages are omitted, as they are not translated.
     pub(crate) fn values(&self) -> Vec<(&'static str, String)> {
         match self {
-            Self::TooMany(seats) => vec![("value", seats.to_string()), ("expected", SEATS.to_string())],
+            Self::TooMany(count) => vec![("value", count.to_string()), ("expected", SEATS.to_string())],
             Self::NoAddress(name) => vec![("value", name.clone())],
             Self::Unreadable(_) | Self::Uncertified(_) | Self::OtherNetwork | Self::Older => Vec::new(),
         }
     }
 }
 
-/// Most seats in one invitation, as in a validator set.
+/// Maximum validators per invitation, as in a validator set.
 const SEATS: usize = ledger::limits::VALIDATORS;
-/// Most bytes of an invitation.
-const BYTES: u64 = 256 * 1024;
+/// Maximum size of an invitation, in bytes.
+const MAX_INVITATION_BYTES: u64 = 256 * 1024;
 
 impl Invitation {
-    /// An invitation.
+    /// Creates an invitation without a checkpoint.
     #[must_use]
-    pub const fn new(genesis: Genesis, seats: Vec<Seat>) -> Self {
+    pub const fn new(genesis: Genesis, validators: Vec<ValidatorDescriptor>) -> Self {
         Self {
             form: InvitationForm::One,
             checkpoint: None,
             genesis,
-            seats,
+            seats: validators,
         }
     }
 
-    /// Whether the only validator that it names has its seat in this folder: then nobody else has all blocks.
+    /// Whether this folder holds the only listed validator, so that no other node has all blocks.
     #[must_use]
-    pub fn is_ours_alone(&self, folder: &Path) -> bool {
-        let made = std::fs::read(folder.join(SEAT)).ok();
-        let made = made.and_then(|bytes| serde_json::from_slice::<Seat>(&bytes).ok());
-        made.is_some_and(|made| self.seats.iter().all(|seat| seat.vote == made.vote))
+    pub fn is_sole_local_validator(&self, folder: &Path) -> bool {
+        let own = std::fs::read(folder.join(VALIDATOR_FILE)).ok();
+        let own = own.and_then(|bytes| serde_json::from_slice::<ValidatorDescriptor>(&bytes).ok());
+        own.is_some_and(|own| self.seats.iter().all(|validator| validator.vote == own.vote))
     }
 
-    /// What a newcomer trusts who takes this invitation.
+    /// The trusted state that a new node starts from.
     ///
     /// # Errors
-    /// [`BadInvitation`]: its checkpoint does not hold, or is of another network.
+    /// [`BadInvitation`] if its checkpoint is invalid or of another network.
     pub fn trusted(&self) -> Result<Trusted, NodeError> {
         match &self.checkpoint {
             None => Ok(Trusted::from_anchor(&Anchor::of(self.genesis.clone()))),
@@ -155,57 +156,57 @@ impl Invitation {
         }
     }
 
-    /// Reads an invitation.
+    /// Parses an invitation.
     ///
     /// # Errors
-    /// [`BadInvitation`]: what is wrong with it.
+    /// [`BadInvitation`] with the reason.
     pub fn parse(bytes: &[u8]) -> Result<Self, NodeError> {
         let invitation: Self =
             serde_json::from_slice(bytes).map_err(|error| BadInvitation::Unreadable(error.to_string()))?;
         if invitation.seats.len() > SEATS {
             return Err(BadInvitation::TooMany(invitation.seats.len()).into());
         }
-        if let Some(seat) = invitation.seats.iter().find(|seat| seat.addresses.is_empty()) {
-            return Err(BadInvitation::NoAddress(seat.name.clone()).into());
+        if let Some(validator) = invitation.seats.iter().find(|validator| validator.addresses.is_empty()) {
+            return Err(BadInvitation::NoAddress(validator.name.clone()).into());
         }
         Ok(invitation)
     }
 
-    /// As it is handed on: JSON with line breaks, so that people can read it.
+    /// Encodes it as pretty-printed JSON.
     #[must_use]
     pub fn to_text(&self) -> String {
-        // Keys, names and addresses always have a JSON form.
+        // Serialising keys, names and addresses cannot fail.
         serde_json::to_string_pretty(self).unwrap_or_default()
     }
 
-    /// What a data folder remembers; none where it belongs to no network of several.
+    /// Loads a data folder's invitation; `None` if the ledger is not networked.
     ///
     /// # Errors
-    /// The file cannot be read, or is no invitation.
-    pub fn of_folder(folder: &Path) -> Result<Option<Self>, NodeError> {
+    /// If the file cannot be read or parsed.
+    pub fn load(folder: &Path) -> Result<Option<Self>, NodeError> {
         use std::io::Read;
-        let path = folder.join(INVITATION);
+        let path = folder.join(INVITATION_FILE);
         let file = match std::fs::File::open(&path) {
             Ok(file) => file,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
             Err(error) => return Err(NodeError::io(format!("open {}", path.display()))(error)),
         };
         let mut bytes = Vec::new();
-        file.take(BYTES)
+        file.take(MAX_INVITATION_BYTES)
             .read_to_end(&mut bytes)
             .map_err(NodeError::io(format!("read {}", path.display())))?;
         let damaged = |bad: NodeError| NodeError::Damaged {
-            file: INVITATION,
+            file: INVITATION_FILE,
             what: bad.to_string(),
         };
         Self::parse(&bytes).map(Some).map_err(damaged)
     }
 
-    /// Has a data folder remember it.
+    /// Saves it in a data folder.
     ///
     /// # Errors
     /// The file cannot be written.
-    pub fn keep(&self, folder: &Path) -> Result<(), NodeError> {
-        crate::folder::write_whole(&folder.join(INVITATION), self.to_text().as_bytes())
+    pub fn save(&self, folder: &Path) -> Result<(), NodeError> {
+        crate::folder::write_atomic(&folder.join(INVITATION_FILE), self.to_text().as_bytes())
     }
 }

@@ -1,12 +1,13 @@
-//! A node that nobody can reach asks: how far the validators are, and takes its own records to them until they are confirmed.
+//! The polling thread for nodes that receive no pushes: it asks validators for their head and resubmits the outbox
+//! until it is confirmed.
 
-use super::rooms::Rooms;
-use super::validators::Validators;
-use crate::agreement::said::{Said, joined};
+use super::rooms::SendWindows;
+use super::validators::ValidatorDirectory;
+use crate::agreement::said::{PeerMessage, encode_records};
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::NodeError;
-use crate::light::Look;
-use crate::net::{Limits, Net, Path};
+use crate::light::SyncRound;
+use crate::net::{Limits, Path, Transport};
 use crate::node::Node;
 use bytes::Bytes;
 use ledger::{CommitCertificate, Hash, Header, Party, PublicKey, Record};
@@ -16,163 +17,164 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant, SystemTime};
 
-/// How often a validator is asked how far it is, while something of ours waits …
-const EAGER: Duration = Duration::from_millis(50);
-/// … and otherwise: a light load, and still news within two seconds.
-const EASY: Duration = Duration::from_secs(2);
-/// Nobody is asked more often how far he is: a node grants ten questions a second, and drops who goes on asking more.
-const HEADS: Duration = Duration::from_millis(250);
-/// A record that is not confirmed is brought again after this time, to other validators.
-const AGAIN: Duration = Duration::from_secs(5);
-/// Records go to so many validators: one that keeps them back does no harm.
-const VALIDATORS: usize = 2;
-/// Records brought in one request.
-const RECORDS: usize = 1_024;
-/// A light node that has heard no validator for so long looks around before it brings anything.
-const AWAY: Duration = Duration::from_secs(10);
-/// A newest block that is older, in milliseconds, is hardly the newest: without records there is one a minute.
-const OLD_MILLIS: i64 = 120_000;
+/// The polling interval while our outbox is non-empty.
+const BUSY_INTERVAL: Duration = Duration::from_millis(50);
+/// The idle polling interval: a light load that still shows changes within two seconds.
+const IDLE_INTERVAL: Duration = Duration::from_secs(2);
+/// Minimum interval between head requests; a node allows ten per second and bans peers that persistently exceed that.
+const MIN_HEAD_INTERVAL: Duration = Duration::from_millis(250);
+/// An unconfirmed record is resubmitted to other validators after this time.
+const RESUBMIT_DELAY: Duration = Duration::from_secs(5);
+/// Records go to this many validators, so that one cannot censor them.
+const SUBMIT_FANOUT: usize = 2;
+/// Maximum records per request.
+const MAX_RECORDS_PER_REQUEST: usize = 1_024;
+/// A light node that has not synced for this long syncs before it submits anything.
+const OFFLINE_THRESHOLD: Duration = Duration::from_secs(10);
+/// A head older than this, in milliseconds, is probably stale, since an idle network makes a block every minute.
+const STALE_HEAD_MILLIS: i64 = 120_000;
 
 #[derive(Default)]
-struct Bell {
-    rung: bool,
-    tapped: bool,
+struct SignalState {
+    new_work: bool,
+    task_done: bool,
     stopped: bool,
 }
 
-/// Why a thread that waited for the bell goes on.
+/// Why a waiting thread woke up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Woken {
-    /// There is something new to bring.
-    Rung,
-    /// Something that it began has ended, or the time is over.
-    Onward,
-    /// It is over.
+pub enum WakeReason {
+    /// There is new work.
+    NewWork,
+    /// One of its tasks finished, or the wait timed out.
+    Continue,
+    /// The thread must stop.
     Stopped,
 }
 
-/// Wakes the asking thread, and ends it.
+/// Wakes or stops a background thread.
 #[derive(Default)]
-pub struct Polling {
-    bell: Mutex<Bell>,
-    moved: Condvar,
+pub struct WakeSignal {
+    state: Mutex<SignalState>,
+    changed: Condvar,
 }
 
-impl Polling {
-    fn bell(&self) -> MutexGuard<'_, Bell> {
-        self.bell.lock().unwrap_or_else(PoisonError::into_inner)
+impl WakeSignal {
+    fn state(&self) -> MutexGuard<'_, SignalState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// There is something new to bring.
-    pub fn ring(&self) {
-        self.bell().rung = true;
-        self.moved.notify_all();
+    /// Signals new work.
+    pub fn notify(&self) {
+        self.state().new_work = true;
+        self.changed.notify_all();
     }
 
-    /// Something that the thread began has ended; there is nothing new.
-    pub fn tap(&self) {
-        self.bell().tapped = true;
-        self.moved.notify_all();
+    /// Signals that a task has finished, without new work.
+    pub fn notify_task_done(&self) {
+        self.state().task_done = true;
+        self.changed.notify_all();
     }
 
-    /// Ends the thread.
+    /// Signals the thread to stop.
     pub fn stop(&self) {
-        self.bell().stopped = true;
-        self.moved.notify_all();
+        self.state().stopped = true;
+        self.changed.notify_all();
     }
 
-    /// Waits for the bell, at most so long. False: it is over.
-    pub fn wait(&self, most: Duration) -> bool {
-        self.woken(most) != Woken::Stopped
+    /// Waits for a signal or the timeout. Returns false if the thread must stop.
+    pub fn wait(&self, timeout: Duration) -> bool {
+        self.wait_for_reason(timeout) != WakeReason::Stopped
     }
 
-    /// Waits for the bell, at most so long, and gives why it goes on.
-    pub fn woken(&self, most: Duration) -> Woken {
-        let waiting = |bell: &mut Bell| !bell.rung && !bell.tapped && !bell.stopped;
-        let (mut bell, _) = self
-            .moved
-            .wait_timeout_while(self.bell(), most, waiting)
+    /// Waits for a signal or the timeout and returns the reason.
+    pub fn wait_for_reason(&self, timeout: Duration) -> WakeReason {
+        let waiting = |state: &mut SignalState| !state.new_work && !state.task_done && !state.stopped;
+        let (mut state, _) = self
+            .changed
+            .wait_timeout_while(self.state(), timeout, waiting)
             .unwrap_or_else(PoisonError::into_inner);
-        bell.tapped = false;
-        let rung = std::mem::take(&mut bell.rung);
-        match (bell.stopped, rung) {
-            (true, _) => Woken::Stopped,
-            (false, true) => Woken::Rung,
-            (false, false) => Woken::Onward,
+        state.task_done = false;
+        let new_work = std::mem::take(&mut state.new_work);
+        match (state.stopped, new_work) {
+            (true, _) => WakeReason::Stopped,
+            (false, true) => WakeReason::NewWork,
+            (false, false) => WakeReason::Continue,
         }
     }
 }
 
 #[derive(Deserialize)]
-struct Newest {
+struct HeadResponse {
     commit: CommitCertificate,
     header: Header,
 }
 
-/// Who asks.
-pub struct Poll {
+/// The state of the polling thread.
+pub struct Poller {
     node: Weak<Node>,
-    pub net: Arc<Net>,
-    pub validators: Arc<Validators>,
-    /// How a light node looks around.
-    pub look: Look,
-    /// The clock that only moves on began.
+    pub transport: Arc<Transport>,
+    pub validators: Arc<ValidatorDirectory>,
+    /// The light-node sync state.
+    pub sync: SyncRound,
+    /// The origin of monotonic time.
     pub started: Instant,
-    /// When a validator last told a light node all it asked and did not seem behind, by the clock that goes on while a computer sleeps.
-    heard: Option<SystemTime>,
-    /// Bytes of records that get through to each validator in one request.
-    rooms: Rooms,
-    /// The same for what they answer to a light node.
-    pub pages: Rooms,
-    /// When which record was last brought.
-    brought: BTreeMap<Hash, Instant>,
-    /// When somebody was last asked how far he is.
-    asked: Option<Instant>,
-    /// Who is asked next, and who is brought something: were it one turn, each could always take the same one from the other.
-    asks: Turn,
-    brings: Turn,
+    /// When a light node last completed a sync with an up-to-date validator; wall-clock time, which advances during
+    /// sleep.
+    last_synced: Option<SystemTime>,
+    /// The record bytes to send to each validator in one request.
+    send_windows: SendWindows,
+    /// The page size to request from each validator.
+    pub page_windows: SendWindows,
+    /// When each record was last submitted.
+    submitted_at: BTreeMap<Hash, Instant>,
+    /// When a head was last requested.
+    last_head_request: Option<Instant>,
+    /// Separate rotations for requests and submissions; with a shared one, each could always hit the same validators.
+    request_rotation: RoundRobin,
+    submit_rotation: RoundRobin,
 }
 
-/// One after the other.
+/// A round-robin cursor.
 #[derive(Default)]
-struct Turn(usize);
+struct RoundRobin(usize);
 
-impl Turn {
-    fn next(&mut self, validators: &[PublicKey]) -> Option<PublicKey> {
+impl RoundRobin {
+    fn advance(&mut self, validators: &[PublicKey]) -> Option<PublicKey> {
         self.0 = self.0.wrapping_add(1);
         validators.get(self.0.checked_rem(validators.len())?).copied()
     }
 }
 
-/// Starts the thread.
+/// Starts the polling thread.
 pub fn start(
     node: Weak<Node>,
-    net: Arc<Net>,
-    validators: Arc<Validators>,
+    net: Arc<Transport>,
+    validators: Arc<ValidatorDirectory>,
     party: Option<Party>,
-    polling: Arc<Polling>,
+    signal: Arc<WakeSignal>,
 ) -> Result<JoinHandle<()>, NodeError> {
-    let mut poll = Poll {
+    let mut poll = Poller {
         node,
-        net,
-        look: Look::new(party, validators.nodes()),
+        transport: net,
+        sync: SyncRound::new(party, validators.nodes()),
         started: Instant::now(),
         validators,
-        heard: None,
-        rooms: Rooms::default(),
-        pages: Rooms::default(),
-        brought: BTreeMap::new(),
-        asked: None,
-        asks: Turn::default(),
-        brings: Turn::default(),
+        last_synced: None,
+        send_windows: SendWindows::default(),
+        page_windows: SendWindows::default(),
+        submitted_at: BTreeMap::new(),
+        last_head_request: None,
+        request_rotation: RoundRobin::default(),
+        submit_rotation: RoundRobin::default(),
     };
     std::thread::Builder::new()
         .name("poll".to_owned())
         .spawn(move || {
-            let mut rest = Duration::ZERO;
-            while polling.wait(rest) {
+            let mut delay = Duration::ZERO;
+            while signal.wait(delay) {
                 match poll.round() {
-                    Some(next) => rest = next,
+                    Some(next) => delay = next,
                     None => return,
                 }
             }
@@ -180,149 +182,167 @@ pub fn start(
         .map_err(NodeError::io("start the thread poll"))
 }
 
-/// Bytes of records that one request may have.
-fn most() -> usize {
-    Limits::default().row(Path::Records).request
+/// The maximum size of a records request, in bytes.
+fn max_request_bytes() -> usize {
+    Limits::default().route(Path::Records).max_request
 }
 
-/// What is to be brought next in one request of so many bytes, one record at least, in the order of signing: what was never brought goes before
-/// what is brought again.
-fn batch(waiting: &[Record], brought: &BTreeMap<Hash, Instant>, room: usize) -> Vec<Record> {
-    let before = |record: &Record| brought.get(&record.id());
-    let due = |(_, record): &(usize, &Record)| before(record).is_none_or(|at| at.elapsed() >= AGAIN);
+/// Selects the next records to submit, within `max_bytes` but at least one, in signing order. New records take priority
+/// over resubmissions.
+fn next_batch(waiting: &[Record], submitted_at: &BTreeMap<Hash, Instant>, max_bytes: usize) -> Vec<Record> {
+    let before = |record: &Record| submitted_at.get(&record.id());
+    let due = |(_, record): &(usize, &Record)| before(record).is_none_or(|at| at.elapsed() >= RESUBMIT_DELAY);
     let mut next: Vec<(usize, &Record)> = waiting.iter().enumerate().filter(due).collect();
     next.sort_by_key(|(_, record)| before(record).is_some());
     let mut bytes = 0;
     let fits = |(_, record): &&(usize, &Record)| {
         let is_first = bytes == 0;
-        // And the end of its line.
+        // Plus the line feed.
         bytes += record.bytes().len() + 1;
-        is_first || bytes <= room
+        is_first || bytes <= max_bytes
     };
-    let together = next.iter().take(RECORDS).take_while(fits).count();
+    let together = next.iter().take(MAX_RECORDS_PER_REQUEST).take_while(fits).count();
     next.truncate(together);
     next.sort_unstable_by_key(|(place, _)| *place);
     next.into_iter().map(|(_, record)| record.clone()).collect()
 }
 
-impl Poll {
-    /// One look around; gives how long to rest. None: the node is gone.
+impl Poller {
+    /// Runs one polling round; returns the time to wait, or `None` if the node was dropped.
     fn round(&mut self) -> Option<Duration> {
         let node = self.node.upgrade()?;
         let light = node.is_light().ok()?;
-        if !light && (self.validators.others().is_empty() || self.validators.reach_us()) {
-            // They tell us what we would ask for; but whoever does may be the only one, and keep the others from us.
-            self.ask_head(&node);
-            return Some(EASY);
+        if !light && (self.validators.others().is_empty() || self.validators.is_reachable()) {
+            // The validators push to us, but a single one could be hiding the others, so poll the head anyway.
+            self.poll_head(&node);
+            return Some(IDLE_INTERVAL);
         }
-        // What cannot be read now is read in the next round.
+        // A failed read is repeated in the next round.
         let mut waiting = node.outbox().unwrap_or_default();
-        if light && !waiting.is_empty() && self.was_away() {
-            // What has been overtaken meanwhile is set aside here: at the validators it could come to stand on what its author never saw.
+        if light && !waiting.is_empty() && self.was_offline() {
+            // Reject superseded records locally first; at the validators they could be applied to a state that their
+            // author never saw.
             self.catch_up(&node);
             waiting = node.outbox().unwrap_or_default();
         }
-        self.bring(&waiting);
+        self.submit_outbox(&waiting);
         if !light {
-            self.ask_head(&node);
-        } else if self.look_around(&node, !waiting.is_empty()) && waiting.is_empty() {
-            // One in each round: there is no hurry, and what is not fetched now is in the next. Out of reach none is asked for: what does not
-            // come is then left alone for a while.
-            let _later = node.fetch_carried();
+            self.poll_head(&node);
+        } else if self.sync_once(&node, !waiting.is_empty()) && waiting.is_empty() {
+            // Refresh one cached file per round, and only while online, because a failed fetch is not retried for a
+            // while.
+            let _later = node.refresh_evidence_cache();
         }
-        Some(if waiting.is_empty() { EASY } else { EAGER })
+        Some(if waiting.is_empty() {
+            IDLE_INTERVAL
+        } else {
+            BUSY_INTERVAL
+        })
     }
 
-    fn was_away(&self) -> bool {
-        // A clock that was set back tells nothing.
-        let recent = |at: SystemTime| at.elapsed().is_ok_and(|since| since < AWAY);
-        !self.heard.is_some_and(recent)
+    fn was_offline(&self) -> bool {
+        // A clock that was set back counts as offline.
+        let recent = |at: SystemTime| at.elapsed().is_ok_and(|since| since < OFFLINE_THRESHOLD);
+        !self.last_synced.is_some_and(recent)
     }
 
-    /// Follows the next of the validators. False: that one did not help.
-    fn look_around(&mut self, node: &Node, waiting: bool) -> bool {
-        let helped = self.follow(node, waiting);
+    /// Syncs with the next validator. Returns false if the round did not complete.
+    fn sync_once(&mut self, node: &Node, waiting: bool) -> bool {
+        let synced = self.sync_round(node, waiting);
         let now = SystemClock.now();
-        if helped && node.head().is_some_and(|head| now < head.time.plus_millis(OLD_MILLIS)) {
-            self.heard = Some(SystemTime::now());
+        if synced
+            && node
+                .head()
+                .is_some_and(|head| now < head.time.plus_millis(STALE_HEAD_MILLIS))
+        {
+            self.last_synced = Some(SystemTime::now());
         }
-        helped
+        synced
     }
 
-    /// Follows one validator after the other until one is not behind. Where all that answer seem so, there is nothing newer, or our clock is
-    /// wrong.
+    /// Syncs with one validator after another until one is up to date. If all that respond seem stale, there is nothing
+    /// newer or our clock is wrong.
     fn catch_up(&mut self, node: &Node) {
-        let mut helped = false;
+        let mut synced = false;
         for _ in self.validators.others() {
-            helped |= self.look_around(node, true);
-            if !self.was_away() {
+            synced |= self.sync_once(node, true);
+            if !self.was_offline() {
                 return;
             }
         }
-        if helped {
-            self.heard = Some(SystemTime::now());
+        if synced {
+            self.last_synced = Some(SystemTime::now());
         }
     }
 
-    /// The next of the validators to be asked.
+    /// The next validator to query.
     pub fn next_validator(&mut self) -> Option<PublicKey> {
-        self.asks.next(&self.validators.others())
+        self.request_rotation.advance(&self.validators.others())
     }
 
-    fn bring(&mut self, waiting: &[Record]) {
-        self.brought
+    fn submit_outbox(&mut self, waiting: &[Record]) {
+        self.submitted_at
             .retain(|id, _| waiting.iter().any(|record| record.id() == *id));
-        let mut taken = Vec::new();
+        let mut accepted = Vec::new();
         let validators = self.validators.others();
         for _ in &validators {
-            let Some(to) = self.brings.next(&validators) else { break };
-            let records = batch(waiting, &self.brought, self.rooms.of(&to, most()));
+            let Some(to) = self.submit_rotation.advance(&validators) else {
+                break;
+            };
+            let records = next_batch(
+                waiting,
+                &self.submitted_at,
+                self.send_windows.size_for(&to, max_request_bytes()),
+            );
             if records.is_empty() {
                 break;
             }
-            let body = Bytes::from(joined(&records));
-            match self.net.ask_blocking(to, Path::Records, "", body) {
+            let body = Bytes::from(encode_records(&records));
+            match self.transport.request_blocking(to, Path::Records, "", body) {
                 Ok(_) => {
-                    self.rooms.grow(&to);
-                    taken.push(records);
+                    self.send_windows.grow(&to);
+                    accepted.push(records);
                 }
                 Err(error) if error.is_slow() => {
-                    self.rooms.shrink(to, most());
-                    // That took its time, and may be the way and not the validator.
+                    self.send_windows.shrink(to, max_request_bytes());
+                    // The timeout used up this round, and the fault may be our link's.
                     break;
                 }
-                // Whoever does not answer is in the book; the next one is asked.
+                // The peer book has recorded the failure; try the next validator.
                 Err(_) => {}
             }
-            if taken.len() >= VALIDATORS {
+            if accepted.len() >= SUBMIT_FANOUT {
                 break;
             }
         }
         let now = Instant::now();
-        let taken = taken.iter().flatten().map(|record| (record.id(), now));
-        self.brought.extend(taken);
+        let accepted = accepted.iter().flatten().map(|record| (record.id(), now));
+        self.submitted_at.extend(accepted);
     }
 
-    /// Asks one validator how far it is; what it says proves nothing, its blocks do.
-    fn ask_head(&mut self, node: &Node) {
-        if self.asked.is_some_and(|at| at.elapsed() < HEADS) {
+    /// Requests one validator's head. The height is only a hint until its blocks are verified.
+    fn poll_head(&mut self, node: &Node) {
+        if self
+            .last_head_request
+            .is_some_and(|at| at.elapsed() < MIN_HEAD_INTERVAL)
+        {
             return;
         }
-        self.asked = Some(Instant::now());
+        self.last_head_request = Some(Instant::now());
         let Some(peer) = self.next_validator() else { return };
-        let Ok(body) = self.net.ask_blocking(peer, Path::Head, "", Bytes::new()) else {
+        let Ok(body) = self.transport.request_blocking(peer, Path::Head, "", Bytes::new()) else {
             return;
         };
-        let Ok(newest) = serde_json::from_slice::<Newest>(&body) else {
-            self.net.book().blame(peer, "net.unreadable", 20, Instant::now());
+        let Ok(newest) = serde_json::from_slice::<HeadResponse>(&body) else {
+            self.transport.book().blame(peer, "net.unreadable", 20, Instant::now());
             return;
         };
         let height = newest.header.height;
         if newest.commit.height == height {
-            let ours = node.head().map_or(0, |head| head.height);
-            self.validators.tells(peer, height, ours);
-            // A node that is stopping hears nothing.
-            let _stopping = node.hear(peer, Said::Height(height));
+            let own_height = node.head().map_or(0, |head| head.height);
+            self.validators.note_height(peer, height, own_height);
+            // This fails only if the node is stopping.
+            let _stopping = node.receive_message(peer, PeerMessage::Height(height));
         }
     }
 }
@@ -353,24 +373,32 @@ mod tests {
     }
 
     #[test]
-    fn what_is_brought_together_fits_into_one_request() {
-        let waiting = vec![record(0, 60_000); RECORDS];
-        let together = batch(&waiting, &BTreeMap::new(), most());
-        assert!(joined(&together).len() <= most());
+    fn batch_fits_in_one_request() {
+        let waiting = vec![record(0, 60_000); MAX_RECORDS_PER_REQUEST];
+        let together = next_batch(&waiting, &BTreeMap::new(), max_request_bytes());
+        assert!(encode_records(&together).len() <= max_request_bytes());
         assert!(
-            joined(&waiting[..=together.len()]).len() > most(),
+            encode_records(&waiting[..=together.len()]).len() > max_request_bytes(),
             "more would have fitted"
         );
-        assert_eq!(batch(&waiting, &BTreeMap::new(), 1).len(), 1, "one goes over any way");
+        assert_eq!(
+            next_batch(&waiting, &BTreeMap::new(), 1).len(),
+            1,
+            "at least one record is always sent"
+        );
     }
 
     #[test]
-    fn what_was_never_brought_comes_first() {
+    fn new_records_take_priority_over_resubmissions() {
         let waiting = [1, 2, 3].map(|nonce| record(nonce, 10));
-        let long_ago = Instant::now().checked_sub(AGAIN).unwrap();
-        let brought = BTreeMap::from([(waiting[0].id(), long_ago)]);
+        let long_ago = Instant::now().checked_sub(RESUBMIT_DELAY).unwrap();
+        let submitted_at = BTreeMap::from([(waiting[0].id(), long_ago)]);
         let two = waiting[1..].iter().map(|record| record.bytes().len() + 1).sum();
-        assert_eq!(batch(&waiting, &brought, two), waiting[1..]);
-        assert_eq!(batch(&waiting, &brought, 2 * two), waiting, "in the order of signing");
+        assert_eq!(next_batch(&waiting, &submitted_at, two), waiting[1..]);
+        assert_eq!(
+            next_batch(&waiting, &submitted_at, 2 * two),
+            waiting,
+            "in the order of signing"
+        );
     }
 }

@@ -1,31 +1,31 @@
-//! How much is said to whom at once: what does not get through in time is said in smaller parts.
+//! Adaptive request size per peer: the window halves after a timeout and grows after a success.
 
 use ledger::PublicKey;
 use std::collections::BTreeMap;
 
-/// However slow the way is, so many bytes: below, the time is not spent on bytes.
-const LEAST: usize = 1_024;
+/// The smallest window, in bytes; below it, size no longer determines the transfer time.
+const MIN_WINDOW_BYTES: usize = 1_024;
 
-/// Bytes that get through to a peer in one request; missing: as many as one may have.
+/// Each peer's window in bytes; peers without an entry get the maximum.
 #[derive(Default)]
-pub struct Rooms(BTreeMap<PublicKey, usize>);
+pub struct SendWindows(BTreeMap<PublicKey, usize>);
 
-impl Rooms {
-    /// So many go to a peer in the next request, which may have `most`.
-    pub fn of(&self, peer: &PublicKey, most: usize) -> usize {
-        self.0.get(peer).map_or(most, |room| most.min(*room))
+impl SendWindows {
+    /// The size of the next request to a peer, at most `max_bytes`.
+    pub fn size_for(&self, peer: &PublicKey, max_bytes: usize) -> usize {
+        self.0.get(peer).map_or(max_bytes, |window| max_bytes.min(*window))
     }
 
-    /// The last request was too much.
-    pub fn shrink(&mut self, peer: PublicKey, most: usize) {
-        let room = self.of(&peer, most) / 2;
-        self.0.insert(peer, room.max(LEAST));
+    /// Halves the window after a timeout.
+    pub fn shrink(&mut self, peer: PublicKey, max_bytes: usize) {
+        let window = self.size_for(&peer, max_bytes) / 2;
+        self.0.insert(peer, window.max(MIN_WINDOW_BYTES));
     }
 
-    /// The last request got through.
+    /// Grows the window by a quarter after a success.
     pub fn grow(&mut self, peer: &PublicKey) {
-        if let Some(room) = self.0.get_mut(peer) {
-            *room = room.saturating_add(*room / 4);
+        if let Some(window) = self.0.get_mut(peer) {
+            *window = window.saturating_add(*window / 4);
         }
     }
 }
@@ -36,16 +36,16 @@ mod tests {
     use ledger::SecretKey;
 
     #[test]
-    fn who_is_slow_is_told_less_and_nobody_else() {
+    fn window_shrinks_only_for_slow_peer_and_recovers() {
         let [slow, other] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
-        let mut rooms = Rooms::default();
-        let most = 8 * LEAST;
+        let mut windows = SendWindows::default();
+        let max_bytes = 8 * MIN_WINDOW_BYTES;
         for expected in [4, 2, 1, 1] {
-            rooms.shrink(slow, most);
-            assert_eq!(rooms.of(&slow, most), expected * LEAST);
+            windows.shrink(slow, max_bytes);
+            assert_eq!(windows.size_for(&slow, max_bytes), expected * MIN_WINDOW_BYTES);
         }
-        assert_eq!(rooms.of(&other, most), most);
-        (0..20).for_each(|_| rooms.grow(&slow));
-        assert_eq!(rooms.of(&slow, most), most);
+        assert_eq!(windows.size_for(&other, max_bytes), max_bytes);
+        (0..20).for_each(|_| windows.grow(&slow));
+        assert_eq!(windows.size_for(&slow, max_bytes), max_bytes);
     }
 }

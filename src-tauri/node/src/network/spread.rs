@@ -1,11 +1,11 @@
-//! What goes out: an ordered link to every other validator, and one thread that fetches missed blocks.
+//! Outgoing consensus traffic: an ordered link to every other validator, and a thread that fetches missed blocks.
 
-use super::validators::Validators;
-use crate::agreement::To;
-use crate::agreement::said::Said;
+use super::validators::ValidatorDirectory;
+use crate::agreement::Recipient;
+use crate::agreement::said::PeerMessage;
 use crate::error::NodeError;
-use crate::loops::Spread;
-use crate::net::{Link, Net, Path, decode_frames};
+use crate::loops::Broadcast;
+use crate::net::{Link, Path, Transport, decode_frames};
 use crate::node::Node;
 use bytes::Bytes;
 use ledger::{DoubleVote, PublicKey};
@@ -15,33 +15,33 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::thread::JoinHandle;
 use std::time::Instant;
 
-/// Requests for blocks that wait; more are dropped, since they are asked again.
-const FETCHES: usize = 4;
-/// What a node loses that sent a forged or altered block: it is dropped at once.
-const FORGED: u32 = 1_000;
-/// Double votes that wait to be put on record.
-const OFFENCES: usize = 64;
+/// Maximum queued block requests; further ones are dropped and retried later.
+const MAX_QUEUED_FETCHES: usize = 4;
+/// Penalty for a forged or altered block; enough to ban the peer at once.
+const FORGERY_PENALTY: u32 = 1_000;
+/// Maximum double votes waiting to be recorded.
+const MAX_OFFENCES: usize = 64;
 
-/// The links of a node.
-pub struct Links {
-    net: Arc<Net>,
+/// A node's links to the other validators.
+pub struct ValidatorLinks {
+    transport: Arc<Transport>,
     links: Mutex<BTreeMap<PublicKey, Link>>,
-    /// Only among them is said what validators say.
-    validators: Arc<Validators>,
+    /// Consensus messages are sent only among these.
+    validators: Arc<ValidatorDirectory>,
     fetch: Mutex<Option<SyncSender<(PublicKey, u64)>>>,
     offences: Mutex<Vec<DoubleVote>>,
 }
 
-impl Links {
-    /// Links to the other validators, and the thread that fetches.
+impl ValidatorLinks {
+    /// Opens links to the other validators and starts the block-fetch thread.
     pub fn start(
         node: Weak<Node>,
-        net: Arc<Net>,
-        validators: Arc<Validators>,
+        net: Arc<Transport>,
+        validators: Arc<ValidatorDirectory>,
     ) -> Result<(Self, JoinHandle<()>), NodeError> {
         let peers = validators.others().into_iter();
         let links = peers.map(|peer| (peer, net.link(peer, Path::Consensus))).collect();
-        let (fetch, wanted) = sync_channel(FETCHES);
+        let (fetch, wanted) = sync_channel(MAX_QUEUED_FETCHES);
         let thread = std::thread::Builder::new()
             .name("fetch".to_owned())
             .spawn({
@@ -50,7 +50,7 @@ impl Links {
             })
             .map_err(NodeError::io("start the thread fetch"))?;
         let links = Self {
-            net,
+            transport: net,
             links: Mutex::new(links),
             validators,
             fetch: Mutex::new(Some(fetch)),
@@ -59,50 +59,50 @@ impl Links {
         Ok((links, thread))
     }
 
-    /// One more node to speak to.
+    /// Opens a link to a peer.
     pub fn add(&self, peer: PublicKey) {
         let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
         links
             .entry(peer)
-            .or_insert_with(|| self.net.link(peer, Path::Consensus));
+            .or_insert_with(|| self.transport.link(peer, Path::Consensus));
     }
 
-    /// One node less.
+    /// Closes the link to a peer.
     pub fn remove(&self, peer: &PublicKey) {
         self.links.lock().unwrap_or_else(PoisonError::into_inner).remove(peer);
     }
 
-    /// The double votes noted since the last time.
+    /// Takes the double votes noted since the last call.
     pub fn take_offences(&self) -> Vec<DoubleVote> {
         std::mem::take(&mut *self.offences.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// The fetching thread ends when its door is shut.
+    /// Stops the block-fetch thread by closing its channel.
     pub fn stop(&self) {
         self.fetch.lock().unwrap_or_else(PoisonError::into_inner).take();
     }
 }
 
-impl Spread for Links {
-    fn say(&self, to: To, said: Said) {
-        match (to, said) {
-            (To::One(peer), Said::WantBlocks(from)) => {
+impl Broadcast for ValidatorLinks {
+    fn send(&self, to: Recipient, message: PeerMessage) {
+        match (to, message) {
+            (Recipient::One(peer), PeerMessage::GetBlocks(from)) => {
                 let fetch = self.fetch.lock().unwrap_or_else(PoisonError::into_inner);
                 if let Some(fetch) = fetch.as_ref() {
-                    // Full: it is asked again.
+                    // If the queue is full, block sync retries.
                     let _later = fetch.try_send((peer, from));
                 }
             }
-            // Our records go to validators by another path, and to nobody else anything.
-            _ if !self.validators.seats_us() => {}
-            (To::One(peer), said) => {
+            // A non-validator sends no consensus messages; it submits its records by polling.
+            _ if !self.validators.includes_self() => {}
+            (Recipient::One(peer), message) => {
                 if let Some(link) = self.links.lock().unwrap_or_else(PoisonError::into_inner).get(&peer) {
-                    // What is too large for a link is no message of ours.
-                    let _unsendable = link.send(Bytes::from(said.to_bytes()));
+                    // Our messages never exceed a link's size limit.
+                    let _unsendable = link.send(Bytes::from(message.to_bytes()));
                 }
             }
-            (To::All, said) => {
-                let bytes = Bytes::from(said.to_bytes());
+            (Recipient::All, message) => {
+                let bytes = Bytes::from(message.to_bytes());
                 for link in self.links.lock().unwrap_or_else(PoisonError::into_inner).values() {
                     let _unsendable = link.send(bytes.clone());
                 }
@@ -110,37 +110,40 @@ impl Spread for Links {
         }
     }
 
-    fn blame(&self, who: PublicKey, what: &'static str) {
-        self.net.book().blame(who, what, FORGED, Instant::now());
+    fn blame(&self, peer: PublicKey, what: &'static str) {
+        self.transport.book().blame(peer, what, FORGERY_PENALTY, Instant::now());
     }
 
-    fn offence(&self, proof: DoubleVote) {
+    fn report_offence(&self, proof: DoubleVote) {
         let mut offences = self.offences.lock().unwrap_or_else(PoisonError::into_inner);
-        if offences.len() < OFFENCES && !offences.contains(&proof) {
+        if offences.len() < MAX_OFFENCES && !offences.contains(&proof) {
             offences.push(proof);
         }
     }
 }
 
-fn fetch_loop(node: &Weak<Node>, net: &Net, wanted: &Receiver<(PublicKey, u64)>) {
+fn fetch_loop(node: &Weak<Node>, net: &Transport, wanted: &Receiver<(PublicKey, u64)>) {
     while let Ok((peer, from)) = wanted.recv() {
         let query = format!("from={from}");
-        let Ok(body) = net.ask_blocking(peer, Path::Blocks, &query, Bytes::new()) else {
-            continue; // another one is asked
+        let Ok(body) = net.request_blocking(peer, Path::Blocks, &query, Bytes::new()) else {
+            continue; // block sync tries another peer
         };
         let Some(node) = node.upgrade() else { return };
-        let Ok(frames) = decode_frames(&body, crate::agreement::said::SAID_BYTES) else {
-            net.book().blame(peer, "block.unreadable", FORGED, Instant::now());
+        let Ok(frames) = decode_frames(&body, crate::agreement::said::MAX_MESSAGE_BYTES) else {
+            net.book()
+                .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
             continue;
         };
         for frame in frames {
-            match Said::parse(&frame) {
-                Ok(block @ Said::Block(_)) => {
-                    if node.hear(peer, block).is_err() {
+            match PeerMessage::parse(&frame) {
+                Ok(block @ PeerMessage::Block(_)) => {
+                    if node.receive_message(peer, block).is_err() {
                         return;
                     }
                 }
-                _ => net.book().blame(peer, "block.unreadable", FORGED, Instant::now()),
+                _ => net
+                    .book()
+                    .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now()),
             }
         }
     }

@@ -1,11 +1,11 @@
-//! Desktops of other firms are handed what concerns them: one conversation with each at a time, on a thread of its own while it lasts, so
-//! that a slow one delays nobody else.
+//! Schedules and runs direct exchanges with contacts: one session per contact at a time, each on its own thread, so
+//! that a slow contact delays no other.
 
-use super::desks::{BAD_OPENING, Desks, UNREADABLE, UNTRUE, openings};
-use super::poll::Woken;
+use super::desks::{BAD_OPENING, Contacts, FORGERY_PENALTY, UNREADABLE_PENALTY, take_disclosures};
+use super::poll::WakeReason;
 use crate::error::NodeError;
-use crate::exchange::{Contact, Exchanged};
-use crate::net::{Net, Path};
+use crate::exchange::{Contact, ExchangeMessage};
+use crate::net::{Path, Transport};
 use crate::node::Node;
 use bytes::Bytes;
 use ledger::{PublicKey, Subject};
@@ -15,247 +15,259 @@ use std::sync::{Arc, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-/// How often a desktop is spoken to while it has not taken all that concerns it …
-const EAGER: Duration = Duration::from_secs(1);
-/// … while it cannot be reached …
-const LATER: Duration = Duration::from_secs(5);
-/// … and when there is nothing to say: it may have something for us and not know where we are.
-const EASY: Duration = Duration::from_secs(10);
-/// Messages of one conversation: records, verdicts, what was missing, the verdicts on that.
-const TURNS: usize = 6;
-/// In so many of them openings are shown one after the other: with the rest after it, that is less than a desktop grants.
-const SHOWS: usize = 3;
-/// After so long no further message of a conversation is sent: others may wait for its thread.
-const CONVERSATION: Duration = Duration::from_secs(20);
+/// The interval between sessions while a contact still has records to receive.
+const BUSY_INTERVAL: Duration = Duration::from_secs(1);
+/// The retry delay for an unreachable contact.
+const RETRY_DELAY: Duration = Duration::from_secs(5);
+/// The idle interval; the contact may have records for us but not know our address.
+const IDLE_INTERVAL: Duration = Duration::from_secs(10);
+/// Maximum messages per session: records, verdicts, missing dependencies, and the verdicts on those.
+const MAX_MESSAGES: usize = 6;
+/// Maximum consecutive messages with openings, which keeps a session below the contact's rate limit.
+const MAX_OPENING_MESSAGES: usize = 3;
+/// A session sends no further message after this time, as others may be waiting for its thread.
+const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Which conversation has ended, and how long to rest after it.
-type Ended = (PublicKey, Duration);
+/// The contact whose session has ended, and the delay until its next.
+type SessionEnd = (PublicKey, Duration);
 
-/// Who is spoken to now, and who when.
-struct Rounds {
+/// Tracks the running sessions and when each contact is due.
+struct Scheduler {
     node: Weak<Node>,
-    talking: Arc<Talking>,
-    /// Conversations at once.
-    most: usize,
-    /// When a desktop is spoken to next; missing: at once.
+    context: Arc<SessionContext>,
+    /// Maximum concurrent sessions.
+    max_sessions: usize,
+    /// When each contact is next due; at once if absent.
     due: BTreeMap<PublicKey, Instant>,
-    /// When it was last spoken to.
-    begun: BTreeMap<PublicKey, Instant>,
-    /// The conversations that go on.
-    open: BTreeMap<PublicKey, JoinHandle<()>>,
-    /// With whom a conversation was going on when there was something new: they may not have been told of it.
-    again: BTreeSet<PublicKey>,
-    /// When there last was something new.
-    rung: Instant,
-    /// Whoever ends says so.
-    ended: (Sender<Ended>, Receiver<Ended>),
+    /// When each contact's last session started.
+    last_started: BTreeMap<PublicKey, Instant>,
+    /// The running sessions.
+    sessions: BTreeMap<PublicKey, JoinHandle<()>>,
+    /// Contacts whose session was running when new work arrived, and which may have missed it.
+    rerun: BTreeSet<PublicKey>,
+    /// When new work last arrived.
+    last_notified: Instant,
+    /// The channel on which sessions report their end.
+    ended: (Sender<SessionEnd>, Receiver<SessionEnd>),
 }
 
-/// What a conversation needs.
-struct Talking {
-    net: Arc<Net>,
-    desks: Arc<Desks>,
+/// The resources that a session needs.
+struct SessionContext {
+    transport: Arc<Transport>,
+    contacts: Arc<Contacts>,
 }
 
-/// Starts the thread that begins conversations, so many at once.
-pub fn start(node: Weak<Node>, net: Arc<Net>, desks: Arc<Desks>, most: usize) -> Result<JoinHandle<()>, NodeError> {
-    let mut rounds = Rounds {
+/// Starts the scheduler thread, which runs up to `max_sessions` sessions at once.
+pub fn start(
+    node: Weak<Node>,
+    net: Arc<Transport>,
+    contacts: Arc<Contacts>,
+    max_sessions: usize,
+) -> Result<JoinHandle<()>, NodeError> {
+    let mut scheduler = Scheduler {
         node,
-        talking: Arc::new(Talking {
-            net,
-            desks: Arc::clone(&desks),
+        context: Arc::new(SessionContext {
+            transport: net,
+            contacts: Arc::clone(&contacts),
         }),
-        most,
+        max_sessions,
         due: BTreeMap::new(),
-        begun: BTreeMap::new(),
-        open: BTreeMap::new(),
-        again: BTreeSet::new(),
-        rung: Instant::now(),
+        last_started: BTreeMap::new(),
+        sessions: BTreeMap::new(),
+        rerun: BTreeSet::new(),
+        last_notified: Instant::now(),
         ended: channel(),
     };
     std::thread::Builder::new()
         .name("desks".to_owned())
         .spawn(move || {
-            let mut rest = Duration::ZERO;
+            let mut delay = Duration::ZERO;
             loop {
-                match desks.bell.woken(rest) {
-                    Woken::Stopped => break,
-                    Woken::Rung => rounds.all_due(),
-                    Woken::Onward => {}
+                match contacts.exchange_signal.wait_for_reason(delay) {
+                    WakeReason::Stopped => break,
+                    WakeReason::NewWork => scheduler.mark_all_due(),
+                    WakeReason::Continue => {}
                 }
-                match rounds.round() {
-                    Some(next) => rest = next,
+                match scheduler.round() {
+                    Some(next) => delay = next,
                     None => break,
                 }
             }
-            rounds.end();
+            scheduler.join_sessions();
         })
         .map_err(NodeError::io("start the thread desks"))
 }
 
-impl Rounds {
-    /// Somebody rang: everybody is due.
-    fn all_due(&mut self) {
-        self.rung = Instant::now();
+impl Scheduler {
+    /// Makes all contacts due, after new work was signalled.
+    fn mark_all_due(&mut self) {
+        self.last_notified = Instant::now();
         self.due.clear();
-        self.again.extend(self.open.keys());
+        self.rerun.extend(self.sessions.keys());
     }
 
-    /// One look around; gives how long to rest. None: the node is gone.
+    /// Starts the sessions that are due; returns the time to wait, or `None` if the node was dropped.
     fn round(&mut self) -> Option<Duration> {
         let node = self.node.upgrade()?;
-        self.hear_of_ends();
-        let contacts = self.talking.desks.all();
-        for times in [&mut self.due, &mut self.begun] {
+        self.reap_sessions();
+        let contacts = self.context.contacts.all();
+        for times in [&mut self.due, &mut self.last_started] {
             times.retain(|key, _| contacts.iter().any(|contact| contact.node == *key));
         }
         let now = Instant::now();
         let mut waiting: Vec<&Contact> = contacts
             .iter()
-            .filter(|contact| !contact.addresses.is_empty() && !self.open.contains_key(&contact.node))
+            .filter(|contact| !contact.addresses.is_empty() && !self.sessions.contains_key(&contact.node))
             .filter(|contact| self.due.get(&contact.node).is_none_or(|due| *due <= now))
             .collect();
-        // Whoever was not spoken to for longest comes first, or slow ones that are due again could hold all threads for good.
-        waiting.sort_by_key(|contact| self.begun.get(&contact.node).copied());
-        let free = self.most.saturating_sub(self.open.len());
+        // Least recently contacted first, or slow contacts that are due again could occupy all threads for ever.
+        waiting.sort_by_key(|contact| self.last_started.get(&contact.node).copied());
+        let free = self.max_sessions.saturating_sub(self.sessions.len());
         for contact in waiting.into_iter().take(free) {
-            self.begun.insert(contact.node, now);
-            if !self.begin(&node, contact) {
-                self.due.insert(contact.node, now + LATER);
+            self.last_started.insert(contact.node, now);
+            if !self.start_session(&node, contact) {
+                self.due.insert(contact.node, now + RETRY_DELAY);
             }
         }
-        // Those that wait for a thread are begun when one is free.
+        // Contacts waiting for a thread start when one becomes free.
         let next = self.due.values().map(|due| due.saturating_duration_since(now));
         let next = next.filter(|wait| !wait.is_zero()).min();
-        Some(next.unwrap_or(EASY).max(Duration::from_millis(50)))
+        Some(next.unwrap_or(IDLE_INTERVAL).max(Duration::from_millis(50)))
     }
 
-    fn hear_of_ends(&mut self) {
-        while let Ok((key, rest)) = self.ended.1.try_recv() {
-            if let Some(thread) = self.open.remove(&key) {
-                // It has said all it had to say; if it panicked, that too.
+    fn reap_sessions(&mut self) {
+        while let Ok((key, delay)) = self.ended.1.try_recv() {
+            if let Some(thread) = self.sessions.remove(&key) {
+                // The thread has finished; any panic was already reported.
                 let _ended = thread.join();
             }
-            match self.again.remove(&key) {
+            match self.rerun.remove(&key) {
                 true => self.due.remove(&key),
-                false => self.due.insert(key, Instant::now() + rest),
+                false => self.due.insert(key, Instant::now() + delay),
             };
         }
     }
 
-    /// Begins a conversation. False: there is no thread for it.
-    fn begin(&mut self, node: &Arc<Node>, contact: &Contact) -> bool {
+    /// Starts a session. Returns false if no thread could be spawned.
+    fn start_session(&mut self, node: &Arc<Node>, contact: &Contact) -> bool {
         let (node, contact, key) = (Arc::clone(node), contact.clone(), contact.node);
-        let ends = Ends {
+        let guard = SessionGuard {
             key,
-            rest: LATER,
+            delay: RETRY_DELAY,
             ended: self.ended.0.clone(),
-            desks: Arc::clone(&self.talking.desks),
+            contacts: Arc::clone(&self.context.contacts),
         };
-        let talking = Arc::clone(&self.talking);
-        let fresh = self.rung.elapsed() < EASY;
-        let begun = std::thread::Builder::new().name("talk".to_owned()).spawn(move || {
-            let mut ends = ends;
-            // What cannot be read or written now can be at the next look.
-            ends.rest = match talking.talk(&node, &contact, fresh) {
-                Ok(Some(true)) => EAGER,
-                Ok(Some(false)) => EASY,
-                Ok(None) | Err(_) => LATER,
+        let context = Arc::clone(&self.context);
+        let fresh = self.last_notified.elapsed() < IDLE_INTERVAL;
+        let started = std::thread::Builder::new().name("talk".to_owned()).spawn(move || {
+            let mut guard = guard;
+            // After a storage error the next session retries.
+            guard.delay = match context.run_session(&node, &contact, fresh) {
+                Ok(Some(true)) => BUSY_INTERVAL,
+                Ok(Some(false)) => IDLE_INTERVAL,
+                Ok(None) | Err(_) => RETRY_DELAY,
             };
         });
-        begun.is_ok_and(|thread| self.open.insert(key, thread).is_none())
+        started.is_ok_and(|thread| self.sessions.insert(key, thread).is_none())
     }
 
-    /// Waits for the conversations that go on; the network is stopped meanwhile, and they with it.
-    fn end(self) {
-        for thread in self.open.into_values() {
+    /// Joins the running sessions, which end as the transport stops.
+    fn join_sessions(self) {
+        for thread in self.sessions.into_values() {
             let _ended = thread.join();
         }
     }
 }
 
-/// Says that a conversation has ended, however it does.
-struct Ends {
+/// Reports a session's end when dropped, however it ends.
+struct SessionGuard {
     key: PublicKey,
-    rest: Duration,
-    ended: Sender<Ended>,
-    desks: Arc<Desks>,
+    delay: Duration,
+    ended: Sender<SessionEnd>,
+    contacts: Arc<Contacts>,
 }
 
-impl Drop for Ends {
+impl Drop for SessionGuard {
     fn drop(&mut self) {
-        // Nobody listens any more when it is over.
-        let _over = self.ended.send((self.key, self.rest));
-        self.desks.bell.tap();
+        // The scheduler may have exited already.
+        let _over = self.ended.send((self.key, self.delay));
+        self.contacts.exchange_signal.notify_task_done();
     }
 }
 
-impl Talking {
-    /// One conversation. True: something was new; none: it cannot be reached. While `fresh`, an opening that is shown counts as new: a
-    /// reader whom its record does not name, as the lender of a paid invoice, can judge it only once the block has come.
-    fn talk(&self, node: &Node, contact: &Contact, fresh: bool) -> Result<Option<bool>, NodeError> {
-        let mut answer = Exchanged::default();
+impl SessionContext {
+    /// Runs one session. Returns whether anything was new, or `None` if the contact is unreachable. While `fresh`, a
+    /// sent opening counts as new, because a reader that its record does not name, such as the lender of a paid
+    /// invoice, can verify it only once the block has arrived.
+    fn run_session(&self, node: &Node, contact: &Contact, fresh: bool) -> Result<Option<bool>, NodeError> {
+        let mut answer = ExchangeMessage::default();
         let mut wanted: Vec<Subject> = Vec::new();
-        let (mut any, mut judges) = (false, false);
-        let begun = Instant::now();
-        for turn in 0..TURNS {
-            // Where nothing is wanted after the first turn they were told already.
+        let (mut any, mut has_verdicts) = (false, false);
+        let started = Instant::now();
+        for turn in 0..MAX_MESSAGES {
+            // After the first message, resend records only if the peer requested subjects.
             let again = turn == 0 || !wanted.is_empty();
-            let mut say = match again {
-                true => node.to_say(contact, &wanted, self.desks.room(&contact.node))?,
-                false => Exchanged::default(),
+            let mut outgoing = match again {
+                true => node.build_exchange(contact, &wanted, self.contacts.send_window(&contact.node))?,
+                false => ExchangeMessage::default(),
             };
-            // Whoever has judged some openings is shown the next.
-            if again || (judges && turn < SHOWS) {
-                say.openings = self.desks.to_show(node, contact)?;
+            // Send further openings once the peer has returned verdicts on some.
+            if again || (has_verdicts && turn < MAX_OPENING_MESSAGES) {
+                outgoing.openings = self.contacts.openings_to_send(node, contact)?;
             }
-            (say.have, say.not_kept, say.wanted) = (answer.have, answer.not_kept, answer.wanted);
-            (say.opened, say.restored) = (answer.opened, self.desks.restored());
-            if turn > 0 && (say.is_empty() || begun.elapsed() > CONVERSATION) {
+            (outgoing.have, outgoing.refused, outgoing.wanted) = (answer.have, answer.refused, answer.wanted);
+            (outgoing.opened, outgoing.restored) = (answer.opened, self.contacts.restored_at());
+            if turn > 0 && (outgoing.is_empty() || started.elapsed() > SESSION_TIMEOUT) {
                 break;
             }
-            any |= fresh && !say.openings.is_empty();
-            let body = say.to_bytes().map_err(|error| NodeError::Unknown(error.to_string()))?;
-            let told = match self
-                .net
-                .ask_blocking(contact.node, Path::Exchange, "", Bytes::from(body))
+            any |= fresh && !outgoing.openings.is_empty();
+            let body = outgoing
+                .to_bytes()
+                .map_err(|error| NodeError::Unknown(error.to_string()))?;
+            let response = match self
+                .transport
+                .request_blocking(contact.node, Path::Exchange, "", Bytes::from(body))
             {
-                Ok(told) => {
-                    self.desks.note_passed(contact.node, true);
-                    told
+                Ok(response) => {
+                    self.contacts.adjust_send_window(contact.node, true);
+                    response
                 }
                 Err(error) => {
                     if error.is_slow() {
-                        self.desks.note_passed(contact.node, false);
+                        self.contacts.adjust_send_window(contact.node, false);
                     }
-                    self.desks.note_failed(contact.node, error.code());
+                    self.contacts.note_failure(contact.node, error.code());
                     return Ok(None);
                 }
             };
-            let Ok(mut said) = Exchanged::parse(&told) else {
-                self.net
+            let Ok(mut incoming) = ExchangeMessage::parse(&response) else {
+                self.transport
                     .book()
-                    .blame(contact.node, "net.unreadable", UNREADABLE, Instant::now());
+                    .blame(contact.node, "net.unreadable", UNREADABLE_PENALTY, Instant::now());
                 return Ok(None);
             };
-            self.desks.note(node, contact.node, &said)?;
-            wanted.clone_from(&said.wanted);
-            judges = !said.opened.is_empty();
-            let openings = openings(&mut said);
-            let (mut next, heard) = node.said_to_us(contact, said)?;
-            let (opened, lied) = self.desks.look_at(node, contact, openings)?;
+            self.contacts.update_status(node, contact.node, &incoming)?;
+            wanted.clone_from(&incoming.wanted);
+            has_verdicts = !incoming.opened.is_empty();
+            let openings = take_disclosures(&mut incoming);
+            let (mut next, outcome) = node.receive_exchange(contact, incoming)?;
+            let (opened, misbehaved) = self.contacts.receive_openings(node, contact, openings)?;
             next.opened = opened;
-            if let Some(code) = heard.fault {
-                self.net.book().blame(contact.node, code, UNTRUE, Instant::now());
+            if let Some(code) = outcome.fault {
+                self.transport
+                    .book()
+                    .blame(contact.node, code, FORGERY_PENALTY, Instant::now());
             }
-            if lied {
+            if misbehaved {
                 let now = Instant::now();
-                self.net.book().blame(contact.node, BAD_OPENING, UNREADABLE, now);
+                self.transport
+                    .book()
+                    .blame(contact.node, BAD_OPENING, UNREADABLE_PENALTY, now);
             }
-            if heard.news {
-                self.desks.stir();
+            if outcome.changed {
+                self.contacts.mark_changed();
             }
-            any |= heard.news || judges;
+            any |= outcome.changed || has_verdicts;
             answer = next;
         }
         Ok(Some(any))

@@ -1,113 +1,118 @@
-//! Where the validators sit, for all threads of a node at once: some are voted in while it runs, and others out.
+//! The thread-safe directory of validators' addresses and reported heights, updated as validators are voted in and out.
 
-use super::papers::Seat;
+use super::papers::ValidatorDescriptor;
 use ledger::PublicKey;
 use std::collections::BTreeMap;
 use std::sync::{PoisonError, RwLock, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
-/// A newest block so far below ours may have been the newest when it was told.
-const CLOSE: u64 = 5;
-/// Validators tell each other every two seconds how far they are; one that has not for so long has stopped.
-const SILENT: Duration = Duration::from_secs(30);
+/// A head this many blocks below ours may have been current when it was reported.
+const MAX_LAG_BLOCKS: u64 = 5;
+/// Validators announce their height every two seconds; one that is silent for this long has stopped.
+const SILENCE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// What a validator last told of its newest block.
-struct Told {
+/// A validator's last height report.
+struct HeightReport {
     at: Instant,
-    /// It was not far below ours.
+    /// Whether the height was close to ours.
     close: bool,
 }
 
-/// The seats of the validators.
-pub struct Validators {
-    /// Our node key: if one of the seats is ours, nobody here speaks to it.
+/// The known validators and their height reports.
+pub struct ValidatorDirectory {
+    /// Our node key, which is excluded from the peers.
     own: PublicKey,
-    seats: RwLock<Vec<Seat>>,
-    told: RwLock<BTreeMap<PublicKey, Told>>,
-    /// When one of them last came to our door as to a validator's.
-    came: RwLock<Option<Instant>>,
+    descriptors: RwLock<Vec<ValidatorDescriptor>>,
+    reports: RwLock<BTreeMap<PublicKey, HeightReport>>,
+    /// When another validator last sent us a consensus request.
+    last_inbound: RwLock<Option<Instant>>,
 }
 
-impl Validators {
-    /// These, as the node with this key sees them.
-    pub const fn new(own: PublicKey, seats: Vec<Seat>) -> Self {
+impl ValidatorDirectory {
+    /// Creates the directory of the node with key `own`.
+    pub const fn new(own: PublicKey, descriptors: Vec<ValidatorDescriptor>) -> Self {
         Self {
             own,
-            seats: RwLock::new(seats),
-            told: RwLock::new(BTreeMap::new()),
-            came: RwLock::new(None),
+            descriptors: RwLock::new(descriptors),
+            reports: RwLock::new(BTreeMap::new()),
+            last_inbound: RwLock::new(None),
         }
     }
 
-    fn seats(&self) -> RwLockReadGuard<'_, Vec<Seat>> {
-        self.seats.read().unwrap_or_else(PoisonError::into_inner)
+    fn descriptors(&self) -> RwLockReadGuard<'_, Vec<ValidatorDescriptor>> {
+        self.descriptors.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Node keys of the others.
+    /// The node keys of the other validators.
     pub fn others(&self) -> Vec<PublicKey> {
-        let seats = self.seats();
-        let nodes = seats.iter().map(|seat| seat.node);
+        let descriptors = self.descriptors();
+        let nodes = descriptors.iter().map(|validator| validator.node);
         nodes.filter(|node| *node != self.own).collect()
     }
 
     /// Whether another validator has this node key.
     pub fn has(&self, node: &PublicKey) -> bool {
-        *node != self.own && self.seats().iter().any(|seat| seat.node == *node)
+        *node != self.own && self.descriptors().iter().any(|validator| validator.node == *node)
     }
 
-    /// Whether one of the seats is ours: then we are a validator among the others, and else a desktop.
-    pub fn seats_us(&self) -> bool {
-        self.seats().iter().any(|seat| seat.node == self.own)
+    /// Whether our node is listed, making it a validator rather than a desktop.
+    pub fn includes_self(&self) -> bool {
+        self.descriptors().iter().any(|validator| validator.node == self.own)
     }
 
-    /// The node of a validator has told how far it is, when we were so far.
-    pub fn tells(&self, node: PublicKey, height: u64, ours: u64) {
-        let told = Told {
+    /// Records a validator's reported height relative to ours.
+    pub fn note_height(&self, node: PublicKey, height: u64, own_height: u64) {
+        let report = HeightReport {
             at: Instant::now(),
-            close: height.saturating_add(CLOSE) >= ours,
+            close: height.saturating_add(MAX_LAG_BLOCKS) >= own_height,
         };
-        self.told
+        self.reports
             .write()
             .unwrap_or_else(PoisonError::into_inner)
-            .insert(node, told);
+            .insert(node, report);
     }
 
-    /// Another validator has come to our door.
-    pub fn comes(&self) {
-        *self.came.write().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+    /// Records that another validator has sent us a consensus request.
+    pub fn note_inbound(&self) {
+        *self.last_inbound.write().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
     }
 
-    /// Whether the others speak to us as to a validator. Whom they cannot reach, though he listens, has to ask, as a desktop does.
-    pub fn reach_us(&self) -> bool {
-        let came = self.came.read().unwrap_or_else(PoisonError::into_inner);
-        came.is_some_and(|at| at.elapsed() < SILENT)
+    /// Whether other validators have reached us recently. A validator that they cannot reach must poll, as a desktop
+    /// does.
+    pub fn is_reachable(&self) -> bool {
+        let last_inbound = self.last_inbound.read().unwrap_or_else(PoisonError::into_inner);
+        last_inbound.is_some_and(|at| at.elapsed() < SILENCE_TIMEOUT)
     }
 
-    /// Whether the node of a validator answers and confirms nothing, as far as is known.
+    /// Whether a validator responds but does not confirm, as far as is known.
     pub fn is_behind(&self, node: &PublicKey) -> bool {
-        let told = self.told.read().unwrap_or_else(PoisonError::into_inner);
-        told.get(node)
-            .is_some_and(|told| !told.close || (self.seats_us() && told.at.elapsed() > SILENT))
+        let reports = self.reports.read().unwrap_or_else(PoisonError::into_inner);
+        reports
+            .get(node)
+            .is_some_and(|reports| !reports.close || (self.includes_self() && reports.at.elapsed() > SILENCE_TIMEOUT))
     }
 
-    /// Whether this seat is known just so.
-    pub fn is_known(&self, seat: &Seat) -> bool {
-        self.seats().contains(seat)
+    /// Whether exactly this descriptor is listed.
+    pub fn is_known(&self, validator: &ValidatorDescriptor) -> bool {
+        self.descriptors().contains(validator)
     }
 
-    /// The node keys of all, by vote key.
+    /// All node keys, by vote key.
     pub fn nodes(&self) -> BTreeMap<PublicKey, PublicKey> {
-        self.seats().iter().map(|seat| (seat.vote, seat.node)).collect()
+        self.descriptors()
+            .iter()
+            .map(|validator| (validator.vote, validator.node))
+            .collect()
     }
 
-    /// From now on these. → node keys of the others that have no seat any more.
-    pub fn replace(&self, seats: &[Seat]) -> Vec<PublicKey> {
+    /// Replaces the list; returns the node keys of the removed validators.
+    pub fn replace(&self, descriptors: &[ValidatorDescriptor]) -> Vec<PublicKey> {
         let before = self.others();
-        *self.seats.write().unwrap_or_else(PoisonError::into_inner) = seats.to_vec();
-        let gone: Vec<PublicKey> = before.into_iter().filter(|node| !self.has(node)).collect();
-        let mut told = self.told.write().unwrap_or_else(PoisonError::into_inner);
-        told.retain(|node, _| !gone.contains(node));
-        gone
+        *self.descriptors.write().unwrap_or_else(PoisonError::into_inner) = descriptors.to_vec();
+        let removed: Vec<PublicKey> = before.into_iter().filter(|node| !self.has(node)).collect();
+        let mut reports = self.reports.write().unwrap_or_else(PoisonError::into_inner);
+        reports.retain(|node, _| !removed.contains(node));
+        removed
     }
 }
 
@@ -117,12 +122,12 @@ mod tests {
     use ledger::SecretKey;
 
     #[test]
-    fn who_answers_and_stays_far_below_us_is_behind() {
+    fn validator_far_below_our_height_is_behind() {
         let [us, other] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
-        let validators = Validators::new(us, Vec::new());
-        assert!(!validators.is_behind(&other), "it has told nothing yet");
+        let validators = ValidatorDirectory::new(us, Vec::new());
+        assert!(!validators.is_behind(&other), "no height reported yet");
         for (height, behind) in [(100, false), (95, false), (94, true), (u64::MAX, false)] {
-            validators.tells(other, height, 100);
+            validators.note_height(other, height, 100);
             assert_eq!(validators.is_behind(&other), behind, "{height}");
         }
     }

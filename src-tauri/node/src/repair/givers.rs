@@ -1,8 +1,10 @@
-//! Validators that are asked for blocks while no ledger is open here.
+//! Fetches blocks from validators during a repair, while no ledger is open.
 
-use crate::agreement::said::{Decided, SAID_BYTES, Said};
+use crate::agreement::said::{DecidedBlock, MAX_MESSAGE_BYTES, PeerMessage};
 use crate::error::NodeError;
-use crate::net::{Answers, Ask, AskError, Limits, Net, NetConfig, Path, Reply, Role, decode_frames};
+use crate::net::{
+    Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig, decode_frames,
+};
 use crate::network::Invitation;
 use bytes::Bytes;
 use ledger::{CommitCertificate, Header, PublicKey, SecretKey};
@@ -11,161 +13,166 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// Points for a block that nobody in good faith gives: nothing more is taken from its giver.
-const FORGED: u32 = 100;
-/// A peer that says it is asked too often is given so long at most, and asked again.
-const WAIT: Duration = Duration::from_secs(5);
-/// So often.
-const AGAIN: usize = 3;
+/// Penalty for an invalid block; its source is not used again.
+const FORGERY_PENALTY: u32 = 100;
+/// Maximum wait before retrying a rate-limited request.
+const MAX_RETRY_WAIT: Duration = Duration::from_secs(5);
+/// Maximum attempts per request.
+const MAX_ATTEMPTS: usize = 3;
 
-/// A block, and who gave it. It proves itself, or not.
-pub struct Giving {
+/// An unverified block and its source.
+pub struct FetchedBlock {
     pub from: PublicKey,
-    pub decided: Decided,
+    pub decided: DecidedBlock,
 }
 
-/// The validators of an invitation.
-pub struct Givers {
-    net: Net,
-    /// Whom nothing speaks against yet.
+/// A client for the validators of an invitation.
+pub struct BlockSources {
+    transport: Transport,
+    /// The peers that have not misbehaved.
     peers: Vec<PublicKey>,
-    /// Whom to ask first: whoever gave last.
-    turn: usize,
-    /// Given and not taken yet.
-    ready: BTreeMap<u64, Giving>,
+    /// The index of the peer to ask first: the last one that supplied a block.
+    preferred: usize,
+    /// Fetched blocks that were not consumed yet.
+    ready: BTreeMap<u64, FetchedBlock>,
     newest: u64,
 }
 
-/// We answer nobody: there is nothing to answer from.
-struct Nobody;
+/// A service that refuses all requests, as there is no ledger to serve.
+struct RefuseAll;
 
-impl Answers for Nobody {
+impl PeerService for RefuseAll {
     fn role(&self, _: &PublicKey) -> Role {
-        Role::Stranger
+        Role::Unknown
     }
 
-    fn answer(&self, _: PublicKey, _: Ask) -> Reply {
+    fn handle(&self, _: PublicKey, _: PeerRequest) -> Reply {
         Reply::refused(503, "net.stopped", "this node is being repaired")
     }
 }
 
 #[derive(Deserialize)]
-struct Newest {
+struct HeadResponse {
     commit: CommitCertificate,
     header: Header,
 }
 
-impl Givers {
-    /// Asks all of them how far they are. A key for the occasion will do: every node may ask for blocks, and ours may be sealed.
-    pub fn start(papers: &Invitation) -> Result<Self, NodeError> {
-        let net = Net::start(
-            NetConfig {
+impl BlockSources {
+    /// Connects and requests all validators' heights. A throwaway key suffices, since any node may request blocks, and
+    /// ours may be locked.
+    pub fn start(invitation: &Invitation) -> Result<Self, NodeError> {
+        let net = Transport::start(
+            TransportConfig {
                 key: Arc::new(SecretKey::from_seed(&crate::random()?)),
-                network: papers.genesis.network(),
+                network: invitation.genesis.network(),
                 listen: None,
                 workers: 1,
                 limits: Limits::default(),
             },
-            Arc::new(Nobody),
+            Arc::new(RefuseAll),
         )?;
         let mut peers = BTreeSet::new();
-        for seat in &papers.seats {
+        for validator in &invitation.seats {
             net.book()
-                .invite(seat.node, &seat.addresses, Instant::now())
+                .invite(validator.node, &validator.addresses, Instant::now())
                 .map_err(|error| NodeError::Unknown(error.to_string()))?;
-            peers.insert(seat.node);
+            peers.insert(validator.node);
         }
-        let mut givers = Self {
-            net,
+        let mut sources = Self {
+            transport: net,
             peers: peers.into_iter().collect(),
-            turn: 0,
+            preferred: 0,
             ready: BTreeMap::new(),
             newest: 0,
         };
-        givers.newest = givers
+        sources.newest = sources
             .peers
             .iter()
-            .filter_map(|peer| givers.head(*peer))
+            .filter_map(|peer| sources.head(*peer))
             .max()
             .unwrap_or(0);
-        Ok(givers)
+        Ok(sources)
     }
 
-    /// The greatest height of which one of them spoke; nothing is proved by it.
+    /// The highest height that a validator reported; unverified.
     pub const fn newest(&self) -> u64 {
         self.newest
     }
 
     fn head(&self, peer: PublicKey) -> Option<u64> {
-        let body = self.ask(peer, Path::Head, "")?;
-        let newest: Newest = serde_json::from_slice(&body).ok()?;
+        let body = self.request(peer, Path::Head, "")?;
+        let newest: HeadResponse = serde_json::from_slice(&body).ok()?;
         (newest.commit.height == newest.header.height).then_some(newest.header.height)
     }
 
-    fn ask(&self, peer: PublicKey, path: Path, query: &str) -> Option<Bytes> {
-        for _ in 0..AGAIN {
-            match self.net.ask_blocking(peer, path, query, Bytes::new()) {
+    fn request(&self, peer: PublicKey, path: Path, query: &str) -> Option<Bytes> {
+        for _ in 0..MAX_ATTEMPTS {
+            match self.transport.request_blocking(peer, path, query, Bytes::new()) {
                 Ok(body) => return Some(body),
-                Err(AskError::Refused { wait, .. }) if !wait.is_zero() => std::thread::sleep(wait.min(WAIT)),
+                Err(RequestError::Refused { wait, .. }) if !wait.is_zero() => {
+                    std::thread::sleep(wait.min(MAX_RETRY_WAIT))
+                }
                 Err(_) => return None,
             }
         }
         None
     }
 
-    /// A block of that height, by the first who gives one. None: nobody does.
-    pub fn block(&mut self, height: u64) -> Option<Giving> {
-        if let Some(giving) = self.ready.remove(&height) {
-            return Some(giving);
+    /// The block at this height from the first peer that supplies one.
+    pub fn block(&mut self, height: u64) -> Option<FetchedBlock> {
+        if let Some(fetched) = self.ready.remove(&height) {
+            return Some(fetched);
         }
         self.ready.clear();
-        let mut at = self.turn;
+        let mut at = self.preferred;
         for _ in 0..self.peers.len() {
             at %= self.peers.len();
             let peer = *self.peers.get(at)?;
             self.fetch(peer, height);
-            if let Some(giving) = self.ready.remove(&height) {
-                self.turn = at;
-                return Some(giving);
+            if let Some(fetched) = self.ready.remove(&height) {
+                self.preferred = at;
+                return Some(fetched);
             }
             at += 1;
         }
         None
     }
 
-    /// Blocks from a height on, as many as a peer gives at once.
+    /// Fetches one batch of blocks starting at `from`.
     fn fetch(&mut self, peer: PublicKey, from: u64) {
-        let Some(body) = self.ask(peer, Path::Blocks, &format!("from={from}")) else {
+        let Some(body) = self.request(peer, Path::Blocks, &format!("from={from}")) else {
             return;
         };
         let blame = || {
-            self.net.book().blame(peer, "block.unreadable", FORGED, Instant::now());
+            self.transport
+                .book()
+                .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
         };
-        let Ok(frames) = decode_frames(&body, SAID_BYTES) else {
+        let Ok(frames) = decode_frames(&body, MAX_MESSAGE_BYTES) else {
             return blame();
         };
         for frame in frames {
-            let Ok(Said::Block(decided)) = Said::parse(&frame) else {
+            let Ok(PeerMessage::Block(decided)) = PeerMessage::parse(&frame) else {
                 return blame();
             };
-            let giving = Giving {
+            let fetched = FetchedBlock {
                 from: peer,
                 decided: *decided,
             };
-            self.ready.insert(giving.decided.header.height, giving);
+            self.ready.insert(fetched.decided.header.height, fetched);
         }
     }
 
-    /// What this peer gave was not good: nothing more is taken from it.
+    /// Penalises a peer for an invalid block and stops using it.
     pub fn distrust(&mut self, peer: PublicKey, what: &'static str) {
-        self.net.book().blame(peer, what, FORGED, Instant::now());
+        self.transport.book().blame(peer, what, FORGERY_PENALTY, Instant::now());
         self.peers.retain(|one| *one != peer);
-        self.ready.retain(|_, giving| giving.from != peer);
+        self.ready.retain(|_, fetched| fetched.from != peer);
     }
 }
 
-impl Drop for Givers {
+impl Drop for BlockSources {
     fn drop(&mut self) {
-        self.net.stop();
+        self.transport.stop();
     }
 }

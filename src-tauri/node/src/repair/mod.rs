@@ -1,10 +1,11 @@
-//! Bringing a ledger back: founding it again where it is gone, and mending one of which a part is damaged.
+//! Recovers a ledger: recreates a missing one and repairs a damaged one.
 //!
-//! A ledger is what its blocks make of it. So a repair makes the whole file anew beside the damaged one: every block is taken from the
-//! damaged file where its certificate, its records and what they make of the ledger are right, and asked of peers where not; one code judges
-//! both, the one that judges blocks in a running network ([`Chain`]). Everything derived (index, history, states, places of records) comes out
-//! of that by itself. The new file takes the place of the damaged one by a rename, once a full check of it found nothing. Until that check
-//! nothing of the folder is changed, and the damaged file lies aside until a check of the whole folder is clean.
+//! A ledger is derived from its blocks, so a repair rebuilds the whole file next to the damaged one. Each block is
+//! taken from the damaged file if its certificate, records and resulting state are valid, and from peers otherwise;
+//! both are validated by the same code as in a running network ([`Chain`]). All derived data (index, history, states,
+//! record positions) is regenerated on the way. The new file replaces the damaged one by a rename, after passing a full
+//! check. Until then the folder is unchanged, and the damaged file is quarantined until a check of the whole folder is
+//! clean.
 
 mod givers;
 mod salvage;
@@ -13,14 +14,14 @@ mod swap;
 use crate::chain::Chain;
 use crate::driver::Driver;
 use crate::error::NodeError;
-use crate::exchange::Carried;
+use crate::exchange::EvidenceCache;
 use crate::execute::Candidate;
 use crate::folder::DataFolder;
-use crate::fsck::{Fault, Fsck};
-use crate::light::{Floor, Light};
+use crate::fsck::{FsckFault, FsckReport};
+use crate::light::{HighWaterMark, LightClient};
 use crate::network::Invitation;
-use crate::store::{LEDGER, Store, VOTES, Votes};
-use givers::{Givers, Giving};
+use crate::store::{LEDGER, Store, VOTES, VoteStore};
+use givers::{BlockSources, FetchedBlock};
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
@@ -29,312 +30,315 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 pub(crate) use swap::remove_logs;
 
-/// Blocks mended that are told one by one, at most; all are counted.
-const TOLD: usize = 100;
-/// Records named for one mended block, at most.
-const NAMED: usize = 100;
+/// Maximum repaired blocks that are listed individually; all are counted.
+const MAX_LISTED_BLOCKS: usize = 100;
+/// Maximum records listed per repaired block.
+const MAX_LISTED_RECORDS: usize = 100;
 
-/// A block that was damaged and came from a peer.
+/// A damaged block that was replaced by a peer's copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mended {
-    /// Which.
+pub struct RepairedBlock {
+    /// The block's height.
     pub height: u64,
     /// Node key of the peer.
     pub from: PublicKey,
-    /// Those of its records that were not here, or not as they were signed.
+    /// Its records that were missing or altered here.
     pub records: Vec<Hash>,
 }
 
-/// Why a ledger could not be mended. Then nothing was changed.
+/// Why a ledger could not be repaired; nothing was changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unmended {
-    /// The block is damaged and nobody else keeps this ledger: only a backup has it.
-    NobodyElse(u64),
-    /// The block is damaged or missing, and no validator in reach gave it.
-    NobodyGave(u64),
+pub enum RepairFailure {
+    /// The block is damaged and no other node has this ledger; only a backup has it.
+    NoOtherCopy(u64),
+    /// The block is damaged or missing, and no reachable validator supplied it.
+    BlockUnavailable(u64),
     /// The block was made under rules that this version does not know.
-    OtherRules(u64),
-    /// The genesis document cannot be read, and no invitation is kept that has it.
+    UnknownRules(u64),
+    /// The genesis document is unreadable, and there is no stored invitation that contains it.
     NoGenesis,
 }
 
-impl Unmended {
-    /// Code for words.
+impl RepairFailure {
+    /// The stable code, used as the translation key.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
-            Self::NobodyElse(_) => "repair.nobody-else",
-            Self::NobodyGave(_) => "repair.nobody-gave",
-            Self::OtherRules(_) => "repair.other-rules",
+            Self::NoOtherCopy(_) => "repair.nobody-else",
+            Self::BlockUnavailable(_) => "repair.nobody-gave",
+            Self::UnknownRules(_) => "repair.other-rules",
             Self::NoGenesis => "repair.no-genesis",
         }
     }
 
-    /// The block in question.
+    /// The affected block's height.
     #[must_use]
     pub const fn height(self) -> Option<u64> {
         match self {
-            Self::NobodyElse(height) | Self::NobodyGave(height) | Self::OtherRules(height) => Some(height),
+            Self::NoOtherCopy(height) | Self::BlockUnavailable(height) | Self::UnknownRules(height) => Some(height),
             Self::NoGenesis => None,
         }
     }
 }
 
-/// What a repair found and did.
+/// The result of a repair.
 #[derive(Clone, Debug)]
-pub struct Repaired {
-    /// What was wrong.
-    pub before: Vec<Fault>,
-    /// What is wrong now; as before where it could not be mended.
-    pub after: Fsck,
-    /// Why not, if it could not be mended.
-    pub unmended: Option<Unmended>,
-    /// The ledger was made anew from its blocks.
+pub struct RepairReport {
+    /// The faults before the repair.
+    pub before: Vec<FsckFault>,
+    /// The check after the repair; the same as before if it failed.
+    pub after: FsckReport,
+    /// Why the repair failed, if it did.
+    pub failure: Option<RepairFailure>,
+    /// Whether the ledger was rebuilt.
     pub rebuilt: bool,
-    /// It is a light node's: what it follows is fetched anew when it is next started.
-    pub begun_again: bool,
-    /// Blocks that came from peers, the first 100 that were damaged here; a block that was not here at all is only counted.
-    pub mended: Vec<Mended>,
-    /// How many blocks each peer gave, by its node key.
-    pub given: BTreeMap<PublicKey, u64>,
-    /// The newest block that could be read before is the one that stands at its height now; none if none could be read.
-    pub same: Option<bool>,
-    /// Records of the outbox that could not be read; they were signed here and nobody else has them.
-    pub lost: u64,
-    /// Votes were lost or damaged: the validator follows, and votes again two heights above what the others certified.
-    pub votes_anew: bool,
-    /// Where the damaged files lie, if they are still kept.
-    pub aside: Option<PathBuf>,
+    /// Whether a light node was reset; it refetches its subjects at the next start.
+    pub light_reset: bool,
+    /// The first 100 damaged blocks that were replaced from peers; blocks that were missing entirely are only counted.
+    pub repaired_blocks: Vec<RepairedBlock>,
+    /// The number of blocks fetched from each peer, by node key.
+    pub blocks_by_peer: BTreeMap<PublicKey, u64>,
+    /// Whether the newest block that was readable before is unchanged; `None` if none was readable.
+    pub head_unchanged: Option<bool>,
+    /// The number of unreadable outbox records; they were signed here and no other node has them.
+    pub lost_records: u64,
+    /// Whether the vote log was lost or damaged; the validator then follows, and votes again two heights above what the
+    /// others certified.
+    pub votes_reset: bool,
+    /// The folder of the damaged files, if they were retained.
+    pub quarantine: Option<PathBuf>,
 }
 
-/// Founds the ledger of a folder again whose `ledger.db` is gone, from the genesis in the invitation that the folder keeps; it is then caught
-/// up from peers like that of a newcomer. What is left of the votes stays; where they are gone too, the validator votes only when
-/// nothing it may have signed before can contradict it. False: there is a ledger, or no invitation.
+/// Recreates a missing `ledger.db` from the genesis in the folder's invitation; it then syncs from peers like a new
+/// node. The vote log is not touched; if it is missing too, the validator votes only once it cannot contradict an
+/// earlier signature. Returns false if there is a ledger, or no invitation.
 ///
 /// # Errors
-/// The invitation cannot be read, or the ledger cannot be written.
-pub fn refound(folder: &DataFolder) -> Result<bool, NodeError> {
-    let Some(papers) = Invitation::of_folder(folder.path())?.filter(|_| !folder.has_ledger()) else {
+/// If the invitation cannot be read or the ledger cannot be written.
+pub fn recreate_missing_ledger(folder: &DataFolder) -> Result<bool, NodeError> {
+    let Some(invitation) = Invitation::load(folder.path())?.filter(|_| !folder.has_ledger()) else {
         return Ok(false);
     };
-    // A log of the old file would be read as one of the new file.
+    // The old file's WAL would be applied to the new file.
     remove_logs(folder.path(), LEDGER)?;
-    Driver::found_again(folder.path(), &papers.genesis, true)?;
+    Driver::recreate(folder.path(), &invitation.genesis, true)?;
     Ok(true)
 }
 
-/// Mends the ledger of a folder that nobody has open. `told` hears of each block: its height, of how many. A light node's ledger is founded
-/// again where it is damaged, and fetched anew when it is next started; `light` says what it was if that can no longer be read.
+/// Repairs the ledger of a folder that is not open. `progress` is called with each block's height and the total. A
+/// damaged light ledger is reset and refetched at the next start; `light` gives the ledger's kind in case that is
+/// unreadable.
 ///
 /// # Errors
-/// There is no ledger and no trace of one, the disk is full, or a file cannot be written. Nothing was changed then.
-pub fn repair(folder: &DataFolder, light: bool, told: &mut dyn FnMut(u64, u64)) -> Result<Repaired, NodeError> {
+/// If there is no trace of a ledger, the disk is full, or a file cannot be written. Nothing is changed then.
+pub fn repair(folder: &DataFolder, light: bool, progress: &mut dyn FnMut(u64, u64)) -> Result<RepairReport, NodeError> {
     let path = folder.path();
-    let papers = Invitation::of_folder(path)?;
+    let invitation = Invitation::load(path)?;
     let before = match crate::fsck(path) {
-        Err(NodeError::NoLedger(_)) if papers.is_some() => Fsck::gone(),
+        Err(NodeError::NoLedger(_)) if invitation.is_some() => FsckReport::ledger_missing(),
         other => other?,
     };
-    let mut report = Repaired {
+    let mut report = RepairReport {
         before: before.faults.clone(),
         after: before,
-        unmended: None,
+        failure: None,
         rebuilt: false,
-        begun_again: false,
-        mended: Vec::new(),
-        given: BTreeMap::new(),
-        same: None,
-        lost: 0,
-        votes_anew: false,
-        aside: None,
+        light_reset: false,
+        repaired_blocks: Vec::new(),
+        blocks_by_peer: BTreeMap::new(),
+        head_unchanged: None,
+        lost_records: 0,
+        votes_reset: false,
+        quarantine: None,
     };
     if report.before.is_empty() {
         return Ok(report);
     }
-    let aside = swap::Aside::of(path);
+    let quarantine = swap::Quarantine::in_folder(path);
     if report.before.iter().any(|fault| fault.file == LEDGER) {
         let old = Salvage::open(path);
-        match papers.as_ref().filter(|_| old.is_light().unwrap_or(light)) {
-            Some(papers) => {
-                report.lost = begin_again(path, papers, old, &[], &aside)?;
-                (report.rebuilt, report.begun_again) = (true, true);
+        match invitation.as_ref().filter(|_| old.is_light().unwrap_or(light)) {
+            Some(invitation) => {
+                report.lost_records = reset_light_ledger(path, invitation, old, &[], &quarantine)?;
+                (report.rebuilt, report.light_reset) = (true, true);
             }
-            None => make_anew(path, papers.as_ref(), old, &aside, &mut report, told)?,
+            None => rebuild_ledger(path, invitation.as_ref(), old, &quarantine, &mut report, progress)?,
         }
-        if report.unmended.is_some() {
+        if report.failure.is_some() {
             return Ok(report);
         }
     }
-    // Derived, and made anew at the next start.
+    // The views are rebuilt at the next start.
     swap::remove_database(path, "views.db")?;
-    if let Some(papers) = papers.as_ref().filter(|_| !report.begun_again) {
-        report.votes_anew = votes_anew(path, &papers.genesis, &aside)?;
+    if let Some(invitation) = invitation.as_ref().filter(|_| !report.light_reset) {
+        report.votes_reset = reset_damaged_votes(path, &invitation.genesis, &quarantine)?;
     }
     report.after = crate::fsck(path)?;
-    let proven = report.after.faults.iter().all(|fault| fault.file != LEDGER) && report.same != Some(false);
-    report.aside = aside.settle(proven)?;
+    let proven = report.after.faults.iter().all(|fault| fault.file != LEDGER) && report.head_unchanged != Some(false);
+    report.quarantine = quarantine.finish(proven)?;
     Ok(report)
 }
 
-/// The new file, proven and put in the place of the old one; or why that cannot be.
-fn make_anew(
+/// Builds and verifies the new file and swaps it in, or notes in the report why it cannot.
+fn rebuild_ledger(
     path: &Path,
-    papers: Option<&Invitation>,
+    invitation: Option<&Invitation>,
     old: Salvage,
-    aside: &swap::Aside,
-    report: &mut Repaired,
-    told: &mut dyn FnMut(u64, u64),
+    quarantine: &swap::Quarantine,
+    report: &mut RepairReport,
+    progress: &mut dyn FnMut(u64, u64),
 ) -> Result<(), NodeError> {
-    let genesis = papers.map(|papers| papers.genesis.clone());
+    let genesis = invitation.map(|invitation| invitation.genesis.clone());
     let Some(genesis) = genesis.or_else(|| old.genesis()) else {
-        report.unmended = Some(Unmended::NoGenesis);
+        report.failure = Some(RepairFailure::NoGenesis);
         return Ok(());
     };
-    let givers = papers.map(Givers::start).transpose()?;
-    let draft = swap::Draft::make(path)?;
-    let chain = begin(draft.path(), &genesis)?;
+    let sources = invitation.map(BlockSources::start).transpose()?;
+    let draft = swap::StagedLedger::create(path)?;
+    let chain = create_empty_chain(draft.path(), &genesis)?;
     let mut rebuild = Rebuild {
         chain,
         next_record: 0,
         old,
-        givers,
+        sources,
         random: StdRng::from_seed(crate::random()?),
-        other_rules: false,
+        unknown_rules: false,
         report,
     };
-    rebuild.report.unmended = rebuild.run(told)?;
-    if rebuild.report.unmended.is_some() {
+    rebuild.report.failure = rebuild.run(progress)?;
+    if rebuild.report.failure.is_some() {
         return Ok(());
     }
     rebuild.finish()?;
-    draft.proven()?;
-    draft.replace(path, aside)?;
+    draft.verify()?;
+    draft.replace(path, quarantine)?;
     report.rebuilt = true;
     Ok(())
 }
 
-/// After a fork a light node goes on from the invitation that its folder keeps now, which a person has got from those who run the network:
-/// what it follows is fetched anew, since some of it may stand on the other branch. What `party` signed and may still be confirmed waits
-/// again, until it is found on the right one. Gives where the old ledger lies; the proof of the fork is in it. Nobody may have the folder open.
+/// Resets a light node after a fork to the folder's current invitation, which the user obtained from the network's
+/// operators. Followed subjects are refetched, as some may be on the other branch. Unexpired records signed by `party`
+/// return to the outbox until they are found on the right branch. Returns the folder of the old ledger, which holds the
+/// proof of the fork. The folder must not be open.
 ///
 /// # Errors
-/// The folder keeps no invitation, or a file cannot be written; then the old ledger is still in its place.
-pub fn begin_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Option<PathBuf>, NodeError> {
+/// If there is no invitation or a file cannot be written; the old ledger is then still in place.
+pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Option<PathBuf>, NodeError> {
     let path = folder.path();
-    let papers = Invitation::of_folder(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
-    let aside = swap::Aside::of(path);
-    // The old ledger says that there is a fork until the new one has its place: a stop before leaves all of this to be done again.
-    Floor::forget(path)?;
-    Carried::of(path).forget()?;
+    let invitation = Invitation::load(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
+    let quarantine = swap::Quarantine::in_folder(path);
+    // The old ledger records the fork until it is replaced, so after a crash all of this is repeated.
+    HighWaterMark::clear(path)?;
+    EvidenceCache::for_folder(path).clear()?;
     swap::remove_database(path, "views.db")?;
     let old = Salvage::open(path);
-    let since = papers.trusted()?.time();
-    let again = party.map_or_else(Vec::new, |party| old.signed_by(party, since));
-    begin_again(path, &papers, old, &again, &aside)?;
-    aside.settle(false)
+    let since = invitation.trusted()?.time();
+    let resubmit = party.map_or_else(Vec::new, |party| old.signed_by(party, since));
+    reset_light_ledger(path, &invitation, old, &resubmit, &quarantine)?;
+    quarantine.finish(false)
 }
 
-/// A light node's ledger, as if it had just joined, but for what it follows and what waits in its outbox, behind what waits `again`. Gives how
-/// many records of that could not be read.
-fn begin_again(
+/// Recreates a light node's ledger, retaining its followed subjects and its outbox, with `resubmit` placed first.
+/// Returns the number of unreadable outbox records.
+fn reset_light_ledger(
     path: &Path,
-    papers: &Invitation,
+    invitation: &Invitation,
     old: Salvage,
-    again: &[Record],
-    aside: &swap::Aside,
+    resubmit: &[Record],
+    quarantine: &swap::Quarantine,
 ) -> Result<u64, NodeError> {
-    let draft = swap::Draft::make(path)?;
-    Light::found(draft.path(), &papers.trusted()?)?;
+    let draft = swap::StagedLedger::create(path)?;
+    LightClient::create(draft.path(), &invitation.trusted()?)?;
     let store = Store::open(draft.path())?;
-    let (outbox, lost) = old.outbox(&papers.genesis.network());
-    for record in again.iter().chain(&outbox) {
+    let (outbox, lost) = old.outbox(&invitation.genesis.network());
+    for record in resubmit.iter().chain(&outbox) {
         store.save_pending(record)?;
     }
-    for one in old.aside() {
-        store.set_aside(&one.record, &one.why, one.at)?;
+    for one in old.rejected_records() {
+        store.save_rejected(&one.record, &one.violation, one.at)?;
     }
     for subject in old.followed() {
         store.follow(&subject)?;
     }
     drop(old);
     close(store)?;
-    draft.proven()?;
-    draft.replace(path, aside)?;
+    draft.verify()?;
+    draft.replace(path, quarantine)?;
     Ok(lost)
 }
 
-/// An empty ledger of that genesis. It is worth nothing before it is whole, so single saves need not wait for the disk.
-fn begin(draft: &Path, genesis: &Genesis) -> Result<Chain, NodeError> {
-    Driver::found_again(draft, genesis, false)?;
+/// Creates an empty ledger. It is worthless until complete, so writes need not be synced.
+fn create_empty_chain(draft: &Path, genesis: &Genesis) -> Result<Chain, NodeError> {
+    Driver::recreate(draft, genesis, false)?;
     let chain = Chain::open(draft, None)?;
     chain.store.connection.pragma_update(None, "synchronous", "OFF")?;
     Ok(chain)
 }
 
-/// Where several keep the ledger, votes that cannot be read are put aside for such that promise nothing is signed before it is safe.
-fn votes_anew(path: &Path, genesis: &Genesis, aside: &swap::Aside) -> Result<bool, NodeError> {
+/// On a networked ledger, quarantines an unreadable vote log and creates one that prevents signing until it is safe.
+fn reset_damaged_votes(path: &Path, genesis: &Genesis, quarantine: &swap::Quarantine) -> Result<bool, NodeError> {
     let network = genesis.network();
-    let readable = Votes::reader(path, &network).and_then(|votes| votes.pages());
+    let readable = VoteStore::reader(path, &network).and_then(|votes| votes.integrity_check());
     match readable {
         Ok(pages) if pages == "ok" => return Ok(false),
         Err(error @ (NodeError::DiskFull | NodeError::TooNew { .. })) => return Err(error),
         _ => {}
     }
-    aside.keep(path, VOTES)?;
+    quarantine.preserve(path, VOTES)?;
     swap::remove_database(path, VOTES)?;
-    drop(Votes::create(path, &network, Votes::UNKNOWN)?);
+    drop(VoteStore::create(path, &network, VoteStore::FLOOR_UNKNOWN)?);
     Ok(true)
 }
 
-/// A ledger that is being made anew.
+/// A ledger rebuild in progress.
 struct Rebuild<'a> {
     chain: Chain,
-    /// Running number of the next block's first record.
+    /// The number of the next block's first record.
     next_record: u64,
     old: Salvage,
-    /// None where nobody else keeps the ledger.
-    givers: Option<Givers>,
+    /// `None` if no other node has the ledger.
+    sources: Option<BlockSources>,
     random: StdRng,
-    /// A block was met that others certified under rules that are not ours.
-    other_rules: bool,
-    report: &'a mut Repaired,
+    /// Whether a block was certified under rules that this version lacks.
+    unknown_rules: bool,
+    report: &'a mut RepairReport,
 }
 
 impl Rebuild<'_> {
-    /// Block by block up to the newest that is known here; where none is, as far as peers give them.
-    fn run(&mut self, told: &mut dyn FnMut(u64, u64)) -> Result<Option<Unmended>, NodeError> {
-        let heard = self.givers.as_ref().map_or(0, Givers::newest);
+    /// Imports blocks up to the newest one known here or, if there is none, as far as peers supply them.
+    fn run(&mut self, progress: &mut dyn FnMut(u64, u64)) -> Result<Option<RepairFailure>, NodeError> {
+        let peer_height = self.sources.as_ref().map_or(0, BlockSources::newest);
         loop {
             let height = self.chain.height() + 1;
             let known = height <= self.old.newest();
             if !known && self.old.newest() > 0 {
                 break;
             }
-            if !self.own(height)? && !self.given(height)? {
-                if self.other_rules {
-                    return Ok(Some(Unmended::OtherRules(height)));
+            if !self.import_local(height)? && !self.import_from_peers(height)? {
+                if self.unknown_rules {
+                    return Ok(Some(RepairFailure::UnknownRules(height)));
                 }
-                // Where nothing could be read here, there is as much as the others have.
+                // With nothing readable here, the chain ends where the peers' does.
                 if !known && height > 1 {
                     break;
                 }
-                return Ok(Some(match &self.givers {
-                    Some(_) => Unmended::NobodyGave(height),
-                    None => Unmended::NobodyElse(height),
+                return Ok(Some(match &self.sources {
+                    Some(_) => RepairFailure::BlockUnavailable(height),
+                    None => RepairFailure::NoOtherCopy(height),
                 }));
             }
-            told(height, heard.max(self.old.newest()).max(height));
+            progress(height, peer_height.max(self.old.newest()).max(height));
         }
-        // Not one block, neither here nor with others: that is no ledger to go on with.
+        // No block was recovered, here or from peers, so the result is unusable.
         let lost = self.chain.height() == 0 && !self.old.is_empty();
-        Ok(lost.then_some(match &self.givers {
-            Some(_) => Unmended::NobodyGave(1),
-            None => Unmended::NobodyElse(1),
+        Ok(lost.then_some(match &self.sources {
+            Some(_) => RepairFailure::BlockUnavailable(1),
+            None => RepairFailure::NoOtherCopy(1),
         }))
     }
 
-    /// The block as it stands in the damaged file, if all of it is right.
-    fn own(&mut self, height: u64) -> Result<bool, NodeError> {
+    /// Imports a block from the damaged file, if it is valid.
+    fn import_local(&mut self, height: u64) -> Result<bool, NodeError> {
         let Some(header) = self.old.header(height) else {
             return Ok(false);
         };
@@ -342,52 +346,53 @@ impl Rebuild<'_> {
             return Ok(false);
         };
         let certificate = self.old.certificate(&header, self.chain.validators());
-        // Where one validator decides alone its newest block may still wait for its vote.
+        // In solo mode the newest block may not have been voted for yet.
         let waits = certificate.is_none()
             && self.chain.validators().validators().len() == 1
-            && self.givers.is_none()
+            && self.sources.is_none()
             && height == self.old.newest();
         if certificate.is_none() && !waits {
             return Ok(false);
         }
-        self.take(&header, certificate.as_ref(), &records)
+        self.import_block(&header, certificate.as_ref(), &records)
     }
 
-    /// The block as a peer gives it.
-    fn given(&mut self, height: u64) -> Result<bool, NodeError> {
-        let mut givers = self.givers.take();
-        let given = match &mut givers {
-            Some(givers) => self.given_by(givers, height),
+    /// Imports a block from a peer.
+    fn import_from_peers(&mut self, height: u64) -> Result<bool, NodeError> {
+        let mut sources = self.sources.take();
+        let imported = match &mut sources {
+            Some(sources) => self.import_from(sources, height),
             None => Ok(false),
         };
-        self.givers = givers;
-        given
+        self.sources = sources;
+        imported
     }
 
-    fn given_by(&mut self, givers: &mut Givers, height: u64) -> Result<bool, NodeError> {
-        while let Some(Giving { from, decided }) = givers.block(height) {
+    fn import_from(&mut self, sources: &mut BlockSources, height: u64) -> Result<bool, NodeError> {
+        while let Some(FetchedBlock { from, decided }) = sources.block(height) {
             let first = self.next_record;
-            if self.take(&decided.header, Some(&decided.certificate), &decided.records)? {
-                *self.report.given.entry(from).or_default() += 1;
-                // What was not here at all is no damage to be told block by block.
-                if height <= self.old.newest() && self.report.mended.len() < TOLD {
+            if self.import_block(&decided.header, Some(&decided.certificate), &decided.records)? {
+                *self.report.blocks_by_peer.entry(from).or_default() += 1;
+                // Blocks that were missing entirely are not listed individually.
+                if height <= self.old.newest() && self.report.repaired_blocks.len() < MAX_LISTED_BLOCKS {
                     let missing = self.old.differing(first, &decided.records);
-                    let records = missing.into_iter().take(NAMED).collect();
-                    self.report.mended.push(Mended { height, from, records });
+                    let records = missing.into_iter().take(MAX_LISTED_RECORDS).collect();
+                    self.report
+                        .repaired_blocks
+                        .push(RepairedBlock { height, from, records });
                 }
                 return Ok(true);
             }
-            if self.other_rules {
+            if self.unknown_rules {
                 return Ok(false);
             }
-            givers.distrust(from, "block.altered");
+            sources.distrust(from, "block.altered");
         }
         Ok(false)
     }
 
-    /// Keeps a block if it is the next and all of it is right: its certificate, the signatures of its records, and what they make
-    /// of the ledger.
-    fn take(
+    /// Commits a block if it is the next one and its certificate, record signatures and resulting state are valid.
+    fn import_block(
         &mut self,
         header: &Header,
         certificate: Option<&CommitCertificate>,
@@ -397,11 +402,11 @@ impl Rebuild<'_> {
             return Ok(false);
         }
         if systems::RuleSet::from_hash(&header.rules).is_none() {
-            self.other_rules |= certificate.is_some();
+            self.unknown_rules |= certificate.is_some();
             return Ok(false);
         }
-        let signed = records.chunks(256).all(|some| {
-            ledger::record::verify_batch(some, &mut self.random)
+        let signed = records.chunks(256).all(|batch| {
+            ledger::record::verify_batch(batch, &mut self.random)
                 .iter()
                 .all(|good| *good)
         });
@@ -409,37 +414,37 @@ impl Rebuild<'_> {
             return Ok(false);
         }
         let candidates: Vec<Candidate> = records.iter().cloned().map(Candidate::read).collect();
-        let Ok(prepared) = self.chain.judge(header, &candidates)? else {
+        let Ok(prepared) = self.chain.validate_block(header, &candidates)? else {
             return Ok(false);
         };
         self.chain.commit(prepared, certificate)?;
-        self.chain.fresh.clear();
+        self.chain.recent_changes.clear();
         self.next_record += header.records_count;
         Ok(true)
     }
 
-    /// The outbox comes along, and all of it goes to the disk.
+    /// Copies the outbox and flushes everything to disk.
     fn finish(self) -> Result<(), NodeError> {
         let Self {
             mut chain,
             old,
-            givers,
+            sources,
             report,
             ..
         } = self;
-        drop(givers);
+        drop(sources);
         let (outbox, lost) = old.outbox(chain.network());
-        report.lost = lost;
+        report.lost_records = lost;
         for record in &outbox {
             if chain.store.record_number(&record.id())?.is_none() {
                 chain.store.save_pending(record)?;
             }
         }
-        for one in old.aside() {
-            chain.store.set_aside(&one.record, &one.why, one.at)?;
+        for one in old.rejected_records() {
+            chain.store.save_rejected(&one.record, &one.violation, one.at)?;
         }
         chain.flush()?;
-        report.same = match old.header(old.newest()) {
+        report.head_unchanged = match old.header(old.newest()) {
             Some(header) => Some(
                 chain
                     .store
@@ -452,7 +457,7 @@ impl Rebuild<'_> {
     }
 }
 
-/// Everything of a ledger in its one file, on the disk.
+/// Checkpoints the WAL and closes the ledger, leaving a single synced file.
 fn close(store: Store) -> Result<(), NodeError> {
     store.connection.pragma_update(None, "synchronous", "FULL")?;
     store

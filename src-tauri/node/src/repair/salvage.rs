@@ -1,62 +1,64 @@
-//! What can still be read of a damaged ledger. Nothing of it is believed: whoever takes a block from here judges it.
+//! Reads whatever is still readable from a damaged ledger. Nothing is trusted: the caller validates each block.
 
-use crate::fsck::{Piece, pieces};
+use crate::fsck::{RecordChunk, record_chunks};
 use crate::network::Invitation;
-use crate::store::{Aside, LEDGER, Votes};
+use crate::store::{LEDGER, RejectedRecord, VoteStore};
 use ledger::commit::CommitSignature;
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, Record, Subject, Time, ValidatorSet};
 use rusqlite::{Connection, OpenFlags};
 use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 
-/// A damaged ledger, as far as it can be read.
+/// A best-effort reader of a damaged ledger.
 pub struct Salvage {
     folder: PathBuf,
-    /// None where there is no file, or SQLite cannot read it at all.
+    /// `None` if the file is missing or SQLite cannot open it.
     file: Option<Connection>,
-    /// Blocks that stand under another height than their header says: height → the row's.
+    /// Blocks stored under a height other than their header's: header height → row height.
     misplaced: BTreeMap<u64, i64>,
     newest: u64,
-    /// It can be read, and never had a block.
+    /// The ledger is readable and never had a block.
     empty: bool,
 }
 
-/// What a walk over the rows of the blocks has seen.
+/// The result of scanning the block rows.
 #[derive(Default)]
-struct Seen {
-    /// Greatest height of a block whose certificate is of its header.
-    good: u64,
-    /// Rows whose header cannot be read, or does not go with its certificate.
-    bad: Vec<u64>,
+struct BlockScan {
+    /// The highest block whose certificate matches its header.
+    highest_valid: u64,
+    /// Rows whose header is unreadable or does not match its certificate.
+    invalid_rows: Vec<u64>,
     misplaced: BTreeMap<u64, i64>,
     /// Every row was read.
-    whole: bool,
+    complete: bool,
 }
 
 impl Salvage {
-    /// Looks at the ledger of a folder, whatever is left of it.
+    /// Opens whatever is left of a folder's ledger.
     pub fn open(folder: &Path) -> Self {
         let path = folder.join(LEDGER);
         let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-        // The form is not asked for: it may be what is damaged, and whoever wrote a newer one is refused by the check before.
+        // The schema version is not checked: it may be the damaged part, and the preceding fsck refuses newer versions.
         let file = path
             .exists()
             .then(|| Connection::open_with_flags(&path, flags).ok())
             .flatten();
-        let seen = file.as_ref().map(walk).unwrap_or_default();
-        let alone = match Invitation::of_folder(folder) {
-            Ok(papers) => papers.is_none_or(|papers| papers.is_ours_alone(folder)),
+        let scan = file.as_ref().map(scan_blocks).unwrap_or_default();
+        let alone = match Invitation::load(folder) {
+            Ok(invitation) => invitation.is_none_or(|invitation| invitation.is_sole_local_validator(folder)),
             Err(_) => false,
         };
-        let mut newest = newest(&seen);
+        let mut newest = newest_plausible_height(&scan);
         if alone {
-            // Nobody else could give a block that is overlooked here.
-            newest = newest.max(counted(file.as_ref())).max(voted(folder, file.as_ref()));
+            // No other node could supply a block that is overlooked here.
+            newest = newest
+                .max(indexed_block_count(file.as_ref()))
+                .max(highest_vote(folder, file.as_ref()));
         }
         Self {
             folder: folder.to_path_buf(),
-            empty: seen.whole && newest == 0,
-            misplaced: seen.misplaced,
+            empty: scan.complete && newest == 0,
+            misplaced: scan.misplaced,
             file,
             newest,
         }
@@ -67,7 +69,7 @@ impl Salvage {
         self.newest
     }
 
-    /// Whether all of it could be read and it has no block.
+    /// Whether the ledger is fully readable and has no block.
     pub const fn is_empty(&self) -> bool {
         self.empty
     }
@@ -76,25 +78,25 @@ impl Salvage {
         genesis(self.file.as_ref()?)
     }
 
-    /// Whether it is a light node's; none if it cannot be read.
+    /// Whether it is a light node's ledger; `None` if that is unreadable.
     pub fn is_light(&self) -> Option<bool> {
         let known = "SELECT EXISTS(SELECT 1 FROM meta WHERE key = 'trusted')";
         self.file.as_ref()?.query_row(known, [], |row| row.get(0)).ok()
     }
 
-    /// What a light node follows because it concerns its firm, as far as it can be read; the others name again what is on offer.
+    /// The readable subjects that a light node follows for its own firm; offers are listed again by peers.
     pub fn followed(&self) -> Vec<Subject> {
         let read = || -> rusqlite::Result<Vec<Subject>> {
             let Some(file) = &self.file else { return Ok(Vec::new()) };
-            // Of an older form it says nothing of offers.
+            // Older schemas have no `offered` column.
             let mut statement = file.prepare("SELECT * FROM followed")?;
             let names = statement.query_map([], |row| {
                 let offered = row.get::<_, i64>("offered").is_ok_and(|offered| offered == 1);
                 Ok((row.get::<_, String>("subject")?, offered))
             })?;
-            // Behind a broken page nothing is read; what a link leads to is followed again by itself.
-            let ours = names.map_while(Result::ok).filter(|(_, offered)| !offered);
-            Ok(ours.filter_map(|(name, _)| name.parse().ok()).collect())
+            // Reading stops at a corrupt page; linked subjects are followed again automatically.
+            let relevant = names.map_while(Result::ok).filter(|(_, offered)| !offered);
+            Ok(relevant.filter_map(|(name, _)| name.parse().ok()).collect())
         };
         read().unwrap_or_default()
     }
@@ -117,18 +119,18 @@ impl Salvage {
         Header::parse(&bytes).ok().filter(|header| header.height == height)
     }
 
-    /// The certificate of a block, if it is good; where one validator decides alone also that of its vote.
+    /// A block's valid certificate; for a sole validator it can also be rebuilt from the vote log.
     pub fn certificate(&self, header: &Header, set: &ValidatorSet) -> Option<CommitCertificate> {
-        let kept = self.kept_certificate(header.height);
-        if let Some(kept) = kept.filter(|kept| kept.verify(header, set).is_ok()) {
-            return Some(kept);
+        let stored = self.stored_certificate(header.height);
+        if let Some(stored) = stored.filter(|stored| stored.verify(header, set).is_ok()) {
+            return Some(stored);
         }
         let [validator] = set.validators() else { return None };
-        let vote = Votes::reader(&self.folder, &header.network)
+        let vote = VoteStore::reader(&self.folder, &header.network)
             .ok()?
-            .at(header.height)
+            .vote_at(header.height)
             .ok()??;
-        let made = CommitCertificate {
+        let rebuilt = CommitCertificate {
             block: vote.block,
             height: vote.height,
             round: vote.round,
@@ -137,10 +139,10 @@ impl Salvage {
                 signature: vote.signature,
             }],
         };
-        Some(made).filter(|made| made.verify(header, set).is_ok())
+        Some(rebuilt).filter(|rebuilt| rebuilt.verify(header, set).is_ok())
     }
 
-    fn kept_certificate(&self, height: u64) -> Option<CommitCertificate> {
+    fn stored_certificate(&self, height: u64) -> Option<CommitCertificate> {
         let bytes: Option<Vec<u8>> = self
             .file
             .as_ref()?
@@ -153,14 +155,14 @@ impl Salvage {
         CommitCertificate::parse(&bytes?).ok()
     }
 
-    /// So many records from a running number on, if all of them can be read.
+    /// Reads `count` records starting at number `first`, if all are readable.
     pub fn records(&self, first: u64, count: u64) -> Option<Vec<Record>> {
         if count == 0 {
             return Some(Vec::new());
         }
         let mut records = Vec::new();
-        for (begins, piece) in self.pieces(first, count) {
-            for (number, line) in (begins..).zip(piece.split(|byte| *byte == b'\n')) {
+        for (begins, chunk) in self.chunks(first, count) {
+            for (number, line) in (begins..).zip(chunk.split(|byte| *byte == b'\n')) {
                 if number >= first && number - first < count {
                     records.push(Record::parse(line).ok()?);
                 }
@@ -169,49 +171,56 @@ impl Salvage {
         (u64::try_from(records.len()) == Ok(count)).then_some(records)
     }
 
-    /// Of these records, the first of which has a running number, those that do not stand here as they were signed.
+    /// The ids of those of `records`, numbered from `first`, that are missing or altered here.
     pub fn differing(&self, first: u64, records: &[Record]) -> Vec<Hash> {
         let count = u64::try_from(records.len()).unwrap_or(u64::MAX);
-        let pieces = self.pieces(first, count);
+        let pieces = self.chunks(first, count);
         let lines: HashSet<&[u8]> = pieces
             .iter()
-            .flat_map(|(_, piece)| piece.split(|byte| *byte == b'\n'))
+            .flat_map(|(_, chunk)| chunk.split(|byte| *byte == b'\n'))
             .collect();
         let missing = records.iter().filter(|record| !lines.contains(record.bytes()));
         missing.map(Record::id).collect()
     }
 
-    fn pieces(&self, first: u64, count: u64) -> Vec<Piece> {
-        let read = self.file.as_ref().and_then(|file| pieces(file, first, count).ok());
+    fn chunks(&self, first: u64, count: u64) -> Vec<RecordChunk> {
+        let read = self
+            .file
+            .as_ref()
+            .and_then(|file| record_chunks(file, first, count).ok());
         read.unwrap_or_default()
     }
 
-    /// What a party signed that stands in blocks here and may stand in others until `since` or later, in running order.
+    /// A party's confirmed records that are valid until `since` or later, in ledger order.
     pub fn signed_by(&self, party: &Party, since: Time) -> Vec<Record> {
-        let pieces = self.pieces(0, u64::MAX);
-        let lines = pieces.iter().flat_map(|(_, piece)| piece.split(|byte| *byte == b'\n'));
+        let pieces = self.chunks(0, u64::MAX);
+        let lines = pieces.iter().flat_map(|(_, chunk)| chunk.split(|byte| *byte == b'\n'));
         lines
             .filter_map(|line| Record::parse(line).ok())
             .filter(|record| record.party() == party && record.until() >= since)
             .collect()
     }
 
-    /// What was set aside and can be read: the record, why, and since when.
-    pub fn aside(&self) -> Vec<Aside> {
-        let read = || -> rusqlite::Result<Vec<Aside>> {
+    /// The readable rejected records.
+    pub fn rejected_records(&self) -> Vec<RejectedRecord> {
+        let read = || -> rusqlite::Result<Vec<RejectedRecord>> {
             let Some(file) = &self.file else { return Ok(Vec::new()) };
             let mut statement = file.prepare("SELECT record, why, at FROM aside ORDER BY at, id")?;
             let rows = statement.query_map([], |row| {
                 let (record, why, at): (Vec<u8>, Vec<u8>, i64) = (row.get(0)?, row.get(1)?, row.get(2)?);
                 let at = Time::from_millis(at).unwrap_or(Time::MIN);
-                Ok(Record::parse(&record).ok().map(|record| Aside { record, why, at }))
+                Ok(Record::parse(&record).ok().map(|record| RejectedRecord {
+                    record,
+                    violation: why,
+                    at,
+                }))
             })?;
             Ok(rows.map_while(Result::ok).flatten().collect())
         };
         read().unwrap_or_default()
     }
 
-    /// What waits in the outbox and is good, in its order; and how many cannot be read.
+    /// The valid outbox records in order, and the number of unreadable ones.
     pub fn outbox(&self, network: &Hash) -> (Vec<Record>, u64) {
         let (mut good, mut lost) = (Vec::new(), 0);
         let Some(file) = &self.file else { return (good, lost) };
@@ -225,7 +234,7 @@ impl Salvage {
             let bytes = match rows.next() {
                 Ok(None) => break,
                 Ok(Some(row)) => row.get::<_, Vec<u8>>(0),
-                // What lies behind a broken page nobody knows.
+                // The number of records behind a corrupt page is unknown.
                 Err(_) => {
                     lost += 1;
                     break;
@@ -241,19 +250,19 @@ impl Salvage {
     }
 }
 
-/// Walks over the rows from both ends, since a broken page ends a walk.
-fn walk(file: &Connection) -> Seen {
-    let mut seen = Seen::default();
-    let forth = walk_some(file, "ASC", &mut seen);
-    seen.whole = forth.is_ok();
+/// Scans the block rows from both ends, since a corrupt page ends a scan.
+fn scan_blocks(file: &Connection) -> BlockScan {
+    let mut scan = BlockScan::default();
+    let forth = scan_in_order(file, "ASC", &mut scan);
+    scan.complete = forth.is_ok();
     if forth.is_err() {
-        // What was read twice is noted once more, to no harm.
-        let _as_far_as_it_goes = walk_some(file, "DESC", &mut seen);
+        // Rows read twice are noted twice, which is harmless.
+        let _as_far_as_it_goes = scan_in_order(file, "DESC", &mut scan);
     }
-    seen
+    scan
 }
 
-fn walk_some(file: &Connection, order: &str, seen: &mut Seen) -> rusqlite::Result<()> {
+fn scan_in_order(file: &Connection, order: &str, scan: &mut BlockScan) -> rusqlite::Result<()> {
     let sql = format!("SELECT height, header, certificate FROM blocks NOT INDEXED ORDER BY height {order}");
     let mut statement = file.prepare(&sql)?;
     let mut rows = statement.query([])?;
@@ -265,30 +274,33 @@ fn walk_some(file: &Connection, order: &str, seen: &mut Seen) -> rusqlite::Resul
         let block = certificate.and_then(|bytes| CommitCertificate::parse(&bytes).ok());
         match header.filter(|header| block.is_some_and(|certificate| certificate.block == header.id())) {
             Some(header) => {
-                seen.good = seen.good.max(header.height);
+                scan.highest_valid = scan.highest_valid.max(header.height);
                 if i64::try_from(header.height) != Ok(height) {
-                    seen.misplaced.insert(header.height, height);
+                    scan.misplaced.insert(header.height, height);
                 }
             }
-            None => seen.bad.extend(u64::try_from(height)),
+            None => scan.invalid_rows.extend(u64::try_from(height)),
         }
     }
     Ok(())
 }
 
-/// Rows that say nothing themselves count as far as they follow upon the others: a height may be what is damaged.
-fn newest(seen: &Seen) -> u64 {
-    let mut bad = seen.bad.clone();
+/// The newest plausible height. Unverifiable rows count only if they follow on the valid ones, since the height itself
+/// may be corrupt.
+fn newest_plausible_height(scan: &BlockScan) -> u64 {
+    let mut bad = scan.invalid_rows.clone();
     bad.sort_unstable();
     bad.dedup();
-    let most = seen.good.saturating_add(u64::try_from(bad.len()).unwrap_or(u64::MAX));
+    let limit = scan
+        .highest_valid
+        .saturating_add(u64::try_from(bad.len()).unwrap_or(u64::MAX));
     bad.into_iter()
-        .filter(|height| *height <= most)
-        .fold(seen.good, u64::max)
+        .filter(|height| *height <= limit)
+        .fold(scan.highest_valid, u64::max)
 }
 
-/// How many blocks an index knows, which has pages of its own.
-fn counted(file: Option<&Connection>) -> u64 {
+/// The number of blocks according to the indexes, which have their own pages.
+fn indexed_block_count(file: Option<&Connection>) -> u64 {
     let count = |index: &str| {
         let sql = format!("SELECT count(*) FROM blocks INDEXED BY {index}");
         let counted = file?.query_row(&sql, [], |row| row.get::<_, i64>(0)).ok();
@@ -305,9 +317,11 @@ fn genesis(file: &Connection) -> Option<Genesis> {
     Genesis::parse(&bytes).ok()
 }
 
-/// The newest height that this validator voted for, where it decides alone.
-fn voted(folder: &Path, file: Option<&Connection>) -> u64 {
+/// The highest height that this sole validator voted for.
+fn highest_vote(folder: &Path, file: Option<&Connection>) -> u64 {
     let network = file.and_then(genesis).map(|genesis| genesis.network());
-    let highest = network.and_then(|network| Votes::reader(folder, &network).ok()?.highest().ok());
-    highest.filter(|height| *height < Votes::GIVEN).unwrap_or(0)
+    let highest = network.and_then(|network| VoteStore::reader(folder, &network).ok()?.highest_height().ok());
+    highest
+        .filter(|height| *height < VoteStore::FLOOR_CONFIRMED)
+        .unwrap_or(0)
 }

@@ -1,19 +1,19 @@
-//! Files that take each other's place: the new ledger beside the damaged one, and the damaged one aside.
+//! Stages a rebuilt ledger, swaps it in, and quarantines the damaged files.
 
 use crate::error::NodeError;
 use crate::store::LEDGER;
 use std::path::{Path, PathBuf};
 
-/// Folder in which a ledger is made anew.
-const DRAFT: &str = "repair.part";
-/// Folder in which damaged files lie until a repair is proven.
-const ASIDE: &str = "damaged";
-/// What SQLite keeps beside a database.
-const LOGS: [&str; 2] = ["-wal", "-shm"];
+/// The folder in which the ledger is rebuilt.
+const STAGING_DIR: &str = "repair.part";
+/// The folder that holds the damaged files until the repair is verified.
+const QUARANTINE_DIR: &str = "damaged";
+/// The suffixes of SQLite's WAL and shared-memory files.
+const LOG_SUFFIXES: [&str; 2] = ["-wal", "-shm"];
 
-/// Removes what SQLite keeps beside a database.
+/// Removes a database's WAL and shared-memory files.
 pub fn remove_logs(folder: &Path, name: &str) -> Result<(), NodeError> {
-    for log in LOGS {
+    for log in LOG_SUFFIXES {
         remove(&folder.join(format!("{name}{log}")))?;
     }
     Ok(())
@@ -34,18 +34,18 @@ fn remove(path: &Path) -> Result<(), NodeError> {
     }
 }
 
-fn save(path: &Path) -> Result<(), NodeError> {
+fn sync_file(path: &Path) -> Result<(), NodeError> {
     std::fs::File::open(path)
         .and_then(|file| file.sync_all())
         .map_err(NodeError::io(format!("save {}", path.display())))
 }
 
-/// A ledger that is being made; gone with this value unless it has taken its place.
-pub struct Draft(PathBuf);
+/// The staging folder of a ledger being rebuilt; deleted on drop.
+pub struct StagedLedger(PathBuf);
 
-impl Draft {
-    pub fn make(folder: &Path) -> Result<Self, NodeError> {
-        let path = folder.join(DRAFT);
+impl StagedLedger {
+    pub fn create(folder: &Path) -> Result<Self, NodeError> {
+        let path = folder.join(STAGING_DIR);
         let draft = Self(path);
         draft.clear();
         std::fs::create_dir_all(&draft.0).map_err(NodeError::io(format!("make {}", draft.0.display())))?;
@@ -57,71 +57,75 @@ impl Draft {
     }
 
     fn clear(&self) {
-        // Left over it takes room and is removed by the next repair.
-        let _left = std::fs::remove_dir_all(&self.0);
+        // A leftover only wastes space, and the next repair removes it.
+        let _ignored = std::fs::remove_dir_all(&self.0);
     }
 
-    /// Checks all of it.
-    pub fn proven(&self) -> Result<(), NodeError> {
+    /// Runs fsck on the staged ledger.
+    pub fn verify(&self) -> Result<(), NodeError> {
         let report = crate::fsck(&self.0)?;
         match report.faults.into_iter().find(|fault| fault.file == LEDGER) {
             Some(fault) => Err(NodeError::damaged(
                 LEDGER,
-                format!("what was made anew does not read back: {}", fault.what),
+                format!("what was made anew does not read back: {}", fault.description),
             )),
             None => Ok(()),
         }
     }
 
-    /// Puts it in the place of the damaged one, of which a copy lies aside by then.
-    pub fn replace(&self, folder: &Path, aside: &Aside) -> Result<(), NodeError> {
-        aside.keep(folder, LEDGER)?;
-        let made = self.0.join(LEDGER);
-        save(&made)?;
-        // A log of the damaged file would be read as one of the new file.
+    /// Quarantines the damaged ledger and moves the staged one into its place.
+    pub fn replace(&self, folder: &Path, quarantine: &Quarantine) -> Result<(), NodeError> {
+        quarantine.preserve(folder, LEDGER)?;
+        let staged = self.0.join(LEDGER);
+        sync_file(&staged)?;
+        // The damaged file's WAL would be applied to the new file.
         remove_logs(folder, LEDGER)?;
-        crate::folder::rename(&made, &folder.join(LEDGER))
+        crate::folder::rename(&staged, &folder.join(LEDGER))
     }
 }
 
-impl Drop for Draft {
+impl Drop for StagedLedger {
     fn drop(&mut self) {
         self.clear();
     }
 }
 
-/// Where damaged files lie.
-pub struct Aside(PathBuf);
+/// The folder that holds the damaged files.
+pub struct Quarantine(PathBuf);
 
-impl Aside {
-    /// A folder of that name, or the first with a number that is not there yet: what an earlier repair left is never overwritten.
-    pub fn of(folder: &Path) -> Self {
-        let named = (2..).map(|number: u32| folder.join(format!("{ASIDE}-{number}")));
-        let mut names = std::iter::once(folder.join(ASIDE)).chain(named);
-        Self(names.find(|path| !path.exists()).unwrap_or_else(|| folder.join(ASIDE)))
+impl Quarantine {
+    /// Picks the first unused folder name, so that an earlier repair's files are never overwritten.
+    pub fn in_folder(folder: &Path) -> Self {
+        let named = (2..).map(|number: u32| folder.join(format!("{QUARANTINE_DIR}-{number}")));
+        let mut names = std::iter::once(folder.join(QUARANTINE_DIR)).chain(named);
+        Self(
+            names
+                .find(|path| !path.exists())
+                .unwrap_or_else(|| folder.join(QUARANTINE_DIR)),
+        )
     }
 
-    /// Keeps a database with its logs: the same files under another name where the disk can do that, else copies.
-    pub fn keep(&self, folder: &Path, name: &str) -> Result<(), NodeError> {
+    /// Preserves a database with its logs, as hard links if possible and as copies otherwise.
+    pub fn preserve(&self, folder: &Path, name: &str) -> Result<(), NodeError> {
         std::fs::create_dir_all(&self.0).map_err(NodeError::io(format!("make {}", self.0.display())))?;
-        for part in ["", LOGS[0], LOGS[1]] {
+        for part in ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]] {
             let name = format!("{name}{part}");
             let (from, to) = (folder.join(&name), self.0.join(&name));
             if !from.exists() || std::fs::hard_link(&from, &to).is_ok() {
                 continue;
             }
             std::fs::copy(&from, &to).map_err(NodeError::io(format!("copy {name}")))?;
-            save(&to)?;
+            sync_file(&to)?;
         }
         Ok(())
     }
 
-    /// Removes it when the repair is proven. → where it still lies.
-    pub fn settle(self, proven: bool) -> Result<Option<PathBuf>, NodeError> {
+    /// Deletes the folder if the repair is verified; otherwise returns its path.
+    pub fn finish(self, verified: bool) -> Result<Option<PathBuf>, NodeError> {
         if !self.0.exists() {
             return Ok(None);
         }
-        if !proven {
+        if !verified {
             return Ok(Some(self.0));
         }
         std::fs::remove_dir_all(&self.0).map_err(NodeError::io(format!("remove {}", self.0.display())))?;

@@ -1,158 +1,158 @@
-//! The documents that records name: the openings that say which, whom they were shown to, and where the sealed bytes are
+//! Indexes the documents attached to records: their openings, their delivery to each peer, and their sealed bytes
 //! (`docs/protocol.md`, section 17).
 
 mod named;
 
-pub use named::{NamedDocument, PREFIX, kept_media_type, kept_name};
+pub use named::{ATTACHMENT_PREFIX, DocumentMetadata, normalize_media_type, sanitize_file_name};
 
 use crate::clock::{Clock as _, SystemClock};
-use crate::desk::Desk;
-use crate::documents::Documents;
+use crate::desk::LocalStore;
+use crate::documents::BlobStore;
 use crate::error::NodeError;
-use crate::exchange::{Contact, Opened};
-use crate::net::DOCUMENT;
+use crate::exchange::{Contact, OpeningVerdict};
+use crate::net::MAX_DOCUMENT_BYTES;
 use crate::node::Node;
-use crate::openings::{FROM_ONE, Judged, Shown, is_here, judge};
+use crate::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
 use ledger::{Hash, Opening, Party, PublicKey, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Where the desk keeps openings of documents, by record and name.
+/// Namespace of the attachments' openings, by record and name.
 const SPACE: &str = "documents";
-/// Where it keeps, by node key, of which age the desk of each firm was when it was last shown anything.
-const AGES: &str = "documents-desks";
-/// Characters of a rule that another desktop names, most.
-const RULE: usize = 100;
+/// Namespace of each peer's last known restore time, by node key.
+const PEER_RESTORE_SPACE: &str = "documents-desks";
+/// Maximum characters stored of a rule code from a peer.
+const MAX_RULE_CHARS: usize = 100;
 
-/// What a desktop made of an opening that it was shown.
+/// A peer's handling of an attachment that was disclosed to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Told {
-    /// The rule that it breaks there; none: it was believed.
+pub struct DeliveryStatus {
+    /// The rule that it violates there; `None` if it was accepted.
     pub rule: Option<String>,
-    /// It has fetched the last piece.
+    /// Whether the peer has fetched the last chunk.
     pub fetched: bool,
 }
 
-/// A document that a record names.
+/// A document attached to a record.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Enclosure {
-    /// Since when we know of it.
+pub struct Attachment {
+    /// When we learned of it.
     pub at: Time,
-    /// Who signed the record.
+    /// The party that signed the record.
     pub author: Party,
-    /// What the record names.
-    pub document: NamedDocument,
-    /// The desktop that showed it to us; none: it is ours.
+    /// The document's metadata.
+    pub document: DocumentMetadata,
+    /// The peer that disclosed it; `None` for our own.
     pub from: Option<PublicKey>,
-    /// That the record names it.
+    /// The opening that proves that the record references it.
     pub opening: Opening,
-    /// The desktops it was shown to.
-    pub told: BTreeMap<PublicKey, Told>,
+    /// The delivery status for each peer it was disclosed to.
+    pub deliveries: BTreeMap<PublicKey, DeliveryStatus>,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Kept {
+struct StoredAttachment {
     at: Time,
     author: Party,
     from: Option<PublicKey>,
     opening: Opening,
-    told: BTreeMap<PublicKey, Told>,
+    told: BTreeMap<PublicKey, DeliveryStatus>,
 }
 
-/// By record, and name in it.
-type Enclosures = BTreeMap<(Hash, String), Enclosure>;
+/// Attachments by record and field name.
+type AttachmentMap = BTreeMap<(Hash, String), Attachment>;
 
-/// The documents of a firm.
-pub struct Shelf {
-    us: Party,
-    documents: Documents,
-    desk: Arc<Desk>,
-    enclosures: Mutex<Enclosures>,
-    /// Documents whose bytes were compared with their names since the start.
-    sound: Mutex<BTreeSet<Hash>>,
-    /// Why a document did not come when it was last tried, a code.
-    failed: Mutex<BTreeMap<Hash, String>>,
-    restored: Option<Time>,
+/// The index of a firm's attachments.
+pub struct AttachmentIndex {
+    own_party: Party,
+    documents: BlobStore,
+    local_store: Arc<LocalStore>,
+    attachments: Mutex<AttachmentMap>,
+    /// Documents whose hash was verified since start-up.
+    verified: Mutex<BTreeSet<Hash>>,
+    /// The error code of each document's last failed download.
+    download_error: Mutex<BTreeMap<Hash, String>>,
+    restored_at: Option<Time>,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Shelf {
-    /// Our shelf, with what the desk keeps of it.
+impl AttachmentIndex {
+    /// Loads the index from the local store.
     ///
     /// # Errors
-    /// The desk cannot be read.
-    pub fn open(us: Party, documents: Documents, desk: Arc<Desk>) -> Result<Self, NodeError> {
-        let mut enclosures = Enclosures::new();
-        for (_, value, _) in desk.list(SPACE)? {
-            let Ok(kept) = serde_json::from_value::<Kept>(value) else {
+    /// If the local store cannot be read.
+    pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self, NodeError> {
+        let mut attachments = AttachmentMap::new();
+        for (_, value, _) in local_store.list(SPACE)? {
+            let Ok(stored) = serde_json::from_value::<StoredAttachment>(value) else {
                 continue;
             };
-            let Some(document) = NamedDocument::of(&kept.opening) else {
+            let Some(document) = DocumentMetadata::from_opening(&stored.opening) else {
                 continue;
             };
-            let key = (kept.opening.record, kept.opening.name.clone());
-            enclosures.insert(
+            let key = (stored.opening.record, stored.opening.name.clone());
+            attachments.insert(
                 key,
-                Enclosure {
-                    at: kept.at,
-                    author: kept.author,
+                Attachment {
+                    at: stored.at,
+                    author: stored.author,
                     document,
-                    from: kept.from,
-                    opening: kept.opening,
-                    told: kept.told,
+                    from: stored.from,
+                    opening: stored.opening,
+                    deliveries: stored.told,
                 },
             );
         }
         Ok(Self {
-            us,
+            own_party: us,
             documents,
-            restored: desk.restored()?,
-            desk,
-            enclosures: Mutex::new(enclosures),
-            sound: Mutex::default(),
-            failed: Mutex::default(),
+            restored_at: local_store.restored_at()?,
+            local_store,
+            attachments: Mutex::new(attachments),
+            verified: Mutex::default(),
+            download_error: Mutex::default(),
         })
     }
 
-    /// The sealed bytes.
+    /// The store of the sealed bytes.
     #[must_use]
-    pub const fn documents(&self) -> &Documents {
+    pub const fn documents(&self) -> &BlobStore {
         &self.documents
     }
 
-    /// All documents, newest first.
+    /// All attachments, newest first.
     #[must_use]
-    pub fn all(&self) -> Vec<Enclosure> {
-        let mut all: Vec<Enclosure> = lock(&self.enclosures).values().cloned().collect();
-        all.sort_by_key(|one| std::cmp::Reverse(one.at));
+    pub fn all(&self) -> Vec<Attachment> {
+        let mut all: Vec<Attachment> = lock(&self.attachments).values().cloned().collect();
+        all.sort_by_key(|attachment| std::cmp::Reverse(attachment.at));
         all
     }
 
-    /// The documents of a record, by name.
+    /// A record's attachments, by name.
     #[must_use]
-    pub fn of(&self, record: &Hash) -> Vec<Enclosure> {
-        let enclosures = lock(&self.enclosures);
-        let from = enclosures.range((*record, String::new())..);
+    pub fn for_record(&self, record: &Hash) -> Vec<Attachment> {
+        let attachments = lock(&self.attachments);
+        let from = attachments.range((*record, String::new())..);
         from.take_while(|((id, _), _)| id == record)
-            .map(|(_, enclosure)| enclosure.clone())
+            .map(|(_, attachment)| attachment.clone())
             .collect()
     }
 
-    /// Why a document did not come when it was last tried, a code.
+    /// The error code of a document's last failed download.
     #[must_use]
-    pub fn failed(&self, hash: &Hash) -> Option<String> {
-        lock(&self.failed).get(hash).cloned()
+    pub fn download_error(&self, hash: &Hash) -> Option<String> {
+        lock(&self.download_error).get(hash).cloned()
     }
 
-    /// True: that is news.
-    pub(crate) fn note_failed(&self, hash: &Hash, code: Option<&str>) -> bool {
-        let mut failed = lock(&self.failed);
+    /// Sets or clears a document's download error; returns whether it changed.
+    pub(crate) fn set_download_error(&self, hash: &Hash, code: Option<&str>) -> bool {
+        let mut failed = lock(&self.download_error);
         let before = match code {
             Some(code) => failed.insert(*hash, code.to_owned()),
             None => failed.remove(hash),
@@ -160,200 +160,216 @@ impl Shelf {
         before.as_deref() != code
     }
 
-    fn save(&self, enclosures: &mut Enclosures, one: Enclosure) -> Result<(), NodeError> {
-        let kept = Kept {
-            at: one.at,
-            author: one.author,
-            from: one.from,
-            opening: one.opening.clone(),
-            told: one.told.clone(),
+    fn save(&self, attachments: &mut AttachmentMap, attachment: Attachment) -> Result<(), NodeError> {
+        let stored = StoredAttachment {
+            at: attachment.at,
+            author: attachment.author,
+            from: attachment.from,
+            opening: attachment.opening.clone(),
+            told: attachment.deliveries.clone(),
         };
-        let value = serde_json::to_value(kept).map_err(|error| NodeError::Unknown(error.to_string()))?;
-        let (record, name) = (one.opening.record, one.opening.name.clone());
-        self.desk.put(SPACE, &format!("{record} {name}"), &value)?;
-        enclosures.insert((record, name), one);
+        let value = serde_json::to_value(stored).map_err(|error| NodeError::Unknown(error.to_string()))?;
+        let (record, name) = (attachment.opening.record, attachment.opening.name.clone());
+        self.local_store.put(SPACE, &format!("{record} {name}"), &value)?;
+        attachments.insert((record, name), attachment);
         Ok(())
     }
 
-    /// Keeps what opens the documents of a record that we sign, before anybody else has the record.
+    /// Stores the attachment openings of a record that we sign, before the record is sent anywhere.
     ///
     /// # Errors
-    /// It cannot be saved; one of them names no document.
-    pub fn enclose(&self, openings: Vec<Opening>) -> Result<(), NodeError> {
+    /// If the write fails or an opening is not an attachment.
+    pub fn attach(&self, openings: Vec<Opening>) -> Result<(), NodeError> {
         for opening in openings {
-            let document = NamedDocument::of(&opening);
+            let document = DocumentMetadata::from_opening(&opening);
             let document = document.ok_or_else(|| NodeError::Unknown("names no document".to_owned()))?;
-            let one = Enclosure {
+            let attachment = Attachment {
                 at: SystemClock.now(),
-                author: self.us,
+                author: self.own_party,
                 document,
                 from: None,
                 opening,
-                told: BTreeMap::new(),
+                deliveries: BTreeMap::new(),
             };
-            self.save(&mut lock(&self.enclosures), one)?;
+            self.save(&mut lock(&self.attachments), attachment)?;
         }
         Ok(())
     }
 
-    /// Lets the openings of a record go that was signed and refused; the sealed bytes stay.
+    /// Deletes the openings of a record that was signed and refused; the sealed bytes stay.
     ///
     /// # Errors
-    /// It cannot be saved.
+    /// If the write fails.
     pub fn withdraw(&self, record: &Hash) -> Result<(), NodeError> {
-        for one in self.of(record) {
-            let name = one.opening.name;
-            self.desk.delete(SPACE, &format!("{record} {name}"))?;
-            lock(&self.enclosures).remove(&(*record, name));
+        for attachment in self.for_record(record) {
+            let name = attachment.opening.name;
+            self.local_store.delete(SPACE, &format!("{record} {name}"))?;
+            lock(&self.attachments).remove(&(*record, name));
         }
         Ok(())
     }
 
-    /// When our desk was last brought back from a backup, if it was.
+    /// When our local store was last restored from a backup, if ever.
     #[must_use]
-    pub const fn restored(&self) -> Option<Time> {
-        self.restored
+    pub const fn restored_at(&self) -> Option<Time> {
+        self.restored_at
     }
 
-    /// A firm's desk was brought back from a backup: what it was shown before it is shown again, once, and so are records that wait.
-    pub(crate) fn show_again(&self, node: &Node, contact: &Contact, restored: Time) -> Result<(), NodeError> {
+    /// After a peer was restored from a backup, queues its attachments and our pending records again, once.
+    pub(crate) fn requeue_all(&self, node: &Node, contact: &Contact, restored: Time) -> Result<(), NodeError> {
         let (key, age) = (contact.node.to_string(), serde_json::json!(restored));
-        if self.desk.get(AGES, &key)?.as_ref() == Some(&age) {
+        if self.local_store.get(PEER_RESTORE_SPACE, &key)?.as_ref() == Some(&age) {
             return Ok(());
         }
-        node.forget_held(contact.node)?;
-        let mut enclosures = lock(&self.enclosures);
-        let told = |one: &&Enclosure| one.told.contains_key(&contact.node);
-        let told: Vec<Enclosure> = enclosures.values().filter(told).cloned().collect();
-        for mut one in told {
-            one.told.remove(&contact.node);
-            self.save(&mut enclosures, one)?;
+        node.forget_peer_copies(contact.node)?;
+        let mut attachments = lock(&self.attachments);
+        let delivered = |attachment: &&Attachment| attachment.deliveries.contains_key(&contact.node);
+        let delivered: Vec<Attachment> = attachments.values().filter(delivered).cloned().collect();
+        for mut attachment in delivered {
+            attachment.deliveries.remove(&contact.node);
+            self.save(&mut attachments, attachment)?;
         }
-        self.desk.put(AGES, &key, &age)
+        self.local_store.put(PEER_RESTORE_SPACE, &key, &age)
     }
 
-    /// Adds what a firm's desktop is to be shown now: openings of records that it can know, and has said nothing of.
-    pub(crate) fn to_show(&self, node: &Node, contact: &Contact, shown: &mut Shown) -> Result<(), NodeError> {
-        for one in self.all().into_iter().rev() {
-            let theirs = one.author == self.us && one.document.readers.contains(&contact.party);
-            if !theirs || one.told.contains_key(&contact.node) || !is_here(node, &one.opening.record)? {
+    /// Adds the openings due to a contact: unacknowledged ones whose records are confirmed or pending here.
+    pub(crate) fn collect_due(
+        &self,
+        node: &Node,
+        contact: &Contact,
+        batch: &mut OpeningBatch,
+    ) -> Result<(), NodeError> {
+        for attachment in self.all().into_iter().rev() {
+            let readable = attachment.author == self.own_party && attachment.document.readers.contains(&contact.party);
+            if !readable
+                || attachment.deliveries.contains_key(&contact.node)
+                || !is_known_record(node, &attachment.opening.record)?
+            {
                 continue;
             }
-            if !shown.add(one.opening) {
+            if !batch.add(attachment.opening) {
                 break;
             }
         }
         Ok(())
     }
 
-    /// What is made of openings that a firm's desktop shows.
-    pub(crate) fn look_at(
+    /// Verifies and stores the attachment openings that a contact discloses.
+    pub(crate) fn receive_openings(
         &self,
         node: &Node,
         contact: &Contact,
-        shown: Vec<Opening>,
-    ) -> Result<Vec<Opened>, NodeError> {
-        judge(node, &[contact.party], shown, |_, opening| self.take(contact, opening))
+        openings: Vec<Opening>,
+    ) -> Result<Vec<OpeningVerdict>, NodeError> {
+        verify_openings(node, &[contact.party], openings, |_, opening| {
+            self.store_received(contact, opening)
+        })
     }
 
-    fn take(&self, contact: &Contact, opening: Opening) -> Result<Judged, NodeError> {
-        let known = |one: &Enclosure| one.opening == opening;
+    fn store_received(&self, contact: &Contact, opening: Opening) -> Result<OpeningCheck, NodeError> {
+        let known = |attachment: &Attachment| attachment.opening == opening;
         let key = (opening.record, opening.name.clone());
-        if lock(&self.enclosures).get(&key).is_some_and(known) {
+        if lock(&self.attachments).get(&key).is_some_and(known) {
             return Ok(Ok(()));
         }
         let document = match self.admit(contact, &opening) {
             Ok(document) => document,
             Err(rule) => return Ok(Err(rule)),
         };
-        let one = Enclosure {
+        let attachment = Attachment {
             at: SystemClock.now(),
             author: contact.party,
             document,
             from: Some(contact.node),
             opening,
-            told: BTreeMap::new(),
+            deliveries: BTreeMap::new(),
         };
-        self.save(&mut lock(&self.enclosures), one)?;
+        self.save(&mut lock(&self.attachments), attachment)?;
         Ok(Ok(()))
     }
 
-    /// The checks of what an opening names; the first that fails names it.
-    fn admit(&self, contact: &Contact, opening: &Opening) -> Result<NamedDocument, &'static str> {
-        let document = NamedDocument::of(opening).ok_or("documents.bad-opening")?;
-        if document.bytes > DOCUMENT {
+    /// Checks an attachment's form, size, readers and quota; the error is the first failed rule.
+    fn admit(&self, contact: &Contact, opening: &Opening) -> Result<DocumentMetadata, &'static str> {
+        let document = DocumentMetadata::from_opening(opening).ok_or("documents.bad-opening")?;
+        if document.bytes > MAX_DOCUMENT_BYTES {
             return Err("documents.over-limit");
         }
-        if !document.readers.contains(&self.us) {
+        if !document.readers.contains(&self.own_party) {
             return Err("documents.not-for-us");
         }
-        let enclosures = lock(&self.enclosures);
-        let theirs = enclosures.values().filter(|one| one.author == contact.party);
-        let laid: u64 = theirs.map(|one| one.document.bytes).sum();
-        match laid.saturating_add(document.bytes) > FROM_ONE {
+        let attachments = lock(&self.attachments);
+        let from_contact = attachments
+            .values()
+            .filter(|attachment| attachment.author == contact.party);
+        let used_bytes: u64 = from_contact.map(|attachment| attachment.document.bytes).sum();
+        match used_bytes.saturating_add(document.bytes) > MAX_BYTES_PER_PARTY {
             true => Err("documents.full"),
             false => Ok(document),
         }
     }
 
-    /// What a firm's desktop said of openings that we showed it. True: something was new.
-    pub(crate) fn heard(&self, contact: &Contact, said: Vec<Opened>) -> Result<bool, NodeError> {
-        let mut news = false;
-        for mut opened in said {
+    /// Stores a contact's verdicts on our openings; returns whether any changed.
+    pub(crate) fn on_verdicts(&self, contact: &Contact, verdicts: Vec<OpeningVerdict>) -> Result<bool, NodeError> {
+        let mut changed = false;
+        for mut opened in verdicts {
             if let Some(rule) = &mut opened.rule {
-                *rule = rule.chars().take(RULE).collect();
+                *rule = rule.chars().take(MAX_RULE_CHARS).collect();
             }
-            let mut enclosures = lock(&self.enclosures);
-            let Some(one) = enclosures.get(&(opened.record, opened.name)) else {
+            let mut attachments = lock(&self.attachments);
+            let Some(attachment) = attachments.get(&(opened.record, opened.name)) else {
                 continue;
             };
-            let told = one.told.get(&contact.node);
-            if one.author != self.us || told.is_some_and(|told| told.rule == opened.rule) {
+            let status = attachment.deliveries.get(&contact.node);
+            if attachment.author != self.own_party || status.is_some_and(|status| status.rule == opened.rule) {
                 continue;
             }
-            let mut one = one.clone();
-            one.told.entry(contact.node).or_default().rule = opened.rule;
-            self.save(&mut enclosures, one)?;
-            news = true;
+            let mut attachment = attachment.clone();
+            attachment.deliveries.entry(contact.node).or_default().rule = opened.rule;
+            self.save(&mut attachments, attachment)?;
+            changed = true;
         }
-        Ok(news)
+        Ok(changed)
     }
 
-    /// A document of ours that this firm may read.
-    pub(crate) fn for_reader(&self, reader: &Party, hash: &Hash) -> Option<Enclosure> {
-        let enclosures = lock(&self.enclosures);
-        let mut ours = enclosures.values().filter(|one| one.author == self.us);
-        let named = |one: &&Enclosure| one.document.hash == *hash && one.document.readers.contains(reader);
-        ours.find(named).cloned()
+    /// Our attachment with this hash, if `reader` may read it.
+    pub(crate) fn for_reader(&self, reader: &Party, hash: &Hash) -> Option<Attachment> {
+        let attachments = lock(&self.attachments);
+        let mut own = attachments
+            .values()
+            .filter(|attachment| attachment.author == self.own_party);
+        let named = |attachment: &&Attachment| {
+            attachment.document.hash == *hash && attachment.document.readers.contains(reader)
+        };
+        own.find(named).cloned()
     }
 
-    /// A reader's desktop has taken the last piece.
-    pub(crate) fn fetched(&self, node: &PublicKey, one: Enclosure) -> Result<(), NodeError> {
-        let mut enclosures = lock(&self.enclosures);
-        let mut one = enclosures
-            .get(&(one.opening.record, one.opening.name.clone()))
+    /// Records that a peer has fetched the last chunk.
+    pub(crate) fn mark_fetched(&self, node: &PublicKey, attachment: Attachment) -> Result<(), NodeError> {
+        let mut attachments = lock(&self.attachments);
+        let mut attachment = attachments
+            .get(&(attachment.opening.record, attachment.opening.name.clone()))
             .cloned()
-            .unwrap_or(one);
-        one.told.entry(*node).or_default().fetched = true;
-        self.save(&mut enclosures, one)
+            .unwrap_or(attachment);
+        attachment.deliveries.entry(*node).or_default().fetched = true;
+        self.save(&mut attachments, attachment)
     }
 
-    /// Whether a document is here whole and what its name says; compared once after a start.
-    pub(crate) fn is_sound(&self, hash: &Hash) -> Result<bool, NodeError> {
-        if lock(&self.sound).contains(hash) {
+    /// Whether a document is complete and matches its hash; verified once per start-up.
+    pub(crate) fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
+        if lock(&self.verified).contains(hash) {
             return Ok(true);
         }
-        if self.documents.size(hash).is_none() || !self.documents.is_sound(hash)? {
+        if self.documents.size(hash).is_none() || !self.documents.is_intact(hash)? {
             return Ok(false);
         }
-        lock(&self.sound).insert(*hash);
+        lock(&self.verified).insert(*hash);
         Ok(true)
     }
 
-    /// Documents of others that are not here whole, oldest first.
-    pub(crate) fn missing(&self) -> Vec<Enclosure> {
+    /// Peers' attachments that are not fully downloaded, oldest first.
+    pub(crate) fn missing(&self) -> Vec<Attachment> {
         let all = self.all().into_iter().rev();
-        all.filter(|one| one.from.is_some() && self.documents.size(&one.document.hash).is_none())
+        all.filter(|attachment| attachment.from.is_some() && self.documents.size(&attachment.document.hash).is_none())
             .collect()
     }
 }

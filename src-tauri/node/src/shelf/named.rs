@@ -1,74 +1,79 @@
-//! What a record names of a document, in a private field: `docs/protocol.md`, section 17.
+//! The metadata by which a record references a document, in a private field (`docs/protocol.md`, section 17).
 
 use ledger::{Hash, Opening, Party};
 use serde::{Deserialize, Serialize};
 
-/// What the name of a private field begins with that names a document.
-pub const PREFIX: &str = "document.";
-/// Code points of a file name, most.
-const NAME: usize = 200;
-/// Characters of each half of a media type, most (RFC 6838, 4.2).
-const MEDIA_TYPE: usize = 127;
-/// Firms that may read one document, most.
-const READERS: usize = 16;
-/// What no file system that we write to takes in a name.
+/// The name prefix of private fields that reference a document.
+pub const ATTACHMENT_PREFIX: &str = "document.";
+/// Maximum code points of a file name.
+const MAX_NAME_CHARS: usize = 200;
+/// Maximum characters of each half of a media type (RFC 6838, 4.2).
+const MAX_MEDIA_TYPE_CHARS: usize = 127;
+/// Maximum readers of one document.
+const MAX_READERS: usize = 16;
+/// Characters that some supported file system forbids in names.
 const FORBIDDEN: [char; 9] = ['/', '\\', '<', '>', ':', '"', '|', '?', '*'];
 
-/// A document as a record names it.
+/// A document's metadata, as referenced by a record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct NamedDocument {
-    /// Bytes of the sealed document, 1 or more.
+pub struct DocumentMetadata {
+    /// Size of the sealed document in bytes, at least 1.
     pub bytes: u64,
     /// SHA-256 of the sealed document.
     pub hash: Hash,
-    /// What it is, as `application/pdf` (RFC 6838).
+    /// Its media type, such as `application/pdf` (RFC 6838).
     pub media_type: String,
     /// Its file name.
     pub name: String,
-    /// The firms that it is sealed to, sorted, no repeats; 1–16.
+    /// The parties it is sealed to: 1–16, sorted, without duplicates.
     pub readers: Vec<Party>,
-    /// Bytes of its content.
+    /// Size of the plaintext in bytes.
     pub size: u64,
 }
 
-impl NamedDocument {
-    /// What an opening names, if that is a document.
+impl DocumentMetadata {
+    /// Parses an opening, if it references a document.
     #[must_use]
-    pub fn of(opening: &Opening) -> Option<Self> {
+    pub fn from_opening(opening: &Opening) -> Option<Self> {
         let named: Self = serde_json::from_value(opening.value.clone()).ok()?;
-        (opening.name.starts_with(PREFIX) && named.is_good()).then_some(named)
+        (opening.name.starts_with(ATTACHMENT_PREFIX) && named.is_valid()).then_some(named)
     }
 
-    /// Whether every member is as the protocol says.
+    /// Whether all members conform to the protocol.
     #[must_use]
-    pub fn is_good(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         let ascending = self.readers.iter().zip(self.readers.iter().skip(1));
-        kept_name(&self.name) == self.name
+        sanitize_file_name(&self.name) == self.name
             && is_media_type(&self.media_type)
-            && (1..=READERS).contains(&self.readers.len())
+            && (1..=MAX_READERS).contains(&self.readers.len())
             && ascending.into_iter().all(|(one, next)| one < next)
             && self.bytes > 0
             && self.size < self.bytes
     }
 }
 
-/// A file name as it is kept: no longer than 200 code points, without what cannot stand in a name on every system, and never empty.
+/// Sanitises a file name: at most 200 code points, only characters valid on every system, and never empty.
 #[must_use]
-pub fn kept_name(name: &str) -> String {
+pub fn sanitize_file_name(name: &str) -> String {
     let good = |c: char| match c {
         _ if FORBIDDEN.contains(&c) || c.is_control() => '_',
         _ => c,
     };
-    let cut: String = name.trim().chars().take(NAME).map(good).collect();
-    // Windows takes a dot or space at the end away; of dots alone nothing would be left.
-    let kept = cut.trim_end_matches(['.', ' ']).to_owned();
-    if kept.is_empty() { "_".to_owned() } else { kept }
+    let cut: String = name.trim().chars().take(MAX_NAME_CHARS).map(good).collect();
+    // Windows strips trailing dots and spaces, so a name of only dots would be empty.
+    let sanitized = cut.trim_end_matches(['.', ' ']).to_owned();
+    if sanitized.is_empty() {
+        "_".to_owned()
+    } else {
+        sanitized
+    }
 }
 
-/// A media type as it is kept: without parameters, in lower case; what is none is `application/octet-stream` (RFC 2046, 4.5.1).
+/// Normalises a media type to lower case without parameters; an invalid one becomes `application/octet-stream` (RFC
+/// 2046, 4.5.1).
 #[must_use]
-pub fn kept_media_type(text: &str) -> String {
+pub fn normalize_media_type(text: &str) -> String {
     let bare = text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
     match is_media_type(&bare) {
         true => bare,
@@ -80,7 +85,9 @@ fn is_media_type(text: &str) -> bool {
     let good = |half: &str| {
         let mut bytes = half.bytes();
         let rest = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$&-^_.+".contains(&byte);
-        half.len() <= MEDIA_TYPE && bytes.next().is_some_and(|byte| byte.is_ascii_alphanumeric()) && bytes.all(rest)
+        half.len() <= MAX_MEDIA_TYPE_CHARS
+            && bytes.next().is_some_and(|byte| byte.is_ascii_alphanumeric())
+            && bytes.all(rest)
     };
     text.split_once('/').is_some_and(|(kind, of)| good(kind) && good(of))
 }
@@ -90,8 +97,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_is_kept_as_every_system_takes_it() {
-        for (given, kept) in [
+    fn file_names_are_sanitized_for_every_system() {
+        for (input, sanitized) in [
             ("packing list.pdf", "packing list.pdf"),
             ("装箱单 2026.pdf", "装箱单 2026.pdf"),
             ("../../etc/passwd", ".._.._etc_passwd"),
@@ -100,21 +107,21 @@ mod tests {
             ("  x. . ", "x"),
             ("", "_"),
         ] {
-            assert_eq!(kept_name(given), kept);
-            assert_eq!(kept_name(kept), kept, "it stays as it is");
+            assert_eq!(sanitize_file_name(input), sanitized);
+            assert_eq!(sanitize_file_name(sanitized), sanitized, "it stays as it is");
         }
-        assert_eq!(kept_name(&"长".repeat(300)).chars().count(), NAME);
+        assert_eq!(sanitize_file_name(&"长".repeat(300)).chars().count(), MAX_NAME_CHARS);
     }
 
     #[test]
-    fn a_media_type_has_two_halves() {
+    fn media_type_needs_type_and_subtype() {
         for good in ["application/pdf", "image/svg+xml", "application/vnd.ms-excel"] {
             assert!(is_media_type(good), "{good}");
         }
         for bad in ["", "pdf", "a/", "/a", "a/b/c", "text/plain; charset=utf-8", "a b/c"] {
             assert!(!is_media_type(bad), "{bad}");
         }
-        assert_eq!(kept_media_type("Text/Plain; charset=utf-8"), "text/plain");
-        assert_eq!(kept_media_type(""), "application/octet-stream");
+        assert_eq!(normalize_media_type("Text/Plain; charset=utf-8"), "text/plain");
+        assert_eq!(normalize_media_type(""), "application/octet-stream");
     }
 }

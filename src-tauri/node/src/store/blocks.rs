@@ -1,4 +1,4 @@
-//! Blocks, their records, their certificates; the history tree over them.
+//! Stores and reads blocks, their records and their certificates.
 
 use super::{LEDGER, Store, hash_column, signed, unsigned};
 use crate::error::NodeError;
@@ -6,19 +6,20 @@ use ledger::{CommitCertificate, Hash, Header, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
 use std::collections::HashMap;
 
-/// Records are stored in pieces of about this many bytes: large enough to fill pages, small enough to read one record fast.
-const PIECE: usize = 64 * 1024;
-/// Records less than this many apart are likely to be in one piece, or in the next.
-const NEAR: u64 = 64;
+/// Records are stored in chunks of about this many bytes: large enough to fill pages, small enough to read one record
+/// fast.
+const CHUNK_BYTES: usize = 64 * 1024;
+/// Records fewer than this many apart are probably in the same or the next chunk.
+const NEARBY_RECORDS: u64 = 64;
 
-/// A confirmed record and where it stands.
+/// A confirmed record with its position.
 #[derive(Clone, Debug)]
-pub struct Stored {
+pub struct StoredRecord {
     /// The record.
     pub record: Record,
-    /// Its block.
+    /// Its block's height.
     pub height: u64,
-    /// Its place in the block, from 0.
+    /// Its index in the block, from 0.
     pub index: u32,
     /// The witnessed time.
     pub time: Time,
@@ -33,7 +34,7 @@ pub struct StoredBlock {
     pub certificate: Option<CommitCertificate>,
 }
 
-/// Where a block and its records lie.
+/// A block's row: its id, time and range of record numbers.
 #[derive(Clone, Copy, Debug)]
 pub struct BlockRow {
     /// Height.
@@ -42,9 +43,9 @@ pub struct BlockRow {
     pub id: Hash,
     /// Witnessed time.
     pub time: Time,
-    /// Running number of its first record.
+    /// The number of its first record.
     pub first: u64,
-    /// How many.
+    /// The number of records.
     pub count: u64,
 }
 
@@ -58,8 +59,8 @@ fn block_row(row: &Row<'_>) -> rusqlite::Result<BlockRow> {
     })
 }
 
-/// In `meta`: the block voted for whose records stand ahead of it.
-const AHEAD: &str = "ahead";
+/// The `meta` key of the block whose records are staged before its commit.
+const STAGED_BLOCK_KEY: &str = "ahead";
 
 const BLOCK_COLUMNS: &str = "height, id, time, first, count";
 
@@ -84,7 +85,7 @@ impl Store {
             .optional()?)
     }
 
-    /// The block that holds the record with a running number.
+    /// The block that holds the record with this number.
     fn block_of(&self, number: u64) -> Result<Option<BlockRow>, NodeError> {
         let sql =
             format!("SELECT {BLOCK_COLUMNS} FROM blocks WHERE first <= ?1 AND count > 0 ORDER BY first DESC LIMIT 1");
@@ -125,8 +126,8 @@ impl Store {
         .collect()
     }
 
-    /// Saves a header; `first` is the running number of the block's first record. Where one validator decides alone the
-    /// certificate follows when the vote is saved.
+    /// Saves a header; `first` is the number of the block's first record. In solo mode the certificate follows once the
+    /// vote is saved.
     pub(crate) fn insert_block(
         &self,
         header: &Header,
@@ -149,7 +150,7 @@ impl Store {
         Ok(())
     }
 
-    /// Saves a block's records, the first under the running number `first`.
+    /// Saves a block's records, numbered from `first`.
     pub(crate) fn insert_records(&self, first: u64, records: &[Record]) -> Result<(), NodeError> {
         self.insert_ids(first, records)?;
         self.insert_bodies(first, records)
@@ -157,44 +158,44 @@ impl Store {
 
     fn insert_bodies(&self, first: u64, records: &[Record]) -> Result<(), NodeError> {
         let mut insert_body = self.connection.prepare_cached("INSERT INTO bodies VALUES(?1, ?2)")?;
-        let mut piece: Vec<u8> = Vec::with_capacity(PIECE + ledger::limits::RECORD_BYTES);
-        let mut piece_first = first;
+        let mut chunk: Vec<u8> = Vec::with_capacity(CHUNK_BYTES + ledger::limits::RECORD_BYTES);
+        let mut chunk_first = first;
         for (number, record) in (first..).zip(records) {
-            if piece.len() >= PIECE {
-                insert_body.execute(params![signed(piece_first), piece])?;
-                piece.clear();
-                piece_first = number;
+            if chunk.len() >= CHUNK_BYTES {
+                insert_body.execute(params![signed(chunk_first), chunk])?;
+                chunk.clear();
+                chunk_first = number;
             }
-            if !piece.is_empty() {
-                piece.push(b'\n');
+            if !chunk.is_empty() {
+                chunk.push(b'\n');
             }
-            piece.extend_from_slice(record.bytes());
+            chunk.extend_from_slice(record.bytes());
         }
-        if !piece.is_empty() {
-            insert_body.execute(params![signed(piece_first), piece])?;
+        if !chunk.is_empty() {
+            insert_body.execute(params![signed(chunk_first), chunk])?;
         }
         Ok(())
     }
 
-    /// Saves the records of a block that is voted for, where they stand if it is decided; in the caller's transaction.
-    pub(crate) fn insert_ahead(&self, block: &Hash, first: u64, records: &[Record]) -> Result<(), NodeError> {
+    /// Stages the records of a block being voted for at their final position, within the caller's transaction.
+    pub(crate) fn insert_staged(&self, block: &Hash, first: u64, records: &[Record]) -> Result<(), NodeError> {
         self.insert_bodies(first, records)?;
-        self.set_meta(AHEAD, block.as_bytes())
+        self.set_meta(STAGED_BLOCK_KEY, block.as_bytes())
     }
 
-    /// The block voted for whose records stand ahead of it, if any do.
-    pub(crate) fn ahead(&self) -> Result<Option<Hash>, NodeError> {
-        let found = self.meta(AHEAD)?;
+    /// The block whose records are staged, if any.
+    pub(crate) fn staged_block(&self) -> Result<Option<Hash>, NodeError> {
+        let found = self.meta(STAGED_BLOCK_KEY)?;
         Ok(found.and_then(|bytes| bytes.try_into().ok()).map(Hash))
     }
 
-    /// Saves a decided block's records, of which the bodies may stand there already; what stands there of another block makes way.
+    /// Saves a decided block's records, reusing them if they are staged and replacing those of another block.
     pub(crate) fn insert_decided(&self, block: &Hash, first: u64, records: &[Record]) -> Result<(), NodeError> {
-        let Some(ahead) = self.ahead()? else {
+        let Some(staged) = self.staged_block()? else {
             return self.insert_records(first, records);
         };
-        self.forget_meta(AHEAD)?;
-        if ahead == *block {
+        self.delete_meta(STAGED_BLOCK_KEY)?;
+        if staged == *block {
             return self.insert_ids(first, records);
         }
         self.connection
@@ -207,8 +208,8 @@ impl Store {
         Ok(self.ids.add(&self.connection, &ids)?)
     }
 
-    /// Saves a certificate without waiting for the disk: block and vote are on it, and after a power loss the same certificate is
-    /// made of them again.
+    /// Saves a certificate without syncing: the block and the vote are durable, and it is rebuilt from them after a
+    /// power loss.
     pub(crate) fn set_certificate(&self, certificate: &CommitCertificate) -> Result<(), NodeError> {
         self.connection.execute_batch("PRAGMA synchronous=NORMAL")?;
         let saved = self
@@ -220,7 +221,7 @@ impl Store {
         Ok(())
     }
 
-    /// The running number of a record.
+    /// The number of the confirmed record with this id.
     pub(crate) fn record_number(&self, id: &Hash) -> Result<Option<u64>, NodeError> {
         self.ids.refresh(&self.connection)?;
         self.look_up(id)
@@ -235,19 +236,22 @@ impl Store {
         Ok(None)
     }
 
-    /// Whether a record that has a running number is looked for there.
-    pub(crate) fn is_found(&self, id: &Hash, number: u64) -> Result<bool, NodeError> {
+    /// Whether the id index maps `id` to `number`.
+    pub(crate) fn is_indexed(&self, id: &Hash, number: u64) -> Result<bool, NodeError> {
         self.ids.refresh(&self.connection)?;
         Ok(self.ids.numbers(&self.connection, id)?.contains(&number))
     }
 
-    /// How the id begins, its first eight bytes, under which the record with a running number is looked for.
-    pub(crate) fn id_begins(&self, number: u64) -> Result<Option<i64>, NodeError> {
+    /// The eight-byte id prefix under which the record with this number is indexed.
+    pub(crate) fn indexed_id_prefix(&self, number: u64) -> Result<Option<i64>, NodeError> {
         Ok(self.ids.prefix_of(&self.connection, number)?)
     }
 
-    /// The running numbers of those of the records that stand in blocks.
-    pub(crate) fn record_numbers(&self, ids: impl Iterator<Item = Hash>) -> Result<HashMap<Hash, u64>, NodeError> {
+    /// The numbers of those of the records that are confirmed.
+    pub(crate) fn record_numbers_by_id(
+        &self,
+        ids: impl Iterator<Item = Hash>,
+    ) -> Result<HashMap<Hash, u64>, NodeError> {
         let mut ids: Vec<Hash> = ids.collect();
         ids.sort_unstable(); // neighbours share pages
         let mut found = HashMap::new();
@@ -260,11 +264,11 @@ impl Store {
         Ok(found)
     }
 
-    /// Height and index of the record with a running number.
-    pub(crate) fn place_of(&self, number: u64) -> Result<(BlockRow, u32), NodeError> {
+    /// The block and index of the record with this number.
+    pub(crate) fn position_of(&self, number: u64) -> Result<(BlockRow, u32), NodeError> {
         let damaged = || NodeError::damaged(LEDGER, format!("record number {number} is in no block"));
         if self.light {
-            let place = self.place(number)?.ok_or_else(damaged)?;
+            let place = self.position(number)?.ok_or_else(damaged)?;
             let block = self.block_row(place.height)?.ok_or_else(damaged)?;
             return Ok((block, u32::try_from(place.index).unwrap_or(u32::MAX)));
         }
@@ -275,34 +279,35 @@ impl Store {
         Ok((block, u32::try_from(number - block.first).unwrap_or(u32::MAX)))
     }
 
-    pub(crate) fn stored(&self, number: u64) -> Result<Stored, NodeError> {
-        let found = self.stored_each(&[number])?.pop();
-        found.ok_or_else(|| missing(number))
+    pub(crate) fn stored_record(&self, number: u64) -> Result<StoredRecord, NodeError> {
+        let found = self.stored_records(&[number])?.pop();
+        found.ok_or_else(|| missing_record(number))
     }
 
-    /// Records by their running numbers, in that order. A record is found by reading its piece, so those near each other are read together.
-    pub(crate) fn stored_each(&self, numbers: &[u64]) -> Result<Vec<Stored>, NodeError> {
+    /// Reads records by number, in the given order. Nearby ones are read together, since reading a record reads its
+    /// whole chunk.
+    pub(crate) fn stored_records(&self, numbers: &[u64]) -> Result<Vec<StoredRecord>, NodeError> {
         let mut found = Vec::with_capacity(numbers.len());
         let mut block: Option<BlockRow> = None;
-        for near in numbers.chunk_by(|one, next| one < next && next - one < NEAR) {
+        for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {
             let (first, last) = (near[0], near[near.len() - 1]);
             let mut wanted = near.iter().copied().peekable();
             let mut records = Vec::with_capacity(near.len());
-            self.lines(first, last - first + 1, |number, line| {
+            self.for_each_line(first, last - first + 1, |number, line| {
                 records.extend(wanted.next_if_eq(&number).map(|_| parse_record(number, line)));
             })?;
             if let Some(number) = wanted.next() {
-                return Err(missing(number));
+                return Err(missing_record(number));
             }
             for (number, record) in near.iter().zip(records) {
                 let known =
                     block.filter(|block| !self.light && (block.first..block.first + block.count).contains(number));
                 let (row, index) = match known {
                     Some(row) => (row, u32::try_from(number - row.first).unwrap_or(u32::MAX)),
-                    None => self.place_of(*number)?,
+                    None => self.position_of(*number)?,
                 };
                 block = Some(row);
-                found.push(Stored {
+                found.push(StoredRecord {
                     record: record?,
                     height: row.height,
                     index,
@@ -313,26 +318,31 @@ impl Store {
         Ok(found)
     }
 
-    /// Records by running number; fewer than asked for only at the end of the ledger.
+    /// Reads `count` records starting at number `first`; fewer only at the end of the ledger.
     pub(crate) fn records_from(&self, first: u64, count: u64) -> Result<Vec<Record>, NodeError> {
         let mut records = Vec::new();
-        self.lines(first, count, |number, line| records.push(parse_record(number, line)))?;
+        self.for_each_line(first, count, |number, line| records.push(parse_record(number, line)))?;
         records.into_iter().collect()
     }
 
-    /// The bytes of records by running number.
-    pub(crate) fn lines(&self, first: u64, count: u64, mut each: impl FnMut(u64, &[u8])) -> Result<(), NodeError> {
+    /// Calls `each` with the number and bytes of `count` records starting at `first`.
+    pub(crate) fn for_each_line(
+        &self,
+        first: u64,
+        count: u64,
+        mut each: impl FnMut(u64, &[u8]),
+    ) -> Result<(), NodeError> {
         let mut statement = self.connection.prepare_cached(
             "SELECT first, body FROM bodies WHERE first >= (SELECT max(first) FROM bodies WHERE first <= ?1) AND first < ?2 ORDER BY first",
         )?;
         let mut rows = statement.query(params![signed(first), signed(first.saturating_add(count))])?;
         while let Some(row) = rows.next()? {
-            let piece_first = unsigned(row.get(0)?);
+            let chunk_first = unsigned(row.get(0)?);
             let body = row
                 .get_ref(1)?
                 .as_blob()
                 .map_err(|error| NodeError::damaged(LEDGER, error))?;
-            for (number, line) in (piece_first..).zip(lines(body)) {
+            for (number, line) in (chunk_first..).zip(lines(body)) {
                 if number >= first && number < first.saturating_add(count) {
                     each(number, line);
                 }
@@ -350,7 +360,7 @@ impl Store {
         }
     }
 
-    /// The running numbers `[first, end)` of records witnessed in `[from, to)`, or in one block.
+    /// The numbers `[first, end)` of the records witnessed in `[from, to)`, or in one block.
     pub(crate) fn numbers_between(
         &self,
         from: Option<Time>,
@@ -377,7 +387,7 @@ impl Store {
     }
 }
 
-/// The records of a piece, or of a message.
+/// Splits a chunk or a message into its records, one per line.
 pub fn lines(joined: &[u8]) -> impl Iterator<Item = &[u8]> {
     let ends = memchr::memchr_iter(b'\n', joined).chain([joined.len()]);
     ends.scan(0, |start, end| joined.get(std::mem::replace(start, end + 1)..end))
@@ -387,7 +397,7 @@ fn parse_record(number: u64, line: &[u8]) -> Result<Record, NodeError> {
     Record::parse(line).map_err(|error| NodeError::damaged(LEDGER, format!("record number {number}: {error}")))
 }
 
-fn missing(number: u64) -> NodeError {
+fn missing_record(number: u64) -> NodeError {
     NodeError::damaged(LEDGER, format!("record number {number} is missing"))
 }
 

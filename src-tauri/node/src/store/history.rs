@@ -1,4 +1,4 @@
-//! The history tree over the blocks, as stored hashes.
+//! Stores the Merkle history tree over the block ids.
 
 use super::{LEDGER, Store, signed};
 use crate::error::NodeError;

@@ -1,4 +1,4 @@
-//! What a light node keeps beside what every node keeps: what it trusts, what it follows, and where single records stand.
+//! Storage specific to light nodes: the trusted state, the followed subjects and the positions of single records.
 
 use super::{LEDGER, Store, signed, unsigned};
 use crate::error::NodeError;
@@ -10,29 +10,29 @@ pub(super) const TRUSTED: &str = "trusted";
 const SCANNED: &str = "scanned";
 const OFFERED: &str = "offered";
 const FORK: &str = "fork";
-/// Before the name of a subject that has a state which this program is too old to read.
-const NEWER: &str = "newer ";
+/// The `meta` key prefix for subjects whose state this program is too old to read.
+const TOO_NEW_PREFIX: &str = "newer ";
 
-/// A record and where it stands.
+/// A record's position in its block, with its inclusion path.
 #[derive(Clone, Debug)]
-pub struct Place {
+pub struct RecordPosition {
     /// Height of its block.
     pub height: u64,
-    /// Place in its block.
+    /// Index in its block.
     pub index: u64,
     /// Inclusion path.
     pub path: Vec<Hash>,
 }
 
 impl Store {
-    /// What a light node trusts; none where whole blocks are kept.
+    /// A light node's trusted state; `None` on a full node.
     pub(crate) fn trusted(&self) -> Result<Option<Trusted>, NodeError> {
         self.meta(TRUSTED)?
             .map(|bytes| Trusted::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
             .transpose()
     }
 
-    /// From now on this is trusted. The header before it is forgotten unless something stands in its block.
+    /// Saves the trusted state and prunes older headers that no stored record or validator set needs.
     pub(crate) fn save_trusted(&self, trusted: &Trusted) -> Result<(), NodeError> {
         self.set_meta(TRUSTED, &trusted.to_bytes())?;
         let (Some(header), Some(commit)) = (trusted.header(), trusted.commit()) else {
@@ -52,7 +52,7 @@ impl Store {
         Ok(())
     }
 
-    /// Keeps a header; a certificate that is there already stays.
+    /// Saves a header, retaining any certificate already stored.
     pub(crate) fn save_header(&self, header: &Header, commit: Option<&CommitCertificate>) -> Result<(), NodeError> {
         self.connection
             .prepare_cached(
@@ -69,25 +69,26 @@ impl Store {
         Ok(())
     }
 
-    /// A height that is kept in `meta`.
-    fn mark(&self, key: &str) -> Result<Option<u64>, NodeError> {
+    /// A height stored in `meta`.
+    fn meta_height(&self, key: &str) -> Result<Option<u64>, NodeError> {
         let bytes = self.meta(key)?.and_then(|bytes| <[u8; 8]>::try_from(bytes).ok());
         Ok(bytes.map(u64::from_be_bytes))
     }
 
-    /// The height up to which blocks were looked through for what may concern us.
+    /// The height up to which blocks were scanned for subjects that concern us.
     pub(crate) fn scanned(&self) -> Result<u64, NodeError> {
-        Ok(self.mark(SCANNED)?.unwrap_or(0))
+        Ok(self.meta_height(SCANNED)?.unwrap_or(0))
     }
 
-    /// The height up to which all that changed on offer was named.
-    pub(crate) fn offers_named(&self) -> Result<u64, NodeError> {
-        Ok(self.mark(OFFERED)?.unwrap_or(0))
+    /// The height up to which all changed offers were listed.
+    pub(crate) fn offers_listed(&self) -> Result<u64, NodeError> {
+        Ok(self.meta_height(OFFERED)?.unwrap_or(0))
     }
 
-    /// Whether both are known, and no further than the trusted height: beyond it nothing would be looked through, or named, for long.
-    pub(crate) fn marks_stand(&self, trusted: u64) -> Result<bool, NodeError> {
-        let marks = [self.mark(SCANNED)?, self.mark(OFFERED)?];
+    /// Whether both heights are stored and not above the trusted height; a higher one would suppress scanning for a
+    /// long time.
+    pub(crate) fn scan_heights_are_valid(&self, trusted: u64) -> Result<bool, NodeError> {
+        let marks = [self.meta_height(SCANNED)?, self.meta_height(OFFERED)?];
         Ok(marks.iter().all(|mark| mark.is_some_and(|mark| mark <= trusted)))
     }
 
@@ -95,11 +96,11 @@ impl Store {
         self.set_meta(SCANNED, &height.to_be_bytes())
     }
 
-    pub(crate) fn save_offers_named(&self, height: u64) -> Result<(), NodeError> {
+    pub(crate) fn save_offers_listed(&self, height: u64) -> Result<(), NodeError> {
         self.set_meta(OFFERED, &height.to_be_bytes())
     }
 
-    /// The fork that stopped this node.
+    /// The fork that halted this node.
     pub(crate) fn fork(&self) -> Result<Option<Fork>, NodeError> {
         self.meta(FORK)?
             .map(|bytes| Fork::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
@@ -110,7 +111,7 @@ impl Store {
         self.set_meta(FORK, &fork.to_bytes())
     }
 
-    /// Follows a subject from now on because it concerns us, also where it was followed as something on offer.
+    /// Follows a subject as one that concerns us, even if it was followed only as an offer.
     pub(crate) fn follow(&self, subject: &Subject) -> Result<(), NodeError> {
         self.connection
             .prepare_cached(
@@ -121,9 +122,9 @@ impl Store {
         Ok(())
     }
 
-    /// All of a subject's records up to a height are here; `fresh` is given where some are new: the running number of the answer that
-    /// brought them, and the hash of what the index says of the subject.
-    pub(crate) fn save_seen(
+    /// Records that a subject is synced up to `height`. If there were new records, `fresh` has the sync step and the
+    /// hash of the subject's index value.
+    pub(crate) fn save_synced(
         &self,
         subject: &Subject,
         height: u64,
@@ -145,38 +146,38 @@ impl Store {
         Ok(())
     }
 
-    /// A followed subject was asked for, and its end did not come.
-    pub(crate) fn put_off(&self, subject: &Subject, now: Time) -> Result<(), NodeError> {
+    /// Defers the next request for a followed subject that could not be completed.
+    pub(crate) fn defer_request(&self, subject: &Subject, now: Time) -> Result<(), NodeError> {
         self.connection
             .prepare_cached("UPDATE followed SET at = ?2 WHERE subject = ?1")?
             .execute(params![subject.as_str(), now.millis()])?;
         Ok(())
     }
 
-    /// Whether a subject has moved on to a state which this program is too old to read.
-    pub(crate) fn is_newer(&self, subject: &Subject) -> Result<bool, NodeError> {
-        Ok(self.meta(&format!("{NEWER}{subject}"))?.is_some())
+    /// Whether a subject has a newer state that this program cannot read.
+    pub(crate) fn needs_newer_version(&self, subject: &Subject) -> Result<bool, NodeError> {
+        Ok(self.meta(&format!("{TOO_NEW_PREFIX}{subject}"))?.is_some())
     }
 
-    pub(crate) fn save_newer(&self, subject: &Subject, newer: bool) -> Result<(), NodeError> {
-        let key = format!("{NEWER}{subject}");
+    pub(crate) fn set_needs_newer_version(&self, subject: &Subject, newer: bool) -> Result<(), NodeError> {
+        let key = format!("{TOO_NEW_PREFIX}{subject}");
         match newer {
             true => self.set_meta(&key, &[]),
-            false => self.forget_meta(&key),
+            false => self.delete_meta(&key),
         }
     }
 
-    /// Such subjects are asked for again at once: the program may be another now.
-    pub(crate) fn ask_for_newer(&self) -> Result<(), NodeError> {
+    /// Makes such subjects due at once, since the program may have been updated.
+    pub(crate) fn retry_too_new(&self) -> Result<(), NodeError> {
         self.connection.execute(
             "UPDATE followed SET at = 0
              WHERE subject IN (SELECT substr(key, length(?1) + 1) FROM meta WHERE substr(key, 1, length(?1)) = ?1)",
-            [NEWER],
+            [TOO_NEW_PREFIX],
         )?;
         Ok(())
     }
 
-    /// The hash of what the index said of a followed subject.
+    /// The hash of a followed subject's certified index value.
     pub(crate) fn followed_value(&self, subject: &Subject) -> Result<Option<Hash>, NodeError> {
         let mut statement = self
             .connection
@@ -185,7 +186,7 @@ impl Store {
         Ok(value.flatten().map(Hash))
     }
 
-    /// The running number of the newest answer that brought records.
+    /// The sequence number of the latest response that contained records.
     pub(crate) fn step(&self) -> Result<u64, NodeError> {
         let step: i64 = self
             .connection
@@ -194,8 +195,8 @@ impl Store {
         Ok(unsigned(step))
     }
 
-    /// Subjects that the answers after `step` brought records of, each with the number of its answer, in the order of those.
-    pub(crate) fn brought_after(&self, step: u64, limit: u32) -> Result<Vec<(Subject, u64)>, NodeError> {
+    /// The subjects updated after sync step `step`, each with its step, in step order.
+    pub(crate) fn updated_after(&self, step: u64, limit: u32) -> Result<Vec<(Subject, u64)>, NodeError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT subject, step FROM followed WHERE step > ?1 ORDER BY step LIMIT ?2")?;
@@ -209,8 +210,8 @@ impl Store {
         .collect()
     }
 
-    /// The height up to which a followed subject is complete; none where it is not followed, 0 before the first answer.
-    pub(crate) fn seen(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
+    /// The height up to which a subject is synced; `None` if it is not followed, 0 before the first response.
+    pub(crate) fn synced_height(&self, subject: &Subject) -> Result<Option<u64>, NodeError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT seen FROM followed WHERE subject = ?1")?;
@@ -218,7 +219,7 @@ impl Store {
         Ok(seen.map(unsigned))
     }
 
-    /// Subjects that concern us, of which nobody said anything since, those that wait longest first.
+    /// Subjects that concern us and were last refreshed before `since`, oldest first.
     pub(crate) fn followed_before(&self, since: Time, limit: u32) -> Result<Vec<Subject>, NodeError> {
         let mut statement = self
             .connection
@@ -227,7 +228,7 @@ impl Store {
         rows.map(|row| parse_subject(&row?)).collect()
     }
 
-    /// How many subjects are followed because they concern us, and how many of them wait for their first answer.
+    /// The number of subjects followed because they concern us, and how many of them were never fetched.
     pub(crate) fn count_followed(&self) -> Result<(u64, u64), NodeError> {
         let mut statement = self
             .connection
@@ -236,15 +237,15 @@ impl Store {
         Ok((unsigned(counts.0), unsigned(counts.1)))
     }
 
-    /// All followed subjects, what is on offer among them.
+    /// All followed subjects, including offers.
     pub(crate) fn followed(&self) -> Result<Vec<Subject>, NodeError> {
         let mut statement = self.connection.prepare_cached("SELECT subject FROM followed")?;
         let rows = statement.query_map([], |row| row.get::<_, String>(0))?;
         rows.map(|row| parse_subject(&row?)).collect()
     }
 
-    /// Subjects by which the network is governed; first those about validators, for members may be more than fit.
-    pub(crate) fn governing(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
+    /// The governance subjects; validators first, since the members may exceed the limit.
+    pub(crate) fn governance_subjects(&self, limit: u32) -> Result<Vec<Subject>, NodeError> {
         let mut statement = self.connection.prepare_cached(
             "SELECT name FROM subjects WHERE name >= 'alliance:' AND name < 'alliance;' ORDER BY name DESC LIMIT ?1",
         )?;
@@ -252,8 +253,8 @@ impl Store {
         rows.map(|row| parse_subject(&row?)).collect()
     }
 
-    /// Where the record with a running number stands.
-    pub(crate) fn save_place(&self, number: u64, place: &Place) -> Result<(), NodeError> {
+    /// Saves the position of the record with this number.
+    pub(crate) fn save_position(&self, number: u64, place: &RecordPosition) -> Result<(), NodeError> {
         let path: Vec<u8> = place.path.iter().flat_map(|hash| hash.0).collect();
         self.connection
             .prepare_cached("INSERT INTO places VALUES(?1, ?2, ?3, ?4)")?
@@ -261,8 +262,8 @@ impl Store {
         Ok(())
     }
 
-    /// The place of the record with a running number.
-    pub(crate) fn place(&self, number: u64) -> Result<Option<Place>, NodeError> {
+    /// The position of the record with this number.
+    pub(crate) fn position(&self, number: u64) -> Result<Option<RecordPosition>, NodeError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT height, place, path FROM places WHERE number = ?1")?;
@@ -277,7 +278,7 @@ impl Store {
                     format!("the place of record number {number}"),
                 ));
             }
-            Ok(Place {
+            Ok(RecordPosition {
                 height: unsigned(height),
                 index: unsigned(index),
                 path: path.iter().map(|hash| Hash(*hash)).collect(),
@@ -286,7 +287,7 @@ impl Store {
         .transpose()
     }
 
-    /// The heights of all headers that are kept.
+    /// The heights of all stored headers.
     pub(crate) fn heights(&self) -> Result<Vec<u64>, NodeError> {
         let mut statement = self
             .connection
@@ -295,8 +296,8 @@ impl Store {
         rows.map(|row| Ok(unsigned(row?))).collect()
     }
 
-    /// The running numbers of all records.
-    pub(crate) fn placed(&self) -> Result<Vec<u64>, NodeError> {
+    /// The numbers of all stored records.
+    pub(crate) fn positioned_numbers(&self) -> Result<Vec<u64>, NodeError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT number FROM places ORDER BY number")?;
@@ -304,16 +305,16 @@ impl Store {
         rows.map(|row| Ok(unsigned(row?))).collect()
     }
 
-    /// One more than the greatest running number.
-    pub(crate) fn next_place(&self) -> Result<u64, NodeError> {
+    /// The next unused record number.
+    pub(crate) fn next_record_number(&self) -> Result<u64, NodeError> {
         let next: i64 = self
             .connection
             .query_row("SELECT coalesce(max(number) + 1, 0) FROM places", [], |row| row.get(0))?;
         Ok(unsigned(next))
     }
 
-    /// Running numbers of records witnessed in `[from, to)`, or in one block, newest first; and how many there are.
-    pub(crate) fn placed_between(
+    /// The numbers of the records witnessed in `[from, to)`, or in one block, newest first, with their total count.
+    pub(crate) fn positioned_between(
         &self,
         from: Option<Time>,
         to: Option<Time>,
@@ -357,10 +358,10 @@ impl Store {
         }))
     }
 
-    /// The leaves of a block's records, in order: without reading what the records say.
+    /// The Merkle leaves of a block's records, in order, without parsing them.
     pub(crate) fn leaves(&self, first: u64, count: u64) -> Result<Vec<Hash>, NodeError> {
         let mut leaves = Vec::new();
-        self.lines(first, count, |_, line| leaves.push(merkle::leaf(line)))?;
+        self.for_each_line(first, count, |_, line| leaves.push(merkle::leaf(line)))?;
         Ok(leaves)
     }
 }
@@ -375,7 +376,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_this_program_is_too_old_to_read_is_asked_for_again_after_a_start() {
+    fn unreadable_states_are_requested_again_after_restart() {
         let folder = std::env::temp_dir().join(format!("sealroad-newer-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
         let store = Store::open(&folder).unwrap();
@@ -383,13 +384,13 @@ mod tests {
         let now = Time::MIN.plus_millis(10);
         for subject in &subjects {
             store.follow(subject).unwrap();
-            store.put_off(subject, now).unwrap();
-            store.save_newer(subject, true).unwrap();
+            store.defer_request(subject, now).unwrap();
+            store.set_needs_newer_version(subject, true).unwrap();
         }
         let [old, read] = &subjects;
-        store.save_newer(read, false).unwrap();
-        assert!(store.is_newer(old).unwrap() && !store.is_newer(read).unwrap());
-        store.ask_for_newer().unwrap();
+        store.set_needs_newer_version(read, false).unwrap();
+        assert!(store.needs_newer_version(old).unwrap() && !store.needs_newer_version(read).unwrap());
+        store.retry_too_new().unwrap();
         assert_eq!(store.followed_before(now, 9).unwrap(), std::slice::from_ref(old));
         drop(store);
         std::fs::remove_dir_all(&folder).unwrap();

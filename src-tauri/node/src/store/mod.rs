@@ -1,4 +1,4 @@
-//! SQLite: what is kept, and how it is found again.
+//! SQLite storage: opens and migrates the databases, and wraps `ledger.db` as [`Store`].
 
 mod blocks;
 mod exchange;
@@ -14,24 +14,24 @@ mod subjects;
 mod tree;
 mod votes;
 
-pub use blocks::{BlockRow, Stored, StoredBlock, lines};
-pub use exchange::{Aside, Rival};
-pub use light::Place;
+pub use blocks::{BlockRow, StoredBlock, StoredRecord, lines};
+pub use exchange::{ConflictingRecord, RejectedRecord};
+pub use light::RecordPosition;
 pub use subjects::SubjectRow;
 pub use tree::TreeCache;
-pub use votes::{Vote, Votes};
+pub use votes::{Vote, VoteStore};
 
 use crate::error::NodeError;
-use finding::Finding;
+use finding::HashIndex;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 use std::path::Path;
 use std::time::Duration;
 
-/// Format of the tables of ledger.db. Format 7 has the same tables (see `rule_sets`), so a migration must lead from both.
-pub const LEDGER_FORM: i64 = 6;
-/// The steps that lead from an empty file to the newest form; step i makes form i + 1 out of form i.
+/// The schema version of ledger.db. Version 7 has the same tables (see `rule_sets`), so a migration must handle both.
+pub const LEDGER_SCHEMA_VERSION: i64 = 6;
+/// The migrations from an empty file; step i turns version i into version i + 1.
 const LEDGER_MIGRATIONS: &[&str] = &[
     include_str!("ledger.sql"),
     include_str!("ledger-2.sql"),
@@ -42,44 +42,45 @@ const LEDGER_MIGRATIONS: &[&str] = &[
 ];
 /// File name of the ledger.
 pub const LEDGER: &str = "ledger.db";
-/// File name of the votes.
+/// File name of the vote log.
 pub const VOTES: &str = "votes.db";
-/// In `meta` of a ledger whose blocks are fetched again.
+/// The `meta` key that marks a ledger whose blocks are being refetched.
 pub const REFETCHED: &str = "refetched";
 
-/// Bytes of a page. Measured with four validators on two cores: 8 KiB took a tenth less of the processor for a record than 4 KiB (half as
-/// many writes) and 16 KiB a twentieth less (more is written with each small change). A file made with other pages keeps them.
-const PAGE: i64 = 8192;
-/// A writer folds its write-ahead log in when it has grown to so many pages, if nobody has done it before.
-const LOG_PAGES: i64 = 16_000;
+/// Page size in bytes. Measured with four validators on two cores: 8 KiB took a tenth less CPU per record than 4 KiB
+/// (half as many writes), and 16 KiB a twentieth less (more is written with each small change). Existing files retain
+/// their page size.
+const PAGE_BYTES: i64 = 8192;
+/// WAL size, in pages, at which a writer checkpoints automatically.
+const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 
-/// Opens a database, bringing it forward to the newest form.
+/// Opens a database and migrates it to the newest schema version.
 ///
 /// `synchronous=FULL` because NORMAL was seen to lose every acknowledged commit on power loss.
 ///
 /// # Errors
-/// It is damaged, or written by a newer build.
+/// If it is damaged or was written by a newer build.
 pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&str]) -> Result<Connection, NodeError> {
     let mut connection = Connection::open(path)?;
-    check_form(&connection, file, form)?;
+    check_schema_version(&connection, file, form)?;
     connection
-        .pragma_update(None, "page_size", PAGE)
+        .pragma_update(None, "page_size", PAGE_BYTES)
         .map_err(|error| as_damage(file, error))?;
     connection
         .pragma_update(None, "journal_mode", "WAL")
         .map_err(|error| as_damage(file, error))?;
     connection.pragma_update(None, "synchronous", "FULL")?;
     flush_drive_cache(&connection)?;
-    connection.pragma_update(None, "wal_autocheckpoint", LOG_PAGES)?;
+    connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
     connection.pragma_update(None, "cache_size", -65536)?;
-    // The log may have a hole where the disk failed before the last stop, which nobody sees while the system remembers what it was to
-    // write. Folded in, all that can be read is on the disk. Somebody who reads keeps the log from being shortened, which does no harm.
+    // After a disk failure the WAL may have a hole that the OS page cache hides. Checkpointing puts everything readable
+    // on disk. A reader may prevent the truncation, which is harmless.
     connection
         .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))
         .map_err(|error| as_damage(file, error))?;
-    plan_once(&connection)?;
+    enable_stable_plans(&connection)?;
     connection.set_prepared_statement_cache_capacity(64);
-    let found = form_of(&connection)?;
+    let found = schema_version(&connection)?;
     let steps = usize::try_from(found).unwrap_or(0);
     for (step, sql) in migrations.iter().enumerate().skip(steps) {
         let transaction = connection.transaction()?;
@@ -90,41 +91,41 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     Ok(connection)
 }
 
-/// Opens a database that exists, for reading only.
+/// Opens an existing database read-only.
 ///
 /// # Errors
-/// It is missing, damaged, or written by a newer build.
+/// If it is missing, damaged, or was written by a newer build.
 pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connection, NodeError> {
     let connection = Connection::open_with_flags(
         path,
         OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX,
     )
     .map_err(|error| as_damage(file, error))?;
-    check_form(&connection, file, form)?;
-    // A file that is read and not written is of this form or was never finished.
-    let found = form_of(&connection)?;
+    check_schema_version(&connection, file, form)?;
+    // A reader does not migrate; an older version here means that the file was never finished.
+    let found = schema_version(&connection)?;
     if found < form {
         return Err(NodeError::damaged(file, format!("form {found}, expected {form}")));
     }
     connection.pragma_update(None, "query_only", true)?;
-    // Whoever only reads leaves the log to whoever writes.
+    // Readers leave checkpointing to the writer.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
     connection.pragma_update(None, "cache_size", -16384)?;
-    plan_once(&connection)?;
+    enable_stable_plans(&connection)?;
     connection.set_prepared_statement_cache_capacity(64);
     Ok(connection)
 }
 
-/// Opens a database that somebody else writes too, for a word in between: it fails at once while that one writes.
+/// Opens a secondary connection for occasional writes; they fail at once while the main writer is active.
 ///
 /// # Errors
-/// It cannot be opened.
+/// If it cannot be opened.
 pub fn open_writer(path: &Path) -> Result<Connection, NodeError> {
     let connection = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     connection.busy_timeout(Duration::ZERO)?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "synchronous", "NORMAL")?;
-    connection.pragma_update(None, "wal_autocheckpoint", LOG_PAGES)?;
+    connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
     Ok(connection)
 }
@@ -135,24 +136,24 @@ pub fn flush_drive_cache(connection: &Connection) -> Result<(), rusqlite::Error>
     connection.pragma_update(None, "fullfsync", true)
 }
 
-/// One plan for a question, whatever values it is asked with: planning anew for each cost more than the answer.
-fn plan_once(connection: &Connection) -> Result<(), NodeError> {
+/// Fixes each statement's query plan regardless of its parameters; replanning cost more than the query.
+fn enable_stable_plans(connection: &Connection) -> Result<(), NodeError> {
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)?;
     Ok(())
 }
 
-/// Folds the write-ahead log into the file, so that its size is what it takes.
+/// Checkpoints the write-ahead log into the file and truncates it.
 ///
 /// # Errors
-/// It cannot be opened or written.
+/// If it cannot be opened or written.
 pub fn checkpoint(path: &Path) -> Result<(), NodeError> {
     let connection = Connection::open(path)?;
     flush_drive_cache(&connection)?;
     Ok(connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
 }
 
-/// Writes a log once more as it is read: after a sync that failed the system counts as written what never was.
-pub fn save_again(log: &Path) -> Result<(), NodeError> {
+/// Rewrites and syncs a WAL file, because after a failed sync the OS treats unwritten pages as written.
+pub fn resync_wal(log: &Path) -> Result<(), NodeError> {
     use std::io::Write;
     let failed = || NodeError::io(format!("save {}", log.display()));
     let Ok(bytes) = std::fs::read(log) else { return Ok(()) };
@@ -161,14 +162,14 @@ pub fn save_again(log: &Path) -> Result<(), NodeError> {
     file.sync_all().map_err(failed())
 }
 
-fn form_of(connection: &Connection) -> Result<i64, rusqlite::Error> {
+fn schema_version(connection: &Connection) -> Result<i64, rusqlite::Error> {
     connection.pragma_query_value(None, "user_version", |row| row.get(0))
 }
 
-fn check_form(connection: &Connection, file: &'static str, known: i64) -> Result<(), NodeError> {
-    let found = form_of(connection).map_err(|error| as_damage(file, error))?;
+fn check_schema_version(connection: &Connection, file: &'static str, known: i64) -> Result<(), NodeError> {
+    let found = schema_version(connection).map_err(|error| as_damage(file, error))?;
     let known = match file {
-        LEDGER => rule_sets::format_under(systems::RuleSet::NEWEST),
+        LEDGER => rule_sets::format_for_rule_set(systems::RuleSet::NEWEST),
         _ => known,
     };
     if found > known {
@@ -189,35 +190,38 @@ fn as_damage(file: &'static str, error: rusqlite::Error) -> NodeError {
     }
 }
 
-/// ledger.db through one connection.
+/// One connection to ledger.db.
 #[derive(Debug)]
 pub struct Store {
     pub(crate) connection: Connection,
-    /// Whether single records are kept here instead of whole blocks.
+    /// Whether this is a light node's ledger, with single records instead of full blocks.
     pub(crate) light: bool,
-    /// Records by their ids.
-    ids: Finding,
-    /// Subjects by their index keys.
-    keys: Finding,
+    /// The index of records by id.
+    ids: HashIndex,
+    /// The index of subjects by index key.
+    keys: HashIndex,
 }
 
 impl Store {
-    /// Opens the ledger for writing, making the file if need be.
+    /// Opens the ledger for writing, creating the file if needed.
     ///
     /// # Errors
     /// See [`open_database`].
     pub fn open(folder: &Path) -> Result<Self, NodeError> {
-        save_again(&folder.join("ledger.db-wal"))?;
+        resync_wal(&folder.join("ledger.db-wal"))?;
         let path = folder.join(LEDGER);
-        Self::over(open_database(&path, LEDGER, LEDGER_FORM, LEDGER_MIGRATIONS)?, true)
+        Self::from_connection(
+            open_database(&path, LEDGER, LEDGER_SCHEMA_VERSION, LEDGER_MIGRATIONS)?,
+            true,
+        )
     }
 
-    fn over(connection: Connection, writes: bool) -> Result<Self, NodeError> {
+    fn from_connection(connection: Connection, writes: bool) -> Result<Self, NodeError> {
         let mut store = Self {
             connection,
             light: false,
-            ids: Finding::new("records", "recent_records", writes),
-            keys: Finding::new("keys", "recent_keys", writes),
+            ids: HashIndex::new("records", "recent_records", writes),
+            keys: HashIndex::new("keys", "recent_keys", writes),
         };
         store.light = store.meta(light::TRUSTED)?.is_some();
         Ok(store)
@@ -232,20 +236,20 @@ impl Store {
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
         }
-        Self::over(open_reader(&path, LEDGER, LEDGER_FORM)?, false)
+        Self::from_connection(open_reader(&path, LEDGER, LEDGER_SCHEMA_VERSION)?, false)
     }
 
-    /// The log is not folded in when this connection closes: it may have a hole on the disk, and what is folded from behind the hole would be
-    /// overwritten with what stands before it.
-    pub(crate) fn leave_log(&self) -> Result<(), NodeError> {
+    /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the
+    /// hole would be overwritten with those before it.
+    pub(crate) fn disable_checkpoints(&self) -> Result<(), NodeError> {
         self.connection
             .set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
         self.connection.pragma_update(None, "wal_autocheckpoint", 0)?;
         Ok(())
     }
 
-    /// Folds the log in, so that the file alone is the ledger.
-    pub(crate) fn fold_in(&self) -> Result<(), NodeError> {
+    /// Checkpoints the WAL, so that the main file holds the whole ledger.
+    pub(crate) fn checkpoint_wal(&self) -> Result<(), NodeError> {
         Ok(self
             .connection
             .query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
@@ -257,11 +261,11 @@ impl Store {
     }
 
     /// Whether a transaction is open.
-    pub(crate) fn is_within(&self) -> bool {
+    pub(crate) fn in_transaction(&self) -> bool {
         !self.connection.is_autocommit()
     }
 
-    /// All since [`Store::begin`] is durable; if not, it is forgotten.
+    /// Commits the transaction durably, or rolls it back on failure.
     pub(crate) fn commit(&self) -> Result<(), NodeError> {
         if let Err(error) = self.connection.execute_batch("COMMIT") {
             self.roll_back()?;
@@ -272,7 +276,7 @@ impl Store {
         Ok(())
     }
 
-    /// Forgets all since [`Store::begin`], if a transaction is open: some failures have ended it already.
+    /// Rolls back the open transaction, if any; some failures have ended it already.
     pub(crate) fn roll_back(&self) -> Result<(), NodeError> {
         self.ids.rolled_back();
         self.keys.rolled_back();
@@ -284,7 +288,7 @@ impl Store {
 
     /// A value of `meta`.
     pub(crate) fn meta(&self, key: &str) -> Result<Option<Vec<u8>>, NodeError> {
-        // Whoever opens the ledger asks this first: a damaged file is named here.
+        // This is the first query after opening, so a damaged file is reported here.
         let named = |error| as_damage(LEDGER, error);
         let mut statement = self
             .connection
@@ -300,26 +304,26 @@ impl Store {
         Ok(())
     }
 
-    pub(crate) fn forget_meta(&self, key: &str) -> Result<(), NodeError> {
+    pub(crate) fn delete_meta(&self, key: &str) -> Result<(), NodeError> {
         self.connection
             .prepare_cached("DELETE FROM meta WHERE key = ?1")?
             .execute([key])?;
         Ok(())
     }
 
-    /// Whether the ledger was lost and its blocks are fetched again from the first on, until it is as far as the others.
-    pub(crate) fn is_refetched(&self) -> Result<bool, NodeError> {
+    /// Whether the ledger was lost and is still refetching its blocks to catch up with the peers.
+    pub(crate) fn is_refetching(&self) -> Result<bool, NodeError> {
         Ok(self.meta(REFETCHED)?.is_some())
     }
 
     pub(crate) fn end_refetching(&self) -> Result<(), NodeError> {
-        self.forget_meta(REFETCHED)
+        self.delete_meta(REFETCHED)
     }
 
-    /// The genesis document, if the ledger has been founded.
+    /// The genesis document, if the ledger has been created.
     ///
     /// # Errors
-    /// What stands there is not one.
+    /// If the stored document is invalid.
     pub fn genesis(&self) -> Result<Option<Genesis>, NodeError> {
         self.meta("genesis")?
             .map(|bytes| Genesis::parse(&bytes).map_err(|error| NodeError::damaged(LEDGER, error)))
@@ -331,12 +335,12 @@ pub(crate) fn hash_column(row: &rusqlite::Row<'_>, column: usize) -> rusqlite::R
     Ok(Hash(row.get(column)?))
 }
 
-/// SQLite's integers are signed; ours never reach 2^63.
+/// Converts to SQLite's signed integers; our values never reach 2^63.
 pub(crate) fn signed(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
-/// And back; what is negative there is damage that `fsck` names, not a reason to stop reading.
+/// Converts back. A negative value is damage for `fsck` to report, not a reason to stop reading.
 pub(crate) fn unsigned(value: i64) -> u64 {
     u64::try_from(value).unwrap_or(0)
 }

@@ -1,4 +1,4 @@
-//! The outbox: what was signed here and is not confirmed yet.
+//! Persists the outbox: records signed on this node that are not confirmed yet.
 
 use super::{LEDGER, Store};
 use crate::error::NodeError;
@@ -13,7 +13,7 @@ impl Store {
         Ok(())
     }
 
-    /// The outbox in the order in which it was signed.
+    /// The outbox records in signing order.
     pub(crate) fn pending(&self) -> Result<Vec<Record>, NodeError> {
         let mut statement = self
             .connection
@@ -23,13 +23,13 @@ impl Store {
             .collect()
     }
 
-    /// A record that is among these of the outbox, or confirmed.
-    pub(crate) fn known(&self, waiting: &[Record], id: &Hash) -> Result<Option<Record>, NodeError> {
+    /// Looks a record up in the given outbox records, then among the confirmed ones.
+    pub(crate) fn find_record(&self, waiting: &[Record], id: &Hash) -> Result<Option<Record>, NodeError> {
         if let Some(record) = waiting.iter().find(|record| record.id() == *id) {
             return Ok(Some(record.clone()));
         }
         let number = self.record_number(id)?;
-        number.map(|number| Ok(self.stored(number)?.record)).transpose()
+        number.map(|number| Ok(self.stored_record(number)?.record)).transpose()
     }
 
     /// Whether a record waits in the outbox.
@@ -41,11 +41,11 @@ impl Store {
     }
 
     /// Whether a record is confirmed or waits in the outbox.
-    pub(crate) fn is_here(&self, id: &Hash) -> Result<bool, NodeError> {
+    pub(crate) fn has_record(&self, id: &Hash) -> Result<bool, NodeError> {
         Ok(self.record_number(id)?.is_some() || self.is_pending(id)?)
     }
 
-    /// The outbox as it stands: ids, and the records where they can be read.
+    /// The outbox ids, each with its record if that can be parsed.
     pub(crate) fn pending_ids(&self) -> Result<Vec<(Hash, Option<Record>)>, NodeError> {
         let mut statement = self
             .connection
@@ -58,20 +58,21 @@ impl Store {
         .collect()
     }
 
-    /// Takes records out of the outbox, those of them that are there.
-    pub(crate) fn forget_pending(&self, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
+    /// Removes records from the outbox; unknown ids are ignored.
+    pub(crate) fn remove_pending(&self, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
         let any = "SELECT EXISTS(SELECT 1 FROM pending)";
-        self.forget_all(any, "DELETE FROM pending WHERE id = ?1", ids)
+        self.delete_by_ids(any, "DELETE FROM pending WHERE id = ?1", ids)
     }
 
-    /// These stand in a block. One that was set aside here may have been taken by others all the same: then nobody need see to it.
-    pub(crate) fn forget_waiting(&self, ids: impl Iterator<Item = Hash> + Clone) -> Result<(), NodeError> {
-        self.forget_pending(ids.clone())?;
+    /// Removes committed records from the outbox and from the rejected list: a record rejected locally may still be
+    /// committed by others, and then needs no attention.
+    pub(crate) fn clear_committed(&self, ids: impl Iterator<Item = Hash> + Clone) -> Result<(), NodeError> {
+        self.remove_pending(ids.clone())?;
         let any = "SELECT EXISTS(SELECT 1 FROM aside)";
-        self.forget_all(any, "DELETE FROM aside WHERE id = ?1", ids)
+        self.delete_by_ids(any, "DELETE FROM aside WHERE id = ?1", ids)
     }
 
-    fn forget_all(&self, any: &str, delete: &str, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
+    fn delete_by_ids(&self, any: &str, delete: &str, ids: impl Iterator<Item = Hash>) -> Result<(), NodeError> {
         let any: bool = self.connection.prepare_cached(any)?.query_row([], |row| row.get(0))?;
         if any {
             let mut delete = self.connection.prepare_cached(delete)?;

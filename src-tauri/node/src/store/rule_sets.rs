@@ -1,29 +1,31 @@
-//! The rule set of a stored block, and the format number that keeps older programs from a ledger they cannot validate.
+//! Reads the rule set of a stored block, and maintains the format number that keeps older programs from opening a
+//! ledger they cannot validate.
 
-use super::{LEDGER, LEDGER_FORM, Store, form_of};
+use super::{LEDGER, LEDGER_SCHEMA_VERSION, Store, schema_version};
 use crate::error::NodeError;
 use ledger::Hash;
 use rusqlite::OptionalExtension;
 use serde::Deserialize;
 use systems::RuleSet;
 
-/// The format of a ledger with whole blocks under a set. The tables are the same, but a program without the set would append blocks
-/// under its own; refusing a later format is the one check that every released program makes.
-pub(super) const fn format_under(set: RuleSet) -> i64 {
+/// The database format of a full node's ledger under a rule set. The tables are the same, but a program that lacks the
+/// set would append blocks under its own; rejecting a newer format is the one check that every released program makes.
+pub(super) const fn format_for_rule_set(set: RuleSet) -> i64 {
     match set {
-        RuleSet::One => LEDGER_FORM,
+        RuleSet::One => LEDGER_SCHEMA_VERSION,
         RuleSet::Two => 7,
     }
 }
 
 #[derive(Deserialize)]
-struct NamedRules {
+struct HeaderRules {
     rules: Hash,
 }
 
 impl Store {
-    /// The set of the block of a height; none without such a block. Headers from before the first release name sets that no program
-    /// has, and count as set 1; a light node that meets a later set halts, and validates its outbox under the newest set it has.
+    /// The rule set of the block at a height, or `None` if there is no such block. Pre-release headers name sets that
+    /// no program has and count as set 1. A light node that meets a newer set halts, and validates its outbox under the
+    /// newest set it has.
     pub(crate) fn rule_set_at(&self, height: u64) -> Result<Option<RuleSet>, NodeError> {
         let mut statement = self
             .connection
@@ -31,7 +33,7 @@ impl Store {
         let height = i64::try_from(height).unwrap_or(i64::MAX);
         let header: Option<Vec<u8>> = statement.query_row([height], |row| row.get(0)).optional()?;
         let Some(header) = header else { return Ok(None) };
-        let named: NamedRules = serde_json::from_slice(&header)
+        let named: HeaderRules = serde_json::from_slice(&header)
             .map_err(|error| NodeError::damaged(LEDGER, format!("the header of block {height}: {error}")))?;
         let unknown = if self.light { RuleSet::NEWEST } else { RuleSet::One };
         Ok(Some(RuleSet::from_hash(&named.rules).unwrap_or(unknown)))
@@ -39,13 +41,15 @@ impl Store {
 
     /// Raises the format with the first block of a set, within that block's transaction.
     pub(crate) fn require_rule_set(&self, set: RuleSet) -> Result<(), NodeError> {
-        Ok(self.connection.pragma_update(None, "user_version", format_under(set))?)
+        Ok(self
+            .connection
+            .pragma_update(None, "user_version", format_for_rule_set(set))?)
     }
 
     /// Whether the format is the one that the newest block demands.
     pub(crate) fn format_fits_rules(&self) -> Result<bool, NodeError> {
         let newest = self.newest_block(false)?.filter(|_| !self.light);
         let set = self.rule_set_at(newest.map_or(0, |block| block.height))?;
-        Ok(form_of(&self.connection)? == format_under(set.unwrap_or(RuleSet::One)))
+        Ok(schema_version(&self.connection)? == format_for_rule_set(set.unwrap_or(RuleSet::One)))
     }
 }

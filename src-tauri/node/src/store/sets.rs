@@ -1,4 +1,4 @@
-//! Validator sets that were decided on after the genesis.
+//! Persists the validator sets decided after genesis.
 
 use super::{LEDGER, Store, signed, unsigned};
 use crate::error::NodeError;
@@ -10,7 +10,7 @@ fn parse(bytes: &[u8]) -> Result<ValidatorSet, NodeError> {
 }
 
 impl Store {
-    /// The set that certifies a height, unless it is the genesis's.
+    /// The validator set that certifies a height, or `None` if it is the genesis set.
     pub(crate) fn validators_at(&self, height: u64) -> Result<Option<ValidatorSet>, NodeError> {
         let mut statement = self
             .connection
@@ -19,15 +19,15 @@ impl Store {
         bytes.map(|bytes| parse(&bytes)).transpose()
     }
 
-    /// How many sets were decided on.
-    pub(crate) fn count_validators(&self) -> Result<u64, NodeError> {
+    /// Counts the validator sets decided after genesis.
+    pub(crate) fn count_validator_sets(&self) -> Result<u64, NodeError> {
         let count: i64 = self
             .connection
             .query_row("SELECT count(*) FROM sets", [], |row| row.get(0))?;
         Ok(unsigned(count))
     }
 
-    /// From this height on these certify.
+    /// Stores the validator set that takes effect at `height`.
     pub(crate) fn save_validators(&self, height: u64, set: &ValidatorSet) -> Result<(), NodeError> {
         self.connection
             .prepare_cached("INSERT INTO sets VALUES(?1, ?2)")?
@@ -35,7 +35,7 @@ impl Store {
         Ok(())
     }
 
-    /// The set changes in blocks above `from` and below `to`, oldest first, at most so many.
+    /// Up to `limit` validator set changes in blocks above `from` and below `to`, oldest first.
     pub(crate) fn set_changes(&self, from: u64, to: u64, limit: u32) -> Result<Vec<SetChange>, NodeError> {
         let mut statement = self.connection.prepare_cached(
             "SELECT height, validators FROM sets WHERE height > ?1 AND height <= ?2 ORDER BY height LIMIT ?3",

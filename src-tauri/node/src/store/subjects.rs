@@ -1,8 +1,8 @@
-//! Subjects: where each stands, and which records wrote it.
+//! Persists subjects: the state of each, and the list of records that wrote it.
 
 use super::{LEDGER, Store, signed, unsigned};
 use crate::error::NodeError;
-use crate::hashing::Hashed;
+use crate::hashing::HashedSubject;
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
@@ -10,24 +10,24 @@ use rusqlite::{OptionalExtension, params, params_from_iter};
 use std::sync::Arc;
 use systems::{Entry, State};
 
-/// Touches saved by one statement: to begin and end one costs more than such a row.
-const AT_ONCE: usize = 32;
+/// Rows of `touches` inserted per statement; the overhead of a statement exceeds the cost of one row.
+const INSERT_BATCH_ROWS: usize = 32;
 
 /// A subject as stored.
 #[derive(Clone, Debug)]
 pub struct SubjectRow {
-    /// Its running number here; not part of any proof.
+    /// Local sequence number; not part of any proof.
     pub number: u64,
     /// State, count, turn, changed.
     pub entry: Entry,
-    /// The tree over its RecordIds, right edge only.
+    /// The right edge of the Merkle tree over its RecordIds.
     pub frontier: Frontier,
 }
 
 impl SubjectRow {
-    /// A subject that no record has written yet; `state` is what its founding record makes of it.
+    /// A row for a new subject with no records yet; `state` is the result of its creating record.
     #[must_use]
-    pub fn founded(number: u64, state: Arc<State>) -> Self {
+    pub fn new(number: u64, state: Arc<State>) -> Self {
         Self {
             number,
             entry: Entry {
@@ -42,7 +42,7 @@ impl SubjectRow {
 
     /// The value under the subject in the index, given the hash of its canonical state.
     #[must_use]
-    pub fn value(&self, state: Hash) -> IndexValue {
+    pub fn index_value(&self, state: Hash) -> IndexValue {
         IndexValue {
             changed: self.entry.changed,
             count: self.entry.count,
@@ -54,8 +54,8 @@ impl SubjectRow {
 }
 
 impl Store {
-    /// The running number of the subject with an index key.
-    fn number_of(&self, key: &Hash) -> Result<Option<u64>, NodeError> {
+    /// The sequence number of the subject with this index key.
+    fn subject_number(&self, key: &Hash) -> Result<Option<u64>, NodeError> {
         self.keys.refresh(&self.connection)?;
         let mut key_of = self
             .connection
@@ -70,7 +70,7 @@ impl Store {
     }
 
     pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>, NodeError> {
-        let Some(number) = self.number_of(&subject.index_key())? else {
+        let Some(number) = self.subject_number(&subject.index_key())? else {
             return Ok(None);
         };
         let mut statement = self
@@ -78,7 +78,7 @@ impl Store {
             .prepare_cached("SELECT number, count, turn, changed, frontier, state FROM subjects WHERE number = ?1")?;
         let mut rows = statement.query([signed(number)])?;
         let Some(row) = rows.next()? else { return Ok(None) };
-        let damaged = |what: &str| NodeError::damaged(LEDGER, format!("{what} of subject {subject}"));
+        let damaged = |part: &str| NodeError::damaged(LEDGER, format!("{part} of subject {subject}"));
         let frontier: Vec<u8> = row.get(4)?;
         let state = row.get_ref(5)?.as_blob().map_err(|_| damaged("state"))?;
         Ok(Some(SubjectRow {
@@ -94,8 +94,8 @@ impl Store {
     }
 
     /// A column of the row of the subject with an index key.
-    fn column<T: FromSql>(&self, column: &'static str, key: &Hash) -> Result<Option<T>, NodeError> {
-        let Some(number) = self.number_of(key)? else {
+    fn subject_column<T: FromSql>(&self, column: &'static str, key: &Hash) -> Result<Option<T>, NodeError> {
+        let Some(number) = self.subject_number(key)? else {
             return Ok(None);
         };
         let sql = format!("SELECT {column} FROM subjects WHERE number = ?1");
@@ -105,7 +105,7 @@ impl Store {
 
     /// The height at which the subject with an index key last changed.
     pub(crate) fn changed_at(&self, key: &Hash) -> Result<Option<u64>, NodeError> {
-        Ok(self.column::<i64>("changed", key)?.map(unsigned))
+        Ok(self.subject_column::<i64>("changed", key)?.map(unsigned))
     }
 
     pub(crate) fn newest_subject_number(&self) -> Result<u64, NodeError> {
@@ -115,11 +115,11 @@ impl Store {
         Ok(unsigned(number))
     }
 
-    /// Saves subjects; those with a number greater than `newest` do not stand here yet, others may.
+    /// Saves subjects. Those numbered above `newest` are known to be new; the others may already have a row.
     pub(crate) fn save_subjects<'a>(
         &self,
         newest: u64,
-        subjects: impl Iterator<Item = (&'a Subject, &'a SubjectRow, &'a Hashed)>,
+        subjects: impl Iterator<Item = (&'a Subject, &'a SubjectRow, &'a HashedSubject)>,
     ) -> Result<(), NodeError> {
         let mut update = self.connection.prepare_cached(
             "UPDATE subjects SET count = ?2, turn = ?3, changed = ?4, frontier = ?5, state = ?6 WHERE number = ?1",
@@ -127,7 +127,7 @@ impl Store {
         let mut insert = self
             .connection
             .prepare_cached("INSERT INTO subjects VALUES(?1, ?7, ?8, ?2, ?3, ?4, ?5, ?6)")?;
-        let mut founded = Vec::new();
+        let mut created = Vec::new();
         for (subject, row, hashed) in subjects {
             let (number, frontier) = (signed(row.number), row.frontier.to_bytes());
             let Entry {
@@ -141,12 +141,13 @@ impl Store {
             }
             let (key, name) = (hashed.key.as_bytes(), subject.as_str());
             insert.execute(params![number, count, turn, changed, frontier, hashed.state, key, name])?;
-            founded.push((hashed.key, row.number));
+            created.push((hashed.key, row.number));
         }
-        Ok(self.keys.add(&self.connection, &founded)?)
+        Ok(self.keys.add(&self.connection, &created)?)
     }
 
-    /// For each record from running number `first` on the subjects it wrote: number, and the place (from 0) the record has there.
+    /// Saves, for each record from sequence number `first` on, the subjects it wrote: the subject's number and the
+    /// record's position (from 0) in its history.
     pub(crate) fn save_touches(&self, first: u64, touches: &[Vec<(u64, u64)>]) -> Result<(), NodeError> {
         let mut sorted: Vec<[i64; 3]> = (first..)
             .zip(touches)
@@ -157,9 +158,10 @@ impl Store {
             })
             .collect();
         sorted.sort_unstable(); // neighbours share pages
-        let (many, rest) = sorted.split_at(sorted.len() - sorted.len() % AT_ONCE);
-        for (rows, each) in [(many, AT_ONCE), (rest, 1)] {
-            // OR FAIL: else each statement copies the pages it changes, to be taken back alone. A block that fails is taken back whole.
+        let (many, rest) = sorted.split_at(sorted.len() - sorted.len() % INSERT_BATCH_ROWS);
+        for (rows, each) in [(many, INSERT_BATCH_ROWS), (rest, 1)] {
+            // OR FAIL avoids the statement journal, which copies changed pages so that one statement can be rolled
+            // back. A failed block is rolled back as a whole.
             let values = vec!["(?, ?, ?)"; each].join(",");
             let mut insert = self
                 .connection
@@ -171,8 +173,8 @@ impl Store {
         Ok(())
     }
 
-    /// Running numbers of a subject's records, oldest first.
-    pub(crate) fn touches(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>, NodeError> {
+    /// Sequence numbers of a subject's records, oldest first.
+    pub(crate) fn record_numbers(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>, NodeError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3")?;
@@ -182,8 +184,8 @@ impl Store {
         rows.map(|row| Ok(unsigned(row?))).collect()
     }
 
-    /// All running numbers of a subject's records in the order of their places, which must be 0, 1, 2 …; else nothing.
-    pub(crate) fn listed(&self, subject: u64) -> Result<Vec<u64>, NodeError> {
+    /// All sequence numbers of a subject's records in position order; empty unless the positions are exactly 0, 1, 2 …
+    pub(crate) fn contiguous_record_numbers(&self, subject: u64) -> Result<Vec<u64>, NodeError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT place, record FROM touches WHERE subject = ?1 ORDER BY place")?;
@@ -199,13 +201,13 @@ impl Store {
         })
     }
 
-    /// The name that stands beside a subject's key.
+    /// The name stored with a subject's key.
     pub(crate) fn subject_name(&self, subject: &Subject) -> Result<Option<String>, NodeError> {
-        self.column("name", &subject.index_key())
+        self.subject_column("name", &subject.index_key())
     }
 
     /// Canonical bytes of a subject's state, as stored.
     pub(crate) fn state_bytes(&self, subject: &Subject) -> Result<Option<Vec<u8>>, NodeError> {
-        self.column("state", &subject.index_key())
+        self.subject_column("state", &subject.index_key())
     }
 }

@@ -1,8 +1,8 @@
-//! The stored nodes of the subject index, read through memory and written lazily.
+//! A write-back cache for the stored nodes of the subject index tree.
 //!
-//! Leaves are durable (they are the rows of `subjects`), inner nodes can be derived, so they are written every so many blocks; `meta.tree` says up
-//! to which height they are. After a crash the subjects of the blocks above it are applied again, and the root must come out as
-//! the head's header says.
+//! Leaves are durable (they are the rows of `subjects`) and inner nodes can be derived, so inner nodes are flushed only
+//! periodically; `meta.tree` holds the flushed height. After a crash the subjects of the later blocks are reapplied,
+//! and the root must match the head's header.
 
 use super::{LEDGER, Store, signed, unsigned};
 use crate::error::NodeError;
@@ -14,18 +14,18 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 use std::num::NonZeroUsize;
 
-/// Nodes kept in memory; one is about 500 bytes there.
-const CLEAN: NonZeroUsize = match NonZeroUsize::new(49_152) {
+/// Capacity of the cache of clean nodes; one takes about 500 bytes of memory.
+const MAX_CLEAN_NODES: NonZeroUsize = match NonZeroUsize::new(49_152) {
     Some(many) => many,
     None => NonZeroUsize::MIN,
 };
-/// Changed nodes are written when they take so many bytes as they are stored …
-const DIRTY_BYTES: usize = 32 << 20;
-/// … or after this many records, which bounds what a start after a crash must apply again. Keys come in no order, so whatever is written
-/// touches nearly all pages: the seldomer, the less for a record.
-const RECORDS: u64 = 131_072;
+/// Dirty nodes are flushed once their stored size reaches this many bytes.
+const MAX_DIRTY_BYTES: usize = 32 << 20;
+/// Dirty nodes are also flushed after this many records, which bounds crash recovery. Keys are random, so every flush
+/// touches nearly all pages: rarer flushes cost less per record.
+const MAX_UNFLUSHED_RECORDS: u64 = 131_072;
 
-/// Nodes in memory: those read, and those changed and not yet written.
+/// Tree nodes in memory: clean ones that were read, and dirty ones not yet flushed.
 #[derive(Debug)]
 pub struct TreeCache {
     clean: RefCell<LruCache<NibblePath, Node>>,
@@ -34,13 +34,13 @@ pub struct TreeCache {
     records: u64,
 }
 
-/// The tree as its algorithms see it.
-struct View<'a> {
+/// Presents cache and store as one [`IndexStore`] to the tree algorithms.
+struct CachedTree<'a> {
     cache: &'a TreeCache,
     store: &'a Store,
 }
 
-impl IndexStore for View<'_> {
+impl IndexStore for CachedTree<'_> {
     type Error = NodeError;
 
     fn get(&self, path: &NibblePath) -> Result<Option<Node>, NodeError> {
@@ -60,27 +60,27 @@ impl IndexStore for View<'_> {
 }
 
 impl TreeCache {
-    /// An empty memory.
+    /// An empty cache.
     #[must_use]
     pub fn new() -> Self {
         Self {
-            clean: RefCell::new(LruCache::new(CLEAN)),
+            clean: RefCell::new(LruCache::new(MAX_CLEAN_NODES)),
             dirty: HashMap::default(),
             dirty_bytes: 0,
             records: 0,
         }
     }
 
-    /// What a block of `records` records changes; kept in memory only when [`TreeCache::keep`] is called.
+    /// Computes the node changes for a block; the cache is unchanged until [`TreeCache::apply`] is called.
     ///
     /// # Errors
     /// A stored node cannot be read.
     pub fn update(&self, store: &Store, changes: &[(Hash, Hash)]) -> Result<UpdateBatch, NodeError> {
-        ledger::index::update(&View { cache: self, store }, changes)
+        ledger::index::update(&CachedTree { cache: self, store }, changes)
     }
 
-    /// Takes over what [`TreeCache::update`] computed.
-    pub fn keep(&mut self, batch: UpdateBatch, records: u64) {
+    /// Applies a batch computed by [`TreeCache::update`].
+    pub fn apply(&mut self, batch: UpdateBatch, records: u64) {
         let clean = self.clean.get_mut();
         for (path, node) in batch.nodes {
             self.dirty_bytes += node.size();
@@ -94,12 +94,12 @@ impl TreeCache {
         self.records += records;
     }
 
-    /// The root now.
+    /// The current root hash.
     ///
     /// # Errors
     /// A stored node cannot be read.
     pub fn root(&self, store: &Store) -> Result<Hash, NodeError> {
-        ledger::index::root(&View { cache: self, store })
+        ledger::index::root(&CachedTree { cache: self, store })
     }
 
     /// Looks a key up and proves the answer.
@@ -107,26 +107,26 @@ impl TreeCache {
     /// # Errors
     /// A stored node cannot be read.
     pub fn prove(&self, store: &Store, key: &Hash) -> Result<ledger::index::Lookup, NodeError> {
-        ledger::index::prove(&View { cache: self, store }, key)
+        ledger::index::prove(&CachedTree { cache: self, store }, key)
     }
 
-    /// Is it time to write?
+    /// Whether a flush is due.
     #[must_use]
-    pub fn is_due(&self) -> bool {
-        self.dirty_bytes >= DIRTY_BYTES || self.records >= RECORDS
+    pub fn is_flush_due(&self) -> bool {
+        self.dirty_bytes >= MAX_DIRTY_BYTES || self.records >= MAX_UNFLUSHED_RECORDS
     }
 
-    /// Is there anything to write?
+    /// Whether there are unflushed nodes.
     #[must_use]
     pub fn is_dirty(&self) -> bool {
         !self.dirty.is_empty()
     }
 
-    /// Writes the changed nodes, within the caller's transaction; they are forgotten by [`TreeCache::written`].
+    /// Writes the dirty nodes within the caller's transaction; [`TreeCache::mark_flushed`] then marks them clean.
     ///
     /// # Errors
     /// They cannot be written.
-    pub fn write(&self, store: &Store, height: u64) -> Result<(), NodeError> {
+    pub fn flush(&self, store: &Store, height: u64) -> Result<(), NodeError> {
         let mut insert = store
             .connection
             .prepare_cached("INSERT OR REPLACE INTO tree VALUES(?1, ?2)")?;
@@ -138,8 +138,8 @@ impl TreeCache {
         store.set_meta("tree", &signed(height).to_be_bytes())
     }
 
-    /// What was written is committed.
-    pub fn written(&mut self) {
+    /// Marks the dirty nodes clean, after the transaction that wrote them has committed.
+    pub fn mark_flushed(&mut self) {
         let clean = self.clean.get_mut();
         for (path, node) in self.dirty.drain() {
             clean.put(path, *node);
@@ -156,8 +156,8 @@ impl Store {
         Ok(statement.query_row([key], |row| row.get(0)).optional()?)
     }
 
-    /// Whether the height below stands there in its form, or nothing is written yet.
-    pub(crate) fn tree_height_stands(&self) -> Result<bool, NodeError> {
+    /// Whether the stored tree height is well-formed, or no node has been flushed yet.
+    pub(crate) fn is_tree_height_valid(&self) -> Result<bool, NodeError> {
         match self.meta("tree")? {
             Some(bytes) => Ok(bytes.len() == 8),
             None => Ok(self
@@ -166,7 +166,7 @@ impl Store {
         }
     }
 
-    /// The height up to which the tree is written.
+    /// The height up to which the tree is flushed.
     pub(crate) fn tree_height(&self) -> Result<u64, NodeError> {
         let bytes = self.meta("tree")?.and_then(|bytes| <[u8; 8]>::try_from(bytes).ok());
         Ok(bytes.map_or(0, |bytes| unsigned(i64::from_be_bytes(bytes))))

@@ -1,8 +1,9 @@
-//! What this validator has signed (`votes.db`): written before a certificate is made, never backed up, never restored.
+//! Persists this validator's signed votes and consensus write-ahead log (`votes.db`). It is written before a
+//! certificate is made, and never backed up or restored.
 
-use super::{VOTES, hash_column, open_database, open_reader, save_again, signed, unsigned};
+use super::{VOTES, hash_column, open_database, open_reader, resync_wal, signed, unsigned};
 use crate::error::NodeError;
-use consensus::Logged;
+use consensus::WalEntry;
 use ledger::{Hash, Record};
 use rusqlite::blob::ZeroBlob;
 use rusqlite::{Connection, MAIN_DB, OptionalExtension, params};
@@ -11,16 +12,17 @@ use std::sync::Arc;
 
 const MIGRATIONS: &[&str] = &["CREATE TABLE votes(height INTEGER PRIMARY KEY, round INTEGER NOT NULL, block BLOB NOT NULL, signature BLOB NOT NULL);
      CREATE TABLE floor(network BLOB NOT NULL, height INTEGER NOT NULL)",
-    // Where several agree: what was heard and said of the height being decided, in order, and the records of blocks voted for.
+    // For BFT mode: the ordered log of messages received and sent at the current height, and the records of blocks
+    // voted for.
     "CREATE TABLE log(place INTEGER PRIMARY KEY, height INTEGER NOT NULL, entry BLOB NOT NULL);
      CREATE TABLE bodies(block BLOB PRIMARY KEY, height INTEGER NOT NULL, body BLOB NOT NULL);
      CREATE TABLE seen(height INTEGER NOT NULL)"];
 
-/// Form of votes.db that this build writes.
-const FORM: i64 = 2;
+/// The format version of votes.db that this build writes.
+const FORMAT_VERSION: i64 = 2;
 
-/// Older votes than this many heights are forgotten: the newest alone decides what may be signed.
-const KEPT: u64 = 256;
+/// Votes older than this many heights are pruned: only the newest decides what may be signed.
+const RETAINED_HEIGHTS: u64 = 256;
 
 /// A precommit.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,13 +37,13 @@ pub struct Vote {
     pub signature: [u8; 64],
 }
 
-/// The file.
+/// A connection to `votes.db`.
 #[derive(Debug)]
-pub struct Votes(Connection);
+pub struct VoteStore(Connection);
 
 fn open(folder: &Path) -> Result<Connection, NodeError> {
-    save_again(&folder.join("votes.db-wal"))?;
-    open_database(&folder.join(VOTES), VOTES, FORM, MIGRATIONS)
+    resync_wal(&folder.join("votes.db-wal"))?;
+    open_database(&folder.join(VOTES), VOTES, FORMAT_VERSION, MIGRATIONS)
 }
 
 fn nothing_signed(connection: &Connection) -> rusqlite::Result<bool> {
@@ -49,30 +51,31 @@ fn nothing_signed(connection: &Connection) -> rusqlite::Result<bool> {
     connection.query_row(sql, [], |row| row.get(0))
 }
 
-/// Whether a file has no tables, or no word on its network and no votes; what cannot be read is not said to be so.
+/// Whether the file has no tables, or neither a network id nor votes. An unreadable file is an error, not unfinished.
 fn is_unfinished(path: &Path) -> rusqlite::Result<bool> {
     let connection = Connection::open(path)?;
     let has = |sql: &str| connection.query_row(sql, [], |row| row.get::<_, bool>(0));
     if has("SELECT NOT EXISTS(SELECT 1 FROM sqlite_schema)")? {
         return Ok(true);
     }
-    let form: i64 = connection.pragma_query_value(None, "user_version", |row| row.get(0))?;
-    if form < FORM {
-        // Votes alone, as form 1 had them.
+    let version: i64 = connection.pragma_query_value(None, "user_version", |row| row.get(0))?;
+    if version < FORMAT_VERSION {
+        // Format 1 has no log, only votes.
         return has("SELECT NOT EXISTS(SELECT 1 FROM floor) AND NOT EXISTS(SELECT 1 FROM votes)");
     }
     Ok(has("SELECT NOT EXISTS(SELECT 1 FROM floor)")? && nothing_signed(&connection)?)
 }
 
-impl Votes {
-    /// Whether the file is there. One that a stop left before it said of which network it is, and in which nothing is signed, is none.
+impl VoteStore {
+    /// Whether the file exists. A file with no network id and no signatures, left by an interrupted creation, does not
+    /// count.
     #[must_use]
-    pub fn exist(folder: &Path) -> bool {
+    pub fn exists(folder: &Path) -> bool {
         let path = folder.join(VOTES);
         path.exists() && !is_unfinished(&path).unwrap_or(false)
     }
 
-    /// Makes the file; nothing at or below `floor` will be signed.
+    /// Creates the file; nothing at or below `floor` will be signed.
     ///
     /// # Errors
     /// It cannot be written.
@@ -80,7 +83,7 @@ impl Votes {
         let mut connection = open(folder)?;
         let transaction = connection.transaction()?;
         if nothing_signed(&transaction)? {
-            // What a founding that was broken off left.
+            // Remove what an interrupted creation left behind.
             transaction.execute("DELETE FROM floor", [])?;
             transaction.execute(
                 "INSERT INTO floor VALUES(?1, ?2)",
@@ -88,7 +91,7 @@ impl Votes {
             )?;
         }
         transaction.commit()?;
-        Self::of(connection, network)
+        Self::from_connection(connection, network)
     }
 
     /// Opens the file.
@@ -96,7 +99,7 @@ impl Votes {
     /// # Errors
     /// It is damaged, or belongs to another network.
     pub fn open(folder: &Path, network: &Hash) -> Result<Self, NodeError> {
-        Self::of(open(folder)?, network)
+        Self::from_connection(open(folder)?, network)
     }
 
     /// Opens the file for reading.
@@ -104,10 +107,10 @@ impl Votes {
     /// # Errors
     /// It is missing, damaged, or belongs to another network.
     pub fn reader(folder: &Path, network: &Hash) -> Result<Self, NodeError> {
-        Self::of(open_reader(&folder.join(VOTES), VOTES, FORM)?, network)
+        Self::from_connection(open_reader(&folder.join(VOTES), VOTES, FORMAT_VERSION)?, network)
     }
 
-    fn of(connection: Connection, network: &Hash) -> Result<Self, NodeError> {
+    fn from_connection(connection: Connection, network: &Hash) -> Result<Self, NodeError> {
         let found = connection
             .query_row("SELECT network FROM floor", [], |row| hash_column(row, 0))
             .optional()?
@@ -122,7 +125,7 @@ impl Votes {
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn highest(&self) -> Result<u64, NodeError> {
+    pub fn highest_height(&self) -> Result<u64, NodeError> {
         let height: i64 = self
             .0
             .prepare_cached(
@@ -133,32 +136,31 @@ impl Votes {
         Ok(unsigned(height))
     }
 
-    /// The heights of which votes must be here when `newest` has its certificate: not those that are promised away below the
-    /// floor, and not those that are forgotten.
+    /// The heights whose votes must be stored once `newest` is certified: those above the floor that are not pruned.
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn due(&self, newest: u64) -> Result<std::ops::RangeInclusive<u64>, NodeError> {
+    pub fn required_heights(&self, newest: u64) -> Result<std::ops::RangeInclusive<u64>, NodeError> {
         let floor: i64 = self
             .0
             .query_row("SELECT coalesce(max(height), 0) FROM floor", [], |row| row.get(0))?;
-        let kept = self.highest()?.max(newest).saturating_sub(KEPT - 1);
-        Ok((unsigned(floor) + 1).max(kept)..=newest)
+        let oldest_retained = self.highest_height()?.max(newest).saturating_sub(RETAINED_HEIGHTS - 1);
+        Ok((unsigned(floor) + 1).max(oldest_retained)..=newest)
     }
 
-    /// SQLite's own view of its pages: `ok`, or what is wrong.
+    /// The result of SQLite's integrity check: `ok`, or the first problem.
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn pages(&self) -> Result<String, NodeError> {
+    pub fn integrity_check(&self) -> Result<String, NodeError> {
         Ok(self.0.query_row("PRAGMA integrity_check(1)", [], |row| row.get(0))?)
     }
 
-    /// What was signed at a height.
+    /// The vote signed at a height.
     ///
     /// # Errors
     /// It cannot be read.
-    pub fn at(&self, height: u64) -> Result<Option<Vote>, NodeError> {
+    pub fn vote_at(&self, height: u64) -> Result<Option<Vote>, NodeError> {
         let mut statement = self
             .0
             .prepare_cached("SELECT round, block, signature FROM votes WHERE height = ?1")?;
@@ -176,7 +178,7 @@ impl Votes {
     /// Saves a vote; it may leave the process only after this.
     ///
     /// # Errors
-    /// It cannot be saved, or another vote stands at that height.
+    /// It cannot be saved, or a vote for that height already exists.
     pub fn save(&self, vote: &Vote) -> Result<(), NodeError> {
         self.0
             .prepare_cached("INSERT INTO votes VALUES(?1, ?2, ?3, ?4)")?
@@ -186,10 +188,10 @@ impl Votes {
                 vote.block.as_bytes(),
                 vote.signature
             ])?;
-        if vote.height.is_multiple_of(KEPT) {
+        if vote.height.is_multiple_of(RETAINED_HEIGHTS) {
             self.0.execute(
                 "DELETE FROM votes WHERE height < ?1",
-                [signed(vote.height.saturating_sub(KEPT))],
+                [signed(vote.height.saturating_sub(RETAINED_HEIGHTS))],
             )?;
         }
         Ok(())
@@ -206,29 +208,30 @@ impl Votes {
         Ok(unsigned(height))
     }
 
-    /// Stands for a floor that nobody knows yet.
-    pub const UNKNOWN: u64 = i64::MAX.unsigned_abs();
-    /// The same once a person has said that nothing later was signed than what the others know.
-    pub const GIVEN: u64 = Self::UNKNOWN - 1;
+    /// Sentinel for a floor that is not known yet.
+    pub const FLOOR_UNKNOWN: u64 = i64::MAX.unsigned_abs();
+    /// Sentinel for an unknown floor after the operator has confirmed that nothing was signed beyond what the other
+    /// validators know.
+    pub const FLOOR_CONFIRMED: u64 = Self::FLOOR_UNKNOWN - 1;
 
-    /// From now on what is above this height is signed, whatever was promised before.
+    /// Replaces the floor: heights above this one may be signed, whatever the previous floor was.
     ///
     /// # Errors
     /// It cannot be saved.
-    pub fn begin_above(&self, height: u64) -> Result<(), NodeError> {
+    pub fn set_floor(&self, height: u64) -> Result<(), NodeError> {
         self.0.execute("UPDATE floor SET height = ?1", [signed(height)])?;
         Ok(())
     }
 
-    /// Saves what must be on disk before anything that rests on it is said: entries of the log of a height, and the records of blocks
-    /// judged good. What belongs to settled heights is forgotten on the way.
+    /// Persists log entries of a height and the records of validated blocks; this must precede sending any message that
+    /// depends on them. Prunes the data of decided heights.
     ///
     /// # Errors
     /// It cannot be saved.
     pub fn save_log(
         &mut self,
         height: u64,
-        entries: &[Logged],
+        entries: &[WalEntry],
         bodies: &[(Hash, Arc<Vec<Record>>)],
     ) -> Result<(), NodeError> {
         let transaction = self.0.transaction()?;
@@ -255,8 +258,8 @@ impl Votes {
     /// The log of a height, in the order of saving.
     ///
     /// # Errors
-    /// It cannot be read, or is not what was written: then nothing may be signed at this height.
-    pub fn log(&self, height: u64) -> Result<Vec<Logged>, NodeError> {
+    /// It cannot be read or is corrupt; nothing may then be signed at this height.
+    pub fn log(&self, height: u64) -> Result<Vec<WalEntry>, NodeError> {
         let mut statement = self
             .0
             .prepare_cached("SELECT entry FROM log WHERE height = ?1 ORDER BY place")?;
@@ -265,7 +268,7 @@ impl Votes {
             .collect()
     }
 
-    /// The records of a block that was judged good at the height being decided, one a line.
+    /// The records of a block validated at the current height, one per line.
     ///
     /// # Errors
     /// It cannot be read.
@@ -274,8 +277,8 @@ impl Votes {
         Ok(statement.query_row([block.as_bytes()], |row| row.get(0)).optional()?)
     }
 
-    /// The ledger has this height without our vote: it came from others. A later start then knows that these votes are not older
-    /// than the ledger.
+    /// Notes that the ledger reached this height through peers, without our vote, so that a restart can see that this
+    /// file is not older than the ledger.
     ///
     /// # Errors
     /// It cannot be saved.
@@ -287,11 +290,11 @@ impl Votes {
     }
 }
 
-/// Bytes of a body that are written at a time: few enough to stay where the processor has them at hand.
-const PART: usize = 64 * 1024;
+/// Bytes of a block body written at a time; small enough to stay in the CPU cache.
+const CHUNK_BYTES: usize = 64 * 1024;
 
-/// Saves the records of a block, one a line, unless they are there. The place for them is made first and then filled piece by piece:
-/// megabytes handed over at once would be copied twice on the way, each time into memory the system must clear.
+/// Saves the records of a block, one per line, unless already stored. The blob is allocated first and filled in chunks:
+/// megabytes passed at once would be copied twice, each time into freshly zeroed memory.
 fn save_body(transaction: &Connection, height: u64, block: &Hash, records: &[Record]) -> Result<(), NodeError> {
     let lines: usize = records.iter().map(|record| record.bytes().len() + 1).sum();
     let length = lines.saturating_sub(1);
@@ -304,17 +307,17 @@ fn save_body(transaction: &Connection, height: u64, block: &Hash, records: &[Rec
     }
     let row = transaction.last_insert_rowid();
     let mut blob = transaction.blob_open(MAIN_DB, "bodies", "body", row, false)?;
-    let mut part = Vec::with_capacity(PART + ledger::limits::RECORD_BYTES);
+    let mut chunk = Vec::with_capacity(CHUNK_BYTES + ledger::limits::RECORD_BYTES);
     let mut at = 0;
     for (place, record) in records.iter().enumerate() {
         if place > 0 {
-            part.push(b'\n');
+            chunk.push(b'\n');
         }
-        part.extend_from_slice(record.bytes());
-        if part.len() >= PART || place + 1 == records.len() {
-            blob.write_at(&part, at)?;
-            at += part.len();
-            part.clear();
+        chunk.extend_from_slice(record.bytes());
+        if chunk.len() >= CHUNK_BYTES || place + 1 == records.len() {
+            blob.write_at(&chunk, at)?;
+            at += chunk.len();
+            chunk.clear();
         }
     }
     Ok(blob.close()?)

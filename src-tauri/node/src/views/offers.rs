@@ -1,4 +1,4 @@
-//! What goods on offer are chosen by, beside the words by which they are found.
+//! Indexes listings by the marketplace filters: origin, HS chapter, seller, rating and claims backed by evidence.
 
 use crate::error::NodeError;
 use ledger::Subject;
@@ -8,8 +8,8 @@ use systems::marketplace::state::ListingState;
 use systems::marketplace::view::backings;
 use systems::{Lookup, State};
 
-/// How a claim's matter is kept.
-pub const fn matter(about: ClaimAbout) -> &'static str {
+/// The stored name of a claim's topic.
+pub const fn topic_name(about: ClaimAbout) -> &'static str {
     match about {
         ClaimAbout::Origin => "origin",
         ClaimAbout::Quality => "quality",
@@ -19,14 +19,14 @@ pub const fn matter(about: ClaimAbout) -> &'static str {
     }
 }
 
-/// The HS code of what is offered.
-pub fn tariff(listing: &ListingState, lookup: &Lookup<'_>) -> Option<String> {
-    let product = lookup(listing.offered()?)?;
+/// The HS code of the listed product.
+pub fn hs_code(listing: &ListingState, lookup: &Lookup<'_>) -> Option<String> {
+    let product = lookup(listing.offered_product()?)?;
     let facts = product.product()?;
     facts.hs.map(str::to_owned)
 }
 
-/// Notes what the listing whose row has this id is chosen by.
+/// Writes the filter columns of the listing with this row id.
 pub fn write(
     views: &Connection,
     id: i64,
@@ -34,7 +34,7 @@ pub fn write(
     listing: &ListingState,
     lookup: &Lookup<'_>,
 ) -> Result<(), NodeError> {
-    let hs = tariff(listing, lookup).unwrap_or_default();
+    let hs = hs_code(listing, lookup).unwrap_or_default();
     let seller = subject.owner().map(|party| Subject::party(&party).to_string());
     let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, seller, rating) VALUES(?1, ?2, ?3, ?4, ?5)";
     views.prepare_cached(sql)?.execute(params![
@@ -44,30 +44,31 @@ pub fn write(
         seller.unwrap_or_default(),
         i64::try_from(listing.rating()).unwrap_or_default()
     ])?;
-    back(views, id, subject, listing, lookup)
+    write_backings(views, id, subject, listing, lookup)
 }
 
-fn back(
+fn write_backings(
     views: &Connection,
     id: i64,
     subject: &Subject,
     listing: &ListingState,
     lookup: &Lookup<'_>,
 ) -> Result<(), NodeError> {
-    let mut forget = views.prepare_cached("DELETE FROM backed WHERE offer = ?1")?;
-    forget.execute([id])?;
+    let mut delete = views.prepare_cached("DELETE FROM backed WHERE offer = ?1")?;
+    delete.execute([id])?;
     let sql = "INSERT INTO backed(offer, evidence, about, since, until) VALUES(?1, ?2, ?3, ?4, ?5)";
-    let mut learn = views.prepare_cached(sql)?;
+    let mut insert = views.prepare_cached(sql)?;
     for backing in backings(subject, listing, lookup) {
-        // Evidence that backs nothing may do so once more is said of it. No time lies before an empty one.
+        // Evidence that backs nothing now may do so after later records. It is stored with empty times, which match no
+        // time.
         let times = backing
             .times
             .map(|(since, until)| (since.to_string(), until.to_string()));
         let (since, until) = times.unwrap_or_default();
-        learn.execute(params![
+        insert.execute(params![
             id,
             backing.evidence.as_str(),
-            matter(backing.about),
+            topic_name(backing.about),
             since,
             until
         ])?;
@@ -75,11 +76,12 @@ fn back(
     Ok(())
 }
 
-/// Something was said of evidence: reckons anew what it backs. Its pages hear of a certificate that is revoked, but not of an inspection.
-pub fn reckon(views: &Connection, evidence: &Subject, lookup: &Lookup<'_>) -> Result<(), NodeError> {
+/// Recomputes the claims that changed evidence backs. Listings are notified of a revoked certificate, but not of an
+/// inspection.
+pub fn refresh_backings(views: &Connection, evidence: &Subject, lookup: &Lookup<'_>) -> Result<(), NodeError> {
     let sql = "SELECT DISTINCT id, subject FROM backed JOIN rows ON id = offer WHERE evidence = ?1";
-    let mut pages = views.prepare_cached(sql)?;
-    let found = pages.query_map([evidence.as_str()], |row| {
+    let mut listings = views.prepare_cached(sql)?;
+    let found = listings.query_map([evidence.as_str()], |row| {
         Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
     })?;
     let found: Vec<(i64, String)> = found.collect::<Result<_, _>>()?;
@@ -88,7 +90,7 @@ pub fn reckon(views: &Connection, evidence: &Subject, lookup: &Lookup<'_>) -> Re
             continue;
         };
         if let Some(State::Listing(listing)) = lookup(&subject).as_deref() {
-            back(views, id, &subject, listing, lookup)?;
+            write_backings(views, id, &subject, listing, lookup)?;
         }
     }
     Ok(())

@@ -1,6 +1,7 @@
-//! The tables as they will be once the outbox is confirmed: its rows are written in a transaction that is rolled back.
+//! Queries the tables as they will be once the outbox is confirmed, by writing its rows in a transaction that is rolled
+//! back.
 
-use super::rows::{Rows, TouchedSubjects};
+use super::rows::{RowWriter, TouchedSubjects};
 use super::{FILE, RowPage, RowQuery, Views, query, recalls};
 use crate::error::NodeError;
 use crate::store::{Store, open_writer};
@@ -13,10 +14,10 @@ use systems::Entry;
 use systems::logistics::summary::counts_packages;
 use systems::view::Row;
 
-/// The subjects of this many records are shown, the newest: every question writes their rows again.
+/// Only the subjects of this many newest records are shown, because every query rewrites their rows.
 const MAX_RECORDS: usize = 2_000;
 /// How long to wait for another writer's short transaction.
-const BUSY: Duration = Duration::from_secs(5);
+const BUSY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// One consistent state of the tables.
 pub struct Tables<'a>(&'a Connection);
@@ -43,20 +44,24 @@ impl Tables<'_> {
     /// # Errors
     /// Storage.
     pub fn row(&self, subject: &Subject) -> Result<Option<Row>, NodeError> {
-        query::one(self.0, subject.as_str())
+        query::row_by_subject(self.0, subject.as_str())
     }
 
     /// The recalled lots and items of a product, at most 100.
     ///
     /// # Errors
     /// Storage.
-    pub fn recalled_of(&self, product: &Subject) -> Result<Vec<Subject>, NodeError> {
-        recalls::of_product(self.0, product)
+    pub fn recalled_goods(&self, product: &Subject) -> Result<Vec<Subject>, NodeError> {
+        recalls::recalled_goods(self.0, product)
     }
 }
 
-/// The subjects that the outbox changes and whose whole history is here.
-fn touched(ledger: &Store, outbox: &[Record], after: &BTreeMap<Subject, Entry>) -> Result<TouchedSubjects, NodeError> {
+/// The subjects that the outbox changes and whose full history is stored locally.
+fn touched_subjects(
+    ledger: &Store,
+    outbox: &[Record],
+    after: &BTreeMap<Subject, Entry>,
+) -> Result<TouchedSubjects, NodeError> {
     let mut waiting: BTreeMap<&Subject, u64> = BTreeMap::new();
     for subject in outbox.iter().flat_map(Record::subjects) {
         *waiting.entry(subject).or_default() += 1;
@@ -68,7 +73,7 @@ fn touched(ledger: &Store, outbox: &[Record], after: &BTreeMap<Subject, Entry>) 
                 continue;
             };
             let confirmed = ledger.subject(subject)?.map(|row| row.entry.count);
-            // Of a subject that evidence alone proves there is no page to open.
+            // A subject known only from evidence has no page to open.
             if confirmed.map_or(entry.count <= waiting, |confirmed| confirmed < entry.count) {
                 touched.insert(subject.clone(), (Some(entry.clone()), record.clone()));
             }
@@ -78,28 +83,28 @@ fn touched(ledger: &Store, outbox: &[Record], after: &BTreeMap<Subject, Entry>) 
 }
 
 impl Views {
-    /// Answers a question with `outbox` on top of what is confirmed; `after` has the states that it leads to.
+    /// Runs a query with `outbox` applied on top of the confirmed state; `after` holds the resulting states.
     pub fn with_outbox<T>(
         &self,
         ledger: &Store,
         outbox: &[Record],
         after: &BTreeMap<Subject, Entry>,
-        question: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>,
+        run_query: impl FnOnce(&Tables<'_>) -> Result<T, NodeError>,
     ) -> Result<T, NodeError> {
-        let touched = touched(ledger, outbox, after)?;
+        let touched = touched_subjects(ledger, outbox, after)?;
         if touched.is_empty() {
-            return self.read(|views| question(&Tables(views)));
+            return self.read(|views| run_query(&Tables(views)));
         }
-        let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        let _writing = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
         let mut views = open_writer(&self.folder.join(FILE))?;
-        views.busy_timeout(BUSY)?;
+        views.busy_timeout(BUSY_TIMEOUT)?;
         views.set_prepared_statement_cache_capacity(64);
         let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let rows = Rows::new(&transaction, ledger).with_outbox(outbox, after);
-        rows.pack(outbox.iter().filter(|record| counts_packages(record)))?;
+        let rows = RowWriter::new(&transaction, ledger).with_outbox(outbox, after);
+        rows.index_packing(outbox.iter().filter(|record| counts_packages(record)))?;
         rows.write(&touched)?;
-        let answer = question(&Tables(&transaction));
+        let result = run_query(&Tables(&transaction));
         transaction.rollback()?;
-        answer
+        result
     }
 }

@@ -1,4 +1,4 @@
-//! Questions to the views.
+//! Builds and runs the SQL for table pages, filters and full-text search on the views.
 
 use super::{offers, short};
 use crate::error::NodeError;
@@ -9,24 +9,25 @@ use std::collections::BTreeMap;
 use systems::marketplace::view::OfferFilter;
 use systems::view::Row;
 
-/// A page of a table, wanted.
+/// A request for one page of a table.
 #[derive(Clone, Debug, Default)]
 pub struct RowQuery {
     /// Row types: `lot`, `shipment` …
-    pub types: Vec<String>,
+    pub type_filter: Vec<String>,
     /// Words to filter by; empty for all.
     pub text: String,
-    /// Only what this party (did:key) founded; empty for all.
+    /// Only subjects created by this party (did:key); empty for all.
     pub by: String,
-    /// Who reads: rows name the other of two firms, and are sorted by it.
+    /// The viewing party: rows show its counterparty, and are sorted by it.
     pub reader: Option<Party>,
-    /// Only what is open between who reads and others, shipments among it.
+    /// Only the reader's open business with other parties, shipments included.
     pub open: bool,
-    /// Of listings only those.
+    /// Filters that apply to listings.
     pub offers: OfferFilter,
-    /// `all`, a status, `active` (neither archived nor cancelled), `late` (open, and promised before `now` or expected after what was
-    /// promised), `expired`, `exception` (one stands open), `discrepancy` (short or damaged), `recalled` (in whole or in part),
-    /// `own-recall`, `inherited-recall`, `pending` or `single-sourced` (whatever else is to be said of it).
+    /// The filter chip: `all`, a status, `active` (neither archived nor cancelled), `late` (open, and due before `now`
+    /// or expected after the due date), `expired`, `exception` (has an open one), `discrepancy` (short or damaged),
+    /// `recalled` (in whole or in part), `own-recall`, `inherited-recall`, `pending` or `single-sourced` (whatever its
+    /// status).
     pub chip: String,
     /// `number`, `name`, `status`, `place`, `at`, `due`, `expected`, `owner`, `other`, `quantity`, `code`, `bill_of_lading`, `reference`, `hs`.
     pub sort: String,
@@ -34,9 +35,9 @@ pub struct RowQuery {
     pub descending: bool,
     /// First row, from 0.
     pub offset: u32,
-    /// How many.
+    /// Maximum number of rows.
     pub limit: u32,
-    /// Now, RFC 3339, for `late` and for what backs a claim.
+    /// The current time, RFC 3339, for `late` and for the validity of evidence.
     pub now: String,
 }
 
@@ -45,22 +46,22 @@ pub struct RowQuery {
 pub struct RowPage {
     /// The rows.
     pub rows: Vec<Row>,
-    /// How many there are with this filter.
+    /// Number of rows that match the filter.
     pub total: u32,
-    /// How many per chip, with the words.
+    /// Number of rows per chip, with the text filter applied.
     pub chips: BTreeMap<String, u32>,
 }
 
-/// Times stand as RFC 3339 in UTC with three decimals, whose order as text is their order in time.
-/// A shipment without an agreed date is late once its ETA is past.
+/// Matches late rows. Times are stored as RFC 3339 in UTC with three decimals, so they sort as text. A shipment without
+/// an agreed date is late once its ETA is past.
 const LATE: &str = "(due <> '' OR type = 'shipment' AND expected <> '')
     AND (iif(due = '', expected, due) < ? OR due <> '' AND expected > due)
     AND (type = 'invoice' OR type = 'shipment' AND status NOT IN ('delivered', 'cancelled')
     OR type || ' ' || status IN ('order agreed', 'filing requested', 'finance drawn'))";
-/// What ends by itself with its day.
+/// Matches rows that lapse when their due date passes.
 const EXPIRED: &str = "due <> '' AND due < ?
     AND type || ' ' || status IN ('certificate ok', 'guarantee offered', 'guarantee standing', 'inquiry asked')";
-/// The chips that are no status, with their conditions; `?` stands for the present time.
+/// The chips that are not a status, with their conditions; `?` is the current time.
 const CHIPS: [(&str, &str); 11] = [
     ("all", "1"),
     ("active", "status NOT IN ('archived', 'cancelled')"),
@@ -74,19 +75,20 @@ const CHIPS: [(&str, &str); 11] = [
     ("inherited-recall", "recall = 'inherited'"),
     ("pending", "pending"),
 ];
-/// What is done, or has lapsed, and can still wake up: a return, a claim, an appeal. Nobody is reminded of it for ever.
-const RESTS: &str = "at < ? AND due < ?
+/// Matches rows that are finished or lapsed but could be reopened by a return, claim or appeal. They leave the open
+/// list after a time.
+const DORMANT: &str = "at < ? AND due < ?
     AND (type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
     'contract cancelled', 'filing released', 'filing refused', 'filing withdrawn', 'inquiry asked', 'inquiry consented',
     'guarantee offered', 'guarantee standing'))";
-/// So long after its last word, and after its last day: half a year, in milliseconds.
-const RESTED: i64 = 182 * 24 * 60 * 60 * 1000;
-/// Goods that travelled are where their shipment is; only the order by place has to know it of rows that are not shown.
+/// Time after its last record and its due date at which a row is dormant: half a year, in milliseconds.
+const DORMANT_AFTER_MILLIS: i64 = 182 * 24 * 60 * 60 * 1000;
+/// Shipped goods are where their shipment is. Only sorting by place needs this for rows outside the page.
 const PLACE: &str =
     "coalesce((SELECT carrying.place FROM rows AS carrying WHERE carrying.subject = rows.shipment), place)";
 
-/// Of two firms the one that the reader deals with; of a certificate its holder.
-const OTHER: &str = "iif(type = 'certificate' OR instr(subject, ?) > 0, other, owner)";
+/// The reader's counterparty; for a certificate, its holder.
+const COUNTERPARTY: &str = "iif(type = 'certificate' OR instr(subject, ?) > 0, other, owner)";
 
 /// A condition with its values.
 #[derive(Clone, Default)]
@@ -105,21 +107,21 @@ impl Condition {
 }
 
 pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage, NodeError> {
-    let base = words(views, open(types(query), query), &query.text)?;
-    let base = match offered(&query.offers, &query.now) {
+    let base = with_text_filter(views, with_open_filter(type_filter(query), query), &query.text)?;
+    let base = match offer_filter(&query.offers, &query.now) {
         offered if offered.sql.is_empty() => base,
         Condition { sql, values } => base.and(&format!("id IN (SELECT id FROM offers WHERE {sql})"), values),
     };
-    let chips = chips(views, &base, &query.now)?;
+    let chips = count_chips(views, &base, &query.now)?;
     let chip = if query.chip.is_empty() { "all" } else { &query.chip };
     let chosen = match CHIPS.iter().find(|(name, _)| *name == chip) {
-        Some((_, sql)) => base.and(sql, times(sql, &query.now)),
+        Some((_, sql)) => base.and(sql, now_params(sql, &query.now)),
         None => base.and("status = ?", [Value::from(chip.to_owned())]),
     };
     let total = chips.get(chip).copied().unwrap_or(0);
     let (column, reader) = match query.sort.as_str() {
         "place" => (PLACE, None),
-        "other" => (OTHER, Some(Value::from(did(query)))),
+        "other" => (COUNTERPARTY, Some(Value::from(reader_did(query)))),
         "bill_of_lading" => ("row ->> 'bill_of_lading'", None),
         "reference" => ("row ->> 'reference'", None),
         "hs" => ("row ->> 'hs'", None),
@@ -135,10 +137,10 @@ pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage, NodeError> 
         Value::from(i64::from(query.limit)),
         Value::from(i64::from(query.offset)),
     ]);
-    let rows = rows(views, &sql, values)?.into_iter();
+    let rows = fetch_rows(views, &sql, values)?.into_iter();
     Ok(RowPage {
         rows: match &query.reader {
-            Some(reader) => rows.map(|row| row.read_by(reader)).collect(),
+            Some(reader) => rows.map(|row| row.for_reader(reader)).collect(),
             None => rows.collect(),
         },
         total,
@@ -146,24 +148,26 @@ pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage, NodeError> 
     })
 }
 
-/// What is asked for, as FTS5 wants it; none if nothing is.
-fn asked(text: &str) -> Option<Value> {
+/// Converts search text to an FTS5 query; `None` if it has no searchable word.
+fn fts_query(text: &str) -> Option<Value> {
     let text = text.to_lowercase();
     let phrases: Vec<String> = text
         .split_whitespace()
-        .filter_map(short::asked)
+        .filter_map(short::query_term)
         .map(|word| format!("\"{}\"", word.replace('"', "\"\"")))
         .collect();
     (!phrases.is_empty()).then(|| Value::from(phrases.join(" AND ")))
 }
 
-/// Rows that hold all the words. They are looked for once, for the counts and for the page, and noted with a byte for each row: of a common
-/// word SQLite would sort 100,000 ids into a table each time.
-fn words(views: &Connection, condition: Condition, text: &str) -> Result<Condition, NodeError> {
-    let Some(asked) = asked(text) else { return Ok(condition) };
+/// Adds the condition that rows contain all the words. The search runs once for both counts and page, into a mask of
+/// one byte per row: for a common word SQLite would otherwise sort 100,000 ids into a table each time.
+fn with_text_filter(views: &Connection, condition: Condition, text: &str) -> Result<Condition, NodeError> {
+    let Some(pattern) = fts_query(text) else {
+        return Ok(condition);
+    };
     let mut statement = views.prepare_cached("SELECT rowid - 1 FROM search WHERE search MATCH ?")?;
     let mut found = Vec::new();
-    for place in statement.query_map([asked], |row| row.get::<_, u32>(0))? {
+    for place in statement.query_map([pattern], |row| row.get::<_, u32>(0))? {
         let place = place? as usize;
         found.resize(found.len().max(place + 1), 0);
         found[place] = 1;
@@ -171,49 +175,52 @@ fn words(views: &Connection, condition: Condition, text: &str) -> Result<Conditi
     Ok(condition.and("substr(?, id, 1) = x'01'", [Value::Blob(found)]))
 }
 
-/// Rows of these types; where it is asked for, of one party only.
-fn types(query: &RowQuery) -> Condition {
-    let types = query.types.iter();
+/// Selects rows of the requested types, optionally of one party only.
+fn type_filter(query: &RowQuery) -> Condition {
+    let types = query.type_filter.iter();
     if query.by.is_empty() {
-        let marks = vec!["?"; types.len()].join(", ");
-        // Of what is open each firm has few rows: they are not looked for among all of their types.
+        let placeholders = vec!["?"; types.len()].join(", ");
+        // A firm has few open rows, so `+` keeps SQLite from using the index on type.
         let column = if query.open { "+type" } else { "type" };
-        return Condition::default().and(&format!("{column} IN ({marks})"), types.cloned().map(Value::from));
+        return Condition::default().and(
+            &format!("{column} IN ({placeholders})"),
+            types.cloned().map(Value::from),
+        );
     }
-    // A subject begins with its type and who founded it: of each type that is one stretch of the index.
-    let stretches = vec!["subject BETWEEN ? AND ?"; types.len()].join(" OR ");
+    // A subject starts with its type and creator, so each type is one index range.
+    let ranges = vec!["subject BETWEEN ? AND ?"; types.len()].join(" OR ");
     let ends = types.flat_map(|of| {
         let first = format!("{of}:{}:", query.by);
         [first.clone(), first + "\u{10FFFF}"]
     });
-    Condition::default().and(&format!("({stretches})"), ends.map(Value::from))
+    Condition::default().and(&format!("({ranges})"), ends.map(Value::from))
 }
 
-/// Who reads, as subjects and parts name it.
-fn did(query: &RowQuery) -> String {
+/// The reader's did:key, as it appears in subjects and in the `parts` table.
+fn reader_did(query: &RowQuery) -> String {
     query.reader.map(|reader| reader.to_string()).unwrap_or_default()
 }
 
-/// What is open between who reads and others, if that is asked for.
-fn open(condition: Condition, query: &RowQuery) -> Condition {
+/// Restricts to the reader's open business, if requested.
+fn with_open_filter(condition: Condition, query: &RowQuery) -> Condition {
     if !query.open {
         return condition;
     }
-    let ours = condition.and(
+    let participating = condition.and(
         "id IN (SELECT id FROM parts WHERE party = ?)",
-        [Value::from(did(query))],
+        [Value::from(reader_did(query))],
     );
     let since = match query.now.parse::<Time>() {
-        Ok(now) => now.plus_millis(-RESTED).to_string(),
-        // Who does not say what time it is sees all of it.
+        Ok(now) => now.plus_millis(-DORMANT_AFTER_MILLIS).to_string(),
+        // Without a current time no row counts as dormant.
         Err(_) => String::new(),
     };
     let values = [since.clone(), since].map(Value::from);
-    ours.and(&format!("NOT ({RESTS})"), values)
+    participating.and(&format!("NOT ({DORMANT})"), values)
 }
 
-/// What of the goods on offer is asked for.
-fn offered(filter: &OfferFilter, now: &str) -> Condition {
+/// The condition for the listing filters.
+fn offer_filter(filter: &OfferFilter, now: &str) -> Condition {
     let mut offered = Condition::default();
     if let Some(country) = &filter.origin {
         offered = offered.and("origin = ?", [Value::from(country.clone())]);
@@ -230,20 +237,20 @@ fn offered(filter: &OfferFilter, now: &str) -> Condition {
     }
     if let Some(about) = filter.backed {
         let backed = "id IN (SELECT offer FROM backed WHERE about = ? AND ? BETWEEN since AND until)";
-        let values = [offers::matter(about).to_owned(), now.to_owned()];
+        let values = [offers::topic_name(about).to_owned(), now.to_owned()];
         offered = offered.and(backed, values.map(Value::from));
     }
     offered
 }
 
 /// The present time for each `?` of a chip's condition.
-fn times(sql: &str, now: &str) -> Vec<Value> {
+fn now_params(sql: &str, now: &str) -> Vec<Value> {
     sql.matches('?').map(|_| Value::from(now.to_owned())).collect()
 }
 
-/// How many per status and per chip, in one pass.
-fn chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<String, u32>, NodeError> {
-    // A filter stops at the first part that does not hold; a sum would reckon all of them for each row.
+/// Counts rows per status and per chip in one pass.
+fn count_chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<String, u32>, NodeError> {
+    // FILTER short-circuits; a sum would evaluate every term for each row.
     let counts = CHIPS
         .map(|(_, sql)| format!("count(*) FILTER (WHERE {sql})"))
         .join(", ");
@@ -252,7 +259,7 @@ fn chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<Str
         base.sql
     );
     let mut statement = views.prepare_cached(&sql)?;
-    let values = times(&counts, now).into_iter().chain(base.values.iter().cloned());
+    let values = now_params(&counts, now).into_iter().chain(base.values.iter().cloned());
     let mut found = statement.query(params_from_iter(values))?;
     let mut chips = BTreeMap::new();
     let mut sums = [0; CHIPS.len()];
@@ -266,20 +273,20 @@ fn chips(views: &Connection, base: &Condition, now: &str) -> Result<BTreeMap<Str
     Ok(chips)
 }
 
-fn rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>, NodeError> {
+fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>, NodeError> {
     let mut statement = views.prepare_cached(sql)?;
     let found = statement.query_map(params_from_iter(values), |row| row.get::<_, String>(0))?;
     let mut rows = Vec::new();
     for text in found {
-        rows.push(parse(&text?)?);
+        rows.push(parse_row(&text?)?);
     }
-    complete(views, &mut rows)?;
+    fill_shipment_places(views, &mut rows)?;
     Ok(rows)
 }
 
 /// The row of a subject.
-pub fn one(views: &Connection, subject: &str) -> Result<Option<Row>, NodeError> {
-    let found = rows(
+pub fn row_by_subject(views: &Connection, subject: &str) -> Result<Option<Row>, NodeError> {
+    let found = fetch_rows(
         views,
         "SELECT row FROM rows WHERE subject = ?",
         [Value::from(subject.to_owned())],
@@ -287,15 +294,15 @@ pub fn one(views: &Connection, subject: &str) -> Result<Option<Row>, NodeError> 
     Ok(found.into_iter().next())
 }
 
-/// Fills in what stands in other rows: goods are where their shipment is.
-fn complete(views: &Connection, rows: &mut [Row]) -> Result<(), NodeError> {
+/// Sets the place of shipped goods from the row of their shipment.
+fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<(), NodeError> {
     let mut carrying = views.prepare_cached("SELECT row FROM rows WHERE subject = ?1")?;
     let mut places = BTreeMap::new();
     for row in rows {
         let Some(shipment) = &row.shipment else { continue };
         if !places.contains_key(shipment) {
             let text: Option<String> = carrying.query_row([shipment], |row| row.get(0)).optional()?;
-            let found = text.map(|text| parse(&text)).transpose()?.and_then(|row| row.place);
+            let found = text.map(|text| parse_row(&text)).transpose()?.and_then(|row| row.place);
             places.insert(shipment.clone(), found);
         }
         if let Some(Some(place)) = places.get(shipment) {
@@ -312,17 +319,18 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>, No
         return Ok(Vec::new());
     }
     let limit_value = Value::from(i64::from(limit));
-    // Four questions: joined by OR they would be answered by looking through every row.
+    // Four queries: joined by OR they would cause a full table scan.
     let sql = "SELECT row FROM rows WHERE subject = ?1 UNION SELECT row FROM rows WHERE code <> '' AND code = ?1
                UNION SELECT row FROM rows WHERE number = ?1
                UNION SELECT row FROM marks JOIN rows ON rows.subject = marks.subject WHERE mark = ?1 LIMIT ?2";
-    let mut found = rows(views, sql, [Value::from(exact.clone()), limit_value.clone()])?;
-    if let Some(asked) = asked(&exact) {
-        // The index gives the newest first, and stops there: asked for them all it would first gather every row of a common word.
+    let mut found = fetch_rows(views, sql, [Value::from(exact.clone()), limit_value.clone()])?;
+    if let Some(pattern) = fts_query(&exact) {
+        // With LIMIT in the subquery the index yields the newest matches and stops, instead of collecting every row of
+        // a common word.
         let sql =
             "SELECT row FROM (SELECT rowid AS newest FROM search WHERE search MATCH ? ORDER BY rowid DESC LIMIT ?)
                    JOIN rows ON id = newest ORDER BY id DESC";
-        let by_words = rows(views, sql, [asked, limit_value])?;
+        let by_words = fetch_rows(views, sql, [pattern, limit_value])?;
         let known: Vec<String> = found.iter().map(|row| row.subject.clone()).collect();
         found.extend(by_words.into_iter().filter(|row| !known.contains(&row.subject)));
     }
@@ -330,6 +338,6 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>, No
     Ok(found)
 }
 
-fn parse(text: &str) -> Result<Row, NodeError> {
+fn parse_row(text: &str) -> Result<Row, NodeError> {
     serde_json::from_str(text).map_err(|error| NodeError::damaged("views.db", error))
 }

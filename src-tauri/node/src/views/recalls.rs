@@ -1,4 +1,5 @@
-//! Recalls reach everything made of or packed with the recalled goods, and the product and listing of a recalled lot.
+//! Propagates recalls to everything made of or packed with the recalled goods, and to the product and listing of a
+//! recalled lot.
 //!
 //! A row is recalled if one of its sources' rows is. When that changes for a row, its dependants are written again.
 
@@ -12,7 +13,7 @@ fn of_type<'a>(links: &'a [Subject], prefix: &'a str) -> impl Iterator<Item = &'
     links.iter().filter(move |link| link.as_str().starts_with(prefix))
 }
 
-fn subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Subject>, NodeError> {
+fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Subject>, NodeError> {
     let mut statement = views.prepare_cached(sql)?;
     let found = statement.query_map([of.as_str()], |row| row.get(0))?;
     let found: Vec<String> = found.collect::<Result<_, _>>()?;
@@ -39,14 +40,14 @@ pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Res
     sources.into_iter().try_for_each(|source| link(views, subject, source))
 }
 
-/// Adds to a row the recalls that other rows show; gives its value for the column `recall`.
+/// Adds recalls inherited from other rows to a row; returns its value for the `recall` column.
 pub fn inherit(views: &Connection, subject: &Subject, state: &State, row: &mut Row) -> Result<&'static str, NodeError> {
     let (own, product) = match state {
         State::Lot(lot) => (!lot.standing.recalls.is_empty(), None),
         State::Serial(item) => (!item.standing.recalls.is_empty(), None),
         State::Shipment(_) => (false, None),
         State::Product(_) => (row.recalled, Some(subject)),
-        State::Listing(listing) => (row.recalled, listing.offered()),
+        State::Listing(listing) => (row.recalled, listing.offered_product()),
         _ => return Ok(""),
     };
     if own {
@@ -75,7 +76,7 @@ pub fn dependants(
     state: &State,
     recall: &str,
 ) -> Result<Vec<Subject>, NodeError> {
-    let mut found = subjects(views, "SELECT derived FROM sources WHERE source = ?1", subject)?;
+    let mut found = query_subjects(views, "SELECT derived FROM sources WHERE source = ?1", subject)?;
     let (links, lot, counts) = match state {
         State::Lot(lot) => (&lot.links, Some(subject), !recall.is_empty()),
         State::Serial(item) => (&item.links, of_type(&item.links, "lot:").next(), recall == "own"),
@@ -101,9 +102,9 @@ pub fn dependants(
     Ok(found)
 }
 
-/// The lots of a product that a recall reaches, and its items that are recalled by themselves; the first hundred.
-pub fn of_product(views: &Connection, product: &Subject) -> Result<Vec<Subject>, NodeError> {
-    subjects(
+/// The first hundred of a product's recalled lots and individually recalled items.
+pub fn recalled_goods(views: &Connection, product: &Subject) -> Result<Vec<Subject>, NodeError> {
+    query_subjects(
         views,
         "SELECT goods FROM recalled WHERE product = ?1 LIMIT 100",
         product,

@@ -1,6 +1,6 @@
-//! Writes the rows of subjects.
+//! Writes the table row and search text of each changed subject to the views.
 
-use super::terms::{joined, words};
+use super::terms::{join_languages, search_text};
 use super::{FILE, offers, recalls};
 use crate::error::NodeError;
 use crate::store::Store;
@@ -12,108 +12,108 @@ use std::sync::Arc;
 use systems::logistics::plan::plan_of;
 use systems::logistics::state::ShipmentState;
 use systems::logistics::summary;
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 use systems::view::{Row, all_packed, has_generated_number, name_of, packing};
 use systems::{Entry, Payload, State};
 
-/// Nobody has anything to say on it any more.
-const OVER: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
+/// SQL condition for rows on which no party can act any more.
+const CLOSED: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
     'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled')
     OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy";
 
 /// Kinds that change a name which other rows show.
-const RENAMING: [&str; 2] = ["parties.partner-amended.1", "supply-chain.product-amended.1"];
+const RENAMING_KINDS: [&str; 2] = ["parties.partner-amended.1", "supply-chain.product-amended.1"];
 
-/// For each subject how it stands, if that is known already, and the newest record that wrote it.
+/// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
 
-/// The words of a row, before and after.
-struct Words {
+/// The old and new search text of a row.
+struct SearchTextChange {
     row: i64,
     before: Option<String>,
     after: String,
 }
 
-/// Writes rows within a transaction of the caller's.
-pub struct Rows<'a> {
+/// Writes rows within the caller's transaction.
+pub struct RowWriter<'a> {
     views: &'a Connection,
     ledger: &'a Store,
-    /// Subjects asked for while rows were made: many rows name the same few firms and products.
-    others: RefCell<BTreeMap<Subject, Option<Arc<State>>>>,
-    /// Of these what the row that is being made would name, and is not here.
+    /// Cache of referenced subjects' states: many rows name the same few firms and products.
+    state_cache: RefCell<BTreeMap<Subject, Option<Arc<State>>>>,
+    /// Subjects that the current row refers to and that are not stored locally.
     missing: RefCell<BTreeSet<Subject>>,
     /// Subjects whose rows are out of date because a recall began or ended elsewhere.
     stale: RefCell<BTreeSet<Subject>>,
-    /// The unconfirmed records whose rows are being written; empty while blocks are followed.
+    /// The unconfirmed records whose rows are being written; empty while indexing blocks.
     outbox: BTreeMap<Hash, &'a Record>,
-    /// The first of them about each subject.
-    first: BTreeMap<&'a Subject, &'a Record>,
+    /// The first outbox record for each subject.
+    first_outbox_record: BTreeMap<&'a Subject, &'a Record>,
 }
 
-impl<'a> Rows<'a> {
+impl<'a> RowWriter<'a> {
     pub const fn new(views: &'a Connection, ledger: &'a Store) -> Self {
         Self {
             views,
             ledger,
-            others: RefCell::new(BTreeMap::new()),
+            state_cache: RefCell::new(BTreeMap::new()),
             missing: RefCell::new(BTreeSet::new()),
             stale: RefCell::new(BTreeSet::new()),
             outbox: BTreeMap::new(),
-            first: BTreeMap::new(),
+            first_outbox_record: BTreeMap::new(),
         }
     }
 
-    /// Writes rows of unconfirmed records; `after` has the states that they lead to.
+    /// Makes this writer include unconfirmed records; `after` holds the resulting states.
     pub fn with_outbox(mut self, outbox: &'a [Record], after: &BTreeMap<Subject, Entry>) -> Self {
         for record in outbox.iter().rev() {
             self.outbox.insert(record.id(), record);
-            self.first
+            self.first_outbox_record
                 .extend(record.subjects().iter().map(|subject| (subject, record)));
         }
         for (subject, entry) in after {
             let state = Some(Arc::clone(&entry.state));
-            self.others.get_mut().insert(subject.clone(), state);
+            self.state_cache.get_mut().insert(subject.clone(), state);
         }
         self
     }
 
-    /// Gives each subject its row anew, and then those whose rows depend on them.
+    /// Rewrites the row of each subject, then the rows that depend on them.
     pub fn write(&self, touched: &TouchedSubjects) -> Result<(), NodeError> {
-        let mut words = Vec::with_capacity(touched.len());
-        for subject in touched.keys().chain(&self.named_now(touched)?) {
-            words.extend(self.refresh(subject, touched)?);
+        let mut changes = Vec::with_capacity(touched.len());
+        for subject in touched.keys().chain(&self.referring_subjects(touched)?) {
+            changes.extend(self.refresh(subject, touched)?);
         }
         while !self.stale.borrow().is_empty() {
             for subject in self.stale.take() {
-                // A subject without a row is in a block that is still to come.
+                // A subject without a row belongs to a block that is not indexed yet.
                 let sql = "SELECT 1 FROM rows WHERE subject = ?1";
                 if self.views.prepare_cached(sql)?.exists([subject.as_str()])? {
-                    words.extend(self.refresh(&subject, touched)?);
+                    changes.extend(self.refresh(&subject, touched)?);
                 }
             }
         }
         for evidence in touched.keys().filter(|subject| is_evidence(subject)) {
-            offers::reckon(self.views, evidence, &|other| self.state(other))?;
+            offers::refresh_backings(self.views, evidence, &|other| self.state(other))?;
         }
-        // FTS5 gathers what comes in ascending order in memory, and writes it out at every step back.
-        words.sort_by_key(|words| words.row);
-        let mut forget = self
+        // FTS5 buffers ascending rowids in memory, and flushes whenever a rowid decreases.
+        changes.sort_by_key(|changes| changes.row);
+        let mut delete = self
             .views
             .prepare_cached("INSERT INTO search(search, rowid, words) VALUES('delete', ?1, ?2)")?;
-        let mut learn = self
+        let mut insert = self
             .views
             .prepare_cached("INSERT INTO search(rowid, words) VALUES(?1, ?2)")?;
-        for Words { row, before, after } in words {
+        for SearchTextChange { row, before, after } in changes {
             if let Some(before) = before {
-                forget.execute(params![row, before])?;
+                delete.execute(params![row, before])?;
             }
-            learn.execute(params![row, after])?;
+            insert.execute(params![row, after])?;
         }
         Ok(())
     }
 
-    /// Remembers the marks and counts of packages, and what is in the shipment.
-    pub fn pack<'r>(&self, records: impl IntoIterator<Item = &'r Record>) -> Result<(), NodeError> {
+    /// Indexes package marks, package counts and the contents of shipments.
+    pub fn index_packing<'r>(&self, records: impl IntoIterator<Item = &'r Record>) -> Result<(), NodeError> {
         let mut mark = self
             .views
             .prepare_cached("INSERT OR IGNORE INTO marks(mark, subject) VALUES(?1, ?2)")?;
@@ -122,7 +122,7 @@ impl<'a> Rows<'a> {
             "INSERT INTO counts(shipment, at, packages) VALUES(?1, ?2, ?3)
              ON CONFLICT(shipment) DO UPDATE SET at = ?2, packages = ?3 WHERE at <= ?2 OR NOT ?4",
         )?;
-        for payload in records.into_iter().filter_map(body) {
+        for payload in records.into_iter().filter_map(parse_body) {
             if let Some(found) = summary::package_count(&payload) {
                 let at = found.at.to_string();
                 count.execute(params![found.shipment.as_str(), at, found.packages, self.ledger.light])?;
@@ -131,14 +131,14 @@ impl<'a> Rows<'a> {
             for text in &packing.marks {
                 mark.execute(params![text, packing.shipment.as_str()])?;
             }
-            for goods in &packing.goods {
+            for goods in &packing.goods_row {
                 recalls::link(self.views, &packing.shipment, goods)?;
             }
         }
         Ok(())
     }
 
-    /// The shipment that a lot went into, if it is one.
+    /// The shipment that a lot was packed into, if there is exactly one.
     fn packed_into(&self, lot: &Subject) -> Result<Option<String>, NodeError> {
         let sql =
             "SELECT derived FROM sources WHERE source = ?1 AND derived BETWEEN 'shipment:' AND 'shipment;' LIMIT 2";
@@ -149,12 +149,12 @@ impl<'a> Rows<'a> {
     }
 
     fn state(&self, subject: &Subject) -> Option<Arc<State>> {
-        let known = self.others.borrow().get(subject).cloned();
+        let known = self.state_cache.borrow().get(subject).cloned();
         let found = match known {
             Some(known) => known,
             None => {
                 let found = self.ledger.subject(subject).ok()?.map(|row| row.entry.state);
-                self.others.borrow_mut().insert(subject.clone(), found.clone());
+                self.state_cache.borrow_mut().insert(subject.clone(), found.clone());
                 found
             }
         };
@@ -164,26 +164,26 @@ impl<'a> Rows<'a> {
         found
     }
 
-    /// Rows of subjects that name one of those that were touched, which was amended, or was not here when they were made. A light node hears of goods on offer
-    /// first, and then of product and seller; where whole blocks are kept nothing is named before it is there.
-    fn named_now(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>, NodeError> {
-        let mut naming = self.renamed_in(touched)?;
+    /// Subjects whose rows refer to a touched subject that was amended, or was missing when they were written. A light
+    /// node receives listings before their product and seller; a full node never sees a reference before its target.
+    fn referring_subjects(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>, NodeError> {
+        let mut referring = self.renamed_in(touched)?;
         for subject in touched.keys().filter(|_| self.ledger.light) {
             let sql = "DELETE FROM awaited WHERE missing = ?1 RETURNING subject";
             let mut statement = self.views.prepare_cached(sql)?;
             let found = statement.query_map([subject.as_str()], |row| row.get(0))?;
             let found: Vec<String> = found.collect::<Result<_, _>>()?;
-            naming.extend(found.iter().filter_map(|subject| subject.parse::<Subject>().ok()));
+            referring.extend(found.iter().filter_map(|subject| subject.parse::<Subject>().ok()));
         }
-        naming.retain(|subject| !touched.contains_key(subject));
-        Ok(naming)
+        referring.retain(|subject| !touched.contains_key(subject));
+        Ok(referring)
     }
 
-    /// Writes the row of a subject as `touched` has it, else as the ledger does.
-    fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<Words>, NodeError> {
+    /// Writes the row of a subject from `touched`, or else from the ledger.
+    fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchTextChange>, NodeError> {
         let known = touched.get(subject);
         if let Some((Some(entry), last)) = known {
-            return self.put(subject, entry, last);
+            return self.write_row(subject, entry, last);
         }
         let Some(row) = self.ledger.subject(subject)? else {
             return Ok(None);
@@ -192,45 +192,50 @@ impl<'a> Rows<'a> {
             Some((_, last)) => Some(last.clone()),
             None => self.record_at(row.number, row.entry.count.saturating_sub(1))?,
         };
-        last.map_or(Ok(None), |last| self.put(subject, &row.entry, &last))
+        last.map_or(Ok(None), |last| self.write_row(subject, &row.entry, &last))
     }
 
-    /// The record at a place in the history of the subject with this number.
+    /// The record at a position in the history of the subject with this number.
     fn record_at(&self, subject: u64, place: u64) -> Result<Option<Record>, NodeError> {
-        let found = self.ledger.touches(subject, place, 1)?;
-        Ok(self.ledger.stored_each(&found)?.pop().map(|stored| stored.record))
+        let found = self.ledger.record_numbers(subject, place, 1)?;
+        Ok(self.ledger.stored_records(&found)?.pop().map(|stored| stored.record))
     }
 
-    /// The body of the record that founded a subject.
-    fn founding(&self, subject: &Subject) -> Result<Option<Payload>, NodeError> {
+    /// The body of the record that created a subject.
+    fn creating_payload(&self, subject: &Subject) -> Result<Option<Payload>, NodeError> {
         Ok(match self.ledger.subject(subject)? {
-            Some(row) => self.record_at(row.number, 0)?.as_ref().and_then(body),
-            None => self.first.get(subject).copied().and_then(body),
+            Some(row) => self.record_at(row.number, 0)?.as_ref().and_then(parse_body),
+            None => self.first_outbox_record.get(subject).copied().and_then(parse_body),
         })
     }
 
     /// The body of a record in the outbox or the ledger.
     fn body_of(&self, id: &Hash) -> Result<Option<Payload>, NodeError> {
         if let Some(record) = self.outbox.get(id) {
-            return Ok(body(record));
+            return Ok(parse_body(record));
         }
         let Some(number) = self.ledger.record_number(id)? else {
             return Ok(None);
         };
-        Ok(body(&self.ledger.stored(number)?.record))
+        Ok(parse_body(&self.ledger.stored_record(number)?.record))
     }
 
-    /// Writes one row; gives its words if they are others than before.
-    fn put(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<Words>, NodeError> {
+    /// Writes one row; returns its search text if that changed.
+    fn write_row(
+        &self,
+        subject: &Subject,
+        entry: &Entry,
+        last: &Record,
+    ) -> Result<Option<SearchTextChange>, NodeError> {
         self.missing.borrow_mut().clear();
-        let held: Option<(i64, String, String)> = self
+        let existing: Option<(i64, String, String)> = self
             .views
             .prepare_cached("SELECT id, words, recall FROM rows WHERE subject = ?1")?
-            .query_row([subject.as_str()], |held| {
-                Ok((held.get(0)?, held.get(1)?, held.get(2)?))
+            .query_row([subject.as_str()], |existing| {
+                Ok((existing.get(0)?, existing.get(1)?, existing.get(2)?))
             })
             .optional()?;
-        if held.is_none() {
+        if existing.is_none() {
             recalls::link_sources(self.views, subject, &entry.state)?;
         }
         let mut row = systems::view::row(subject, entry, last, &|other| self.state(other));
@@ -242,41 +247,44 @@ impl<'a> Rows<'a> {
                 // Only the record has the national digits.
                 let current = match product.version {
                     Some(version) => self.body_of(&version.record)?,
-                    None => self.founding(subject)?,
+                    None => self.creating_payload(subject)?,
                 };
                 terms.extend(current.and_then(|current| current.product()?.tariff.clone()));
                 row.hs = terms.first().cloned().or(row.hs);
             }
             State::Partner(_) => {
-                let generated = self.founding(subject)?.as_ref().is_some_and(has_generated_number);
+                let generated = self
+                    .creating_payload(subject)?
+                    .as_ref()
+                    .is_some_and(has_generated_number);
                 row.generated_number = generated.then_some(true);
             }
             state if all_packed(state) => row.shipment = self.packed_into(subject)?,
             _ => {}
         }
         let recall = recalls::inherit(self.views, subject, &entry.state, &mut row)?;
-        let names = joined(&row.name);
-        let after = words(subject, &row, &entry.state, &names, &terms, &|other| self.state(other));
-        let id = self.save(held.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
-        if held.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
+        let names = join_languages(&row.name);
+        let after = search_text(subject, &row, &entry.state, &names, &terms, &|other| self.state(other));
+        let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
+        if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
             let dependants = recalls::dependants(self.views, subject, &entry.state, recall)?;
             self.stale.borrow_mut().extend(dependants);
         }
         if let State::Listing(listing) = &*entry.state {
             offers::write(self.views, id, subject, listing, &|other| self.state(other))?;
         }
-        self.divide(id, &parts(subject, &entry.state))?;
+        self.save_participants(id, &participants(subject, &entry.state))?;
         for missing in &*self.missing.borrow() {
             let sql = "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)";
             let named = [missing.as_str(), subject.as_str()];
             self.views.prepare_cached(sql)?.execute(named)?;
         }
-        let before = held.map(|(_, words, _)| words);
-        Ok((before.as_ref() != Some(&after)).then_some(Words { row: id, before, after }))
+        let before = existing.map(|(_, words, _)| words);
+        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange { row: id, before, after }))
     }
 
-    /// Adds to the row of a shipment what only its records say. Gives the further terms by which it is found: its parties' names, and the
-    /// numbers of its current plan.
+    /// Adds the details that only its records hold to a shipment's row. Returns extra search terms: its parties' names
+    /// and the numbers of its current plan.
     fn complete_shipment(&self, row: &mut Row, shipment: &ShipmentState) -> Result<Vec<String>, NodeError> {
         let mut bodies = Vec::new();
         for id in summary::records(shipment) {
@@ -291,19 +299,20 @@ impl<'a> Rows<'a> {
         let mut terms = Vec::from_iter(shipment.tracking.clone());
         for who in [&shipment.consignor, &shipment.consignee] {
             let subject = match who {
-                Who::Party(party) => Subject::party(party),
-                Who::Partner(partner) => partner.clone(),
+                PartyRef::Party(party) => Subject::party(party),
+                PartyRef::Partner(partner) => partner.clone(),
             };
-            terms.push(joined(&name_of(&subject, &|other| self.state(other))));
+            terms.push(join_languages(&name_of(&subject, &|other| self.state(other))));
         }
         let plan = bodies.iter().find_map(plan_of);
         terms.extend(plan.into_iter().flat_map(|plan| plan.search_terms().cloned()));
         Ok(terms)
     }
 
-    /// Subjects whose rows show the name of one that was just amended. Amendments are rare, so rows keep no index of whom they name.
+    /// Subjects whose rows show the name of one that was just amended. Amendments are rare, so there is no reverse
+    /// index.
     fn renamed_in(&self, touched: &TouchedSubjects) -> Result<BTreeSet<Subject>, NodeError> {
-        let renames = |record: &Record| RENAMING.contains(&record.kind().as_str());
+        let renames = |record: &Record| RENAMING_KINDS.contains(&record.kind().as_str());
         let amended = touched
             .iter()
             .filter(|(subject, (_, last))| renames(last) && subject.owner().is_some());
@@ -318,23 +327,23 @@ impl<'a> Rows<'a> {
         Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
     }
 
-    /// These have a part in a row, until it is over.
-    fn divide(&self, id: i64, parts: &BTreeSet<Party>) -> Result<(), NodeError> {
+    /// Stores the parties to a row, unless it is closed.
+    fn save_participants(&self, id: i64, parts: &BTreeSet<Party>) -> Result<(), NodeError> {
         if parts.is_empty() {
             return Ok(());
         }
         self.views
             .prepare_cached("DELETE FROM parts WHERE id = ?1")?
             .execute([id])?;
-        let sql = format!("INSERT INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({OVER})");
-        let mut take = self.views.prepare_cached(&sql)?;
+        let sql = format!("INSERT INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED})");
+        let mut insert = self.views.prepare_cached(&sql)?;
         for party in parts {
-            take.execute(params![party.to_string(), id])?;
+            insert.execute(params![party.to_string(), id])?;
         }
         Ok(())
     }
 
-    /// Inserts a row, or replaces what stands under `id`; gives the id.
+    /// Inserts a row, or replaces the one with `id`; returns the id.
     fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str, words: &str) -> Result<i64, NodeError> {
         let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(FILE, error))?;
         let sql = if id.is_some() {
@@ -354,10 +363,10 @@ impl<'a> Rows<'a> {
             row.number,
             names,
             row.status,
-            row.place.as_ref().map(joined).unwrap_or_default(),
+            row.place.as_ref().map(join_languages).unwrap_or_default(),
             row.at,
             row.due.as_deref().unwrap_or_default(),
-            joined(&row.owner),
+            join_languages(&row.owner),
             row.quantity.as_ref().map_or(0, |quantity| quantity.value),
             row.code.as_deref().unwrap_or_default(),
             text,
@@ -366,7 +375,7 @@ impl<'a> Rows<'a> {
             row.exceptions,
             row.single_sourced,
             row.shipment.as_deref().unwrap_or_default(),
-            row.other.as_ref().map(joined).unwrap_or_default(),
+            row.other.as_ref().map(join_languages).unwrap_or_default(),
             recall,
             row.discrepancy.is_some(),
             row.pending.is_some()
@@ -375,17 +384,18 @@ impl<'a> Rows<'a> {
     }
 }
 
-fn body(record: &Record) -> Option<Payload> {
+fn parse_body(record: &Record) -> Option<Payload> {
     Payload::parse(record.kind(), record.body_json()).ok()
 }
 
-/// Who has a part in a subject on which firms wait for each other. Of an invoice its links do not say who owes it, and who lent on it.
-fn parts(subject: &Subject, state: &State) -> BTreeSet<Party> {
+/// The parties to a subject on which firms wait for each other. An invoice's links omit its payer and lender, so these
+/// are added.
+fn participants(subject: &Subject, state: &State) -> BTreeSet<Party> {
     let more = match state {
         State::Invoice(invoice) => {
             let payer = match &invoice.payer {
-                Who::Party(party) => Some(*party),
-                Who::Partner(_) => None,
+                PartyRef::Party(party) => Some(*party),
+                PartyRef::Partner(_) => None,
             };
             [payer, invoice.pledged.as_ref().map(|pledge| pledge.lender)]
         }
@@ -404,7 +414,7 @@ fn parts(subject: &Subject, state: &State) -> BTreeSet<Party> {
     named.chain(more.into_iter().flatten()).collect()
 }
 
-/// What a claim on goods on offer can rest on.
+/// Whether the subject can back a claim on a listing.
 fn is_evidence(subject: &Subject) -> bool {
     ["certificate:", "lot:"]
         .iter()

@@ -1,26 +1,27 @@
-//! Words of one or two characters, which trigrams do not hold: most words of Chinese, and the first keys a person types.
+//! Makes words of one or two characters searchable in the trigram index: most Chinese words, and the first keystrokes
+//! of a search.
 //!
-//! Beside its words each row keeps marked forms of them, three characters long, so that one trigram finds them: of Chinese every
-//! character and every pair, of other scripts how each word begins.
+//! Each row also stores padded, three-character forms, so that one trigram finds them: every character and every pair
+//! for Chinese, and the start of each word for other scripts.
 
 use std::collections::BTreeSet;
 
-/// Stands before a short form. No record's text holds control characters.
-const MARK: char = '\u{1}';
+/// Pads a short form. Record text never contains control characters.
+const PAD: char = '\u{1}';
 
-/// CJK Unified Ideographs with extension A, Unicode 16: what is written without spaces.
+/// CJK Unified Ideographs with extension A, Unicode 16: script written without spaces.
 fn is_ideograph(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}')
 }
 
-fn marked(one: char, two: Option<char>) -> String {
+fn padded(one: char, two: Option<char>) -> String {
     match two {
-        Some(two) => [MARK, one, two].iter().collect(),
-        None => [MARK, MARK, one].iter().collect(),
+        Some(two) => [PAD, one, two].iter().collect(),
+        None => [PAD, PAD, one].iter().collect(),
     }
 }
 
-/// The short forms under which `words` (small letters) are found.
+/// The short forms under which `words` (lower case) are indexed.
 pub fn forms(words: &str) -> String {
     let mut forms = BTreeSet::new();
     for word in words.split(|c: char| !c.is_alphanumeric()) {
@@ -30,36 +31,36 @@ pub fn forms(words: &str) -> String {
             if !begins {
                 continue;
             }
-            forms.insert(marked(one, None));
+            forms.insert(padded(one, None));
             if let Some(&two) = chars.get(place + 1) {
-                forms.insert(marked(one, Some(two)));
+                forms.insert(padded(one, Some(two)));
             }
         }
     }
     forms.into_iter().collect()
 }
 
-/// What one asked word is looked for as; none if it has nothing that is searched.
-pub fn asked(word: &str) -> Option<String> {
+/// The index term for one query word; `None` if it has no searchable character.
+pub fn query_term(word: &str) -> Option<String> {
     if word.chars().count() > 2 {
-        return Some(word.chars().filter(|c| *c != MARK).collect());
+        return Some(word.chars().filter(|c| *c != PAD).collect());
     }
     let mut chars = word.chars().filter(|c| c.is_alphanumeric());
     let one = chars.next()?;
-    Some(marked(one, chars.next()))
+    Some(padded(one, chars.next()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn finds(words: &str, asked_word: &str) -> bool {
+    fn finds(words: &str, query_word: &str) -> bool {
         let all = format!("{words} {}", forms(words));
-        asked(asked_word).is_some_and(|asked| all.contains(&asked))
+        query_term(query_word).is_some_and(|term| all.contains(&term))
     }
 
     #[test]
-    fn short_words_are_found_where_they_stand() {
+    fn finds_short_words_at_word_starts_and_in_chinese() {
         for (words, word, expected) in [
             ("鹅绒被套 220", "被套", true),
             ("鹅绒被套 220", "绒被", true),

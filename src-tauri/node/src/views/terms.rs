@@ -1,18 +1,18 @@
-//! The words by which a row is found.
+//! Builds the full-text search terms of a row.
 
 use super::{offers, short};
 use ledger::Subject;
 use systems::shared::goods::LocalText;
-use systems::view::{Row, places_said};
+use systems::view::{Row, place_search_terms};
 use systems::{Lookup, State};
 
 /// A name in all its languages.
-pub fn joined(name: &LocalText) -> String {
+pub fn join_languages(name: &LocalText) -> String {
     name.texts().collect::<Vec<_>>().join(" ")
 }
 
-/// An HS code as it is kept and as tariffs print it: `630221 6302.21`.
-fn tariff(digits: &str) -> String {
+/// An HS code in both stored and printed form: `630221 6302.21`.
+fn hs_code_forms(digits: &str) -> String {
     let mut printed = String::with_capacity(digits.len() * 3 / 2);
     for (place, digit) in digits.chars().enumerate() {
         if place >= 4 && place % 2 == 0 {
@@ -23,15 +23,15 @@ fn tariff(digits: &str) -> String {
     format!("{digits} {printed}")
 }
 
-/// Words of a subject that its row does not show: the HS code of products and of what is on offer, with brand and materials; of a certificate
-/// the keys of its holder and of who issued it.
-fn more_words(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> Vec<String> {
+/// Search terms that the row does not display: the HS code of products and listings, a listing's brand and materials,
+/// and the keys of a certificate's holder and issuer.
+fn extra_terms(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> Vec<String> {
     match state {
-        State::Product(product) => product.hs.as_deref().map(tariff).into_iter().collect(),
+        State::Product(product) => product.hs.as_deref().map(hs_code_forms).into_iter().collect(),
         State::Listing(listing) => {
-            let hs = offers::tariff(listing, lookup);
-            let hs = hs.as_deref().map(tariff).into_iter();
-            hs.chain(listing.words().map(str::to_owned)).collect()
+            let hs = offers::hs_code(listing, lookup);
+            let hs = hs.as_deref().map(hs_code_forms).into_iter();
+            hs.chain(listing.search_terms().map(str::to_owned)).collect()
         }
         State::Certificate(certificate) => {
             let holder = certificate.links.first().and_then(Subject::owner);
@@ -42,8 +42,8 @@ fn more_words(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> Vec<Stri
     }
 }
 
-/// The words by which a row is found: places in the reader's language, as they were said and by their codes.
-pub fn words(
+/// The search text of a row. Places are included by localised name, as entered, and by code.
+pub fn search_text(
     subject: &Subject,
     row: &Row,
     state: &State,
@@ -51,12 +51,12 @@ pub fn words(
     terms: &[String],
     lookup: &Lookup<'_>,
 ) -> String {
-    let more = more_words(subject, state, lookup);
+    let more = extra_terms(subject, state, lookup);
     let mut words = vec![row.number.as_str(), names, row.code.as_deref().unwrap_or_default()];
     let texts = row.place.iter().chain([&row.owner]).chain(&row.other);
     let texts = texts.flat_map(LocalText::texts);
     let more = more.iter().chain(terms).flat_map(|words| words.split_whitespace());
-    for word in texts.chain(places_said(state)).chain(more) {
+    for word in texts.chain(place_search_terms(state)).chain(more) {
         if !words.contains(&word) {
             words.push(word);
         }

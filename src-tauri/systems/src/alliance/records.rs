@@ -1,4 +1,4 @@
-//! What can be said about who belongs and who validates.
+//! Record bodies of alliance governance: membership votes, validator set proposals and double-vote evidence.
 
 use ledger::{DoubleVote, Hash, Party, PublicKey};
 use serde::{Deserialize, Serialize};
@@ -8,78 +8,79 @@ use ts_rs::TS;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum MemberVote {
-    /// It shall speak on this ledger.
+    /// The party may submit records to this ledger.
     Admitted,
-    /// It shall speak no more, until admitted again.
+    /// The party may not submit records until admitted again.
     Suspended,
-    /// It shall speak, and decide as a public authority.
+    /// The party may submit records and decide as a public authority.
     Authority,
 }
 
-/// `alliance.member-voted.1`: an operator says where a party shall stand. Its last word counts.
+/// `alliance.member-voted.1`: an operator votes on a party's membership status. Its latest vote counts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct MemberVoted {
-    /// The party; it need not have registered, since before it is admitted it cannot.
+    /// The party; it need not be registered, since it cannot register before admission.
     #[ts(type = "string")]
     pub party: Party,
-    /// Where it shall stand.
+    /// The status voted for.
     pub standing: MemberVote,
     /// Why, 1–200 code points.
     pub reason: String,
 }
 
-/// Where a new validator sits, so that the others speak to it as soon as it is in force.
+/// How to reach a new validator, so that the others connect as soon as it is active.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub struct NewSeat {
+pub struct ValidatorEndpoint {
     /// Where its node listens, `host:port`, 1–4.
     pub addresses: Vec<String>,
-    /// What people call it, 1–100 code points.
+    /// Display name, 1–100 code points.
     pub name: String,
-    /// Key of its node, by which connections know it.
+    /// Its node key, which authenticates connections.
     #[ts(type = "string")]
     pub node: PublicKey,
 }
 
-/// What shall become of one vote key.
+/// A change to one vote key of the validator set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ValidatorChange {
     /// The vote key.
     #[ts(type = "string")]
     pub key: PublicKey,
-    /// The party that runs it; of a key in the set the one it has there.
+    /// The party that runs it; for a key already in the set, the same party as there.
     #[ts(type = "string")]
     pub party: Party,
     /// Its weight, 1–1,000,000; 0 takes it out of the set.
     #[ts(type = "number")]
     pub weight: u64,
-    /// Where it sits, of a key that comes into the set or can be reached from now on. It stands in the record only, not in the state.
+    /// The endpoint of a validator that joins the set or becomes reachable. It appears in the record only, not in the
+    /// state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub seat: Option<NewSeat>,
+    pub seat: Option<ValidatorEndpoint>,
 }
 
-/// `alliance.validators-proposed.1`: an operator proposes another validator set, and says yes to it. A validator's new key is
-/// its old one with weight 0 and the new one with its weight.
+/// `alliance.validators-proposed.1`: an operator proposes a new validator set and votes for it. To rotate a key, give
+/// the old one weight 0 and the new one its weight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ValidatorsProposed {
-    /// What changes; sorted by key, no key twice, 1–8.
+    /// The changes; sorted by key, no key twice, 1–8.
     pub changes: Vec<ValidatorChange>,
     /// Why, 1–200 code points.
     pub reason: String,
 }
 
-/// `alliance.validators-voted.1`: an operator's word on a proposal. Its last word counts.
+/// `alliance.validators-voted.1`: an operator votes on a proposal. Its latest vote counts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ValidatorsVoted {
-    /// The record that proposed.
+    /// The id of the proposing record.
     #[ts(type = "string")]
     pub proposal: Hash,
-    /// Yes or no. The no of its proposer withdraws it.
+    /// Yes or no. A no from the proposer withdraws the proposal.
     pub approve: bool,
 }
 

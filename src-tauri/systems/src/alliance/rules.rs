@@ -1,136 +1,138 @@
-//! What is allowed next in the alliance, and who may speak on it at all.
+//! Validates governance records against the state, and checks that a record's author is an alliance member.
 
 use super::records::{DoubleVoted, MemberVoted, ValidatorChange, ValidatorsProposed, ValidatorsVoted};
-use super::state::{self, MemberStanding, MemberState, OFFENCES, ValidatorState, ValidatorsState, operates};
-use crate::shared::context::{At, Context, Rule, Said, Violation, demand};
+use super::state::{self, MAX_OFFENCES, MemberState, MemberStatus, ValidatorState, ValidatorsState, is_operator};
+use crate::shared::context::{BlockContext, Context, RecordMeta, Rule, Violation, require};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{Profile, Subject, ValidatorSet};
 
-/// Most validators of a set that is voted on. With 40 the set takes 6,000 of the state's 16,384 bytes; a proposal of 8 changes
-/// takes 1,400, and 59 for each operator that votes on it, so 40 firms may have two such proposals open, and 14 firms four.
-/// (An agreement of 40 validators with 4 times 39 votes a block is also as far as committees of this kind are run in practice.)
-pub(crate) const VALIDATORS: usize = 40;
-/// Most proposals that wait for votes.
-pub(crate) const PROPOSALS: usize = 4;
+/// Maximum size of a proposed validator set. With 40 the set takes 6,000 of the state's 16,384 bytes; a proposal of 8
+/// changes takes 1,400, plus 59 per voting operator, so 40 firms may have two such proposals open, and 14 firms four.
+/// (40 validators, with 4 times 39 votes a block, is also the practical limit for committees of this kind.)
+pub(crate) const MAX_VALIDATORS: usize = 40;
+/// Maximum number of open proposals.
+pub(crate) const MAX_OPEN_PROPOSALS: usize = 4;
 /// Bytes that one operator's vote takes in the state of the set: a did:key, its quotation marks and a comma.
 const VOTE_BYTES: usize = 59;
 
-fn member<'a>(subject: &Subject, ctx: &Context<'a>) -> Option<&'a MemberState> {
+fn member_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Option<&'a MemberState> {
     match ctx.state(subject) {
         Some(State::Member(member)) => Some(member),
         _ => None,
     }
 }
 
-fn validators<'a>(ctx: &Context<'a>) -> Option<&'a ValidatorsState> {
+fn validators_state<'a>(ctx: &Context<'a>) -> Option<&'a ValidatorsState> {
     match ctx.state(&Subject::validators()) {
         Some(State::Validators(validators)) => Some(validators),
         _ => None,
     }
 }
 
-/// The author belongs: `membership` is its `alliance:member/…`, `set` is `alliance:validators`. In a network of one firm whose
-/// validators were never voted on everybody does.
-pub(crate) fn may_speak(
-    said: &Said<'_>,
+/// Checks that the author is a member: `membership` is its `alliance:member/…`, `set` is `alliance:validators`. Every
+/// party passes in a solo network whose validators were never voted on.
+pub(crate) fn require_membership(
+    meta: &RecordMeta<'_>,
     membership: &Subject,
     set: &Subject,
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
     let governed = ctx.alliance.profile == Profile::Alliance || ctx.state(set).is_some();
-    if !governed || operates(said.party, &ctx.alliance.validators) {
+    if !governed || is_operator(meta.party, &ctx.alliance.validators) {
         return Ok(());
     }
-    match member(membership, ctx).map(|member| member.standing) {
-        Some(standing) if standing.speaks() => Ok(()),
-        Some(MemberStanding::Suspended) => Err(Violation::new("alliance.suspended", "party")),
+    match member_state(membership, ctx).map(|member| member.standing) {
+        Some(current) if current.may_submit() => Ok(()),
+        Some(MemberStatus::Suspended) => Err(Violation::new("alliance.suspended", "party")),
         _ => Err(Violation::new("alliance.not-a-member", "party")),
     }
 }
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a governance record against the current state.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::MemberVoted(record) => member_voted(said, record, ctx),
-        Payload::ValidatorsProposed(record) => proposed(said, record, payload, ctx),
-        Payload::ValidatorsVoted(record) => voted(said, record, ctx),
-        Payload::DoubleVoted(record) => double_voted(said, record, ctx),
+        Payload::MemberVoted(record) => check_member_vote(meta, record, ctx),
+        Payload::ValidatorsProposed(record) => check_proposal(meta, record, payload, ctx),
+        Payload::ValidatorsVoted(record) => check_proposal_vote(meta, record, ctx),
+        Payload::DoubleVoted(record) => check_double_vote(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-fn operator(said: &Said<'_>, ctx: &Context<'_>) -> Result<(), Violation> {
-    demand(
-        operates(said.party, &ctx.alliance.validators),
+fn require_operator(meta: &RecordMeta<'_>, ctx: &Context<'_>) -> Result<(), Violation> {
+    require(
+        is_operator(meta.party, &ctx.alliance.validators),
         "alliance.operator-only",
         "party",
     )
 }
 
-fn member_voted(said: &Said<'_>, record: &MemberVoted, ctx: &Context<'_>) -> Result<(), Violation> {
-    operator(said, ctx)?;
-    let member = member(&Subject::member(&record.party), ctx);
-    let before = member.and_then(|member| member.vote(said.party));
-    let standing = member.map_or(MemberStanding::Proposed, |member| member.standing);
-    // What an operator said before may be taken back by a vote for how things stand.
-    let wanted = before.map_or(standing, MemberStanding::from);
-    demand(
-        wanted != MemberStanding::from(record.standing),
+fn check_member_vote(meta: &RecordMeta<'_>, record: &MemberVoted, ctx: &Context<'_>) -> Result<(), Violation> {
+    require_operator(meta, ctx)?;
+    let member = member_state(&Subject::member(&record.party), ctx);
+    let before = member.and_then(|member| member.vote(meta.party));
+    let current = member.map_or(MemberStatus::Proposed, |member| member.standing);
+    // An operator withdraws its earlier vote by voting for the current status.
+    let wanted = before.map_or(current, MemberStatus::from);
+    require(
+        wanted != MemberStatus::from(record.standing),
         "alliance.vote-unchanged",
         "standing",
     )
 }
 
-fn proposed(
-    said: &Said<'_>,
+fn check_proposal(
+    meta: &RecordMeta<'_>,
     record: &ValidatorsProposed,
     payload: &Payload,
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
-    operator(said, ctx)?;
+    require_operator(meta, ctx)?;
     let in_force = &ctx.alliance.validators;
-    let known = validators(ctx);
+    let known = validators_state(ctx);
     for (i, change) in record.changes.iter().enumerate() {
-        changes(in_force, change, known.is_none()).map_err(|violation| violation.inside(&format!("changes.{i}")))?;
+        check_change(in_force, change, known.is_none())
+            .map_err(|violation| violation.with_prefix(&format!("changes.{i}")))?;
     }
-    let size = state::changed(in_force, &record.changes).len();
-    if !(1..=VALIDATORS).contains(&size) {
-        return Err(Violation::new("alliance.set-size", "changes").with("most", VALIDATORS));
+    let size = state::apply_changes(in_force, &record.changes).len();
+    if !(1..=MAX_VALIDATORS).contains(&size) {
+        return Err(Violation::new("alliance.set-size", "changes").with("most", MAX_VALIDATORS));
     }
-    let nothing = ValidatorsState::default();
-    let before = known.unwrap_or(&nothing);
-    demand(!before.is_pending(in_force), "alliance.change-pending", "")?;
+    let empty = ValidatorsState::default();
+    let before = known.unwrap_or(&empty);
+    require(!before.is_pending(in_force), "alliance.change-pending", "")?;
     let mut open = before.proposals.iter().filter(|one| one.is_open(ctx.time));
-    demand(open.all(|one| one.by != *said.party), "alliance.proposal-open", "")?;
-    let after = before.after(said, payload, &at(ctx));
-    let room = after.proposals.len() <= PROPOSALS && fullest(after, in_force) <= ledger::limits::STATE_BYTES;
-    demand(room, "alliance.proposals-full", "")
+    require(open.all(|one| one.by != *meta.party), "alliance.proposal-open", "")?;
+    let after = before.next_state(meta, payload, &block_context(ctx));
+    let fits =
+        after.proposals.len() <= MAX_OPEN_PROPOSALS && worst_case_bytes(after, in_force) <= ledger::limits::STATE_BYTES;
+    require(fits, "alliance.proposals-full", "")
 }
 
-/// The change makes a difference to the set, and leaves a key with the party that runs it. The `first` word on the validators may say only where
-/// one sits: from then on it is asked who belongs.
-fn changes(set: &ValidatorSet, change: &ValidatorChange, first: bool) -> Result<(), Violation> {
+/// Checks that the change has an effect and does not move a key to another party. The `first` proposal on a ledger may
+/// only add an endpoint; membership is enforced from then on.
+fn check_change(set: &ValidatorSet, change: &ValidatorChange, first: bool) -> Result<(), Violation> {
     match set.get(&change.key) {
-        None => demand(change.weight > 0, "alliance.validator-unknown", "key"),
-        Some(standing) => {
-            demand(standing.party == change.party, "alliance.validator-party", "party")?;
-            let news = standing.weight != change.weight || (first && change.seat.is_some());
-            demand(news, "alliance.change-nothing", "weight")
+        None => require(change.weight > 0, "alliance.validator-unknown", "key"),
+        Some(current) => {
+            require(current.party == change.party, "alliance.validator-party", "party")?;
+            let is_change = current.weight != change.weight || (first && change.seat.is_some());
+            require(is_change, "alliance.change-nothing", "weight")
         }
     }
 }
 
-const fn at<'a>(ctx: &Context<'a>) -> At<'a> {
-    At {
+const fn block_context<'a>(ctx: &Context<'a>) -> BlockContext<'a> {
+    BlockContext {
         height: ctx.height,
         time: ctx.time,
         alliance: ctx.alliance,
     }
 }
 
-/// Bytes of a state once every operator has voted on everything.
-fn fullest(state: ValidatorsState, set: &ValidatorSet) -> usize {
+/// The size of the state once every operator has voted on every proposal.
+fn worst_case_bytes(state: ValidatorsState, set: &ValidatorSet) -> usize {
     let mut operators: Vec<_> = set.validators().iter().map(|validator| validator.party).collect();
     operators.sort_unstable();
     operators.dedup();
@@ -143,32 +145,32 @@ fn fullest(state: ValidatorsState, set: &ValidatorSet) -> usize {
     State::Validators(state).to_canonical().len() + missing * VOTE_BYTES
 }
 
-fn voted(said: &Said<'_>, record: &ValidatorsVoted, ctx: &Context<'_>) -> Result<(), Violation> {
-    operator(said, ctx)?;
-    let proposal = validators(ctx)
-        .and_then(|validators| validators.open(&record.proposal, ctx.time))
+fn check_proposal_vote(meta: &RecordMeta<'_>, record: &ValidatorsVoted, ctx: &Context<'_>) -> Result<(), Violation> {
+    require_operator(meta, ctx)?;
+    let proposal = validators_state(ctx)
+        .and_then(|validators| validators.open_proposal(&record.proposal, ctx.time))
         .ok_or_else(|| Violation::new("alliance.proposal-unknown", "proposal"))?;
-    let news = proposal.vote(said.party) != Some(record.approve);
-    demand(news, "alliance.vote-unchanged", "approve")
+    let is_change = proposal.vote(meta.party) != Some(record.approve);
+    require(is_change, "alliance.vote-unchanged", "approve")
 }
 
-fn double_voted(said: &Said<'_>, record: &DoubleVoted, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_double_vote(meta: &RecordMeta<'_>, record: &DoubleVoted, ctx: &Context<'_>) -> Result<(), Violation> {
     let proof = &record.proof;
-    demand(proof.verify(&said.network).is_ok(), "alliance.proof", "proof")?;
+    require(proof.verify(&meta.network).is_ok(), "alliance.proof", "proof")?;
     let listed = match ctx.state(&Subject::validator(proof.key())) {
         Some(State::Validator(validator)) => Some(validator),
         _ => None,
     };
-    // Keys cost nothing: were any key's double vote taken, anybody could fill the ledger with made-up offenders.
+    // Keys are free: accepting a double vote of any key would let an attacker fill the ledger with invented offenders.
     let known = listed.is_some() || ctx.alliance.validators.get(proof.key()).is_some();
-    demand(known, "alliance.not-a-validator", "proof")?;
-    let nothing = ValidatorState::default();
-    let listed = listed.unwrap_or(&nothing);
-    demand(!listed.knows(record), "alliance.offence-known", "proof")?;
-    demand(listed.offences.len() < OFFENCES, "alliance.offences-full", "proof")
+    require(known, "alliance.not-a-validator", "proof")?;
+    let empty = ValidatorState::default();
+    let listed = listed.unwrap_or(&empty);
+    require(!listed.has_offence(record), "alliance.offence-known", "proof")?;
+    require(listed.offences.len() < MAX_OFFENCES, "alliance.offences-full", "proof")
 }
 
-/// The rules of this room.
+/// The rules of the alliance system.
 pub const RULES: &[Rule] = &[
     rule!(
         "alliance.not-a-member",

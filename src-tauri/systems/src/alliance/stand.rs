@@ -1,21 +1,21 @@
-//! Members, validators and their set, as subjects among others: they come into being by the first word on them.
+//! Implements `SubjectState` for members, validators and the validator set. The first record about each creates it.
 
-use super::state::{MemberStanding, MemberState, ValidatorState, ValidatorsState};
+use super::state::{MemberState, MemberStatus, ValidatorState, ValidatorsState};
 use crate::Payload;
-use crate::shared::context::{At, Said, type_of};
-use crate::shared::stand::Stand;
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
+use crate::shared::stand::SubjectState;
 use ledger::Subject;
 
-macro_rules! stand {
+macro_rules! impl_subject_state {
     ($state:ty, $first:pat, $($more:tt)*) => {
-        impl Stand for $state {
-            fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self> {
+        impl SubjectState for $state {
+            fn create(subject: &Subject, said: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
                 let founds = type_of(subject) == "alliance" && matches!(payload, $first);
-                founds.then(|| Self::default().after(said, payload, at))
+                founds.then(|| Self::default().next_state(said, payload, at))
             }
 
-            fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-                self.after(said, payload, at)
+            fn apply(&self, _subject: &Subject, said: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+                self.next_state(said, payload, at)
             }
 
             fn links(&self) -> &[Subject] {
@@ -27,12 +27,12 @@ macro_rules! stand {
     };
 }
 
-stand!(
+impl_subject_state!(
     MemberState,
     Payload::MemberVoted(_),
     fn is_authority(&self) -> bool {
-        self.standing == MemberStanding::Authority
+        self.standing == MemberStatus::Authority
     }
 );
-stand!(ValidatorsState, Payload::ValidatorsProposed(_),);
-stand!(ValidatorState, Payload::DoubleVoted(_),);
+impl_subject_state!(ValidatorsState, Payload::ValidatorsProposed(_),);
+impl_subject_state!(ValidatorState, Payload::DoubleVoted(_),);

@@ -1,41 +1,41 @@
-//! Where members, the validator set and single validators stand.
+//! States and transitions of alliance members, the validator set and individual validators.
 
 use super::records::{DoubleVoted, MemberVote, MemberVoted, ValidatorChange, ValidatorsProposed};
-use crate::shared::context::{At, Said};
+use crate::shared::context::{BlockContext, RecordMeta};
 use crate::{Payload, State};
 use ledger::{DoubleVote, Hash, Party, Subject, Time, Validator, ValidatorSet, VoteKind};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// How long a proposal waits for votes: 14 days, so that a firm on holiday over the Chinese New Year week is still heard.
-pub(crate) const OPEN_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
-/// Offences kept of one validator. The first one is reason enough to take it out.
-pub(crate) const OFFENCES: usize = 16;
+/// How long a proposal is open: 14 days, so that a firm closed for the Chinese New Year week can still vote.
+pub(crate) const PROPOSAL_LIFETIME_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
+/// Maximum number of offences stored per validator. One is reason enough to remove it.
+pub(crate) const MAX_OFFENCES: usize = 16;
 
-/// Where a party stands.
+/// A party's membership status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum MemberStanding {
+pub enum MemberStatus {
     /// Voted on, and not decided.
     #[default]
     Proposed,
-    /// It speaks.
+    /// It may submit records.
     Admitted,
-    /// It has no say, until admitted again.
+    /// It may not submit records until admitted again.
     Suspended,
-    /// It speaks, and what it decides on goods at a border counts for others.
+    /// It may submit records, and its decisions on goods at a border bind others.
     Authority,
 }
 
-impl MemberStanding {
-    /// Whether its records may stand in blocks.
+impl MemberStatus {
+    /// Whether its records may be included in blocks.
     #[must_use]
-    pub const fn speaks(self) -> bool {
+    pub const fn may_submit(self) -> bool {
         matches!(self, Self::Admitted | Self::Authority)
     }
 }
 
-impl From<MemberVote> for MemberStanding {
+impl From<MemberVote> for MemberStatus {
     fn from(vote: MemberVote) -> Self {
         match vote {
             MemberVote::Admitted => Self::Admitted,
@@ -49,33 +49,33 @@ impl From<MemberVote> for MemberStanding {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MemberState {
-    /// Nothing.
+    /// Always empty.
     pub links: Vec<Subject>,
-    /// Where it stands.
-    pub standing: MemberStanding,
-    /// Operators that want it to stand elsewhere, sorted by party; 100 at most, since a set has so many validators.
+    /// Its membership status.
+    pub standing: MemberStatus,
+    /// Operators' votes for a different status, sorted by party; at most 100, the maximum size of a validator set.
     pub votes: Vec<Vote>,
 }
 
-/// What one operator wants.
+/// One operator's vote on a member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Vote {
     /// The operator.
     pub party: Party,
-    /// Where the member shall stand.
+    /// The status voted for.
     pub standing: MemberVote,
 }
 
-/// The validator set and what is proposed for it: `alliance:validators`.
+/// The validator set and its open proposals: `alliance:validators`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ValidatorsState {
-    /// Nothing.
+    /// Always empty.
     pub links: Vec<Subject>,
-    /// Proposals that wait for votes, oldest first, at most four. Some may have run out: see [`Proposal::is_open`].
+    /// Undecided proposals, oldest first, at most four. Some may have expired: see [`Proposal::is_open`].
     pub proposals: Vec<Proposal>,
-    /// The set last decided on; none while that of the genesis stands.
+    /// The most recently decided set; `None` while the genesis set applies.
     #[serde(deserialize_with = "Option::deserialize")]
     pub set: Option<ValidatorSet>,
 }
@@ -86,7 +86,7 @@ pub struct ValidatorsState {
 pub struct Proposal {
     /// The operator that made it.
     pub by: Party,
-    /// What changes.
+    /// The proposed changes.
     pub changes: Vec<ValidatorChange>,
     /// The record that made it.
     pub id: Hash,
@@ -94,17 +94,17 @@ pub struct Proposal {
     pub no: Vec<Party>,
     /// Last witnessed time at which it can be voted on.
     pub until: Time,
-    /// Operators for it, sorted, its maker among them.
+    /// Operators for it, sorted, including the proposer.
     pub yes: Vec<Party>,
 }
 
-/// A validator caught: `alliance:validator/Z`.
+/// A validator with proven double votes: `alliance:validator/Z`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ValidatorState {
-    /// Nothing.
+    /// Always empty.
     pub links: Vec<Subject>,
-    /// Its double votes in the order they were shown, at most 16.
+    /// Its double votes in the order reported, at most 16.
     pub offences: Vec<Offence>,
 }
 
@@ -114,15 +114,15 @@ pub struct ValidatorState {
 pub struct Offence {
     /// Height voted on.
     pub height: u64,
-    /// What was signed twice.
+    /// The kind of message signed twice.
     pub kind: OffenceKind,
-    /// The record that shows it.
+    /// The record that holds the proof.
     pub record: Hash,
     /// Round voted in.
     pub round: u32,
 }
 
-/// What a validator may sign once in a round.
+/// The kinds of message that a validator may sign only once per round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum OffenceKind {
@@ -146,30 +146,30 @@ impl From<&DoubleVote> for OffenceKind {
 
 /// Whether `party` runs a validator of the set.
 #[must_use]
-pub fn operates(party: &Party, set: &ValidatorSet) -> bool {
+pub fn is_operator(party: &Party, set: &ValidatorSet) -> bool {
     set.validators().iter().any(|validator| validator.party == *party)
 }
 
-/// Weight of the validators run by those for whom `speaks` holds.
-fn weight(set: &ValidatorSet, speaks: impl Fn(&Party) -> bool) -> u64 {
-    let theirs = set.validators().iter().filter(|validator| speaks(&validator.party));
-    theirs.map(|validator| validator.weight).sum()
+/// Total weight of the validators whose party satisfies `include`.
+fn weight_where(set: &ValidatorSet, include: impl Fn(&Party) -> bool) -> u64 {
+    let included = set.validators().iter().filter(|validator| include(&validator.party));
+    included.map(|validator| validator.weight).sum()
 }
 
 /// More than a third: at least one honest operator, as long as less than a third is faulty.
-const fn more_than_a_third(part: u64, whole: u64) -> bool {
-    part.saturating_mul(3) > whole
+const fn more_than_a_third(part: u64, total: u64) -> bool {
+    part.saturating_mul(3) > total
 }
 
 /// More than two thirds: a quorum.
-const fn more_than_two_thirds(part: u64, whole: u64) -> bool {
-    part.saturating_mul(3) > whole.saturating_mul(2)
+const fn more_than_two_thirds(part: u64, total: u64) -> bool {
+    part.saturating_mul(3) > total.saturating_mul(2)
 }
 
-/// The validators that `changes` make of a set; not yet sorted, nor of an allowed number.
-pub(crate) fn changed(set: &ValidatorSet, changes: &[ValidatorChange]) -> Vec<Validator> {
+/// The validators after applying `changes` to a set; not yet sorted or checked for size.
+pub(crate) fn apply_changes(set: &ValidatorSet, changes: &[ValidatorChange]) -> Vec<Validator> {
     let untouched = |validator: &&Validator| changes.iter().all(|change| change.key != validator.key);
-    let kept = set.validators().iter().filter(untouched).cloned();
+    let unchanged = set.validators().iter().filter(untouched).cloned();
     let new = changes
         .iter()
         .filter(|change| change.weight > 0)
@@ -178,65 +178,65 @@ pub(crate) fn changed(set: &ValidatorSet, changes: &[ValidatorChange]) -> Vec<Va
             party: change.party,
             weight: change.weight,
         });
-    kept.chain(new).collect()
+    unchanged.chain(new).collect()
 }
 
-fn put(list: &mut Vec<Party>, party: &Party) {
+fn insert_sorted(list: &mut Vec<Party>, party: &Party) {
     if let Err(place) = list.binary_search(party) {
         list.insert(place, *party);
     }
 }
 
 impl MemberState {
-    /// What `party` last said, if it still counts.
+    /// The latest vote of `party`, if it still counts.
     #[must_use]
     pub fn vote(&self, party: &Party) -> Option<MemberVote> {
         let vote = self.votes.iter().find(|vote| vote.party == *party);
         vote.map(|vote| vote.standing)
     }
 
-    /// After a record of this room; what does not concern it changes nothing.
-    pub(crate) fn after(&self, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
+    /// The state after a record; unrelated records change nothing.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         match payload {
-            Payload::MemberVoted(record) => self.voted(said, record, at),
+            Payload::MemberVoted(record) => self.with_vote(meta, record, at),
             _ => self.clone(),
         }
     }
 
-    /// After one more vote. A vote for where the member stands anyway takes back what its operator said before.
-    fn voted(&self, said: &Said<'_>, record: &MemberVoted, at: &At<'_>) -> Self {
+    /// The state after one more vote. A vote for the current status withdraws the operator's earlier vote.
+    fn with_vote(&self, meta: &RecordMeta<'_>, record: &MemberVoted, at: &BlockContext<'_>) -> Self {
         let set = &at.alliance.validators;
         let mut next = self.clone();
         next.votes
-            .retain(|vote| vote.party != *said.party && operates(&vote.party, set));
-        if MemberStanding::from(record.standing) != self.standing {
+            .retain(|vote| vote.party != *meta.party && is_operator(&vote.party, set));
+        if MemberStatus::from(record.standing) != self.standing {
             next.votes.push(Vote {
-                party: *said.party,
+                party: *meta.party,
                 standing: record.standing,
             });
             next.votes.sort_by_key(|vote| vote.party);
         }
-        let wanting = |wanted| weight(set, |party| next.vote(party) == Some(wanted));
-        let whole = set.weight();
-        if more_than_two_thirds(wanting(MemberVote::Authority), whole) {
-            next.decide(MemberStanding::Authority);
-        } else if more_than_a_third(wanting(MemberVote::Admitted), whole) {
-            next.decide(MemberStanding::Admitted);
-        } else if more_than_two_thirds(wanting(MemberVote::Suspended), whole) {
-            next.decide(MemberStanding::Suspended);
+        let weight_for = |wanted| weight_where(set, |party| next.vote(party) == Some(wanted));
+        let total = set.weight();
+        if more_than_two_thirds(weight_for(MemberVote::Authority), total) {
+            next.decide(MemberStatus::Authority);
+        } else if more_than_a_third(weight_for(MemberVote::Admitted), total) {
+            next.decide(MemberStatus::Admitted);
+        } else if more_than_two_thirds(weight_for(MemberVote::Suspended), total) {
+            next.decide(MemberStatus::Suspended);
         }
         next
     }
 
-    fn decide(&mut self, standing: MemberStanding) {
-        self.standing = standing;
+    fn decide(&mut self, status: MemberStatus) {
+        self.standing = status;
         self.votes.clear();
     }
 }
 
 impl ValidatorChange {
-    /// As states keep it: where somebody sits decides nothing.
-    fn without_seat(&self) -> Self {
+    /// The change as stored in the state, without the endpoint, on which no rule depends.
+    fn without_endpoint(&self) -> Self {
         Self {
             seat: None,
             ..self.clone()
@@ -245,14 +245,14 @@ impl ValidatorChange {
 }
 
 impl Proposal {
-    fn made(said: &Said<'_>, record: &ValidatorsProposed, at: &At<'_>) -> Self {
+    fn from_record(meta: &RecordMeta<'_>, record: &ValidatorsProposed, at: &BlockContext<'_>) -> Self {
         Self {
-            by: *said.party,
-            changes: record.changes.iter().map(ValidatorChange::without_seat).collect(),
-            id: said.id,
+            by: *meta.party,
+            changes: record.changes.iter().map(ValidatorChange::without_endpoint).collect(),
+            id: meta.id,
             no: Vec::new(),
-            until: at.time.plus_millis(OPEN_MILLIS),
-            yes: vec![*said.party],
+            until: at.time.plus_millis(PROPOSAL_LIFETIME_MILLIS),
+            yes: vec![*meta.party],
         }
     }
 
@@ -262,23 +262,23 @@ impl Proposal {
         time <= self.until
     }
 
-    /// What `party` last said.
+    /// The latest vote of `party`.
     #[must_use]
     pub fn vote(&self, party: &Party) -> Option<bool> {
         let (yes, no) = (self.yes.binary_search(party), self.no.binary_search(party));
         yes.map(|_| true).or(no.map(|_| false)).ok()
     }
 
-    fn voted(&mut self, party: &Party, approve: bool) {
+    fn record_vote(&mut self, party: &Party, approve: bool) {
         self.yes.retain(|one| one != party);
         self.no.retain(|one| one != party);
-        put(if approve { &mut self.yes } else { &mut self.no }, party);
+        insert_sorted(if approve { &mut self.yes } else { &mut self.no }, party);
     }
 
     /// Weight of those for it and of those against it.
     #[must_use]
     pub fn weights(&self, set: &ValidatorSet) -> (u64, u64) {
-        let of = |list: &[Party]| weight(set, |party| list.binary_search(party).is_ok());
+        let of = |list: &[Party]| weight_where(set, |party| list.binary_search(party).is_ok());
         (of(&self.yes), of(&self.no))
     }
 
@@ -286,7 +286,7 @@ impl Proposal {
         more_than_two_thirds(self.weights(set).0, set.weight())
     }
 
-    /// Withdrawn, or so many are against it that the others are no quorum.
+    /// Whether it was withdrawn, or can no longer reach a quorum.
     fn fails(&self, set: &ValidatorSet) -> bool {
         let rest = set.weight().saturating_sub(self.weights(set).1);
         self.vote(&self.by) == Some(false) || !more_than_two_thirds(rest, set.weight())
@@ -296,7 +296,7 @@ impl Proposal {
 impl ValidatorsState {
     /// The proposal of this record, if it can still be voted on.
     #[must_use]
-    pub fn open(&self, id: &Hash, time: Time) -> Option<&Proposal> {
+    pub fn open_proposal(&self, id: &Hash, time: Time) -> Option<&Proposal> {
         self.proposals.iter().find(|one| one.id == *id && one.is_open(time))
     }
 
@@ -306,22 +306,22 @@ impl ValidatorsState {
         self.set.as_ref().is_some_and(|set| set != in_force)
     }
 
-    /// After a proposal or a vote. What has run out goes; what has a quorum is the set, and all that was proposed beside it, made
-    /// for the set as it was, goes too.
-    pub(crate) fn after(&self, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
+    /// The state after a proposal or a vote. Expired proposals are dropped. A proposal with a quorum becomes the set,
+    /// and all others are dropped because they refer to the old set.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         next.proposals.retain(|proposal| proposal.is_open(at.time));
         match payload {
-            Payload::ValidatorsProposed(record) => next.proposals.push(Proposal::made(said, record, at)),
+            Payload::ValidatorsProposed(record) => next.proposals.push(Proposal::from_record(meta, record, at)),
             Payload::ValidatorsVoted(record) => {
-                let meant = next.proposals.iter_mut().filter(|one| one.id == record.proposal);
-                meant.for_each(|proposal| proposal.voted(said.party, record.approve));
+                let target = next.proposals.iter_mut().filter(|one| one.id == record.proposal);
+                target.for_each(|proposal| proposal.record_vote(meta.party, record.approve));
             }
             _ => return self.clone(),
         }
         let in_force = &at.alliance.validators;
         let passed = next.proposals.iter().find(|proposal| proposal.passes(in_force));
-        match passed.and_then(|proposal| ValidatorSet::new(changed(in_force, &proposal.changes)).ok()) {
+        match passed.and_then(|proposal| ValidatorSet::new(apply_changes(in_force, &proposal.changes)).ok()) {
             Some(set) => {
                 next.set = Some(set);
                 next.proposals.clear();
@@ -334,29 +334,29 @@ impl ValidatorsState {
 
 impl ValidatorState {
     /// Whether this double vote is listed.
-    pub(crate) fn knows(&self, record: &DoubleVoted) -> bool {
+    pub(crate) fn has_offence(&self, record: &DoubleVoted) -> bool {
         let proof = &record.proof;
         let shown = (proof.height(), proof.round(), OffenceKind::from(proof));
         let same = |one: &Offence| (one.height, one.round, one.kind) == shown;
         self.offences.iter().any(same)
     }
 
-    /// After a record of this room.
-    pub(crate) fn after(&self, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    /// The state after a record; unrelated records change nothing.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         match payload {
-            Payload::DoubleVoted(record) => self.caught(said, record),
+            Payload::DoubleVoted(record) => self.with_offence(meta, record),
             _ => self.clone(),
         }
     }
 
     /// With one more offence.
-    fn caught(&self, said: &Said<'_>, record: &DoubleVoted) -> Self {
+    fn with_offence(&self, meta: &RecordMeta<'_>, record: &DoubleVoted) -> Self {
         let mut next = self.clone();
-        if next.offences.len() < OFFENCES && !next.knows(record) {
+        if next.offences.len() < MAX_OFFENCES && !next.has_offence(record) {
             next.offences.push(Offence {
                 height: record.proof.height(),
                 kind: OffenceKind::from(&record.proof),
-                record: said.id,
+                record: meta.id,
                 round: record.proof.round(),
             });
         }
@@ -364,10 +364,10 @@ impl ValidatorState {
     }
 }
 
-/// The validator set decided on, from the state of `alliance:validators`: what the header after the block that changed it names
-/// as `next_validators`. `None` while that of the genesis stands.
+/// The decided validator set from the state of `alliance:validators`; the header after the deciding block names it as
+/// `next_validators`. `None` while the genesis set applies.
 #[must_use]
-pub fn decided(state: &State) -> Option<ValidatorSet> {
+pub fn decided_validator_set(state: &State) -> Option<ValidatorSet> {
     match state {
         State::Validators(validators) => validators.set.clone(),
         _ => None,

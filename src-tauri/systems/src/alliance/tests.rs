@@ -1,4 +1,4 @@
-//! What is promised of the alliance.
+//! Scenario tests of alliance governance, and the step builders they share.
 
 mod members;
 mod model;
@@ -6,48 +6,48 @@ mod offences;
 mod room;
 mod validators;
 
-use crate::testing::{Step, Story, World, key, profile, tell_in};
+use crate::testing::{Scenario, Step, World, key, profile, run_scenario_in};
 use serde_json::{Value, json};
 
-/// A story and the alliance it is told in.
-pub(crate) type Tale = (World, Story);
+/// A scenario with the test ledger it runs on.
+pub(crate) type AllianceScenario = (World, Scenario);
 
 /// Four firms with one validator each, all of one weight.
-const FOUR: [(&str, u64); 4] = [("M", 1), ("C", 1), ("B", 1), ("D", 1)];
+const FOUR_OPERATORS: [(&str, u64); 4] = [("M", 1), ("C", 1), ("B", 1), ("D", 1)];
 
-fn tale(operators: &[(&str, u64)], promise: &'static str, steps: Vec<Step>) -> Tale {
-    (World::governed(operators), Story(promise, steps))
+fn alliance_scenario(operators: &[(&str, u64)], title: &'static str, steps: Vec<Step>) -> AllianceScenario {
+    (World::with_validators(operators), Scenario(title, steps))
 }
 
-/// The state of `of` has at `at` the value `is`.
-fn is(of: &str, at: &str, is: Value) -> Step {
-    Step("", "", "is", json!({"of": of, "at": at, "is": is}), "")
+/// Asserts that the state of `subject` has the value `expected` at the JSON pointer `pointer`.
+fn expect_value(subject: &str, pointer: &str, expected: Value) -> Step {
+    Step("", "", "is", json!({"of": subject, "at": pointer, "is": expected}), "")
 }
 
 fn registers(who: &'static str, rule: &'static str) -> Step {
     Step("", who, "parties.registered", json!({"profile": profile(who)}), rule)
 }
 
-fn describes(who: &'static str, rule: &'static str) -> Step {
+fn updates_profile(who: &'static str, rule: &'static str) -> Step {
     Step("", who, "parties.updated", json!({"profile": profile(who)}), rule)
 }
 
-fn admits(who: &'static str, whom: &str, rule: &'static str) -> Step {
-    judged(who, whom, "admitted", rule)
+fn admits(who: &'static str, member: &str, rule: &'static str) -> Step {
+    votes_on_member(who, member, "admitted", rule)
 }
 
-fn suspends(who: &'static str, whom: &str, rule: &'static str) -> Step {
-    judged(who, whom, "suspended", rule)
+fn suspends(who: &'static str, member: &str, rule: &'static str) -> Step {
+    votes_on_member(who, member, "suspended", rule)
 }
 
-fn judged(who: &'static str, whom: &str, standing: &str, rule: &'static str) -> Step {
-    let body = json!({"party": format!("@{whom}"), "standing": standing, "reason": "r"});
+fn votes_on_member(who: &'static str, member: &str, status: &str, rule: &'static str) -> Step {
+    let body = json!({"party": format!("@{member}"), "standing": status, "reason": "r"});
     Step("", who, "alliance.member-voted", body, rule)
 }
 
-/// `whom` stands so.
-fn stands(whom: &str, standing: &str) -> Step {
-    is(&format!("alliance:member/^{whom}"), "/standing", json!(standing))
+/// Asserts the membership status of `member`.
+fn expect_status(member: &str, status: &str) -> Step {
+    expect_value(&format!("alliance:member/^{member}"), "/standing", json!(status))
 }
 
 /// The changes, sorted by key: vote key, party, weight.
@@ -65,34 +65,34 @@ fn proposes(label: &'static str, who: &'static str, of: &[(&str, &str, u64)], ru
     Step(label, who, "alliance.validators-proposed", body, rule)
 }
 
-fn says(who: &'static str, approve: bool, proposal: &str, rule: &'static str) -> Step {
+fn votes_on_proposal(who: &'static str, approve: bool, proposal: &str, rule: &'static str) -> Step {
     let body = json!({"proposal": format!("#{proposal}"), "approve": approve});
     Step("", who, "alliance.validators-voted", body, rule)
 }
 
-/// So many validators were decided on; none: the genesis set stands.
-fn decided(size: Option<usize>) -> Step {
+/// Asserts the size of the decided set; `None` asserts that the genesis set still applies.
+fn expect_decided_size(size: Option<usize>) -> Step {
     match size {
-        None => is("alliance:validators", "/set", Value::Null),
-        Some(size) => is("alliance:validators", &format!("/set/{}/weight", size - 1), json!(1)),
+        None => expect_value("alliance:validators", "/set", Value::Null),
+        Some(size) => expect_value("alliance:validators", &format!("/set/{}/weight", size - 1), json!(1)),
     }
 }
 
-/// So many proposals are kept.
-fn kept(proposals: usize) -> Vec<Step> {
+/// Asserts the number of stored proposals.
+fn expect_proposal_count(proposals: usize) -> Vec<Step> {
     let at = |n: usize| format!("/proposals/{n}/links");
     let last = match proposals {
-        0 => is("alliance:validators", "/proposals", json!([])),
-        some => is(
+        0 => expect_value("alliance:validators", "/proposals", json!([])),
+        some => expect_value(
             "alliance:validators",
             &format!("/proposals/{}/until", some - 1),
             json!("2026-03-15T12:00:00.000Z"),
         ),
     };
-    vec![last, is("alliance:validators", &at(proposals), Value::Null)]
+    vec![last, expect_value("alliance:validators", &at(proposals), Value::Null)]
 }
 
-fn in_force() -> Step {
+fn activate_set() -> Step {
     Step("", "", "in-force", Value::Null, "")
 }
 
@@ -100,17 +100,17 @@ fn days_pass(days: i64) -> Step {
     Step("", "", "days-pass", json!(days), "")
 }
 
-pub(crate) fn stories() -> Vec<Tale> {
-    let mut stories = members::stories();
-    stories.extend(validators::stories());
-    stories.extend(offences::stories());
-    stories
+pub(crate) fn scenarios() -> Vec<AllianceScenario> {
+    let mut all = members::scenarios();
+    all.extend(validators::scenarios());
+    all.extend(offences::scenarios());
+    all
 }
 
 #[test]
-fn stories_end_as_they_should() {
-    assert!(stories().len() >= 25);
-    for (world, story) in stories() {
-        drop(tell_in(world, story));
+fn scenarios_have_expected_outcomes() {
+    assert!(scenarios().len() >= 25);
+    for (world, scenario) in scenarios() {
+        drop(run_scenario_in(world, scenario));
     }
 }

@@ -1,8 +1,8 @@
-//! What people see of the alliance.
+//! Builds the UI views of alliance members, validators, proposals and double votes.
 
 use super::records::{MemberVote, ValidatorChange};
-use super::state::{MemberStanding, OffenceKind, Proposal, ValidatorsState};
-use crate::shared::context::{Entry, Told};
+use super::state::{MemberStatus, OffenceKind, Proposal, ValidatorsState};
+use crate::shared::context::{CommittedRecord, Entry};
 use crate::{Payload, State};
 use ledger::{Subject, Time, ValidatorSet};
 use serde::Serialize;
@@ -13,24 +13,24 @@ use ts_rs::TS;
 pub struct MemberView {
     /// did:key.
     pub party: String,
-    /// Where it stands.
-    pub standing: MemberStanding,
+    /// Its membership status.
+    pub standing: MemberStatus,
     /// Votes that count, sorted by operator.
     pub votes: Vec<MemberVoteView>,
 }
 
-/// An operator that wants a member to stand elsewhere.
+/// An operator's vote to change a member's status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct MemberVoteView {
     /// did:key of the operator.
     pub party: String,
-    /// Where the member shall stand.
+    /// The status voted for.
     pub standing: MemberVote,
-    /// What it said to that.
+    /// The reason that the operator gave.
     pub reason: String,
 }
 
-/// The validators and what is proposed for them.
+/// The validator set and its open proposals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ValidatorsView {
     /// The set in force, sorted by key.
@@ -60,9 +60,9 @@ pub struct ProposalView {
     pub id: String,
     /// did:key of the operator that made it.
     pub by: String,
-    /// Why.
+    /// The reason that the proposer gave.
     pub reason: String,
-    /// What changes.
+    /// The proposed changes.
     pub changes: Vec<ValidatorChange>,
     /// did:keys of the operators for it.
     pub yes: Vec<String>,
@@ -81,26 +81,26 @@ pub struct ProposalView {
     pub until: String,
 }
 
-/// A validator that was caught.
+/// The proven double votes of a validator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OffencesView {
     /// did:key of the vote key.
     pub key: String,
-    /// Its double votes, in the order they were shown.
+    /// Its double votes, in the order reported.
     pub offences: Vec<OffenceView>,
 }
 
 /// One double vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OffenceView {
-    /// What was signed twice.
+    /// The kind of message signed twice.
     pub kind: OffenceKind,
     /// Height voted on.
     #[ts(type = "number")]
     pub height: u64,
     /// Round voted in.
     pub round: u32,
-    /// RecordId of the record that shows it.
+    /// RecordId of the record that holds the proof.
     pub record: String,
 }
 
@@ -114,26 +114,26 @@ pub fn key_of(subject: &str) -> Option<String> {
     Some(format!("did:key:{multibase}"))
 }
 
-/// A standing as its JSON says it.
+/// The JSON name of a membership status.
 #[must_use]
-pub const fn standing_text(standing: MemberStanding) -> &'static str {
-    match standing {
-        MemberStanding::Proposed => "proposed",
-        MemberStanding::Admitted => "admitted",
-        MemberStanding::Suspended => "suspended",
-        MemberStanding::Authority => "authority",
+pub const fn status_name(status: MemberStatus) -> &'static str {
+    match status {
+        MemberStatus::Proposed => "proposed",
+        MemberStatus::Admitted => "admitted",
+        MemberStatus::Suspended => "suspended",
+        MemberStatus::Authority => "authority",
     }
 }
 
 /// The view of a member from its state and its records, oldest first.
 #[must_use]
-pub fn member(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<MemberView> {
+pub fn member(subject: &Subject, entry: &Entry, history: &[CommittedRecord<'_>]) -> Option<MemberView> {
     let State::Member(member) = entry.state.as_ref() else {
         return None;
     };
     let reason = |party: &ledger::Party| {
-        let mut said = told.iter().rev().filter(|told| told.record.party() == party);
-        said.find_map(|told| match told.payload {
+        let mut by_party = history.iter().rev().filter(|history| history.record.party() == party);
+        by_party.find_map(|history| match history.payload {
             Payload::MemberVoted(record) => Some(record.reason.clone()),
             _ => None,
         })
@@ -150,13 +150,13 @@ pub fn member(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<Mem
     })
 }
 
-/// The view of the validators from the set in force, the state of `alliance:validators` and its records, oldest first; `time` is
-/// the witnessed time now. Without a state, that of the genesis stands.
+/// Builds the validators view from the active set, the state of `alliance:validators` and its records, oldest first;
+/// `time` is the current witnessed time. Without a state the genesis set applies.
 #[must_use]
 pub fn validators(
     in_force: &ValidatorSet,
     state: Option<&ValidatorsState>,
-    told: &[Told<'_>],
+    history: &[CommittedRecord<'_>],
     time: Time,
 ) -> ValidatorsView {
     let pending = state.filter(|state| state.is_pending(in_force));
@@ -166,7 +166,7 @@ pub fn validators(
         pending: pending.and_then(|state| state.set.as_ref()).map(validator_views),
         proposals: proposals
             .filter(|one| one.is_open(time))
-            .map(|one| proposal(one, in_force, told))
+            .map(|one| proposal_view(one, in_force, history))
             .collect(),
     }
 }
@@ -180,9 +180,9 @@ fn validator_views(set: &ValidatorSet) -> Vec<ValidatorView> {
     set.validators().iter().map(view).collect()
 }
 
-fn proposal(proposal: &Proposal, set: &ValidatorSet, told: &[Told<'_>]) -> ProposalView {
-    let made = told.iter().find(|told| told.record.id() == proposal.id);
-    let reason = match made.map(|told| told.payload) {
+fn proposal_view(proposal: &Proposal, set: &ValidatorSet, history: &[CommittedRecord<'_>]) -> ProposalView {
+    let proposing = history.iter().find(|history| history.record.id() == proposal.id);
+    let reason = match proposing.map(|history| history.payload) {
         Some(Payload::ValidatorsProposed(record)) => record.reason.clone(),
         _ => String::new(),
     };
@@ -202,7 +202,7 @@ fn proposal(proposal: &Proposal, set: &ValidatorSet, told: &[Told<'_>]) -> Propo
     }
 }
 
-/// The view of a validator that was caught, from its state.
+/// Builds the view of a validator's double votes from its state.
 #[must_use]
 pub fn offences(subject: &Subject, entry: &Entry) -> Option<OffencesView> {
     let State::Validator(validator) = entry.state.as_ref() else {

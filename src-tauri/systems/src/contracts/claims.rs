@@ -1,65 +1,67 @@
-//! What claims are worth, reckoned from what is known now.
+//! Computes the current value of a contract claim and the amounts due.
 //!
-//! A claim names a moment and an amount. As long as it can be disputed its worth follows the records that it rests on, up to what was claimed; what only
-//! the debtor says disputes it instead of lowering it. Then it is due, and nobody says any more that the goods were there earlier but who claims. Who
-//! claims more later keeps what is due.
+//! A claim names a time and an amount. While it can be disputed, its value follows the underlying records, up to the
+//! amount claimed; a statement by the debtor alone disputes it instead of lowering it. Once it is due, only the
+//! claimant can report an earlier arrival. A later, higher claim preserves the amount already due.
 
-use super::reckon::{Words, reckon};
+use super::reckon::{TrustLevel, evaluate_clause};
 use super::state::{ContractState, Term};
 use crate::shared::facts::Due;
 use crate::shared::money::Bps;
 use ledger::Time;
 
-/// What a claim is worth.
+/// The current value of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Worth {
-    /// Of the contract's value.
+pub struct ClaimValue {
+    /// Share of the contract's value.
     pub share: Bps,
-    /// By the debtor, in a record of its own or by what it alone says of the goods or the money.
+    /// Whether the debtor disputes it, explicitly or by an unconfirmed statement about goods or payment.
     pub disputed: bool,
     /// Last witnessed time to dispute it; then it is due.
     pub until: Time,
 }
 
 impl ContractState {
-    /// What is claimed on a clause is worth, if anything is claimed.
+    /// The current value of the claim on a clause, if there is one.
     #[must_use]
-    pub fn worth(&self, term: &Term) -> Option<Worth> {
+    pub fn claim_value(&self, term: &Term) -> Option<ClaimValue> {
         let claim = term.claim.as_ref()?;
         if let Some(share) = claim.settled {
             let (disputed, until) = (false, Time::MIN);
-            return Some(Worth { share, disputed, until });
+            return Some(ClaimValue { share, disputed, until });
         }
-        let most = reckon(term, self, claim.as_of, Words::Buyers).share;
-        let share = claim.worth.max(claim.before).min(most);
+        let cap = evaluate_clause(term, self, claim.as_of, TrustLevel::BuyerOnly).share;
+        let share = claim.worth.max(claim.before).min(cap);
         let more = share > claim.before;
         let disputed = more && (claim.disputed || claim.granted < share);
         let until = if more { claim.until } else { Time::MIN };
-        Some(Worth { share, disputed, until })
+        Some(ClaimValue { share, disputed, until })
     }
 
-    /// What a claim comes to by words that nobody doubts, and by everybody's. Once it can no longer be disputed it does not grow.
-    pub(super) fn heard(&self, term: &Term, now: Time) -> Option<[Bps; 2]> {
+    /// The claim's value at [`TrustLevel::Independent`] and at [`TrustLevel::All`]. It does not grow after the dispute
+    /// period.
+    pub(super) fn reevaluate_claim(&self, term: &Term, now: Time) -> Option<[Bps; 2]> {
         let claim = term.claim.as_ref()?;
-        let most = match now <= claim.until {
+        let cap = match now <= claim.until {
             true => claim.share,
-            false => self.worth(term)?.share,
+            false => self.claim_value(term)?.share,
         };
-        let by = |words| most.min(reckon(term, self, claim.as_of, words).share);
-        Some([Words::Undoubted, Words::All].map(by))
+        let by = |trust| cap.min(evaluate_clause(term, self, claim.as_of, trust).share);
+        Some([TrustLevel::Independent, TrustLevel::All].map(by))
     }
 
-    /// What is claimed on a clause and not yet met.
+    /// The amount claimed on a clause and not yet met.
     #[must_use]
-    pub fn left(&self, term: &Term) -> Bps {
-        let worth = self.worth(term).map_or(0, |worth| worth.share.0);
+    pub fn outstanding(&self, term: &Term) -> Bps {
+        let worth = self.claim_value(term).map_or(0, |worth| worth.share.0);
         Bps(worth.saturating_sub(term.met.0))
     }
 
-    /// What is due on a clause and not met: what was before its newest claim, and all that is claimed once it can no longer be disputed.
+    /// The unmet amounts due on a clause: the part due before the newest claim, and the whole claim once it can no
+    /// longer be disputed.
     #[must_use]
     pub fn due(&self, term: &Term) -> [Option<Due>; 2] {
-        let Some((claim, worth)) = term.claim.as_ref().zip(self.worth(term)) else {
+        let Some((claim, worth)) = term.claim.as_ref().zip(self.claim_value(term)) else {
             return [None; 2];
         };
         let due = |share: Bps, from| {

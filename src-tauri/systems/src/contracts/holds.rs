@@ -1,17 +1,17 @@
-//! The times in which customs held a contract's goods.
+//! Tracks the periods in which customs held a contract's goods.
 //!
-//! An authority's decision is never refused because of a contract, so a full list is condensed instead.
+//! An authority's decision is never rejected because of a contract, so a full list is condensed instead.
 
-use super::heard::mark;
-use super::reckon::{Step, Words, reckon};
+use super::heard::fingerprint;
+use super::reckon::{Step, TrustLevel, evaluate_clause};
 use super::state::ContractState;
 use crate::RuleSet;
-use crate::customs::records::{Decided, Decision};
-use crate::shared::context::Said;
+use crate::customs::records::{CustomsDecided, Decision};
+use crate::shared::context::RecordMeta;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 
-/// Holds that are kept one by one.
+/// Maximum number of holds stored individually.
 pub(super) const fn hold_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 6,
@@ -19,19 +19,20 @@ pub(super) const fn hold_limit(rules: RuleSet) -> usize {
     }
 }
 
-/// A time in which customs did not let goods go on.
+/// A period in which customs held the goods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Hold {
-    /// It was not the seller's fault.
+    /// Whether it is excused: the seller was not at fault.
     pub apart: bool,
-    /// Mark of the filing; of the buyer if its filing was refused through its own fault. Empty in a packed state once the hold has ended.
+    /// Fingerprint of the filing, or of the buyer if its filing was refused through its own fault. Empty in a packed
+    /// state once the hold has ended.
     pub filing: String,
-    /// From then …
+    /// Start of the hold.
     pub from: Time,
-    /// The decision.
+    /// RecordId of the decision.
     pub record: Hash,
-    /// … until then.
+    /// End of the hold; `None` while it lasts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
 }
@@ -44,45 +45,52 @@ impl Hold {
 }
 
 impl ContractState {
-    /// Each decision that holds begins a time of its own, so that an appeal against it changes that one.
-    pub(super) fn decided(&mut self, said: &Said<'_>, record: &Decided, now: Time, rules: RuleSet) {
-        let (filing, at) = (mark(&record.filing), record.at.time);
+    /// Applies a customs decision. Each holding decision starts its own hold, so that an appeal affects only that one.
+    pub(super) fn apply_customs_decision(
+        &mut self,
+        meta: &RecordMeta<'_>,
+        record: &CustomsDecided,
+        now: Time,
+        rules: RuleSet,
+    ) {
+        let (filing, at) = (fingerprint(&record.filing), record.at.time);
         let refused = record.decision == Decision::Refuse;
-        // A refusal ends a filing. What the buyer has to put right then lasts until customs decide on another of its filings.
+        // A refusal ends a filing. A hold caused by the buyer then lasts until customs decides on another of its
+        // filings.
         let buyers = record.filing.owner().filter(|owner| *owner == self.buyer);
-        let buyers = buyers.map(|buyer| mark(&Subject::party(&buyer)));
+        let buyers = buyers.map(|buyer| fingerprint(&Subject::party(&buyer)));
         if record.decision.holds() && self.holds.len() >= hold_limit(rules) {
-            self.free_a_place(now, rules);
+            self.free_hold_slot(now, rules);
         }
         let full = self.holds.len() >= hold_limit(rules);
-        // One that finds no room lasts as the one before it.
+        // If the list is full, the previous hold stays open in place of the new one.
         if !full || refused || !record.decision.holds() {
             let ends = |hold: &&mut Hold| hold.filing == filing || Some(&hold.filing) == buyers.as_ref();
             let open = self.holds.iter_mut().filter(|hold| hold.until.is_none());
             open.filter(ends).for_each(|hold| hold.until = Some(at));
         }
         if record.decision.holds() && !full {
-            // Who declares gives cause. If the buyer did, it is not the seller's fault.
+            // The declarant is the party at fault. If that is the buyer, the hold is excused.
             let by_buyer = buyers.filter(|_| record.at_fault);
             self.holds.push(Hold {
-                // Goods that may not come in are not waited for, as the seller can send others, unless an appeal finds that they may.
+                // A refusal is not excused, since the seller can send other goods, unless an appeal overturns it.
                 apart: by_buyer.is_some() || !(record.at_fault || refused),
                 filing: by_buyer.filter(|_| refused).unwrap_or(filing),
                 from: at,
-                record: said.id,
+                record: meta.id,
                 until: None,
             });
             self.holds.sort_by_key(|hold| (hold.from, hold.record));
         }
     }
 
-    fn free_a_place(&mut self, now: Time, rules: RuleSet) {
-        if self.join_overlapping() {
+    fn free_hold_slot(&mut self, now: Time, rules: RuleSet) {
+        if self.merge_overlapping() {
             return;
         }
         match rules {
             RuleSet::One => {
-                let first = self.at_fault().next();
+                let first = self.at_fault_indices().next();
                 if let Some(place) = first {
                     self.holds.remove(place);
                 }
@@ -91,8 +99,8 @@ impl ContractState {
         }
     }
 
-    /// Two final holds that overlap are one, and nothing is lost. False if there are none.
-    fn join_overlapping(&mut self) -> bool {
+    /// Merges two overlapping final holds, which loses nothing. Returns false if there are none.
+    fn merge_overlapping(&mut self) -> bool {
         let holds = &self.holds;
         let joined = (1..holds.len()).find_map(|next| {
             let until = holds[next].final_end()?;
@@ -107,8 +115,8 @@ impl ContractState {
         true
     }
 
-    /// Places of the holds that count against the seller unless an appeal is upheld; those that have ended first.
-    fn at_fault(&self) -> impl Iterator<Item = usize> {
+    /// Indices of the holds that count against the seller unless an appeal is upheld; ended ones first.
+    fn at_fault_indices(&self) -> impl Iterator<Item = usize> {
         let places = move |ended: bool| {
             let fits = move |place: &usize| !self.holds[*place].apart && self.holds[*place].until.is_some() == ended;
             (0..self.holds.len()).filter(fits)
@@ -116,8 +124,9 @@ impl ContractState {
         places(true).chain(places(false))
     }
 
-    /// Adds a final hold to the next one, or else drops one that counts against the seller. Of these ways it takes the first that changes no
-    /// calculation, now or of a claim. Moments between the two holds are no longer exact, so every calculation says that this was done.
+    /// Frees a slot by adding a final hold to the next one, or else by dropping one that counts against the seller.
+    /// Takes the first option that changes no calculation, now or for a claim. Times between the two holds are no
+    /// longer exact, so every calculation is flagged as condensed.
     fn condense(&mut self, now: Time) {
         self.condensed = true;
         let without = |place: usize| {
@@ -136,21 +145,21 @@ impl ContractState {
             next.holds.sort_by_key(|hold| (hold.from, hold.record));
             next
         });
-        let ways = || added.clone().chain(self.at_fault().map(without));
+        let options = || added.clone().chain(self.at_fault_indices().map(without));
         let before = self.calculations(now);
-        let exact = ways().find(|next| next.calculations(now) == before);
-        if let Some(next) = exact.or_else(|| ways().next()) {
+        let exact = options().find(|next| next.calculations(now) == before);
+        if let Some(next) = exact.or_else(|| options().next()) {
             *self = next;
         }
     }
 
-    /// The steps of every clause, now and as of its claim, whoever's words count.
+    /// The calculation steps of every clause, now and as of its claim, at every trust level.
     fn calculations(&self, now: Time) -> Vec<Vec<Step>> {
         let mut all = Vec::new();
         for term in &self.terms {
             for at in term.claim.iter().map(|claim| claim.as_of).chain([now]) {
-                let by = |words| reckon(term, self, at, words).steps;
-                all.extend([Words::All, Words::Undoubted, Words::Buyers].map(by));
+                let by = |trust| evaluate_clause(term, self, at, trust).steps;
+                all.extend([TrustLevel::All, TrustLevel::Independent, TrustLevel::BuyerOnly].map(by));
             }
         }
         all

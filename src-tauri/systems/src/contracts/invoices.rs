@@ -1,27 +1,27 @@
-//! The invoices that a contract follows.
+//! Tracks a contract's invoices and their payments, for clauses on late payment.
 
-use super::heard::mark;
-use super::reckon::Words;
+use super::heard::fingerprint;
+use super::reckon::TrustLevel;
 use super::records::Condition;
 use super::state::{ContractState, Term};
-use super::touches::CLAUSES;
+use super::touches::MAX_CLAUSES;
 use crate::RuleSet;
 use crate::marketplace::records::Invoiced;
-use crate::shared::context::Said;
-use crate::shared::statement::own;
+use crate::shared::context::RecordMeta;
+use crate::shared::statement::own_subject;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Open invoices that a contract follows from rule set 2 on.
-pub(super) const OPEN_INVOICES: usize = 100;
+/// Maximum number of open invoices that a contract tracks from rule set 2 on.
+pub(super) const MAX_OPEN_INVOICES: usize = 100;
 
-/// Invoices that are kept, open or paid.
+/// Maximum number of stored invoices, open or paid.
 pub(super) const fn invoice_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 4,
-        // Beside the open ones, the paid ones that decide a penalty: for two kinds of words, now and for each claim.
-        RuleSet::Two => OPEN_INVOICES + 2 * (1 + CLAUSES),
+        // The open ones, plus the paid ones that determine a penalty: at two trust levels, now and for each claim.
+        RuleSet::Two => MAX_OPEN_INVOICES + 2 * (1 + MAX_CLAUSES),
     }
 }
 
@@ -29,20 +29,20 @@ pub(super) const fn invoice_limit(rules: RuleSet) -> usize {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Invoice {
-    /// The buyer says that it does not owe it.
+    /// Whether the buyer denies owing it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub denied: bool,
-    /// Last moment to pay.
+    /// Payment deadline.
     pub due: Time,
-    /// Mark of its subject.
+    /// Fingerprint of its subject.
     pub invoice: String,
-    /// All of it is paid, by the word of who has the money.
+    /// The payee's confirmation of full payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paid: Option<Payment>,
-    /// The record that made it; none in a packed state.
+    /// The record that issued it; `None` in a packed state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub record: Option<Hash>,
-    /// The buyer's newest word that it has paid.
+    /// The buyer's newest report of payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sent: Option<Payment>,
 }
@@ -51,7 +51,7 @@ pub struct Invoice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Payment {
-    /// When.
+    /// The time of payment.
     pub at: Time,
     /// RecordId; none in a packed state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -59,15 +59,15 @@ pub struct Payment {
 }
 
 impl Invoice {
-    /// The word by which it is paid.
+    /// The payment that counts at this trust level.
     #[must_use]
-    pub fn settled(&self, words: Words) -> Option<Payment> {
-        self.paid.or(self.sent.filter(|_| words == Words::All))
+    pub fn effective_payment(&self, trust: TrustLevel) -> Option<Payment> {
+        self.paid.or(self.sent.filter(|_| trust == TrustLevel::All))
     }
 
-    /// That it is not owed is the debtor's own word, which it takes back by saying that it has paid.
-    pub(super) fn is_owed(&self, words: Words) -> bool {
-        !self.denied || self.sent.is_some() || words != Words::All
+    /// Whether it counts as owed. A denial is the debtor's own statement, and reporting a payment withdraws it.
+    pub(super) fn is_owed(&self, trust: TrustLevel) -> bool {
+        !self.denied || self.sent.is_some() || trust != TrustLevel::All
     }
 
     /// If it is paid: by how many milliseconds it was late, as seen at `at` or after its payment.
@@ -78,53 +78,55 @@ impl Invoice {
 }
 
 impl ContractState {
-    /// Invoices that nobody has confirmed as paid in full.
+    /// Counts the invoices not confirmed as paid in full.
     pub(super) fn open_invoices(&self) -> usize {
         self.invoices.iter().filter(|known| known.paid.is_none()).count()
     }
 
-    /// The clauses that invoices decide.
+    /// The clauses on late payment.
     pub(super) fn payment_terms(&self) -> impl Iterator<Item = &Term> {
         let terms = self.terms.iter();
         terms.filter(|term| matches!(term.clause.when, Condition::Unpaid { .. }))
     }
 
-    pub(super) fn invoiced(&mut self, said: &Said<'_>, record: &Invoiced, rules: RuleSet) {
-        // Where a clause depends on it, such an invoice was refused.
-        if self.open_invoices() >= OPEN_INVOICES {
+    pub(super) fn track_invoice(&mut self, meta: &RecordMeta<'_>, record: &Invoiced, rules: RuleSet) {
+        // If a clause depends on invoices, validation has already rejected this one.
+        if self.open_invoices() >= MAX_OPEN_INVOICES {
             return;
         }
         if self.invoices.len() >= invoice_limit(rules)
-            && let Some(place) = self.dispensable_invoice(rules)
+            && let Some(place) = self.evictable_invoice(rules)
         {
             self.invoices.remove(place);
         }
-        let subject = own("invoice", said.party, &record.number).ok();
-        let ours = subject.filter(|_| *said.party == self.seller && self.invoices.len() < invoice_limit(rules));
-        let Some(invoice) = ours.as_ref().map(mark) else { return };
+        let subject = own_subject("invoice", meta.party, &record.number).ok();
+        let trackable = subject.filter(|_| *meta.party == self.seller && self.invoices.len() < invoice_limit(rules));
+        let Some(invoice) = trackable.as_ref().map(fingerprint) else {
+            return;
+        };
         let place = self.invoices.partition_point(|known| known.invoice < invoice);
-        let made = Invoice {
+        let tracked = Invoice {
             denied: false,
             due: record.due,
             invoice,
             paid: None,
-            record: Some(said.id),
+            record: Some(meta.id),
             sent: None,
         };
-        self.invoices.insert(place, made);
+        self.invoices.insert(place, tracked);
     }
 
-    /// Paid invoices as lateness and place, the least late first.
-    fn paid_invoices(&self, at: Option<Time>, words: Words) -> BTreeSet<(i64, usize)> {
+    /// Paid invoices as (lateness, index), least late first.
+    fn paid_invoices(&self, at: Option<Time>, trust: TrustLevel) -> BTreeSet<(i64, usize)> {
         let places = self.invoices.iter().enumerate();
-        let owed = places.filter(|(_, known)| known.is_owed(words));
+        let owed = places.filter(|(_, known)| known.is_owed(trust));
         owed.filter_map(|(place, known)| Some((known.paid_late(at)?, place)))
             .collect()
     }
 
-    /// The place of the paid invoice that gives way to a new one.
-    fn dispensable_invoice(&self, rules: RuleSet) -> Option<usize> {
-        let paid = self.paid_invoices(None, Words::Undoubted);
+    /// The index of the paid invoice to evict for a new one.
+    fn evictable_invoice(&self, rules: RuleSet) -> Option<usize> {
+        let paid = self.paid_invoices(None, TrustLevel::Independent);
         if rules == RuleSet::One {
             let least = paid.first().filter(|(late, _)| *late <= 0 || paid.len() > 1);
             return least.map(|(_, place)| *place);
@@ -133,8 +135,8 @@ impl ContractState {
         let moments = claimed.map(|at| Some(self.ended.map_or(at, |ended| ended.min(at))));
         let mut decisive = BTreeSet::new();
         for at in moments.chain([self.ended]) {
-            for words in [Words::All, Words::Undoubted] {
-                decisive.extend(self.paid_invoices(at, words).last().map(|(_, place)| *place));
+            for trust in [TrustLevel::All, TrustLevel::Independent] {
+                decisive.extend(self.paid_invoices(at, trust).last().map(|(_, place)| *place));
             }
         }
         paid.into_iter()
@@ -142,18 +144,18 @@ impl ContractState {
             .find(|place| !decisive.contains(place))
     }
 
-    pub(super) fn invoice(&mut self, invoice: &Subject) -> Option<&mut Invoice> {
-        let mark = mark(invoice);
-        self.invoices.iter_mut().find(|known| known.invoice == mark)
+    pub(super) fn invoice_mut(&mut self, invoice: &Subject) -> Option<&mut Invoice> {
+        let wanted = fingerprint(invoice);
+        self.invoices.iter_mut().find(|known| known.invoice == wanted)
     }
 
-    /// Money went, says the buyer; or all of it came, says who has it.
-    pub(super) fn paid(&mut self, said: &Said<'_>, invoice: &Subject, at: Time) {
-        let by_buyer = *said.party == self.buyer;
-        if let Some(invoice) = self.invoice(invoice) {
-            let word = if by_buyer { &mut invoice.sent } else { &mut invoice.paid };
-            let record = Some(said.id);
-            *word = (*word).max(Some(Payment { at, record }));
+    /// Applies the buyer's report of payment, or the payee's confirmation of full payment.
+    pub(super) fn apply_payment(&mut self, meta: &RecordMeta<'_>, invoice: &Subject, at: Time) {
+        let by_buyer = *meta.party == self.buyer;
+        if let Some(invoice) = self.invoice_mut(invoice) {
+            let payment = if by_buyer { &mut invoice.sent } else { &mut invoice.paid };
+            let record = Some(meta.id);
+            *payment = (*payment).max(Some(Payment { at, record }));
         }
     }
 }

@@ -1,9 +1,9 @@
-//! Contracts: what two sides owe each other when something happens, and what it has come to.
+//! Contracts: penalty clauses on an order, their evaluation, and the claims, disputes and settlements that follow.
 //!
-//! A *contract* stands on an order that binds both. Its clauses are of a closed grammar: what they wait for, and what is owed then. Once it is
-//! accepted the order tells it what happens to the goods and the money, and it reckons from that by itself. What a clause comes to is a pure
-//! function of the state and a moment in time ([`reckon::outcome`]): the passing of time changes no state, and the screen, every validator, a
-//! replay and a penalty statement reckon with the same one.
+//! A *contract* is based on a binding order. Its clauses follow a closed grammar: a condition and an amount owed. Once
+//! it is accepted, the order propagates events about goods and payments to it. The amount of a clause is a pure
+//! function of the state and a time ([`evaluate::outcome`]): passing time changes no state, and the UI, validators,
+//! replays and penalty statements all use the same function.
 //!
 //! ```text
 //! offered ──accepted──► binding ──(the order is cancelled)──► nothing runs up any more
@@ -15,32 +15,37 @@
 //! ```
 //!
 //! Decisions:
-//! - The creditor claims, so that whoever hears of a claim knows who owes: the other side.
-//! - A claim is never stored as an amount that somebody must keep right. It names a moment; what it is worth is reckoned anew from what is known
-//!   ([`claims`]). If a carrier corrects the day of arrival, the claim follows, and what was claimed first stays beside it.
-//! - A claim follows what is heard as long as it can be disputed, never beyond what was claimed; if less speaks against it than before, that time begins
-//!   anew. Then it is due, and grows no more: who wants more claims anew, and gives the other side time to dispute it. What was due stays due
-//!   meanwhile.
-//! - **Nobody makes his own debt smaller by his own word.** What only the debtor says (it carries the goods itself; it says that it has paid) counts
-//!   for what is shown as running up. It does not lower a claim: it disputes it, if there is still time to dispute. So a seller that puts back its own
-//!   day of arrival after a claim wins no more than it could by saying "disputed", an honest one can still correct itself, and a buyer can claim
-//!   against a day of arrival that only the seller knows of.
-//! - A carrier may be the seller's friend. If the buyer had the goods only much later, a carrier's word counts as the seller's own; and that goods were
-//!   there earlier makes what is due no smaller, unless the buyer says so. Nor does an inspector that takes back what it found. What customs decide
-//!   does: they are nobody's friend.
-//! - Customs' time counts against the seller only if it gave cause: not if the authority says that nobody did, not if the buyer declared, and not
-//!   if an appeal was upheld. What was held before the last moment counts too: the term grows by it.
-//! - A settlement ends what a clause can bring. A dispute lasts until it is settled, whatever is claimed meanwhile.
-//! - Who lets an order go owes what had run up until then. Deposits are no longer owed where both let it go; who does so alone still owes its own.
-//! - How much came is what the buyer has counted. Until all of it is there the goods are late, whatever has arrived; once it is, a shipment that never
-//!   came is not awaited. What the buyer fetches, or gets without having been told of it, counts where the seller's shipments did not bring all.
-//! - Whose words count changes when something came, never what is waited for: who leaves out some of them reckons no less.
-//! - Who says that something is met speaks of what is due; where nothing is yet, of the whole claim, which ends with that.
-//! - All that is said after the acceptance commutes: nobody keeps the other from disputing in time by speaking faster.
+//! - The creditor makes the claim, so every subscriber knows that the other side is the debtor.
+//! - A claim is not a stored amount that needs updating. It names a time, and its value is recomputed from the known
+//!   facts ([`claims`]). If a carrier corrects the arrival date, the value follows; the original amount is stored with
+//!   it.
+//! - While a claim can be disputed it follows new records, up to the amount claimed; if its uncontested value rises,
+//!   the dispute period restarts. Then it is due and stops growing. More needs a new claim, with a new dispute period.
+//!   Amounts already due stay due.
+//! - **A debtor cannot reduce its debt by its own statement.** Statements by the debtor alone (it carries the goods
+//!   itself; it reports a payment) count towards the accruing amount that is displayed. They do not lower a claim but
+//!   dispute it, if the dispute period is still open. So a seller that backdates its arrival after a claim gains no
+//!   more than by disputing, an honest seller can still correct itself, and a buyer can claim against an arrival date
+//!   that only the seller reported.
+//! - A carrier may collude with the seller. If the buyer had the goods only much later, the carrier's report counts
+//!   as the seller's own. An earlier arrival date does not reduce an amount due unless the buyer reports it, nor does a
+//!   retracted inspection result. Customs decisions do, because customs is neutral.
+//! - Time in customs counts against the seller only if it was at fault: not if the authority finds no fault, the
+//!   buyer was the declarant, or an appeal was upheld. Holds before the deadline count too, and extend it.
+//! - A settlement is final for its clause. A dispute lasts until it is settled, even if new claims are made.
+//! - A party that cancels an order owes what had accrued until then. Mutual cancellation releases deposits; a party
+//!   that cancels alone still owes its own.
+//! - The delivered quantity is what the buyer has counted. The goods are late until all have arrived; after that,
+//!   missing shipments are not awaited. Goods that the buyer collects, or receives unannounced, count if the seller's
+//!   shipments fall short.
+//! - The trust level changes when something arrived, never what is awaited, so ignoring some reports never lowers the
+//!   amount.
+//! - Marking a clause as met covers the amount due; if nothing is due yet, it covers and ends the whole claim.
+//! - All records after acceptance commute, so neither side can block a timely dispute by submitting faster.
 //!
-//! Sources: UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 14, 19, 29, 81; UNCITRAL Uniform Rules on
-//! Contract Clauses for an Agreed Sum Due upon Failure of Performance (1983); Civil Code of China, Article 585; German Civil Code, sections 339 to
-//! 345; Directive 2011/7/EU; requirements R36 and R44 of the founding papers.
+//! Sources: UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 14, 19, 29, 81;
+//! UNCITRAL Uniform Rules on Contract Clauses for an Agreed Sum Due upon Failure of Performance (1983); Civil Code of
+//! China, Article 585; German Civil Code, sections 339 to 345; Directive 2011/7/EU; requirements R36 and R44.
 
 pub mod claims;
 pub mod heard;

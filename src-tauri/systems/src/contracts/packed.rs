@@ -1,9 +1,9 @@
-//! The bytes of a contract whose lists are longer than rule set 1 allows (protocol section 22).
+//! Binary encoding for contracts whose lists are longer than rule set 1 allows (protocol section 22).
 //!
-//! As JSON they would not fit into a state, so its four lists become one binary member, `packed`. Every other contract is written as it
-//! always was.
+//! As JSON the four lists would exceed the state size limit, so they become one binary member, `packed`. All other
+//! contracts are plain JSON.
 
-use super::heard::{Failure, Sent, Word, failure_limit};
+use super::heard::{EventReport, FailedInspection, TrackedShipment, failure_limit};
 use super::holds::{Hold, hold_limit};
 use super::invoices::{Invoice, Payment, invoice_limit};
 use super::state::ContractState;
@@ -16,9 +16,9 @@ use serde_json::{Map, Value};
 const PACKED: &str = "packed";
 const LISTS: [&str; 4] = ["failed", "holds", "invoices", "shipments"];
 /// Bytes of a time: milliseconds until the year 9999.
-const TIME: usize = 6;
+const TIME_BYTES: usize = 6;
 /// Bytes of an amount below 2^53.
-const AMOUNT: usize = 7;
+const AMOUNT_BYTES: usize = 7;
 
 impl ContractState {
     fn needs_packing(&self) -> bool {
@@ -31,7 +31,7 @@ impl ContractState {
                 .any(|inspector| failures(inspector) > failure_limit(RuleSet::One))
     }
 
-    /// Forgets what the packed form has no place for. No penalty depends on any of it.
+    /// Drops the details that the packed form cannot hold. No penalty depends on them.
     pub(super) fn compact(&mut self) {
         if !self.needs_packing() {
             return;
@@ -49,7 +49,7 @@ impl ContractState {
         ended.for_each(|hold| hold.filing.clear());
     }
 
-    /// Its members with the lists written out, for people to read.
+    /// The state as JSON with the lists expanded, for display.
     #[must_use]
     pub fn unpacked(&self) -> Value {
         Self::serialize(self, serde_json::value::Serializer).unwrap_or_default()
@@ -61,7 +61,7 @@ impl ContractState {
         out.list(&self.failed, |out, failure| {
             let inspector = self.inspectors().position(|named| *named == failure.by);
             out.count(inspector.unwrap_or_default());
-            out.mark(&failure.about);
+            out.fingerprint(&failure.about);
             out.time(failure.at);
             out.0.extend(failure.record.0);
         });
@@ -76,9 +76,9 @@ impl ContractState {
         let mut from = Reader(bytes);
         [self.condensed] = from.flags()?;
         self.failed = from.list(|from| {
-            Some(Failure {
+            Some(FailedInspection {
                 by: *self.inspectors().nth(from.count()?)?,
-                about: from.mark()?,
+                about: from.fingerprint()?,
                 at: from.time()?,
                 record: Hash(from.bytes()?),
             })
@@ -148,12 +148,12 @@ impl Writer {
     }
 
     fn time(&mut self, time: Time) {
-        self.number(time.millis(), TIME);
+        self.number(time.millis(), TIME_BYTES);
     }
 
-    fn mark(&mut self, mark: &str) {
+    fn fingerprint(&mut self, fingerprint: &str) {
         self.0
-            .extend(u128::from_str_radix(mark, 16).unwrap_or_default().to_be_bytes());
+            .extend(u128::from_str_radix(fingerprint, 16).unwrap_or_default().to_be_bytes());
     }
 
     fn hold(&mut self, hold: &Hold) {
@@ -162,41 +162,41 @@ impl Writer {
         self.0.extend(hold.record.0);
         match hold.until {
             Some(until) => self.time(until),
-            None => self.mark(&hold.filing),
+            None => self.fingerprint(&hold.filing),
         }
     }
 
     fn invoice(&mut self, invoice: &Invoice) {
         let payment = invoice.paid.or(invoice.sent);
         self.flags([invoice.denied, payment.is_some(), invoice.paid.is_some()]);
-        self.mark(&invoice.invoice);
+        self.fingerprint(&invoice.invoice);
         self.time(invoice.due);
         payment.into_iter().for_each(|payment| self.time(payment.at));
     }
 
-    fn shipment(&mut self, sent: &Sent) {
-        let words = [sent.counted, sent.had, sent.moved];
-        let [counted, had, moved] = words.map(|word| word.is_some());
+    fn shipment(&mut self, tracked: &TrackedShipment) {
+        let reports = [tracked.counted, tracked.had, tracked.moved];
+        let [counted, had, moved] = reports.map(|report| report.is_some());
         self.flags([
-            sent.here,
-            sent.own,
-            sent.planned,
-            sent.confirmed.is_some(),
+            tracked.here,
+            tracked.own,
+            tracked.planned,
+            tracked.confirmed.is_some(),
             counted,
             had,
             moved,
         ]);
-        self.mark(&sent.shipment);
-        self.number(sent.found, AMOUNT);
-        sent.confirmed.into_iter().for_each(|at| self.time(at));
-        for word in words.into_iter().flatten() {
-            self.time(word.at);
-            self.0.extend(word.record.0);
+        self.fingerprint(&tracked.shipment);
+        self.number(tracked.found, AMOUNT_BYTES);
+        tracked.confirmed.into_iter().for_each(|at| self.time(at));
+        for report in reports.into_iter().flatten() {
+            self.time(report.at);
+            self.0.extend(report.record.0);
         }
     }
 }
 
-/// Each function gives none where the bytes end early or hold no such value.
+/// Reads packed values. Each method returns `None` if the input is truncated or invalid.
 struct Reader<'a>(&'a [u8]);
 
 impl Reader<'_> {
@@ -229,15 +229,15 @@ impl Reader<'_> {
     }
 
     fn time(&mut self) -> Option<Time> {
-        Time::from_millis(self.number::<TIME>()?).ok()
+        Time::from_millis(self.number::<TIME_BYTES>()?).ok()
     }
 
-    fn mark(&mut self) -> Option<String> {
+    fn fingerprint(&mut self) -> Option<String> {
         Some(format!("{:032x}", u128::from_be_bytes(self.bytes()?)))
     }
 
-    fn word(&mut self) -> Option<Word> {
-        Some(Word {
+    fn report(&mut self) -> Option<EventReport> {
+        Some(EventReport {
             at: self.time()?,
             record: Hash(self.bytes()?),
         })
@@ -250,13 +250,13 @@ impl Reader<'_> {
             from: self.time()?,
             record: Hash(self.bytes()?),
             until: self.optional(ended, Self::time)?,
-            filing: self.optional(!ended, Self::mark)?.unwrap_or_default(),
+            filing: self.optional(!ended, Self::fingerprint)?.unwrap_or_default(),
         })
     }
 
     fn invoice(&mut self) -> Option<Invoice> {
         let [denied, has_payment, confirmed] = self.flags()?;
-        let (invoice, due) = (self.mark()?, self.time()?);
+        let (invoice, due) = (self.fingerprint()?, self.time()?);
         let payment = self
             .optional(has_payment, Self::time)?
             .map(|at| Payment { at, record: None });
@@ -270,18 +270,18 @@ impl Reader<'_> {
         })
     }
 
-    fn shipment(&mut self) -> Option<Sent> {
+    fn shipment(&mut self) -> Option<TrackedShipment> {
         let [here, own, planned, confirmed, counted, had, moved] = self.flags()?;
-        Some(Sent {
+        Some(TrackedShipment {
             here,
             own,
             planned,
-            shipment: self.mark()?,
-            found: self.number::<AMOUNT>()?,
+            shipment: self.fingerprint()?,
+            found: self.number::<AMOUNT_BYTES>()?,
             confirmed: self.optional(confirmed, Self::time)?,
-            counted: self.optional(counted, Self::word)?,
-            had: self.optional(had, Self::word)?,
-            moved: self.optional(moved, Self::word)?,
+            counted: self.optional(counted, Self::report)?,
+            had: self.optional(had, Self::report)?,
+            moved: self.optional(moved, Self::report)?,
         })
     }
 }

@@ -1,8 +1,8 @@
-//! What can be said about contracts: clauses of a closed grammar, who is bound by them, and what they bring about.
+//! Record bodies of the contracts system, and the closed grammar of clauses.
 //!
-//! A clause says who owes what when something has happened. Its words in three languages follow from its members and from where and until when
-//! the order wants the goods, and so does what it comes to; there is no text in it that could say something else. What is owed is a share of
-//! the contract's value, in basis points, so that validators judge it without knowing a price.
+//! A clause states who owes what on which condition. Its text in three languages and its amount are both derived from
+//! its fields and the order's delivery terms; it has no free text that could contradict them. Amounts are shares of the
+//! contract's value in basis points, so validators can check them without knowing a price.
 
 use crate::marketplace::records::{Incoterm, Line};
 use crate::shared::goods::Place;
@@ -11,74 +11,75 @@ use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// One of the two that are bound.
+/// One of the two contracting parties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Side {
-    /// Who buys.
+    /// The buyer.
     Buyer,
-    /// Who sells.
+    /// The seller.
     Seller,
 }
 
-/// What a clause waits for. Who owes follows from it: the seller for goods, the buyer for money.
+/// The condition that triggers a clause. It determines the debtor: the seller for goods, the buyer for money.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Condition {
-    /// The goods are not all where the order wants them, when it wants them. Measured in started days after the days of grace.
+    /// Not all goods are at the place of delivery by the deadline. Measured in started days after the days of grace.
     Late {
-        /// Days that cost nothing, 0–60.
+        /// Days of grace, 0–60.
         grace: u8,
-        /// Time for which customs holds the goods, and it is not the seller's fault, does not count.
+        /// Whether customs holds that are not the seller's fault are excluded from the delay.
         held_apart: bool,
     },
     /// An invoice of the order is not paid when it is due. Measured in started days after the days of grace.
     Unpaid {
-        /// Days that cost nothing, 0–60.
+        /// Days of grace, 0–60.
         grace: u8,
     },
     /// Fewer goods came than were ordered, by the buyer's goods receipts, once each shipment has one. Measured in basis points of what was ordered.
     Short {},
-    /// Goods came and were not taken, by the buyer's goods receipts. Measured in basis points of what was ordered.
+    /// The buyer rejected goods in its goods receipts. Measured in basis points of what was ordered.
     Rejected {},
-    /// The goods failed an inspection for this contract. Happens or not.
+    /// The goods failed an inspection for this contract. Triggers once.
     Failed {
-        /// Whose inspection.
+        /// The inspector whose result counts.
         #[ts(type = "string")]
         inspector: Party,
     },
-    /// No certificates of this standard that cover all products of the order were shown by then. Happens or not.
+    /// Certificates of this standard that cover all products of the order were not presented by the deadline. Triggers
+    /// once.
     Uncertified {
         /// Standard or scheme, 1–100 code points.
         standard: String,
-        /// Who must have issued them; without it anybody but the seller.
+        /// The required issuer; if absent, any party but the seller.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[ts(optional, type = "string")]
         issuer: Option<Party>,
-        /// Last moment to show them.
+        /// The deadline for presenting them.
         #[ts(type = "string")]
         by: Time,
     },
-    /// Always: an obligation, as a deposit, that is due by then and is met or released by the creditor's word.
+    /// An unconditional obligation, such as a deposit, that the creditor confirms as met or waived.
     Due {
-        /// Who owes it.
+        /// The side that owes it.
         debtor: Side,
-        /// Last moment to meet it.
+        /// The deadline for meeting it.
         #[ts(type = "string")]
         by: Time,
     },
 }
 
-/// What is owed.
+/// How the amount owed is calculated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
-pub enum Owes {
-    /// So much, once.
+pub enum ClauseAmount {
+    /// A fixed amount.
     Once {
         /// Of the contract's value.
         share: Bps,
     },
-    /// So much for each started day, up to a cap.
+    /// An amount for each started day, up to a cap.
     PerDay {
         /// Of the contract's value, a day.
         share: Bps,
@@ -87,7 +88,7 @@ pub enum Owes {
     },
     /// In proportion to what is missing or was rejected, up to a cap.
     InProportion {
-        /// So much of the value of these goods: 10,000 is all of it; at most 30,000.
+        /// Multiplier on the value of these goods: 10,000 is 100 %; at most 30,000.
         times: Bps,
         /// Of the contract's value, in all.
         cap: Bps,
@@ -98,14 +99,14 @@ pub enum Owes {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Clause {
-    /// When.
+    /// The condition.
     pub when: Condition,
-    /// What.
-    pub owes: Owes,
+    /// The amount owed.
+    pub owes: ClauseAmount,
 }
 
 impl Clause {
-    /// Who owes; the other side is owed.
+    /// The side that owes; the other side is the creditor.
     #[must_use]
     pub const fn debtor(&self) -> Side {
         match self.when {
@@ -120,25 +121,25 @@ impl Clause {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ContractOffered")]
-pub struct Offered {
+pub struct ContractOffered {
     /// Our own number, 1–60 code points.
     pub number: String,
-    /// The order. What follows is as it says, so that the contract can be reckoned by itself:
+    /// The order. The following fields copy its terms, so that the contract can be evaluated on its own.
     #[ts(type = "string")]
     pub order: Subject,
-    /// who buys,
+    /// The buyer.
     #[ts(type = "string")]
     pub buyer: Party,
-    /// who sells,
+    /// The seller.
     #[ts(type = "string")]
     pub seller: Party,
-    /// what,
+    /// The order lines.
     pub lines: Vec<Line>,
-    /// on which terms,
+    /// The delivery terms.
     pub incoterm: Incoterm,
-    /// where it is to be,
+    /// The place of delivery.
     pub place: Place,
-    /// and the last moment at which it is there in time.
+    /// The delivery deadline.
     #[ts(type = "string")]
     pub by: Time,
     /// 1–12.
@@ -147,64 +148,64 @@ pub struct Offered {
     pub dispute_days: u8,
     /// Law that applies, ISO 3166-1 alpha-2.
     pub law: String,
-    /// Who decides what the two cannot: court or arbitration, 1–200 code points.
+    /// The court or arbitration body for disputes, 1–200 code points.
     pub forum: String,
 }
 
-/// `contracts.accepted.1`: both are bound.
+/// `contracts.accepted.1`: the other side accepts, and the contract becomes binding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ContractAccepted")]
-pub struct Accepted {
+pub struct ContractAccepted {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
-    /// Its order, which from now on tells it what happens.
+    /// Its order, which propagates events to it from now on.
     #[ts(type = "string")]
     pub order: Subject,
 }
 
-/// `contracts.declined.1`: before both are bound: declined, or taken back.
+/// `contracts.declined.1`: an offered contract is declined or withdrawn.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ContractDeclined")]
-pub struct Declined {
+pub struct ContractDeclined {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
 }
 
-/// `contracts.shown.1`: the seller shows the certificates that a clause asks for.
+/// `contracts.shown.1`: the seller presents the certificates that a clause requires.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "CertificateShown")]
-pub struct Shown {
+pub struct CertificateShown {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
-    /// Place of the clause, from 0.
+    /// Index of the clause, from 0.
     pub clause: u8,
     /// Certificates that together cover all products of the order; sorted, 1–8.
     #[ts(type = "Array<string>")]
     pub certificates: Vec<Subject>,
 }
 
-/// `contracts.claimed.1`: the creditor of a clause says what it has come to. Every validator reckons it again. It is due when the time to dispute it
-/// is over, and takes the place of what was claimed on the clause before.
+/// `contracts.claimed.1`: the creditor claims the amount accrued under a clause, and every validator recomputes it. It
+/// replaces any earlier claim on the clause, and is due when the dispute period ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ContractClaimed")]
-pub struct Claimed {
+pub struct ContractClaimed {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
-    /// Place of the clause, from 0.
+    /// Index of the clause, from 0.
     pub clause: u8,
-    /// What it came to by then; not later than the block.
+    /// The time of evaluation; not later than the block.
     #[ts(type = "string")]
     pub as_of: Time,
-    /// Of the contract's value: what it came to, or what it would have come to without what only the debtor says. The second is disputed from the
-    /// start.
+    /// Share of the contract's value: the amount by all reports, or the amount without the debtor's unconfirmed
+    /// reports. The latter is disputed from the start.
     pub share: Bps,
 }
 
@@ -212,13 +213,13 @@ pub struct Claimed {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisputeReason {
-    /// What it rests on did not happen so, or not then.
+    /// The underlying facts or dates are wrong.
     Facts,
-    /// What happened was beyond the debtor's control.
+    /// The event was beyond the debtor's control.
     Beyond,
-    /// The creditor itself brought it about.
+    /// The creditor caused it.
     Creditor,
-    /// Something else, said in the private note.
+    /// Another reason, given in the private note.
     Other,
 }
 
@@ -226,7 +227,7 @@ pub enum DisputeReason {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ClaimDisputed")]
-pub struct Disputed {
+pub struct ClaimDisputed {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
@@ -247,7 +248,7 @@ pub struct SettlementOffered {
     /// The claim.
     #[ts(type = "string")]
     pub claim: Hash,
-    /// Of the contract's value; 0 lets the claim go.
+    /// Share of the contract's value; 0 waives the claim.
     pub share: Bps,
 }
 
@@ -263,14 +264,15 @@ pub struct SettlementAccepted {
     pub offer: Hash,
 }
 
-/// `contracts.met.1`: the creditor says that what was due is met: paid, set off, or let go. It ends an obligation or a claim.
+/// `contracts.met.1`: the creditor confirms that the amount due was paid, set off or waived. It ends an obligation or a
+/// claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ObligationMet")]
-pub struct Met {
+pub struct ObligationMet {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
-    /// Place of the clause, from 0.
+    /// Index of the clause, from 0.
     pub clause: u8,
 }

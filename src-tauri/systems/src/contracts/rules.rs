@@ -1,148 +1,153 @@
-//! What is allowed next with contracts.
+//! Validates contract records against the current state.
 
-use super::heard::{Goods, failure_limit, mark};
-use super::invoices::OPEN_INVOICES;
-use super::reckon::{Words, reckon};
+use super::heard::{Goods, failure_limit, fingerprint};
+use super::invoices::MAX_OPEN_INVOICES;
+use super::reckon::{TrustLevel, evaluate_clause};
 use super::records::{
-    Accepted, Claimed, Clause, Condition, Disputed, Met, Offered, SettlementAccepted, SettlementOffered, Shown, Side,
+    CertificateShown, ClaimDisputed, Clause, Condition, ContractAccepted, ContractClaimed, ContractOffered,
+    ObligationMet, SettlementAccepted, SettlementOffered, Side,
 };
 use super::state::{Claim, ContractState, Stage, Term};
 use crate::marketplace::records::{Change, ChangeAnswered, Invoiced};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::facts::{CertificateFacts, OrderFacts};
-use crate::shared::goods::Who;
+use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
 use crate::shared::rules::rule;
 use crate::supply_chain::records::{Inspected, Outcome};
 use crate::{Payload, RuleSet, State};
 use ledger::{Hash, Subject};
 
-/// Bytes that clauses with all that becomes of them, and lines, may take in the state; with every other member at its greatest it stays below 16 KiB.
-const BYTES: usize = 6_220;
-/// Bytes that a clause takes beside itself, once it is claimed and a settlement is on offer …
+/// Byte budget for clauses, with their claims, and order lines. With every other member at its maximum the state stays
+/// below 16 KiB.
+const MAX_TERMS_BYTES: usize = 6_220;
+/// Extra bytes of a clause with a claim and a settlement offer.
 const TERM_BYTES: usize = 370;
-/// … if certificates were shown for it …
+/// Extra bytes of a clause for which certificates were presented.
 const SHOWN_BYTES: usize = 75;
-/// … and if goods failed the inspection that it waits for.
+/// Extra bytes of a clause whose inspection failed.
 const FAILED_BYTES: usize = 440;
 /// Bytes of a line with the greatest amounts.
 const LINE_BYTES: usize = 92;
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a record against the rules of the contracts system.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::ContractOffered(record) => offered(record, ctx),
-        Payload::ContractAccepted(record) => accepted(said, record, ctx),
+        Payload::ContractOffered(record) => check_offer(record, ctx),
+        Payload::ContractAccepted(record) => check_acceptance(meta, record, ctx),
         Payload::ContractDeclined(record) => {
-            let contract = at_stage(&record.contract, Stage::Offered, ctx)?;
-            side(said, contract).map(|_| ())
+            let contract = contract_at_stage(&record.contract, Stage::Offered, ctx)?;
+            author_side(meta, contract).map(|_| ())
         }
-        Payload::CertificateShown(record) => shown(said, record, ctx),
-        Payload::ContractClaimed(record) => claimed(said, record, ctx),
-        Payload::ClaimDisputed(record) => disputed(said, record, ctx),
-        Payload::SettlementOffered(record) => settlement_offered(said, record, ctx),
-        Payload::SettlementAccepted(record) => settlement_accepted(said, record, ctx),
-        Payload::ObligationMet(record) => met(said, record, ctx),
-        Payload::ChangeAnswered(record) => order_changed(record, ctx),
-        Payload::Inspected(record) => inspected(said, record, ctx),
-        Payload::Invoiced(record) => invoiced(record, ctx),
+        Payload::CertificateShown(record) => check_certificates(meta, record, ctx),
+        Payload::ContractClaimed(record) => check_claim(meta, record, ctx),
+        Payload::ClaimDisputed(record) => check_dispute(meta, record, ctx),
+        Payload::SettlementOffered(record) => check_settlement_offer(meta, record, ctx),
+        Payload::SettlementAccepted(record) => check_settlement_acceptance(meta, record, ctx),
+        Payload::ObligationMet(record) => check_obligation_met(meta, record, ctx),
+        Payload::ChangeAnswered(record) => check_order_change(record, ctx),
+        Payload::Inspected(record) => check_inspection(meta, record, ctx),
+        Payload::Invoiced(record) => check_invoice(record, ctx),
         _ => Ok(()),
     }
 }
 
 /// The contract a record is about, at this stage.
-fn at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> Result<&'a ContractState, Violation> {
+fn contract_at_stage<'a>(subject: &Subject, stage: Stage, ctx: &Context<'a>) -> Result<&'a ContractState, Violation> {
     match ctx.existing(subject, "contract")? {
         State::Contract(contract) => {
-            demand(contract.stage == stage, "contracts.stage", "contract")?;
+            require(contract.stage == stage, "contracts.stage", "contract")?;
             Ok(contract)
         }
         _ => Err(Violation::new("shared.subject-type", "contract")),
     }
 }
 
-fn side(said: &Said<'_>, contract: &ContractState) -> Result<Side, Violation> {
-    let side = contract.side(said.party);
+fn author_side(meta: &RecordMeta<'_>, contract: &ContractState) -> Result<Side, Violation> {
+    let side = contract.side(meta.party);
     side.ok_or_else(|| Violation::new("contracts.stranger", "contract"))
 }
 
-fn term(contract: &ContractState, clause: u8) -> Result<&Term, Violation> {
+fn term_at(contract: &ContractState, clause: u8) -> Result<&Term, Violation> {
     let term = contract.terms.get(usize::from(clause));
     term.ok_or_else(|| Violation::new("contracts.no-such-clause", "clause"))
 }
 
-/// The creditor of a clause speaks.
-fn creditor(said: &Said<'_>, contract: &ContractState, term: &Term) -> Result<(), Violation> {
-    let creditor = side(said, contract)? != term.clause.debtor();
-    demand(creditor, "contracts.not-creditor", "clause")
+/// Checks that the author is the clause's creditor.
+fn require_creditor(meta: &RecordMeta<'_>, contract: &ContractState, term: &Term) -> Result<(), Violation> {
+    let creditor = author_side(meta, contract)? != term.clause.debtor();
+    require(creditor, "contracts.not-creditor", "clause")
 }
 
-/// Clauses and lines have room in the state.
-pub(super) fn fits<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize) -> Result<(), Violation> {
+/// Checks that the clauses and lines fit in the state.
+pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize) -> Result<(), Violation> {
     let bytes = |clause: &Clause| {
         let more = match clause.when {
             Condition::Uncertified { .. } => SHOWN_BYTES,
             Condition::Failed { .. } => FAILED_BYTES,
             _ => 0,
         };
-        ledger::canonical::to_bytes(clause).map_or(BYTES, |bytes| bytes.len() + TERM_BYTES + more)
+        ledger::canonical::to_bytes(clause).map_or(MAX_TERMS_BYTES, |bytes| bytes.len() + TERM_BYTES + more)
     };
     let size = clauses.map(bytes).sum::<usize>() + lines * LINE_BYTES;
-    demand(size <= BYTES, "contracts.full", "clauses")
+    require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
 }
 
 /// An order that has no contract yet.
-fn free_order<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<OrderFacts<'a>, Violation> {
+fn order_without_contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<OrderFacts<'a>, Violation> {
     let order = ctx.existing(subject, "order")?.order();
     let order = order.ok_or_else(|| Violation::new("shared.subject-type", "order"))?;
-    demand(order.contract.is_none(), "contracts.one", "order")?;
+    require(order.contract.is_none(), "contracts.one", "order")?;
     Ok(order)
 }
 
-/// A contract says what its order says. One side may have no key: then it cannot be bound.
-fn as_ordered(contract: &ContractState, order: &OrderFacts<'_>) -> Result<(), Violation> {
-    let sides = (order.buyer, order.seller) == (&Who::Party(contract.buyer), &Who::Party(contract.seller));
+/// Checks that the contract's terms match its order. A side without a key cannot be bound.
+fn check_matches_order(contract: &ContractState, order: &OrderFacts<'_>) -> Result<(), Violation> {
+    let sides = (order.buyer, order.seller) == (&PartyRef::Party(contract.buyer), &PartyRef::Party(contract.seller));
     let delivery = (&contract.place, contract.by, contract.incoterm);
-    let same = sides && (order.place, order.by, order.incoterm) == delivery;
-    let mut goods = Goods::of(order.lines);
-    // Parts of the value tell everybody how prices stand to each other: an order keeps them to itself until a contract reckons with them.
+    let same = sides && (order.place, order.deadline, order.incoterm) == delivery;
+    let mut goods = Goods::from_lines(order.lines);
+    // Value shares reveal relative prices, so an order omits them until a contract needs them.
     if order.lines.iter().all(|line| line.share.is_none()) {
         goods.shares.clone_from(&contract.goods.shares);
     }
-    demand(same && goods == contract.goods, "contracts.as-ordered", "order")
+    require(same && goods == contract.goods, "contracts.as-ordered", "order")
 }
 
-fn offered(record: &Offered, ctx: &Context<'_>) -> Result<(), Violation> {
-    as_ordered(&ContractState::offered(record), &free_order(&record.order, ctx)?)?;
-    fits(record.clauses.iter(), record.lines.len())
+fn check_offer(record: &ContractOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+    check_matches_order(
+        &ContractState::from_offer(record),
+        &order_without_contract(&record.order, ctx)?,
+    )?;
+    check_size(record.clauses.iter(), record.lines.len())
 }
 
-fn accepted(said: &Said<'_>, record: &Accepted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Offered, ctx)?;
-    side(said, contract)?;
-    demand(
-        !owned_by(&record.contract, said.party),
+fn check_acceptance(meta: &RecordMeta<'_>, record: &ContractAccepted, ctx: &Context<'_>) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Offered, ctx)?;
+    author_side(meta, contract)?;
+    require(
+        !owned_by(&record.contract, meta.party),
         "contracts.own-offer",
         "contract",
     )?;
-    demand(contract.order() == Some(&record.order), "contracts.as-ordered", "order")?;
-    let order = free_order(&record.order, ctx)?;
-    demand(order.binding, "contracts.order-open", "order")?;
-    demand(!order.planned, "contracts.too-late", "order")?;
-    as_ordered(contract, &order)
+    require(contract.order() == Some(&record.order), "contracts.as-ordered", "order")?;
+    let order = order_without_contract(&record.order, ctx)?;
+    require(order.binding, "contracts.order-open", "order")?;
+    require(!order.planned, "contracts.too-late", "order")?;
+    check_matches_order(contract, &order)
 }
 
-fn shown(said: &Said<'_>, record: &Shown, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Binding, ctx)?;
-    demand(
-        side(said, contract)? == Side::Seller,
+fn check_certificates(meta: &RecordMeta<'_>, record: &CertificateShown, ctx: &Context<'_>) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    require(
+        author_side(meta, contract)? == Side::Seller,
         "contracts.not-debtor",
         "contract",
     )?;
-    let Condition::Uncertified { standard, issuer, by } = &term(contract, record.clause)?.clause.when else {
+    let Condition::Uncertified { standard, issuer, by } = &term_at(contract, record.clause)?.clause.when else {
         return Err(Violation::new("contracts.no-such-clause", "clause"));
     };
-    demand(ctx.time <= *by, "contracts.shown-late", "certificates")?;
+    require(ctx.time <= *by, "contracts.shown-late", "certificates")?;
     let mut scope = Vec::new();
     for (i, subject) in record.certificates.iter().enumerate() {
         let field = format!("certificates.{i}");
@@ -155,104 +160,121 @@ fn shown(said: &Said<'_>, record: &Shown, ctx: &Context<'_>) -> Result<(), Viola
         };
         let facts = ctx.existing(subject, &field)?.certificate().filter(good);
         let facts = facts.ok_or_else(|| Violation::new("contracts.certificate", field))?;
-        scope.extend(facts.scope.iter().map(mark));
+        scope.extend(facts.scope.iter().map(fingerprint));
     }
     let covered = contract.goods.products.iter().all(|product| scope.contains(product));
-    demand(covered, "contracts.uncovered", "certificates")
+    require(covered, "contracts.uncovered", "certificates")
 }
 
-fn claimed(said: &Said<'_>, record: &Claimed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Binding, ctx)?;
-    let term = term(contract, record.clause)?;
-    creditor(said, contract, term)?;
-    demand(record.as_of <= ctx.time, "contracts.ahead", "as_of")?;
+fn check_claim(meta: &RecordMeta<'_>, record: &ContractClaimed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    let term = term_at(contract, record.clause)?;
+    require_creditor(meta, contract, term)?;
+    require(record.as_of <= ctx.time, "contracts.ahead", "as_of")?;
     let settled = term.claim.as_ref().is_some_and(|claim| claim.settled.is_some());
-    demand(!settled, "contracts.settled", "clause")?;
-    let by = |words| reckon(term, contract, record.as_of, words).share;
-    let reckoned = by(Words::All);
-    if record.share != reckoned && record.share != by(Words::Undoubted) {
-        return Err(Violation::new("contracts.reckoned", "share").with("share", reckoned.0));
+    require(!settled, "contracts.settled", "clause")?;
+    let by = |trust| evaluate_clause(term, contract, record.as_of, trust).share;
+    let computed = by(TrustLevel::All);
+    if record.share != computed && record.share != by(TrustLevel::Independent) {
+        return Err(Violation::new("contracts.reckoned", "share").with("share", computed.0));
     }
-    let stands = contract.worth(term).is_some_and(|worth| worth.share == record.share);
-    demand(!stands && record.share > term.met, "contracts.claim-stands", "share")
+    let unchanged = contract
+        .claim_value(term)
+        .is_some_and(|worth| worth.share == record.share);
+    require(!unchanged && record.share > term.met, "contracts.claim-stands", "share")
 }
 
-/// The claim that a record answers, as long as something of it is left.
+/// The first matching claim that is unsettled and has an outstanding amount.
 fn open_claim(contract: &ContractState, found: impl Fn(&Claim) -> bool) -> Option<(&Term, &Claim)> {
     let claims = contract
         .terms
         .iter()
         .filter_map(|term| Some((term, term.claim.as_ref()?)));
-    let mut open = claims.filter(|(term, claim)| claim.settled.is_none() && contract.left(term) > Bps(0));
+    let mut open = claims.filter(|(term, claim)| claim.settled.is_none() && contract.outstanding(term) > Bps(0));
     open.find(|(_, claim)| found(claim))
 }
 
-fn claim<'a>(contract: &'a ContractState, record: &Hash) -> Result<(&'a Term, &'a Claim), Violation> {
+fn open_claim_by_record<'a>(contract: &'a ContractState, record: &Hash) -> Result<(&'a Term, &'a Claim), Violation> {
     let open = open_claim(contract, |claim| claim.record == *record);
     open.ok_or_else(|| Violation::new("contracts.claim-gone", "claim"))
 }
 
-fn disputed(said: &Said<'_>, record: &Disputed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Binding, ctx)?;
-    let (term, claim) = claim(contract, &record.claim)?;
-    let debtor = side(said, contract)? == term.clause.debtor();
-    demand(debtor, "contracts.not-debtor", "claim")?;
-    demand(!claim.disputed, "contracts.claim-gone", "claim")?;
-    let in_time = contract.worth(term).is_some_and(|worth| ctx.time <= worth.until);
-    demand(in_time, "contracts.dispute-late", "claim")
+fn check_dispute(meta: &RecordMeta<'_>, record: &ClaimDisputed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    let (term, claim) = open_claim_by_record(contract, &record.claim)?;
+    let debtor = author_side(meta, contract)? == term.clause.debtor();
+    require(debtor, "contracts.not-debtor", "claim")?;
+    require(!claim.disputed, "contracts.claim-gone", "claim")?;
+    let in_time = contract.claim_value(term).is_some_and(|worth| ctx.time <= worth.until);
+    require(in_time, "contracts.dispute-late", "claim")
 }
 
-fn settlement_offered(said: &Said<'_>, record: &SettlementOffered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Binding, ctx)?;
-    side(said, contract)?;
-    let (term, _) = claim(contract, &record.claim)?;
-    settled(contract, term, record.share, ctx)
+fn check_settlement_offer(
+    meta: &RecordMeta<'_>,
+    record: &SettlementOffered,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    author_side(meta, contract)?;
+    let (term, _) = open_claim_by_record(contract, &record.claim)?;
+    check_settlement_amount(contract, term, record.share, ctx)
 }
 
-/// Two sides settle on no more than one could owe the other, or owes already: a third party may stand in for it.
-fn settled(contract: &ContractState, term: &Term, share: Bps, ctx: &Context<'_>) -> Result<(), Violation> {
-    let claimed = contract.worth(term).map_or(Bps(0), |worth| worth.share);
-    let most = reckon(term, contract, ctx.time, Words::Undoubted).share.max(claimed);
-    demand(share <= most, "contracts.settle-most", "share").map_err(|wrong| wrong.with("most", most.0))
+/// A settlement may not exceed the accrued or claimed amount, because a guarantor may have to pay it.
+fn check_settlement_amount(
+    contract: &ContractState,
+    term: &Term,
+    share: Bps,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let claimed = contract.claim_value(term).map_or(Bps(0), |worth| worth.share);
+    let max_share = evaluate_clause(term, contract, ctx.time, TrustLevel::Independent)
+        .share
+        .max(claimed);
+    require(share <= max_share, "contracts.settle-most", "share").map_err(|wrong| wrong.with("most", max_share.0))
 }
 
-fn settlement_accepted(said: &Said<'_>, record: &SettlementAccepted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Binding, ctx)?;
-    let us = side(said, contract)?;
+fn check_settlement_acceptance(
+    meta: &RecordMeta<'_>,
+    record: &SettlementAccepted,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    let own_side = author_side(meta, contract)?;
     let on_offer = |claim: &Claim| claim.offer.as_ref().is_some_and(|offer| offer.record == record.offer);
     let open = open_claim(contract, on_offer).and_then(|(term, claim)| Some((term, claim.offer.as_ref()?)));
     let (term, offer) = open.ok_or_else(|| Violation::new("contracts.offer-gone", "offer"))?;
-    demand(offer.by != us, "contracts.own-offer", "offer")?;
-    settled(contract, term, offer.share, ctx)
+    require(offer.by != own_side, "contracts.own-offer", "offer")?;
+    check_settlement_amount(contract, term, offer.share, ctx)
 }
 
-fn met(said: &Said<'_>, record: &Met, ctx: &Context<'_>) -> Result<(), Violation> {
-    let contract = at_stage(&record.contract, Stage::Binding, ctx)?;
-    let term = term(contract, record.clause)?;
-    creditor(said, contract, term)?;
+fn check_obligation_met(meta: &RecordMeta<'_>, record: &ObligationMet, ctx: &Context<'_>) -> Result<(), Violation> {
+    let contract = contract_at_stage(&record.contract, Stage::Binding, ctx)?;
+    let term = term_at(contract, record.clause)?;
+    require_creditor(meta, contract, term)?;
     let obligation = matches!(term.clause.when, Condition::Due { .. }) && term.met == Bps(0);
-    demand(
-        obligation || contract.left(term) > Bps(0),
+    require(
+        obligation || contract.outstanding(term) > Bps(0),
         "contracts.nothing-due",
         "clause",
     )
 }
 
-/// An inspection that is made for a contract is written into it.
-fn inspected(said: &Said<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Restricts inspections that name a contract, because they are written to its state.
+fn check_inspection(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(), Violation> {
     let contract = record.contract.as_ref().and_then(|contract| ctx.state(contract));
     let Some(State::Contract(contract)) = contract else {
         return Ok(());
     };
-    let ours = contract.side(said.party).is_some() || contract.names(said.party);
-    demand(ours, "contracts.inspector", "contract")?;
+    let allowed = contract.side(meta.party).is_some() || contract.is_inspector(meta.party);
+    require(allowed, "contracts.inspector", "contract")?;
     let rules = ctx.alliance.rules;
-    let full = contract.other_failures(said.party, record) >= failure_limit(rules);
+    let full = contract.other_failures(meta.party, record) >= failure_limit(rules);
     let lost = rules >= RuleSet::Two && record.outcome == Outcome::Failed && full;
-    demand(!lost, "contracts.inspections-full", "contract")
+    require(!lost, "contracts.inspections-full", "contract")
 }
 
-/// The contract that hears what happens to an order.
+/// The contract that subscribes to an order.
 fn contract_of<'a>(order: &Subject, ctx: &Context<'a>) -> Option<&'a ContractState> {
     match ctx.state(ctx.state(order)?.order()?.contract?)? {
         State::Contract(contract) => Some(contract),
@@ -260,26 +282,26 @@ fn contract_of<'a>(order: &Subject, ctx: &Context<'a>) -> Option<&'a ContractSta
     }
 }
 
-/// No invoice is issued that a clause on late payment would miss.
-fn invoiced(record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Rejects an invoice that a clause on late payment could not track.
+fn check_invoice(record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
     let full = |contract: &ContractState| {
-        contract.payment_terms().next().is_some() && contract.open_invoices() >= OPEN_INVOICES
+        contract.payment_terms().next().is_some() && contract.open_invoices() >= MAX_OPEN_INVOICES
     };
     let missed = ctx.alliance.rules >= RuleSet::Two && contract_of(&record.order, ctx).is_some_and(full);
-    demand(!missed, "contracts.invoices-full", "order")
+    require(!missed, "contracts.invoices-full", "order")
 }
 
-/// Lines that both agree on must have room in the contract too.
-fn order_changed(record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Checks that changed order lines still fit in the contract.
+fn check_order_change(record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
     match (&record.agreed, contract_of(&record.order, ctx)) {
         (Some(Change::Lines(lines)), Some(contract)) => {
-            fits(contract.terms.iter().map(|term| &term.clause), lines.len())
+            check_size(contract.terms.iter().map(|term| &term.clause), lines.len())
         }
         _ => Ok(()),
     }
 }
 
-/// The rules of this room.
+/// The rules of the contracts system.
 pub const RULES: &[Rule] = &[
     rule!(
         "contracts.owes",

@@ -1,16 +1,16 @@
-//! Where a contract stands.
+//! The ledger state of a contract, with its clauses and claims.
 
-use super::heard::{Failure, Goods, Sent};
+use super::heard::{FailedInspection, Goods, TrackedShipment};
 use super::holds::Hold;
 use super::invoices::Invoice;
-use super::records::{Clause, Offered, Side};
+use super::records::{Clause, ContractOffered, Side};
 use crate::marketplace::records::Incoterm;
 use crate::shared::money::Bps;
-use crate::shared::standing::{Spot, link};
+use crate::shared::standing::{StoredPlace, insert_link};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
-/// How far a contract is.
+/// The lifecycle stage of a contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stage {
@@ -18,114 +18,114 @@ pub enum Stage {
     Offered,
     /// Both are bound.
     Binding,
-    /// It came to nothing before both were bound.
+    /// It was declined or withdrawn before acceptance.
     Declined,
 }
 
-/// A contract: `contract:…`. What it knows of the world is described in [`heard`](super::heard).
+/// A contract: `contract:…`. The events it tracks are described in [`observations`](super::observations).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, remote = "Self")]
 pub struct ContractState {
-    /// Who buys.
+    /// The buyer.
     pub buyer: Party,
-    /// Last moment at which the goods are there in time.
+    /// The delivery deadline.
     pub by: Time,
-    /// It heard of more holds than it keeps one by one.
+    /// Whether there were more holds than it stores individually.
     #[serde(skip)]
     pub condensed: bool,
     /// Days in which a claim can be disputed.
     pub dispute_days: u8,
-    /// Witnessed time at which the order was let go: nothing runs up after it.
+    /// Witnessed time at which the order was cancelled; nothing accrues after it.
     pub ended: Option<Time>,
     /// Goods that failed an inspection; at most 5 of each inspector that a clause names.
-    pub failed: Vec<Failure>,
-    /// What was ordered and what came.
+    pub failed: Vec<FailedInspection>,
+    /// Ordered and received quantities.
     pub goods: Goods,
-    /// When customs held goods, by begin; at most 24.
+    /// Customs holds, sorted by start; at most 24.
     pub holds: Vec<Hold>,
-    /// On which terms the goods are to come.
+    /// The delivery terms.
     pub incoterm: Incoterm,
-    /// Invoices, by mark; at most 100 open ones.
+    /// Invoices, sorted by fingerprint; at most 100 open ones.
     pub invoices: Vec<Invoice>,
-    /// Who let the order go alone; none where both did.
+    /// The side that cancelled the order unilaterally; `None` if both agreed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub left: Option<Side>,
-    /// The order, which hears what is claimed, and both sides.
+    /// The order, which subscribes to claims, and both parties.
     pub links: Vec<Subject>,
-    /// Where the goods are to be.
-    pub place: Spot,
-    /// Who sells.
+    /// The place of delivery.
+    pub place: StoredPlace,
+    /// The seller.
     pub seller: Party,
-    /// Shipments, by mark; at most 12.
-    pub shipments: Vec<Sent>,
-    /// How far it is.
+    /// Shipments, sorted by fingerprint; at most 12.
+    pub shipments: Vec<TrackedShipment>,
+    /// Its lifecycle stage.
     pub stage: Stage,
     /// The clauses, 1–12.
     pub terms: Vec<Term>,
 }
 
-/// A clause and what has become of it.
+/// A clause with its claim and fulfilment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
-    /// What is claimed on it.
+    /// The current claim on it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim: Option<Claim>,
     /// The clause.
     pub clause: Clause,
-    /// So much of what was due is met.
+    /// The amount met so far.
     pub met: Bps,
-    /// The record that showed the certificates it asks for.
+    /// The record that presented the required certificates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shown: Option<Hash>,
 }
 
-/// A claim. What it is worth now follows from the state, see [`claims`](super::claims).
+/// A claim. Its current value is derived from the state, see [`claims`](super::claims).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Claim {
-    /// The moment for which it was reckoned.
+    /// The time for which it was evaluated.
     pub as_of: Time,
-    /// So much was due before it was claimed, and stays so: only what goes beyond that can be disputed.
+    /// The amount already due before this claim; only the excess can be disputed.
     pub before: Bps,
     /// The debtor has disputed it.
     pub disputed: bool,
-    /// What it came to by everybody's word when it could last be disputed. What goes beyond that is disputed too.
+    /// Its value by all reports when it could last be disputed. Any excess counts as disputed.
     pub granted: Bps,
     /// A settlement on offer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub offer: Option<Proposal>,
+    pub offer: Option<SettlementProposal>,
     /// The record that claims.
     pub record: Hash,
-    /// What both have settled on.
+    /// The amount of the accepted settlement.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub settled: Option<Bps>,
-    /// What was claimed.
+    /// The amount claimed.
     pub share: Bps,
     /// Last witnessed time to dispute it.
     pub until: Time,
-    /// What it came to by words that nobody doubts when it could last be disputed.
+    /// Its value by independent reports when it could last be disputed.
     pub worth: Bps,
 }
 
 /// A settlement on offer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Proposal {
-    /// Whose offer.
+pub struct SettlementProposal {
+    /// The offering side.
     pub by: Side,
     /// RecordId.
     pub record: Hash,
-    /// For how much.
+    /// The amount offered.
     pub share: Bps,
 }
 
 impl ContractState {
-    /// As it was offered.
-    pub(super) fn offered(record: &Offered) -> Self {
+    /// The initial state of an offered contract.
+    pub(super) fn from_offer(record: &ContractOffered) -> Self {
         let mut links = vec![record.order.clone()];
         for side in [&record.buyer, &record.seller] {
-            link(&mut links, Subject::party(side));
+            insert_link(&mut links, Subject::party(side));
         }
         let term = |clause: &Clause| Term {
             claim: None,
@@ -140,13 +140,13 @@ impl ContractState {
             dispute_days: record.dispute_days,
             ended: None,
             failed: Vec::new(),
-            goods: Goods::of(&record.lines),
+            goods: Goods::from_lines(&record.lines),
             holds: Vec::new(),
             incoterm: record.incoterm,
             invoices: Vec::new(),
             left: None,
             links,
-            place: Spot::of(&record.place),
+            place: StoredPlace::from_place(&record.place),
             seller: record.seller,
             shipments: Vec::new(),
             stage: Stage::Offered,
@@ -154,13 +154,13 @@ impl ContractState {
         }
     }
 
-    /// Its order; links ascend, and orders stand before parties.
+    /// Its order; links are sorted, and orders sort before parties.
     #[must_use]
     pub fn order(&self) -> Option<&Subject> {
         self.links.first()
     }
 
-    /// Who stands on this side.
+    /// The party on this side.
     #[must_use]
     pub const fn party(&self, side: Side) -> &Party {
         match side {
@@ -169,7 +169,7 @@ impl ContractState {
         }
     }
 
-    /// On which side a party stands, if it has a part in the contract.
+    /// The side of a party, if it is a party to the contract.
     #[must_use]
     pub fn side(&self, party: &Party) -> Option<Side> {
         [Side::Buyer, Side::Seller]

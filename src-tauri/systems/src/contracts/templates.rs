@@ -1,24 +1,24 @@
-//! Clauses that people begin with. The values are usual ones, and everybody changes them.
+//! Clause templates with customary values, offered as starting points for a contract.
 
-use super::records::{Clause, Condition, Owes, Side};
+use super::records::{Clause, ClauseAmount, Condition, Side};
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use ledger::{Party, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
-/// A clause to begin with.
+/// A named clause template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "ClauseTemplate")]
 pub struct Template {
-    /// What it is called.
+    /// Its display name.
     pub name: LocalText,
     /// The clause.
     pub clause: Clause,
 }
 
-/// Templates for an order whose goods are to be there `by` then, and are inspected by `inspector`. A day's share of 0.2 % and a cap of 5 % are what
-/// German courts let stand in general terms (Federal Court of Justice, VII ZR 210/01).
+/// Templates for an order with the delivery deadline `by` and the inspector `inspector`. A daily rate of 0.2 % and a
+/// cap of 5 % are what German courts uphold in standard terms (Federal Court of Justice, VII ZR 210/01).
 #[must_use]
 pub fn templates(now: Time, by: Time, inspector: Party) -> Vec<Template> {
     let late = |grace, held_apart| Condition::Late { grace, held_apart };
@@ -45,7 +45,7 @@ pub fn templates(now: Time, by: Time, inspector: Party) -> Vec<Template> {
     list.into_iter().map(template).collect()
 }
 
-fn template(([en, zh, de], when, owes): ([&str; 3], Condition, Owes)) -> Template {
+fn template(([en, zh, de], when, owes): ([&str; 3], Condition, ClauseAmount)) -> Template {
     Template {
         name: LocalText {
             en: Some(en.to_owned()),
@@ -56,20 +56,20 @@ fn template(([en, zh, de], when, owes): ([&str; 3], Condition, Owes)) -> Templat
     }
 }
 
-const fn once(share: u32) -> Owes {
-    Owes::Once { share: Bps(share) }
+const fn once(share: u32) -> ClauseAmount {
+    ClauseAmount::Once { share: Bps(share) }
 }
 
-const fn per_day(share: u32) -> Owes {
-    Owes::PerDay {
+const fn per_day(share: u32) -> ClauseAmount {
+    ClauseAmount::PerDay {
         share: Bps(share),
         cap: Bps(500),
     }
 }
 
 /// The whole value of the goods that are missing.
-const fn in_proportion() -> Owes {
-    Owes::InProportion {
+const fn in_proportion() -> ClauseAmount {
+    ClauseAmount::InProportion {
         times: Bps::WHOLE,
         cap: Bps::WHOLE,
     }

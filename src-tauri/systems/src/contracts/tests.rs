@@ -1,4 +1,4 @@
-//! What is promised of contracts.
+//! Tests of the contracts system.
 
 mod abused;
 mod chain;
@@ -15,11 +15,11 @@ mod size;
 mod told;
 mod words;
 
-/// All stories of this room.
-pub(crate) fn stories() -> Vec<crate::testing::Story> {
-    let mut stories = told::stories();
-    stories.extend(abused::stories());
-    stories.extend(changed::stories());
-    stories.extend(limits::stories());
-    stories
+/// All contract scenarios.
+pub(crate) fn scenarios() -> Vec<crate::testing::Scenario> {
+    let mut all = told::scenarios();
+    all.extend(abused::scenarios());
+    all.extend(changed::scenarios());
+    all.extend(limits::scenarios());
+    all
 }

@@ -1,26 +1,26 @@
-//! What people see of contracts.
+//! Builds the UI views of contracts, their clauses and their claims.
 
-use super::heard::mark;
-use super::reckon::{Outcome, Step, Words, outcome, reckon};
-use super::records::{Clause, Condition, DisputeReason, Offered};
+use super::heard::fingerprint;
+use super::reckon::{Outcome, Step, TrustLevel, evaluate_clause, outcome};
+use super::records::{Clause, Condition, ContractOffered, DisputeReason};
 use super::state::{ContractState, Stage, Term};
 use super::wording::{self, Delivery};
-use crate::shared::context::{Entry, Lookup, Told};
+use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use crate::shared::places;
 use crate::shared::standing::{number, owner};
-use crate::shared::statement::own;
+use crate::shared::statement::own_subject;
 use crate::view::Row;
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
-/// Clocks differ by less, in milliseconds.
-const AHEAD: i64 = 60 * 1000;
+/// The largest clock skew expected, in milliseconds.
+const MAX_CLOCK_SKEW_MILLIS: i64 = 60 * 1000;
 
-/// How far a contract is.
+/// The displayed stage of a contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ContractStage {
@@ -28,9 +28,9 @@ pub enum ContractStage {
     Offered,
     /// Both are bound.
     Binding,
-    /// It came to nothing before both were bound.
+    /// It was declined or withdrawn before acceptance.
     Declined,
-    /// Both let its order go.
+    /// Its order was cancelled.
     Cancelled,
 }
 
@@ -41,65 +41,65 @@ pub struct ContractView {
     pub subject: String,
     /// Own number.
     pub number: String,
-    /// Who offered it.
+    /// The party that offered it.
     pub owner: String,
     /// Its order.
     pub order: String,
-    /// Who buys.
+    /// The buyer.
     pub buyer: String,
-    /// Who sells.
+    /// The seller.
     pub seller: String,
-    /// How far it is.
+    /// Its stage.
     pub stage: ContractStage,
-    /// Where the goods are to be.
+    /// The place of delivery.
     pub place: LocalText,
-    /// Last moment at which they are there in time.
+    /// The delivery deadline.
     pub by: String,
     /// Days in which a claim can be disputed.
     pub dispute_days: u8,
     /// Law that applies.
     pub law: String,
-    /// Who decides what the two cannot.
+    /// The court or arbitration body for disputes.
     pub forum: String,
     /// Clauses.
     pub clauses: Vec<ClauseView>,
 }
 
-/// A clause, and what has become of it.
+/// A clause with its current amount and claims.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ClauseView {
     /// The clause.
     pub clause: Clause,
-    /// What it is about, in a word or two.
+    /// Its short title.
     pub title: LocalText,
-    /// In words.
+    /// Its full text.
     pub text: LocalText,
-    /// Who owes by it.
+    /// The party that owes under it.
     pub debtor: String,
-    /// What it comes to now.
-    pub now: Reckoned,
-    /// What it would come to without what only the debtor says, if that is more: this too can be claimed.
-    pub without: Option<Reckoned>,
-    /// What is claimed.
+    /// Its current evaluation.
+    pub now: ExplainedOutcome,
+    /// Its evaluation without the debtor's unconfirmed reports, if that is higher; this can be claimed too.
+    pub without: Option<ExplainedOutcome>,
+    /// The current claim.
     pub claim: Option<ContractClaimView>,
-    /// Claims whose place another has taken, oldest first.
+    /// Superseded claims, oldest first.
     pub earlier: Vec<EarlierClaim>,
-    /// So much is met.
+    /// The amount met so far.
     pub met: Bps,
 }
 
-/// An outcome in words.
+/// An outcome with the text of its calculation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
-pub struct Reckoned {
+pub struct ExplainedOutcome {
     /// The outcome.
     pub outcome: Outcome,
     /// Each step of it.
     pub lines: Vec<LocalText>,
-    /// The moment for which who is owed can claim it; none if it comes to no more than what is claimed or met.
+    /// The time as of which the creditor can claim it; `None` unless it exceeds the amount claimed or met.
     pub claim_as_of: Option<String>,
 }
 
-/// How a claim stands.
+/// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ClaimStage {
@@ -118,22 +118,22 @@ pub enum ClaimStage {
 pub struct ContractClaimView {
     /// RecordId.
     pub record: String,
-    /// What was claimed.
+    /// The amount claimed.
     pub claimed: Bps,
-    /// What it is worth now: less where the records it rests on were corrected, or what both settled on.
+    /// Its current value: lower if the underlying records were corrected, or the settled amount.
     pub share: Bps,
-    /// How it stands.
+    /// Its status.
     pub stage: ClaimStage,
     /// Both settled on it.
     pub settled: bool,
     /// Last moment to dispute it.
     pub until: String,
-    /// Why the debtor disputes it, if it said so.
+    /// The debtor's reason for disputing it, if given.
     pub reason: Option<DisputeReason>,
     /// A settlement on offer.
     pub offer: Option<SettlementView>,
-    /// How it was reckoned, from what is known now.
-    pub reckoned: Reckoned,
+    /// Its calculation from the currently known facts.
+    pub reckoned: ExplainedOutcome,
 }
 
 /// A settlement on offer.
@@ -141,20 +141,20 @@ pub struct ContractClaimView {
 pub struct SettlementView {
     /// RecordId.
     pub record: String,
-    /// Whose offer.
+    /// The offering party.
     pub by: String,
-    /// For how much.
+    /// The amount offered.
     pub share: Bps,
 }
 
-/// A claim whose place another has taken.
+/// A superseded claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct EarlierClaim {
     /// RecordId.
     pub record: String,
-    /// What it was reckoned for.
+    /// The time for which it was evaluated.
     pub as_of: String,
-    /// For how much.
+    /// The amount claimed.
     pub share: Bps,
 }
 
@@ -163,17 +163,17 @@ pub struct EarlierClaim {
 pub fn contract(
     subject: &Subject,
     entry: &Entry,
-    told: &[Told<'_>],
+    history: &[CommittedRecord<'_>],
     at: Time,
     lookup: &Lookup<'_>,
 ) -> Option<ContractView> {
     let State::Contract(state) = entry.state.as_ref() else {
         return None;
     };
-    let Payload::ContractOffered(Offered { law, forum, .. }) = told.first()?.payload else {
+    let Payload::ContractOffered(ContractOffered { law, forum, .. }) = history.first()?.payload else {
         return None;
     };
-    let clause = |(place, term)| clause(state, (place, term), told, at, lookup);
+    let clause = |(place, term)| clause_view(state, (place, term), history, at, lookup);
     Some(ContractView {
         subject: subject.to_string(),
         number: number(subject),
@@ -181,8 +181,8 @@ pub fn contract(
         order: state.order()?.to_string(),
         buyer: state.buyer.to_string(),
         seller: state.seller.to_string(),
-        stage: stage(state),
-        place: places::named(&state.place),
+        stage: display_stage(state),
+        place: places::localised_name(&state.place),
         by: state.by.to_string(),
         dispute_days: state.dispute_days,
         law: law.clone(),
@@ -191,7 +191,7 @@ pub fn contract(
     })
 }
 
-fn stage(state: &ContractState) -> ContractStage {
+fn display_stage(state: &ContractState) -> ContractStage {
     match state.stage {
         Stage::Offered => ContractStage::Offered,
         Stage::Declined => ContractStage::Declined,
@@ -200,21 +200,21 @@ fn stage(state: &ContractState) -> ContractStage {
     }
 }
 
-fn clause(
+fn clause_view(
     state: &ContractState,
     (place, term): (usize, &Term),
-    told: &[Told<'_>],
+    history: &[CommittedRecord<'_>],
     at: Time,
     lookup: &Lookup<'_>,
 ) -> ClauseView {
     let (by, when) = (state.by, &term.clause.when);
     let (by_all, by_others) = (
         |at| outcome(term, state, at),
-        |at| reckon(term, state, at, Words::Undoubted),
+        |at| evaluate_clause(term, state, at, TrustLevel::Independent),
     );
     let (now, without) = (by_all(at), by_others(at));
-    let earlier = told.iter().filter_map(|told| match told.payload {
-        Payload::ContractClaimed(record) if usize::from(record.clause) == place => Some((told.record.id(), record)),
+    let earlier = history.iter().filter_map(|history| match history.payload {
+        Payload::ContractClaimed(record) if usize::from(record.clause) == place => Some((history.record.id(), record)),
         _ => None,
     });
     let newest = term.claim.as_ref().map(|claim| claim.record);
@@ -230,15 +230,15 @@ fn clause(
             lookup,
         ),
         debtor: state.party(term.clause.debtor()).to_string(),
-        without: (without.share > now.share).then(|| Reckoned {
-            claim_as_of: claimable(state, term, at, by_others),
-            ..reckoned(when, without, told)
+        without: (without.share > now.share).then(|| ExplainedOutcome {
+            claim_as_of: claimable_as_of(state, term, at, by_others),
+            ..explain_outcome(when, without, history)
         }),
-        now: Reckoned {
-            claim_as_of: claimable(state, term, at, by_all),
-            ..reckoned(when, now, told)
+        now: ExplainedOutcome {
+            claim_as_of: claimable_as_of(state, term, at, by_all),
+            ..explain_outcome(when, now, history)
         },
-        claim: claim(state, term, told, at),
+        claim: claim_view(state, term, history, at),
         earlier: earlier
             .filter(|(id, _)| Some(*id) != newest)
             .map(|(id, record)| EarlierClaim {
@@ -251,69 +251,78 @@ fn clause(
     }
 }
 
-/// The moment for which what a clause has come to can be claimed: a little ago where that is the same, since the clock of who claims may be ahead
-/// of the validators'.
-fn claimable(state: &ContractState, term: &Term, at: Time, outcome: impl Fn(Time) -> Outcome) -> Option<String> {
+/// The time as of which a clause can be claimed. It is slightly in the past if that gives the same amount, since the
+/// claimant's clock may be ahead of the validators'.
+fn claimable_as_of(state: &ContractState, term: &Term, at: Time, outcome: impl Fn(Time) -> Outcome) -> Option<String> {
     let settled = term.claim.as_ref().is_some_and(|claim| claim.settled.is_some());
-    let worth = state.worth(term).map_or(Bps(0), |worth| worth.share);
-    let (share, earlier) = (outcome(at).share, at.plus_millis(-AHEAD));
+    let worth = state.claim_value(term).map_or(Bps(0), |worth| worth.share);
+    let (share, earlier) = (outcome(at).share, at.plus_millis(-MAX_CLOCK_SKEW_MILLIS));
     let more = state.stage == Stage::Binding && !settled && share > worth.max(term.met);
     let as_of = if outcome(earlier).share == share { earlier } else { at };
     more.then(|| as_of.to_string())
 }
 
-/// The records of the invoice that an outcome rests on, and of the payment that stopped the clock.
-fn invoice_records(outcome: &Outcome, told: &[Told<'_>]) -> Vec<Hash> {
+/// The records of the invoice that an outcome is based on, and of the payment that stopped the clock.
+fn invoice_records(outcome: &Outcome, history: &[CommittedRecord<'_>]) -> Vec<Hash> {
     let Some(invoice) = &outcome.invoice else {
         return Vec::new();
     };
-    let paid = |subject: &Subject, at: Time| outcome.steps.contains(&Step::Came { at }) && mark(subject) == *invoice;
-    let found = told.iter().filter(|told| match told.payload {
-        Payload::Invoiced(record) => {
-            own("invoice", told.record.party(), &record.number).is_ok_and(|subject| mark(&subject) == *invoice)
-        }
+    let paid =
+        |subject: &Subject, at: Time| outcome.steps.contains(&Step::Came { at }) && fingerprint(subject) == *invoice;
+    let found = history.iter().filter(|history| match history.payload {
+        Payload::Invoiced(record) => own_subject("invoice", history.record.party(), &record.number)
+            .is_ok_and(|subject| fingerprint(&subject) == *invoice),
         Payload::InvoicePaid(record) => paid(&record.invoice, record.at.time),
         Payload::PaymentConfirmed(record) => record.whole && paid(&record.invoice, record.at.time),
         _ => false,
     });
-    let mut records: Vec<Hash> = found.map(|told| told.record.id()).collect();
+    let mut records: Vec<Hash> = found.map(|history| history.record.id()).collect();
     records.sort();
     records
 }
 
-/// With its words, and with the records that corrected those it rests on.
-fn reckoned(when: &Condition, mut outcome: Outcome, told: &[Told<'_>]) -> Reckoned {
-    let corrects = |told: &&Told<'_>| match told.payload {
+/// Adds the text of each step, and the corrections of the underlying records, to an outcome.
+fn explain_outcome(when: &Condition, mut outcome: Outcome, history: &[CommittedRecord<'_>]) -> ExplainedOutcome {
+    let corrects = |history: &&CommittedRecord<'_>| match history.payload {
         Payload::ShipmentCorrected(record) => outcome.records.contains(&record.record),
         _ => false,
     };
-    let corrections: Vec<Hash> = told.iter().filter(corrects).map(|told| told.record.id()).collect();
+    let corrections: Vec<Hash> = history
+        .iter()
+        .filter(corrects)
+        .map(|history| history.record.id())
+        .collect();
     outcome.records.extend(corrections);
-    let of_invoice = invoice_records(&outcome, told);
+    let of_invoice = invoice_records(&outcome, history);
     outcome.records.extend(of_invoice);
     let lines = outcome.steps.iter().map(|step| wording::step(when, step)).collect();
-    Reckoned {
+    ExplainedOutcome {
         outcome,
         lines,
         claim_as_of: None,
     }
 }
 
-fn claim(state: &ContractState, term: &Term, told: &[Told<'_>], at: Time) -> Option<ContractClaimView> {
-    let (claim, worth) = (term.claim.as_ref()?, state.worth(term)?);
-    let reason = told.iter().find_map(|told| match told.payload {
+fn claim_view(
+    state: &ContractState,
+    term: &Term,
+    history: &[CommittedRecord<'_>],
+    at: Time,
+) -> Option<ContractClaimView> {
+    let (claim, worth) = (term.claim.as_ref()?, state.claim_value(term)?);
+    let reason = history.iter().find_map(|history| match history.payload {
         Payload::ClaimDisputed(record) if record.claim == claim.record => Some(record.reason),
         _ => None,
     });
-    let claimed = told.iter().find_map(|told| match told.payload {
-        Payload::ContractClaimed(record) if told.record.id() == claim.record => Some(record.share),
+    let claimed = history.iter().find_map(|history| match history.payload {
+        Payload::ContractClaimed(record) if history.record.id() == claim.record => Some(record.share),
         _ => None,
     });
     Some(ContractClaimView {
         record: claim.record.to_string(),
         claimed: claimed.unwrap_or(claim.share),
         share: worth.share,
-        stage: match state.left(term) {
+        stage: match state.outstanding(term) {
             Bps(0) => ClaimStage::Met,
             _ if worth.disputed => ClaimStage::Disputed,
             _ if worth.until <= at => ClaimStage::Due,
@@ -327,21 +336,21 @@ fn claim(state: &ContractState, term: &Term, told: &[Told<'_>], at: Time) -> Opt
             by: state.party(offer.by).to_string(),
             share: offer.share,
         }),
-        reckoned: reckoned(&term.clause.when, outcome(term, state, claim.as_of), told),
+        reckoned: explain_outcome(&term.clause.when, outcome(term, state, claim.as_of), history),
     })
 }
 
-/// The line of a contract: where and until when; a dispute or a claim before anything else.
+/// Fills in a contract's table row: place, deadline and status. A dispute or claim takes precedence over the stage.
 pub(crate) fn row(row: &mut Row, state: &ContractState, lookup: &Lookup<'_>) {
-    row.between([&state.seller, &state.buyer].map(Subject::party), lookup);
-    row.place = Some(places::named(&state.place));
+    row.set_counterparty([&state.seller, &state.buyer].map(Subject::party), lookup);
+    row.place = Some(places::localised_name(&state.place));
     row.due = Some(state.by.to_string());
-    let open = state.terms.iter().filter(|term| state.left(term) > Bps(0));
+    let open = state.terms.iter().filter(|term| state.outstanding(term) > Bps(0));
     let disputed = open
-        .filter_map(|term| state.worth(term))
+        .filter_map(|term| state.claim_value(term))
         .map(|worth| worth.disputed)
         .max();
-    row.status = match (disputed, stage(state)) {
+    row.status = match (disputed, display_stage(state)) {
         (Some(true), _) => "disputed",
         (Some(false), _) => "claimed",
         (None, ContractStage::Offered) => "offered",

@@ -1,43 +1,43 @@
-//! Clauses and what they have come to, in words: every screen, paper and terminal says the same.
+//! Renders clauses and calculation steps as text in three languages, shared by the UI, PDFs and the CLI.
 
 use super::reckon::Step;
-use super::records::{Clause, Condition, Owes, Side};
+use super::records::{Clause, ClauseAmount, Condition, Side};
 use crate::shared::context::Lookup;
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use crate::shared::places;
-use crate::shared::standing::Spot;
+use crate::shared::standing::StoredPlace;
 use crate::view::name_of;
 use ledger::{Party, Subject, Time};
 
-/// What the order says of its delivery, which clauses speak of.
+/// The order's delivery terms that clauses refer to.
 #[derive(Clone, Copy, Debug)]
 pub struct Delivery<'a> {
-    /// Last moment in time.
+    /// The delivery deadline.
     pub by: Time,
-    /// Where.
-    pub place: &'a Spot,
+    /// The place of delivery.
+    pub place: &'a StoredPlace,
 }
 
 /// A text in English, Chinese and German.
-struct Words([String; 3]);
+struct Trilingual([String; 3]);
 
-macro_rules! words {
+macro_rules! trilingual {
     ($en:tt, $zh:tt, $de:tt $(,)?) => {
-        Words([format!($en), format!($zh), format!($de)])
+        Trilingual([format!($en), format!($zh), format!($de)])
     };
 }
 
-impl Words {
-    fn then(mut self, more: Self) -> Self {
+impl Trilingual {
+    fn append(mut self, more: Self) -> Self {
         let all = self.0.iter_mut().zip(more.0);
         all.for_each(|(text, more)| text.push_str(&more));
         self
     }
 }
 
-impl From<Words> for LocalText {
-    fn from(Words([en, zh, de]): Words) -> Self {
+impl From<Trilingual> for LocalText {
+    fn from(Trilingual([en, zh, de]): Trilingual) -> Self {
         Self {
             en: Some(en),
             zh: Some(zh),
@@ -46,122 +46,125 @@ impl From<Words> for LocalText {
     }
 }
 
-/// What a clause is about, in a word or two.
+/// The short title of a clause.
 #[must_use]
 pub fn title(when: &Condition) -> LocalText {
-    let words = match when {
-        Condition::Late { .. } => words!("Late delivery", "逾期交货", "Verspätete Lieferung"),
-        Condition::Unpaid { .. } => words!("Late payment", "逾期付款", "Verspätete Zahlung"),
-        Condition::Short {} => words!("Missing goods", "短缺", "Fehlmenge"),
-        Condition::Rejected {} => words!("Rejected goods", "拒收", "Zurückgewiesene Ware"),
-        Condition::Failed { .. } => words!("Failed inspection", "检验不合格", "Nicht bestandene Prüfung"),
-        Condition::Uncertified { .. } => words!("Missing certificate", "缺少证书", "Fehlendes Zertifikat"),
+    let text = match when {
+        Condition::Late { .. } => trilingual!("Late delivery", "逾期交货", "Verspätete Lieferung"),
+        Condition::Unpaid { .. } => trilingual!("Late payment", "逾期付款", "Verspätete Zahlung"),
+        Condition::Short {} => trilingual!("Missing goods", "短缺", "Fehlmenge"),
+        Condition::Rejected {} => trilingual!("Rejected goods", "拒收", "Zurückgewiesene Ware"),
+        Condition::Failed { .. } => trilingual!("Failed inspection", "检验不合格", "Nicht bestandene Prüfung"),
+        Condition::Uncertified { .. } => trilingual!("Missing certificate", "缺少证书", "Fehlendes Zertifikat"),
         Condition::Due { debtor, .. } => match debtor {
-            Side::Buyer => words!("Deposit", "预付款", "Anzahlung"),
-            Side::Seller => words!("Deposit of the seller", "卖方保证金", "Kaution des Verkäufers"),
+            Side::Buyer => trilingual!("Deposit", "预付款", "Anzahlung"),
+            Side::Seller => trilingual!("Deposit of the seller", "卖方保证金", "Kaution des Verkäufers"),
         },
     };
-    words.into()
+    text.into()
 }
 
-/// A share as people write it.
+/// Formats a share as a percentage.
 #[must_use]
 pub fn share(share: Bps) -> LocalText {
-    Words(percent(share)).into()
+    Trilingual(percent(share)).into()
 }
 
-/// A clause as a lawyer in trade would write it. Names of parties are looked up.
+/// The legal text of a clause, with party names resolved through `lookup`.
 #[must_use]
 pub fn clause(clause: &Clause, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> LocalText {
-    if let (Condition::Due { debtor, by }, Owes::Once { share }) = (&clause.when, &clause.owes) {
-        let [en, zh, de] = side(*debtor);
-        let ([at, at_zh, at_de], [part, _, part_de]) = (moment(*by), percent(*share));
-        let words = words!(
+    if let (Condition::Due { debtor, by }, ClauseAmount::Once { share }) = (&clause.when, &clause.owes) {
+        let [en, zh, de] = side_name(*debtor);
+        let ([at, at_zh, at_de], [part, _, part_de]) = (format_time(*by), percent(*share));
+        let text = trilingual!(
             "The {en} pays {part} of the contract value by {at}.",
             "{zh}应于{at_zh}前支付合同总价的{part}。",
             "Der {de} zahlt bis zum {at_de} {part_de} des Vertragswerts.",
         );
-        return words.into();
+        return text.into();
     }
-    let when = when(&clause.when, delivery, lookup);
-    when.then(owes(clause)).then(exceptions(&clause.when)).into()
+    let when = condition_text(&clause.when, delivery, lookup);
+    when.append(amount_text(clause))
+        .append(exclusions_text(&clause.when))
+        .into()
 }
 
 /// "If …", up to the comma.
-fn when(when: &Condition, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> Words {
+fn condition_text(when: &Condition, delivery: &Delivery<'_>, lookup: &Lookup<'_>) -> Trilingual {
     match when {
         Condition::Late { .. } => {
-            let ([by, by_zh, by_de], [place, place_zh, place_de]) = (moment(delivery.by), placed(delivery.place));
-            words!(
+            let ([by, by_zh, by_de], [place, place_zh, place_de]) =
+                (format_time(delivery.by), place_name(delivery.place));
+            trilingual!(
                 "If the goods have not all arrived at {place} by {by}, ",
                 "如货物未于{by_zh}前全部运抵{place_zh}，",
                 "Ist die Ware bis zum {by_de} nicht vollständig in {place_de} eingetroffen, ",
             )
         }
-        Condition::Unpaid { .. } => words!(
+        Condition::Unpaid { .. } => trilingual!(
             "If an invoice is not paid when it is due, ",
             "如发票到期未付清，",
             "Ist eine Rechnung bei Fälligkeit nicht bezahlt, ",
         ),
-        Condition::Short {} => words!(
+        Condition::Short {} => trilingual!(
             "If fewer goods arrive than were ordered, ",
             "如到货数量少于订购数量，",
             "Trifft weniger Ware ein als bestellt, ",
         ),
-        Condition::Rejected {} => words!(
+        Condition::Rejected {} => trilingual!(
             "If the buyer rejects goods that are not as agreed, ",
             "如买方拒收不符合约定的货物，",
             "Weist der Käufer nicht vertragsgemäße Ware zurück, ",
         ),
         Condition::Failed { inspector } => {
-            let [en, zh, de] = named(inspector, lookup);
-            words!(
+            let [en, zh, de] = party_name(inspector, lookup);
+            trilingual!(
                 "If the goods fail an inspection by {en}, ",
                 "如货物未通过{zh}的检验，",
                 "Besteht die Ware eine Prüfung durch {de} nicht, ",
             )
         }
         Condition::Uncertified { standard, issuer, by } => {
-            let [by, by_zh, by_de] = moment(*by);
-            let [from, from_zh, from_de] = match issuer.as_ref().map(|issuer| named(issuer, lookup)) {
+            let [by, by_zh, by_de] = format_time(*by);
+            let [from, from_zh, from_de] = match issuer.as_ref().map(|issuer| party_name(issuer, lookup)) {
                 Some([en, zh, de]) => [format!(" from {en}"), format!("由{zh}签发的"), format!(" von {de}")],
                 None => Default::default(),
             };
-            words!(
+            trilingual!(
                 "If valid {standard} certificates{from} for all the goods have not been shown by {by}, ",
                 "如未于{by_zh}前出示{from_zh}涵盖全部货物的有效{standard}证书，",
                 "Liegen bis zum {by_de} keine gültigen Zertifikate nach {standard}{from_de} für die gesamte Ware vor, ",
             )
         }
-        Condition::Due { .. } => words!("", "", ""),
+        Condition::Due { .. } => trilingual!("", "", ""),
     }
 }
 
 /// "the seller owes …", up to the full stop.
-fn owes(clause: &Clause) -> Words {
-    let [en, zh, de] = side(clause.debtor());
+fn amount_text(clause: &Clause) -> Trilingual {
+    let [en, zh, de] = side_name(clause.debtor());
     let goods = match clause.when {
         Condition::Rejected {} => ["rejected", "被拒收", "zurückgewiesenen"],
         _ => ["missing", "短缺", "fehlenden"],
     };
     match &clause.owes {
-        Owes::Once { share } => {
+        ClauseAmount::Once { share } => {
             let [share, _, share_de] = percent(*share);
-            words!(
+            trilingual!(
                 "the {en} owes {share} of the contract value.",
                 "{zh}应支付合同总价{share}的违约金。",
                 "schuldet der {de} {share_de} des Vertragswerts.",
             )
         }
-        Owes::PerDay { share, cap } => {
+        ClauseAmount::PerDay { share, cap } => {
             let ([share, _, share_de], [cap, _, cap_de]) = (percent(*share), percent(*cap));
-            words!(
+            trilingual!(
                 "the {en} owes {share} of the contract value for each started day of delay, at most {cap} in all.",
                 "每逾期一日（不足一日按一日计），{zh}应支付合同总价{share}的违约金，累计不超过{cap}。",
                 "schuldet der {de} für jeden angefangenen Tag {share_de} des Vertragswerts, insgesamt höchstens {cap_de}.",
             )
         }
-        Owes::InProportion { times, cap } => {
+        ClauseAmount::InProportion { times, cap } => {
             let [value, value_zh, value_de] = match *times {
                 Bps::WHOLE => ["the value", "价值", "den Wert"].map(str::to_owned),
                 times => {
@@ -174,22 +177,22 @@ fn owes(clause: &Clause) -> Words {
                 }
             };
             let [which, which_zh, which_de] = goods;
-            words!(
+            trilingual!(
                 "the {en} owes {value} of the {which} goods",
                 "{zh}应按{which_zh}货物{value_zh}赔付",
                 "schuldet der {de} {value_de} der {which_de} Ware",
             )
-            .then(capped(*cap))
+            .append(cap_text(*cap))
         }
     }
 }
 
-/// All of the contract's value is no cap that needs words.
-fn capped(cap: Bps) -> Words {
+/// The text for a cap; a cap of the whole contract value is omitted.
+fn cap_text(cap: Bps) -> Trilingual {
     let [en, _, de] = percent(cap);
     match cap {
-        Bps::WHOLE => words!(".", "。", "."),
-        _ => words!(
+        Bps::WHOLE => trilingual!(".", "。", "."),
+        _ => trilingual!(
             ", at most {en} of the contract value.",
             "，累计不超过合同总价的{en}。",
             ", höchstens {de} des Vertragswerts.",
@@ -197,21 +200,21 @@ fn capped(cap: Bps) -> Words {
     }
 }
 
-/// Sentences on what does not count.
-fn exceptions(when: &Condition) -> Words {
+/// The sentences on days of grace and excused customs holds.
+fn exclusions_text(when: &Condition) -> Trilingual {
     let (grace, held_apart) = match *when {
         Condition::Late { grace, held_apart } => (grace, held_apart),
         Condition::Unpaid { grace } => (grace, false),
         _ => (0, false),
     };
     let free = match grace {
-        0 => words!("", "", ""),
-        1 => words!(
+        0 => trilingual!("", "", ""),
+        1 => trilingual!(
             " The first day of delay is free.",
             "首日为宽限期，不计违约金。",
             " Der erste Tag ist frei."
         ),
-        _ => words!(
+        _ => trilingual!(
             " The first {grace} days of delay are free.",
             "前{grace}日为宽限期，不计违约金。",
             " Die ersten {grace} Tage sind frei."
@@ -219,7 +222,7 @@ fn exceptions(when: &Condition) -> Words {
     };
     match held_apart {
         false => free,
-        true => free.then(words!(
+        true => free.append(trilingual!(
             " Time for which customs holds the goods through no fault of the seller does not count.",
             "非因卖方过错而被海关扣留的时间不计入逾期天数。",
             " Hält der Zoll die Ware ohne Verschulden des Verkäufers fest, zählt diese Zeit nicht."
@@ -227,37 +230,37 @@ fn exceptions(when: &Condition) -> Words {
     }
 }
 
-/// A step of the reckoning of a clause.
+/// The text of one calculation step.
 #[must_use]
 pub fn step(when: &Condition, step: &Step) -> LocalText {
-    let words = match *step {
-        Step::Came { at } => came(when, moment(at)),
-        Step::Open { at } => open(when, moment(at)),
-        Step::Held { minutes, still } => held(minutes, still),
-        Step::Condensed {} => words!(
+    let text = match *step {
+        Step::Came { at } => event_text(when, format_time(at)),
+        Step::Open { at } => pending_text(when, format_time(at)),
+        Step::Held { minutes, still } => hold_text(minutes, still),
+        Step::Condensed {} => trilingual!(
             "Customs held goods more than 24 times, which is more than a contract keeps one by one. Check this time against the decisions.",
             "海关扣留超过24次，超出合同可逐项保存的数量。请对照海关决定核对该时长。",
             "Der Zoll hielt Ware mehr als 24-mal fest; so viele Fälle führt ein Vertrag nicht einzeln. Prüfen Sie diese Zeit anhand der Entscheidungen.",
         ),
         Step::Cancelled { at } => {
-            let [en, zh, de] = moment(at);
-            words!(
+            let [en, zh, de] = format_time(at);
+            trilingual!(
                 "The order was cancelled on {en}; nothing runs up after that.",
                 "订单已于{zh}取消，此后不再累计。",
                 "Die Bestellung wurde am {de} aufgehoben; danach läuft nichts mehr auf.",
             )
         }
         Step::By { at } => {
-            let [en, zh, de] = moment(at);
-            words!("Due by {en}.", "期限：{zh}。", "Fällig bis zum {de}.")
+            let [en, zh, de] = format_time(at);
+            trilingual!("Due by {en}.", "期限：{zh}。", "Fällig bis zum {de}.")
         }
-        Step::Days { started, free } => late(started, free),
-        Step::Uncounted {} => words!(
+        Step::Days { started, free } => delay_text(started, free),
+        Step::Uncounted {} => trilingual!(
             "The buyer has not yet counted all that is to come.",
             "买方尚未清点全部应到货物。",
             "Der Käufer hat noch nicht alles gezählt, was kommen soll.",
         ),
-        Step::Part { share } => part(when, share),
+        Step::Part { share } => shortage_text(when, share),
         Step::Each { count, share, makes } => {
             let ([share, _, share_de], [makes, _, makes_de]) = (percent(share), percent(makes));
             // Days are counted in ones, goods in basis points.
@@ -265,7 +268,7 @@ pub fn step(when: &Condition, step: &Step) -> LocalText {
                 Condition::Short {} | Condition::Rejected {} => percent(Bps(count)),
                 _ => [count.to_string(), String::new(), count.to_string()],
             };
-            words!(
+            trilingual!(
                 "{count} × {share} = {makes}",
                 "{count} × {share} = {makes}",
                 "{count_de} × {share_de} = {makes_de}"
@@ -273,26 +276,26 @@ pub fn step(when: &Condition, step: &Step) -> LocalText {
         }
         Step::Cap { share } => {
             let [en, _, de] = percent(share);
-            words!("At most {en}.", "最高{en}。", "Höchstens {de}.")
+            trilingual!("At most {en}.", "最高{en}。", "Höchstens {de}.")
         }
-        Step::Met {} => words!(
+        Step::Met {} => trilingual!(
             "The creditor says that it is met.",
             "债权方已确认履行。",
             "Der Gläubiger bestätigt die Erfüllung."
         ),
     };
-    words.into()
+    text.into()
 }
 
-fn came(when: &Condition, [en, zh, de]: [String; 3]) -> Words {
+fn event_text(when: &Condition, [en, zh, de]: [String; 3]) -> Trilingual {
     match when {
-        Condition::Unpaid { .. } => words!("Paid on {en}.", "已于{zh}付清。", "Bezahlt am {de}."),
-        Condition::Failed { .. } => words!(
+        Condition::Unpaid { .. } => trilingual!("Paid on {en}.", "已于{zh}付清。", "Bezahlt am {de}."),
+        Condition::Failed { .. } => trilingual!(
             "The goods failed the inspection on {en}.",
             "货物于{zh}未通过检验。",
             "Die Ware hat die Prüfung am {de} nicht bestanden.",
         ),
-        _ => words!(
+        _ => trilingual!(
             "The last of the goods arrived on {en}.",
             "最后一批货物于{zh}运抵。",
             "Die letzte Ware traf am {de} ein.",
@@ -300,17 +303,17 @@ fn came(when: &Condition, [en, zh, de]: [String; 3]) -> Words {
     }
 }
 
-fn open(when: &Condition, [en, zh, de]: [String; 3]) -> Words {
+fn pending_text(when: &Condition, [en, zh, de]: [String; 3]) -> Trilingual {
     match when {
         Condition::Unpaid { .. } | Condition::Due { .. } => {
-            words!("Not paid as of {en}.", "截至{zh}未付清。", "Am {de} nicht bezahlt.")
+            trilingual!("Not paid as of {en}.", "截至{zh}未付清。", "Am {de} nicht bezahlt.")
         }
-        Condition::Uncertified { .. } => words!(
+        Condition::Uncertified { .. } => trilingual!(
             "No such certificates were shown in time.",
             "未按期出示所需证书。",
             "Solche Zertifikate wurden nicht rechtzeitig vorgelegt.",
         ),
-        _ => words!(
+        _ => trilingual!(
             "As of {en} the goods had not all arrived.",
             "截至{zh}货物未全部运抵。",
             "Am {de} war die Ware nicht vollständig eingetroffen.",
@@ -318,22 +321,22 @@ fn open(when: &Condition, [en, zh, de]: [String; 3]) -> Words {
     }
 }
 
-fn late(started: u32, free: u32) -> Words {
+fn delay_text(started: u32, free: u32) -> Trilingual {
     let days = match started {
-        1 => words!(
+        1 => trilingual!(
             "1 started day late",
             "逾期1日（不足一日按一日计）",
             "1 angefangener Tag Verspätung"
         ),
-        _ => words!(
+        _ => trilingual!(
             "{started} started days late",
             "逾期{started}日（不足一日按一日计）",
             "{started} angefangene Tage Verspätung",
         ),
     };
-    days.then(match free {
-        0 => words!(".", "。", "."),
-        _ => words!(
+    days.append(match free {
+        0 => trilingual!(".", "。", "."),
+        _ => trilingual!(
             ", {free} of them free.",
             "，其中{free}日为宽限期。",
             ", davon {free} frei."
@@ -341,32 +344,32 @@ fn late(started: u32, free: u32) -> Words {
     })
 }
 
-fn held(minutes: i64, still: bool) -> Words {
+fn hold_text(minutes: i64, still: bool) -> Trilingual {
     let (days, hours, minutes) = (minutes / 1440, minutes / 60 % 24, minutes % 60);
-    let so_long = words!(
+    let duration_text = trilingual!(
         "Customs held the goods for {days} d {hours} h {minutes} min through no fault of the seller; this does not count.",
         "非因卖方过错，海关扣留货物{days}天{hours}小时{minutes}分钟，不计入逾期。",
         "Der Zoll hielt die Ware {days} d {hours} h {minutes} min ohne Verschulden des Verkäufers fest; das zählt nicht.",
     );
     match still {
-        true => so_long.then(words!(
+        true => duration_text.append(trilingual!(
             " They are still held.",
             "目前仍在扣留。",
             " Sie wird noch festgehalten."
         )),
-        false => so_long,
+        false => duration_text,
     }
 }
 
-fn part(when: &Condition, share: Bps) -> Words {
+fn shortage_text(when: &Condition, share: Bps) -> Trilingual {
     let [en, _, de] = percent(share);
     match when {
-        Condition::Rejected {} => words!(
+        Condition::Rejected {} => trilingual!(
             "{en} of the goods were rejected.",
             "{en}的货物被拒收。",
             "{de} der Ware wurden zurückgewiesen.",
         ),
-        _ => words!(
+        _ => trilingual!(
             "{en} of the goods are missing.",
             "短缺{en}的货物。",
             "{de} der Ware fehlen."
@@ -374,14 +377,14 @@ fn part(when: &Condition, share: Bps) -> Words {
     }
 }
 
-const fn side(side: Side) -> [&'static str; 3] {
+const fn side_name(side: Side) -> [&'static str; 3] {
     match side {
         Side::Buyer => ["buyer", "买方", "Käufer"],
         Side::Seller => ["seller", "卖方", "Verkäufer"],
     }
 }
 
-/// Basis points as percent, with as few digits behind the point as it needs.
+/// Formats basis points as a percentage without trailing zeros.
 fn percent(share: Bps) -> [String; 3] {
     let (whole, part) = (share.0 / 100, share.0 % 100);
     let part = format!("{part:02}");
@@ -408,8 +411,8 @@ const MONTHS: [[&str; 2]; 12] = [
     ["December", "Dezember"],
 ];
 
-/// A moment in UTC: two sides in two zones must mean the same one. Seconds are said where there are any.
-fn moment(time: Time) -> [String; 3] {
+/// Formats a time in UTC, so that both sides read it alike. Seconds are shown only if not zero.
+fn format_time(time: Time) -> [String; 3] {
     // `YYYY-MM-DDThh:mm:ss.mmmZ`
     let text = time.to_string();
     let number = |from: usize| {
@@ -432,15 +435,15 @@ fn moment(time: Time) -> [String; 3] {
 }
 
 /// A name in each language, or in whichever there is.
-fn filled(name: LocalText, otherwise: &str) -> [String; 3] {
+fn with_fallback(name: LocalText, otherwise: &str) -> [String; 3] {
     let any = name.texts().next().unwrap_or(otherwise).to_owned();
     [name.en, name.zh, name.de].map(|text| text.unwrap_or_else(|| any.clone()))
 }
 
-fn placed(place: &Spot) -> [String; 3] {
-    filled(places::named(place), &place.name)
+fn place_name(place: &StoredPlace) -> [String; 3] {
+    with_fallback(places::localised_name(place), &place.name)
 }
 
-fn named(party: &Party, lookup: &Lookup<'_>) -> [String; 3] {
-    filled(name_of(&Subject::party(party), lookup), &party.to_string())
+fn party_name(party: &Party, lookup: &Lookup<'_>) -> [String; 3] {
+    with_fallback(name_of(&Subject::party(party), lookup), &party.to_string())
 }

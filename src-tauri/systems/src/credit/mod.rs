@@ -1,7 +1,8 @@
-//! Trust in money: who asks after whom, who stands in for whom, who lends on an invoice.
+//! Credit: credit files and scores, credit inquiries, guarantees and invoice financing.
 //!
-//! Nobody types into a *credit file*. It hears what happens to its party's orders, shipments, filings, invoices and contracts, and what is
-//! corrected there is corrected here. Its state is two plain facts and who has asked; what a party is worth is reckoned from the whole file.
+//! A *credit file* is never edited directly. It subscribes to its party's orders, shipments, filings, invoices and
+//! contracts, including their corrections. Its state holds only two facts and the recent inquirers; the score is
+//! computed from the file's whole history.
 //!
 //! ```text
 //! credit     first order, acceptance or inquiry ──► hears for ever
@@ -13,29 +14,32 @@
 //!              └──────────┴──────────┴────► ended           in arrears by time: drawn, due and not paid
 //! ```
 //!
-//! **Inquiry.** An answer is sealed to who asked and made as of a height, so that who opens it can reckon it again. Question, consent and
-//! receipt stand in the file of who was asked: whoever has that file whole knows who has asked after its party, when and what for. Who waits for
-//! an answer does not ask again.
+//! **Inquiry.** The report is sealed to the inquirer and made as of a height, so that the reader can recompute it.
+//! Request, consent and receipt are written to the file of the party concerned, so the full file shows who inquired,
+//! when and why. An inquirer cannot ask again while its request is open.
 //!
-//! **Guarantee.** For a claim under a contract that the debtor neither disputes nor meets, up to a share of the contract's value in all. What
-//! was called is paid when the creditor says under the contract that the claim is met, whoever has paid it. It can be accepted before the contract
-//! is, by who signs only with a guarantor at hand.
+//! **Guarantee.** Covers contract claims that the debtor neither disputes nor meets, up to a total share of the
+//! contract's value. A call counts as paid when the creditor marks the claim as met in the contract, regardless of who
+//! paid. A guarantee can be accepted before the contract, for a party that signs only with a guarantor in place.
 //!
-//! **Finance.** Only what the buyer has said it owes can be pledged. The pledge writes the invoice as a change of its course: of two pledges,
-//! also of two signed offline, one stands. From then on the invoice is paid to the lender and only the lender can say that it was.
-//! - *The buyer pays the seller all the same*: the lender has nothing, so the invoice stands open and the seller falls into arrears until it
-//!   has passed the money on. Then the lender ends the pledge, and the seller confirms the payment.
-//! - *Goods are returned or found wanting, or the order is changed*: that is between buyer and seller, with refunds and the contract's
-//!   claims. The buyer has said that it owes the invoice, and owes it to the lender.
+//! **Finance.** Only an invoice that the buyer has acknowledged can be pledged. A pledge is a non-commuting write to
+//! the invoice, so only one of two pledges is committed, even if both were signed offline. The invoice is then payable
+//! to the lender, and only the lender can confirm payment.
+//! - *The buyer pays the seller anyway*: the lender has received nothing, so the invoice stays open and the seller is
+//!   in arrears until it passes the money on. Then the lender ends the pledge, and the seller confirms the payment.
+//! - *Goods are returned or defective, or the order is changed*: buyer and seller settle that with refunds and
+//!   contract claims. The buyer has acknowledged the invoice and owes it to the lender.
 //! - *The buyer does not pay*: the seller owes what it has drawn (finance with recourse).
-//! - *The lender does not pay the advance*: the seller takes the invoice back. *It says that it has, and has not*: nothing is owed, because the
-//!   seller has not said that the money came, and the lender has signed a lie. Until the seller has said so nobody can settle the invoice.
+//! - *The lender does not pay the advance*: the seller withdraws the pledge. *The lender falsely reports payment*:
+//!   nothing is owed, because the seller has not confirmed receipt, and the false statement is signed. The invoice
+//!   cannot be settled until the seller confirms.
 //!
-//! Sources: Credit Reporting Regulation of China (State Council Decree 631, in force 15 March 2013), Articles 16 (five years), 18 and 20
-//! (purpose and consent), 25 (correction); Measures for Credit Reporting Business (People's Bank of China, Order 4 of 2021, in force 1 January
-//! 2022); Regulation (EU) 2016/679 of 27 April 2016, Articles 5, 16 and 22, and the Court of Justice on it, C-634/21 (SCHUFA), 7 December 2023;
-//! Civil Code of China (in force 1 January 2021), Articles 681–702 (guarantee), 545–549 and 761–769 (assignment, factoring); UN Convention on the
-//! Assignment of Receivables in International Trade (New York, 2001), Articles 17 to 20; requirements R20 to R30 of the founding papers.
+//! Sources: Credit Reporting Regulation of China (State Council Decree 631, in force 15 March 2013), Articles 16 (five
+//! years), 18 and 20 (purpose and consent), 25 (correction); Measures for Credit Reporting Business (People's Bank of
+//! China, Order 4 of 2021, in force 1 January 2022); Regulation (EU) 2016/679 of 27 April 2016, Articles 5, 16 and 22,
+//! and the Court of Justice on it, C-634/21 (SCHUFA), 7 December 2023; Civil Code of China (in force 1 January 2021),
+//! Articles 681–702 (guarantee), 545–549 and 761–769 (assignment, factoring); UN Convention on the Assignment of
+//! Receivables in International Trade (New York, 2001), Articles 17 to 20; requirements R20 to R30.
 
 pub mod promise;
 pub mod rank;
@@ -49,7 +53,7 @@ pub(crate) mod touches;
 pub mod view;
 
 /// `amount × part ÷ whole`, rounded towards 0.
-fn share(amount: i64, part: i64, whole: i64) -> i64 {
+fn mul_div(amount: i64, part: i64, whole: i64) -> i64 {
     let share = i128::from(amount) * i128::from(part) / i128::from(whole.max(1));
     i64::try_from(share).unwrap_or(i64::MAX)
 }

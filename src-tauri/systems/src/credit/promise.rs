@@ -1,7 +1,8 @@
-//! Whether a promise will be kept, and the deposit that makes it worth keeping.
+//! Models trade as a repeated game, and computes the smallest deposit that makes keeping a promise pay.
 //!
-//! Two firms trade again and again. A trade is worth `U` to who receives first and costs `C` to perform; by turns each is the one who could take
-//! and not give. Keeping the promise brings ½(U − C) every period. Breaking it brings U − ½C once, and is the end of trade if it is found out.
+//! Two firms trade repeatedly. A trade is worth `U` to the side that receives first and costs `C` to perform; the sides
+//! take turns at being able to defect. Keeping the promise yields ½(U − C) every period. Breaking it yields U − ½C
+//! once, and ends the trade if detected.
 //!
 //! ```text
 //! keep for ever     ½(U − C) · (1 + r) / r        r: a period later is worth 1 / (1 + r); with a discount rate δ and a chance q
@@ -9,15 +10,17 @@
 //! kept if           r < 1 − C/U
 //! ```
 //!
-//! Where a breach is found out with a chance p only, and a deposit P is lost with it, the promise is kept if **P > U/2p − (U − C)/2r**. Traceable
-//! goods raise p, so they make deposits smaller; that is how credit, contracts and traces are tied together.
+//! If a breach is detected with probability p and then forfeits a deposit P, the promise is honoured if **P > U/2p − (U
+//! − C)/2r**. Traceable goods raise p and so lower the deposit; this links credit, contracts and traceability.
 //!
-//! Rates and chances are in millionths, amounts in any unit: cents, or basis points of a contract's value. All is reckoned exactly, in integers.
+//! Rates and probabilities are in millionths, amounts in any unit: cents, or basis points of a contract's value. All
+//! arithmetic is exact, in integers.
 //!
-//! The payoffs are those of the founding paper (section 2.4), and so is the idea. The thresholds that it prints, "δ < u/c" to keep and
-//! "δ > 1 + u/c" to break, do not follow from them: [`note`] says so to those who have read it. Requirements R26, R28, R36 and 1.9.
+//! The idea and the payoffs come from the founding paper (section 2.4). Its printed thresholds, "δ < u/c" to keep and
+//! "δ > 1 + u/c" to break, do not follow from those payoffs; [`note`] explains this to its readers. Requirements R26,
+//! R28, R36 and 1.9.
 
-use crate::shared::check::MOST;
+use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::goods::LocalText;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -28,81 +31,83 @@ mod wording;
 
 pub use wording::note;
 
-/// All of it, or certainty.
+/// 100 % in millionths.
 pub const WHOLE: i64 = 1_000_000;
-/// The greatest discount rate that makes sense: a hundredfold in a period.
-const GREEDY: i64 = 100 * WHOLE;
-/// Most points of a curve.
-const POINTS: u16 = 1_000;
+/// The maximum discount rate: a hundredfold per period.
+const MAX_DISCOUNT: i64 = 100 * WHOLE;
+/// Maximum number of steps of a curve.
+const MAX_CURVE_STEPS: u16 = 1_000;
 
-/// What a promise is about.
+/// The parameters of the repeated game.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "PromisedTrade")]
 pub struct Trade {
-    /// What one trade is worth, above 0.
+    /// The value of one trade, above 0.
     #[ts(type = "number")]
     pub worth: i64,
-    /// What it costs to perform.
+    /// The cost of performing.
     #[ts(type = "number")]
     pub cost: i64,
-    /// How much less a period later is worth, in millionths, 1 – 100,000,000.
+    /// The discount rate per period, in millionths, 1 – 100,000,000.
     #[ts(type = "number")]
     pub discount: i64,
     /// Chance to be in business next period, in millionths, 1 – 1,000,000.
     #[ts(type = "number")]
     pub survival: i64,
-    /// Chance that a breach is found out, in millionths, 1 – 1,000,000.
+    /// Chance that a breach is detected, in millionths, 1 – 1,000,000.
     #[ts(type = "number")]
     pub detection: i64,
 }
 
-/// What follows from it.
+/// The deposit that the model recommends for a trade.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "DepositProposal")]
-pub struct Proposal {
-    /// It is kept without any deposit.
+pub struct DepositProposal {
+    /// Whether the promise is honoured without a deposit.
     pub keeps: bool,
-    /// The discount rate below which it is, in millionths; none is where this is not above 0.
+    /// The discount rate below which no deposit is needed, in millionths; there is no such rate if this is not above 0.
     #[ts(type = "number")]
     pub threshold: i64,
-    /// The smallest deposit with which it is kept, in the unit of the trade; 0 if none is needed.
+    /// The smallest sufficient deposit, in the unit of the trade; 0 if none is needed.
     #[ts(type = "number")]
     pub deposit: i64,
-    /// Why, in words.
+    /// An explanation for the user.
     pub explanation: LocalText,
 }
 
 impl Trade {
     /// Whether the numbers are in their ranges.
-    fn is_sound(&self) -> bool {
-        (1..=MOST).contains(&self.worth)
-            && (0..=MOST).contains(&self.cost)
-            && (1..=GREEDY).contains(&self.discount)
+    fn is_valid(&self) -> bool {
+        (1..=MAX_MILLIONTHS).contains(&self.worth)
+            && (0..=MAX_MILLIONTHS).contains(&self.cost)
+            && (1..=MAX_DISCOUNT).contains(&self.discount)
             && (1..=WHOLE).contains(&self.survival)
             && (1..=WHOLE).contains(&self.detection)
     }
 
-    /// Later trade that a breach puts at risk, times its detection; and by what to divide it. With r = `rest` / q it is p(U − C) / 2r.
+    /// The expected future trade lost by a breach, as numerator and denominator. With r = `rate_numerator` / q it is
+    /// p(U − C) / 2r.
     fn risk(&self) -> (i128, i128) {
         let at_risk = i128::from(self.worth - self.cost) * i128::from(self.survival) * i128::from(self.detection);
-        (at_risk, 2 * i128::from(WHOLE) * i128::from(self.rest()))
+        (at_risk, 2 * i128::from(WHOLE) * i128::from(self.rate_numerator()))
     }
 
     /// (1 + δ) − q: above 0, since the discount is.
-    fn rest(&self) -> i64 {
+    fn rate_numerator(&self) -> i64 {
         WHOLE + self.discount - self.survival
     }
 }
 
-/// Whether the promise is kept, and with which deposit; none if a number is out of its range.
+/// Computes whether a deposit is needed and how large; `None` if a parameter is out of range.
 #[must_use]
-pub fn propose(trade: &Trade) -> Option<Proposal> {
-    if !trade.is_sound() {
+pub fn propose(trade: &Trade) -> Option<DepositProposal> {
+    if !trade.is_valid() {
         return None;
     }
     let (risk, by) = trade.risk();
-    // A breach wins U/2 more than keeping: what is missing to outweigh that, over the same divisor.
+    // A breach gains U/2 more than performing; this is the part that the risk does not outweigh, over the same
+    // denominator.
     let missing = i128::from(trade.worth) * by / 2 - risk;
     let detected = by * i128::from(trade.detection);
     let deposit = match missing {
@@ -110,64 +115,64 @@ pub fn propose(trade: &Trade) -> Option<Proposal> {
         _ => missing * i128::from(WHOLE) / detected + 1,
     };
     let keeps = missing < 0;
-    // Rounded up, so that whole numbers below it are those below the exact one.
+    // Rounded up, so that integer comparisons agree with the exact threshold.
     let patient = -(-risk).div_euclid(i128::from(trade.worth) * i128::from(WHOLE));
     let at_risk = risk * i128::from(WHOLE) / by / i128::from(trade.worth);
-    Some(Proposal {
+    Some(DepositProposal {
         keeps,
-        threshold: within(patient) + trade.survival - WHOLE,
-        deposit: within(deposit),
-        explanation: wording::explanation(within(at_risk), keeps),
+        threshold: clamp_to_json(patient) + trade.survival - WHOLE,
+        deposit: clamp_to_json(deposit),
+        explanation: wording::explanation(clamp_to_json(at_risk), keeps),
     })
 }
 
-/// Kept within what JSON can say.
-fn within(amount: i128) -> i64 {
-    let most = i128::from(MOST);
-    i64::try_from(amount.clamp(-most, most)).unwrap_or(MOST)
+/// Clamps to the range of JSON-safe integers.
+fn clamp_to_json(amount: i128) -> i64 {
+    let most = i128::from(MAX_MILLIONTHS);
+    i64::try_from(amount.clamp(-most, most)).unwrap_or(MAX_MILLIONTHS)
 }
 
-/// What a person can drag.
+/// The parameter that a deposit curve varies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum Dragged {
-    /// What it costs to perform.
+pub enum CurveParameter {
+    /// The cost of performing.
     Cost,
     /// The discount rate.
     Discount,
     /// The chance to be in business next period.
     Survival,
-    /// The chance that a breach is found out.
+    /// The chance that a breach is detected.
     Detection,
 }
 
 /// A point of the curve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "DepositPoint")]
-pub struct Point {
-    /// What was dragged there.
+pub struct DepositPoint {
+    /// The value of the varied parameter.
     #[ts(type = "number")]
     pub at: i64,
-    /// The smallest deposit with which the promise is kept.
+    /// The smallest sufficient deposit.
     #[ts(type = "number")]
     pub deposit: i64,
 }
 
-/// The deposit over everything that one of the numbers can be between two values, in so many steps; the other numbers stay.
+/// Samples the deposit while one parameter goes from one value to another in `steps` steps.
 #[must_use]
-pub fn curve(trade: &Trade, dragged: Dragged, (from, to): (i64, i64), steps: u16) -> Vec<Point> {
-    let steps = i64::from(steps.clamp(1, POINTS));
+pub fn curve(trade: &Trade, parameter: CurveParameter, (from, to): (i64, i64), steps: u16) -> Vec<DepositPoint> {
+    let steps = i64::from(steps.clamp(1, MAX_CURVE_STEPS));
     let point = |step: i64| {
         let way = (i128::from(to) - i128::from(from)) * i128::from(step) / i128::from(steps);
         let at = i64::try_from(i128::from(from) + way).ok()?;
-        let mut there = *trade;
-        *match dragged {
-            Dragged::Cost => &mut there.cost,
-            Dragged::Discount => &mut there.discount,
-            Dragged::Survival => &mut there.survival,
-            Dragged::Detection => &mut there.detection,
+        let mut varied = *trade;
+        *match parameter {
+            CurveParameter::Cost => &mut varied.cost,
+            CurveParameter::Discount => &mut varied.discount,
+            CurveParameter::Survival => &mut varied.survival,
+            CurveParameter::Detection => &mut varied.detection,
         } = at;
-        propose(&there).map(|proposal| Point {
+        propose(&varied).map(|proposal| DepositPoint {
             at,
             deposit: proposal.deposit,
         })

@@ -1,12 +1,13 @@
-//! What can be said about trust in money: who asks after whom, who stands in for whom, and who lends on an invoice.
+//! Record bodies of the credit system: inquiries, guarantees and invoice financing.
 
-use crate::shared::goods::When;
+use crate::shared::goods::EventTime;
 use crate::shared::money::Bps;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// What an answer is wanted for. An inquiry names one (Credit Reporting Regulation of China, 2013, Article 18; Regulation (EU) 2016/679, Article 5).
+/// The purpose that an inquiry must state (Credit Reporting Regulation of China, 2013, Article 18; Regulation (EU)
+/// 2016/679, Article 5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Purpose {
@@ -18,51 +19,53 @@ pub enum Purpose {
     Guarantee,
 }
 
-/// `credit.inquired.1`: a firm asks another for its credit report. Subject `inquiry:<us>:<number>`; it stands in the other's credit file, which
-/// comes into being by it if it must: who has not traded yet can be asked too.
+/// `credit.inquired.1`: a firm asks another for its credit report. Subject `inquiry:<us>:<number>`. It is written to
+/// the other's credit file and creates that if needed, so a firm that has not traded yet can be asked too.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "CreditInquired")]
-pub struct Inquired {
+pub struct CreditInquired {
     /// Our own number, 1–60 code points.
     pub number: String,
-    /// After whom.
+    /// The party whose report is requested.
     #[ts(type = "string")]
     pub about: Party,
-    /// What for.
+    /// The purpose of the inquiry.
     pub purpose: Purpose,
     /// Last moment to answer.
     #[ts(type = "string")]
     pub until: Time,
 }
 
-/// `credit.answered.1`: who was asked consents and answers, or refuses. Private: `report`, with consent, opened to who asked.
+/// `credit.answered.1`: the party asked consents and answers, or refuses. Private: `report`, with consent, disclosed to
+/// the inquirer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "CreditAnswered")]
-pub struct Answered {
+pub struct CreditAnswered {
     /// The inquiry.
     #[ts(type = "string")]
     pub inquiry: Subject,
     /// Whether we consent.
     pub consent: bool,
-    /// Height as of which the report was made, so that who asked can reckon it again; with consent.
+    /// Height as of which the report was made, so that the inquirer can recompute it; only with consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "number")]
     pub as_of: Option<u64>,
 }
 
-/// `credit.read.1`: who asked has read the answer: the receipt.
+/// `credit.read.1`: the inquirer's receipt for the answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "CreditRead")]
-pub struct Read {
+pub struct CreditRead {
     /// The inquiry.
     #[ts(type = "string")]
     pub inquiry: Subject,
 }
 
-/// `credit.guarantee-offered.1`: we stand in for what one side of a contract will owe. Subject `guarantee:<us>:<number>`.
+/// `credit.guarantee-offered.1`: the author offers to guarantee the debts of one side of a contract. Subject
+/// `guarantee:<us>:<number>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct GuaranteeOffered {
@@ -71,27 +74,27 @@ pub struct GuaranteeOffered {
     /// The contract.
     #[ts(type = "string")]
     pub contract: Subject,
-    /// For whom: one side of it …
+    /// The side whose debts are guaranteed.
     #[ts(type = "string")]
     pub debtor: Party,
-    /// … towards whom: the other side, who is guaranteed.
+    /// The other side: the beneficiary.
     #[ts(type = "string")]
     pub creditor: Party,
-    /// At most so much of the contract's value, in all.
+    /// The maximum total, as a share of the contract's value.
     pub cap: Bps,
     /// Last moment to call it.
     #[ts(type = "string")]
     pub until: Time,
 }
 
-/// `credit.guarantee-accepted.1`: by who is guaranteed.
+/// `credit.guarantee-accepted.1`: the beneficiary accepts a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct GuaranteeAccepted {
     /// The guarantee.
     #[ts(type = "string")]
     pub guarantee: Subject,
-    /// Its contract, which from now on hears what happens to it.
+    /// Its contract, which subscribes to the guarantee from now on.
     #[ts(type = "string")]
     pub contract: Subject,
 }
@@ -103,16 +106,16 @@ pub struct GuaranteeCalled {
     /// The guarantee.
     #[ts(type = "string")]
     pub guarantee: Subject,
-    /// Place of the clause in the contract, from 0.
+    /// Index of the clause in the contract, from 0.
     pub clause: u8,
-    /// So much of the clause is met: what is called comes on top of it.
+    /// The amount of the clause already met; the call is in addition to it.
     pub met: Bps,
-    /// Of the contract's value: no more than is due and was not called before, and than the cap leaves.
+    /// Share of the contract's value: at most the amount due and not yet called, and within the remaining cap.
     pub share: Bps,
 }
 
-/// `credit.guarantee-released.1`: by who is guaranteed: nothing is owed under it any more, or all that was has been paid. Before it is accepted
-/// it is declined so, or taken back by who offered it.
+/// `credit.guarantee-released.1`: the beneficiary confirms that nothing more is owed under it. Before acceptance, this
+/// record declines the offer or, from the guarantor, withdraws it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct GuaranteeReleased {
@@ -121,22 +124,23 @@ pub struct GuaranteeReleased {
     pub guarantee: Subject,
 }
 
-/// `credit.finance-asked.1`: a seller wants money on an invoice before it is due. Subject `finance:<us>:<number>`. Private: `amount`, opened to
-/// the lenders. It is the opening of the invoice's own `amount`, which the buyer has said it owes: no other figure can be shown to them.
+/// `credit.finance-asked.1`: a seller requests an advance on an invoice before it is due. Subject
+/// `finance:<us>:<number>`. Private: `amount`, disclosed to the lenders. It opens the commitment to the invoice's own
+/// `amount`, which the buyer has acknowledged, so no other figure can be shown to them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub struct FinanceAsked {
+pub struct FinanceRequested {
     /// Our own number, 1–60 code points.
     pub number: String,
-    /// The invoice, which the buyer has said it owes.
+    /// The invoice, which the buyer has acknowledged.
     #[ts(type = "string")]
     pub invoice: Subject,
-    /// Whom we ask: neither the buyer nor ourselves; sorted, 1–8.
+    /// The lenders asked: neither the buyer nor the author; sorted, 1–8.
     #[ts(type = "Array<string>")]
     pub lenders: Vec<Party>,
 }
 
-/// `credit.finance-offered.1`: a lender's offer; a later one takes its place.
+/// `credit.finance-offered.1`: a lender's offer; a later one replaces it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceOffered {
@@ -145,7 +149,7 @@ pub struct FinanceOffered {
     pub finance: Subject,
     /// How much of the invoice is advanced.
     pub advance: Bps,
-    /// What it costs, of the invoice, in all. The rest of the invoice goes to the seller once the buyer has paid.
+    /// The total fee, as a share of the invoice. The remainder goes to the seller once the buyer has paid.
     pub fee: Bps,
     /// Witnessed time until which it can be taken.
     #[ts(type = "string")]
@@ -162,39 +166,40 @@ pub struct FinanceAccepted {
     /// Its invoice.
     #[ts(type = "string")]
     pub invoice: Subject,
-    /// The record that offered …
+    /// The record of the offer.
     #[ts(type = "string")]
     pub offer: Hash,
-    /// … and whose offer it is.
+    /// The lender that made the offer.
     #[ts(type = "string")]
     pub lender: Party,
 }
 
-/// `credit.finance-drawn.1`: the advance goes to the seller. The lender says so as it pays, and from then on the seller cannot take the pledge
-/// back; the seller says so when the money is there, and from then on it owes it.
+/// `credit.finance-drawn.1`: the advance is paid to the seller. After the lender reports sending it, the seller cannot
+/// withdraw the pledge; after the seller confirms receipt, the seller owes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceDrawn {
     /// The request.
     #[ts(type = "string")]
     pub finance: Subject,
-    /// When.
-    pub at: When,
+    /// The time of payment.
+    pub at: EventTime,
 }
 
-/// `credit.finance-repaid.1`: the lender has its money back from the seller, and the pledge ends. What the buyer pays ends it by itself.
+/// `credit.finance-repaid.1`: the seller has repaid the lender, and the pledge ends. Payment by the buyer ends it
+/// automatically.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceRepaid {
     /// The request.
     #[ts(type = "string")]
     pub finance: Subject,
-    /// When.
-    pub at: When,
+    /// The time of repayment.
+    pub at: EventTime,
 }
 
-/// `credit.finance-ended.1`: nothing comes of it, and what was pledged is free again: the seller takes it back while the lender has not paid,
-/// or the lender gives it up while the seller has nothing.
+/// `credit.finance-ended.1`: the financing is cancelled and the invoice released, by the seller before the lender has
+/// paid, or by the lender before the seller has confirmed receipt.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceEnded {

@@ -1,220 +1,236 @@
-//! What is allowed next between who asks and who is asked, who guarantees and who is guaranteed, who lends and who borrows.
+//! Validates inquiry, guarantee and financing records against the current state.
 
 use super::records::{
-    Answered, FinanceAccepted, FinanceAsked, FinanceOffered, GuaranteeAccepted, GuaranteeCalled, GuaranteeOffered,
-    Inquired, Read,
+    CreditAnswered, CreditInquired, CreditRead, FinanceAccepted, FinanceOffered, FinanceRequested, GuaranteeAccepted,
+    GuaranteeCalled, GuaranteeOffered,
 };
 use super::state::{FinanceStage, FinanceState, GuaranteeStage, GuaranteeState, InquiryStage, InquiryState};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::facts::{ContractFacts, Due, InvoiceFacts};
 use crate::shared::rules::rule;
 use crate::shared::standing::is_party;
-use crate::shared::statement::own;
+use crate::shared::statement::own_subject;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a record against the rules of the credit system.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
     match payload {
-        Payload::CreditInquired(record) => inquired(said, record, ctx),
-        Payload::CreditAnswered(record) => answered(said, record, ctx),
-        Payload::CreditRead(record) => read(said, record, ctx),
-        Payload::GuaranteeOffered(record) => guarantee_offered(said, record, ctx),
-        Payload::GuaranteeAccepted(record) => guarantee_accepted(said, record, ctx),
-        Payload::GuaranteeCalled(record) => guarantee_called(said, record, ctx),
-        Payload::GuaranteeReleased(record) => guarantee_released(said, &record.guarantee, ctx),
-        Payload::FinanceAsked(record) => finance_asked(said, record, ctx),
-        Payload::FinanceOffered(record) => finance_offered(said, record, ctx),
-        Payload::FinanceAccepted(record) => finance_accepted(said, record, ctx),
-        Payload::FinanceDrawn(record) => lent(said, &record.finance, &[Pledged], &[Pledged, Sent], ctx),
-        Payload::FinanceRepaid(record) => lent(said, &record.finance, &[Sent, Drawn], &[], ctx),
-        Payload::FinanceEnded(record) => lent(said, &record.finance, &[Pledged, Sent], &[Asked, Pledged], ctx),
+        Payload::CreditInquired(record) => check_inquiry(meta, record, ctx),
+        Payload::CreditAnswered(record) => check_answer(meta, record, ctx),
+        Payload::CreditRead(record) => check_receipt(meta, record, ctx),
+        Payload::GuaranteeOffered(record) => check_guarantee_offer(meta, record, ctx),
+        Payload::GuaranteeAccepted(record) => check_guarantee_acceptance(meta, record, ctx),
+        Payload::GuaranteeCalled(record) => check_guarantee_call(meta, record, ctx),
+        Payload::GuaranteeReleased(record) => check_guarantee_release(meta, &record.guarantee, ctx),
+        Payload::FinanceAsked(record) => check_finance_request(meta, record, ctx),
+        Payload::FinanceOffered(record) => check_finance_offer(meta, record, ctx),
+        Payload::FinanceAccepted(record) => check_finance_acceptance(meta, record, ctx),
+        Payload::FinanceDrawn(record) => check_loan_step(meta, &record.finance, &[Pledged], &[Pledged, Sent], ctx),
+        Payload::FinanceRepaid(record) => check_loan_step(meta, &record.finance, &[Sent, Drawn], &[], ctx),
+        Payload::FinanceEnded(record) => {
+            check_loan_step(meta, &record.finance, &[Pledged, Sent], &[Asked, Pledged], ctx)
+        }
         _ => Ok(()),
     }
 }
 
-fn at_stage<S: PartialEq>(stage: S, stages: &[S], field: &str) -> Result<(), Violation> {
-    demand(stages.contains(&stage), "credit.stage", field)
+fn require_stage<S: PartialEq>(stage: S, stages: &[S], field: &str) -> Result<(), Violation> {
+    require(stages.contains(&stage), "credit.stage", field)
 }
 
-/// A time until which something can be done lies ahead.
-fn ahead(until: Time, ctx: &Context<'_>) -> Result<(), Violation> {
-    demand(until > ctx.time, "credit.over", "until")
+/// Checks that a deadline is in the future.
+fn require_future(until: Time, ctx: &Context<'_>) -> Result<(), Violation> {
+    require(until > ctx.time, "credit.over", "until")
 }
 
-fn inquired(said: &Said<'_>, record: &Inquired, ctx: &Context<'_>) -> Result<(), Violation> {
-    ahead(record.until, ctx)?;
-    let waits = match ctx.state(&own("credit", &record.about, "self")?) {
-        Some(State::Credit(file)) => file.is_asked(said.party, ctx.time),
+fn check_inquiry(meta: &RecordMeta<'_>, record: &CreditInquired, ctx: &Context<'_>) -> Result<(), Violation> {
+    require_future(record.until, ctx)?;
+    let waits = match ctx.state(&own_subject("credit", &record.about, "self")?) {
+        Some(State::Credit(file)) => file.has_open_inquiry(meta.party, ctx.time),
         _ => false,
     };
-    demand(!waits, "credit.asked", "about")
+    require(!waits, "credit.asked", "about")
 }
 
-fn inquiry<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InquiryState, Violation> {
+fn inquiry_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InquiryState, Violation> {
     match ctx.existing(subject, "inquiry")? {
         State::Inquiry(inquiry) => Ok(inquiry),
         _ => Err(Violation::new("shared.subject-type", "inquiry")),
     }
 }
 
-fn answered(said: &Said<'_>, record: &Answered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let inquiry = inquiry(&record.inquiry, ctx)?;
-    demand(inquiry.asks(said.party), "credit.not-asked", "inquiry")?;
-    at_stage(inquiry.stage, &[InquiryStage::Asked], "inquiry")?;
-    demand(ctx.time <= inquiry.until, "credit.over", "inquiry")?;
-    let report = said.committed("report").is_some();
-    demand(report == record.consent, "credit.report", "report")?;
+fn check_answer(meta: &RecordMeta<'_>, record: &CreditAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let inquiry = inquiry_state(&record.inquiry, ctx)?;
+    require(inquiry.is_addressed_to(meta.party), "credit.not-asked", "inquiry")?;
+    require_stage(inquiry.stage, &[InquiryStage::Asked], "inquiry")?;
+    require(ctx.time <= inquiry.until, "credit.over", "inquiry")?;
+    let report = meta.commitment("report").is_some();
+    require(report == record.consent, "credit.report", "report")?;
     let known = record.as_of.is_none_or(|height| height < ctx.height);
-    demand(known && record.as_of.is_some() == report, "credit.report", "as_of")
+    require(known && record.as_of.is_some() == report, "credit.report", "as_of")
 }
 
-fn read(said: &Said<'_>, record: &Read, ctx: &Context<'_>) -> Result<(), Violation> {
-    demand(owned_by(&record.inquiry, said.party), "shared.not-yours", "inquiry")?;
-    at_stage(
-        inquiry(&record.inquiry, ctx)?.stage,
+fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) -> Result<(), Violation> {
+    require(owned_by(&record.inquiry, meta.party), "shared.not-yours", "inquiry")?;
+    require_stage(
+        inquiry_state(&record.inquiry, ctx)?.stage,
         &[InquiryStage::Consented],
         "inquiry",
     )
 }
 
-fn guarantee<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState, Violation> {
+fn guarantee_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState, Violation> {
     match ctx.existing(subject, "guarantee")? {
         State::Guarantee(guarantee) => Ok(guarantee),
         _ => Err(Violation::new("shared.subject-type", "guarantee")),
     }
 }
 
-fn contract<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<ContractFacts<'a>, Violation> {
+fn contract_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<ContractFacts<'a>, Violation> {
     let contract = ctx.existing(subject, "contract")?.contract();
     contract.ok_or_else(|| Violation::new("shared.subject-type", "contract"))
 }
 
-fn guarantee_offered(said: &Said<'_>, record: &GuaranteeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
-    ahead(record.until, ctx)?;
-    let contract = contract(&record.contract, ctx)?;
+fn check_guarantee_offer(meta: &RecordMeta<'_>, record: &GuaranteeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+    require_future(record.until, ctx)?;
+    let contract = contract_facts(&record.contract, ctx)?;
     let sides = [contract.buyer, contract.seller];
-    demand(!sides.contains(said.party), "credit.guarantor", "contract")?;
+    require(!sides.contains(meta.party), "credit.guarantor", "contract")?;
     let between = [record.debtor, record.creditor] == sides || [record.creditor, record.debtor] == sides;
-    demand(between, "credit.guarantor", "debtor")
+    require(between, "credit.guarantor", "debtor")
 }
 
-/// The guarantee, which is for the author and still runs.
-fn guaranteed<'a>(said: &Said<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a GuaranteeState, Violation> {
-    let guarantee = guarantee(subject, ctx)?;
-    demand(guarantee.creditor == *said.party, "credit.not-guaranteed", "guarantee")?;
-    demand(ctx.time <= guarantee.until, "credit.over", "guarantee")?;
+/// The guarantee, if the author is its beneficiary and it has not expired.
+fn beneficiary_guarantee<'a>(
+    meta: &RecordMeta<'_>,
+    subject: &Subject,
+    ctx: &Context<'a>,
+) -> Result<&'a GuaranteeState, Violation> {
+    let guarantee = guarantee_state(subject, ctx)?;
+    require(guarantee.creditor == *meta.party, "credit.not-guaranteed", "guarantee")?;
+    require(ctx.time <= guarantee.until, "credit.over", "guarantee")?;
     Ok(guarantee)
 }
 
-fn guarantee_accepted(said: &Said<'_>, record: &GuaranteeAccepted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let guarantee = guaranteed(said, &record.guarantee, ctx)?;
-    at_stage(guarantee.stage, &[GuaranteeStage::Offered], "guarantee")?;
-    demand(record.contract == guarantee.contract, "credit.not-about", "contract")
+fn check_guarantee_acceptance(
+    meta: &RecordMeta<'_>,
+    record: &GuaranteeAccepted,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let guarantee = beneficiary_guarantee(meta, &record.guarantee, ctx)?;
+    require_stage(guarantee.stage, &[GuaranteeStage::Offered], "guarantee")?;
+    require(record.contract == guarantee.contract, "credit.not-about", "contract")
 }
 
-fn guarantee_called(said: &Said<'_>, record: &GuaranteeCalled, ctx: &Context<'_>) -> Result<(), Violation> {
-    let guarantee = guaranteed(said, &record.guarantee, ctx)?;
-    at_stage(guarantee.stage, &[GuaranteeStage::Standing], "guarantee")?;
-    let contract = contract(&guarantee.contract, ctx)?;
-    callable(guarantee, record, contract.due(record.clause, ctx.time))
+fn check_guarantee_call(meta: &RecordMeta<'_>, record: &GuaranteeCalled, ctx: &Context<'_>) -> Result<(), Violation> {
+    let guarantee = beneficiary_guarantee(meta, &record.guarantee, ctx)?;
+    require_stage(guarantee.stage, &[GuaranteeStage::Standing], "guarantee")?;
+    let contract = contract_facts(&guarantee.contract, ctx)?;
+    check_callable(guarantee, record, contract.due(record.clause, ctx.time))
 }
 
-/// Whether so much can be called where this is due.
-pub(super) fn callable(
+/// Checks a call against the amount due and the remaining cap.
+pub(super) fn check_callable(
     guarantee: &GuaranteeState,
     record: &GuaranteeCalled,
     due: Option<Due>,
 ) -> Result<(), Violation> {
     let due = due.filter(|due| due.debtor == guarantee.debtor);
     let due = due.ok_or_else(|| Violation::new("credit.not-due", "clause"))?;
-    demand(record.met == due.met, "credit.call-met", "met")?;
-    // What was called is owed once, whether it is met or not; what the debtor has met by itself is owed by nobody.
-    let reached = guarantee.reached(record.clause, due.met);
-    let most = (due.met.0 + due.share.0)
+    require(record.met == due.met, "credit.call-met", "met")?;
+    // An amount can be called only once, whether or not it was met; amounts that the debtor met itself cannot be
+    // called.
+    let reached = guarantee.covered_up_to(record.clause, due.met);
+    let max_share = (due.met.0 + due.share.0)
         .saturating_sub(reached.0)
-        .min(guarantee.left().0);
-    demand(record.share.0 <= most, "credit.call-share", "share").map_err(|violation| violation.with("most", most))
+        .min(guarantee.remaining_cap().0);
+    require(record.share.0 <= max_share, "credit.call-share", "share")
+        .map_err(|violation| violation.with("most", max_share))
 }
 
-fn guarantee_released(said: &Said<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
-    let guarantee = guarantee(subject, ctx)?;
-    let stages = match (guarantee.creditor == *said.party, owned_by(subject, said.party)) {
+fn check_guarantee_release(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+    let guarantee = guarantee_state(subject, ctx)?;
+    let stages = match (guarantee.creditor == *meta.party, owned_by(subject, meta.party)) {
         (true, _) => &[GuaranteeStage::Offered, GuaranteeStage::Standing][..],
         (_, true) => &[GuaranteeStage::Offered],
         _ => return Err(Violation::new("credit.not-guaranteed", "guarantee")),
     };
-    at_stage(guarantee.stage, stages, "guarantee")
+    require_stage(guarantee.stage, stages, "guarantee")
 }
 
-fn finance<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FinanceState, Violation> {
+fn finance_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FinanceState, Violation> {
     match ctx.existing(subject, "finance")? {
         State::Finance(finance) => Ok(finance),
         _ => Err(Violation::new("shared.subject-type", "finance")),
     }
 }
 
-fn invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<InvoiceFacts<'a>, Violation> {
+fn invoice_facts<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<InvoiceFacts<'a>, Violation> {
     let invoice = ctx.existing(subject, "invoice")?.invoice();
     invoice.ok_or_else(|| Violation::new("shared.subject-type", "invoice"))
 }
 
-/// Whether money can be lent on an invoice now.
-pub(super) fn lendable(invoice: &InvoiceFacts<'_>, now: Time) -> Result<(), Violation> {
-    match invoice.obstacle(now) {
+/// Checks that an invoice can be financed now.
+pub(super) fn check_lendable(invoice: &InvoiceFacts<'_>, now: Time) -> Result<(), Violation> {
+    match invoice.financing_obstacle(now) {
         Some(rule) => Err(Violation::new(rule, "invoice")),
         None => Ok(()),
     }
 }
 
-fn finance_asked(said: &Said<'_>, record: &FinanceAsked, ctx: &Context<'_>) -> Result<(), Violation> {
-    demand(owned_by(&record.invoice, said.party), "shared.not-yours", "invoice")?;
-    let invoice = invoice(&record.invoice, ctx)?;
-    // Who lends says that the invoice was paid: its debtor could say so of its own debt.
+fn check_finance_request(meta: &RecordMeta<'_>, record: &FinanceRequested, ctx: &Context<'_>) -> Result<(), Violation> {
+    require(owned_by(&record.invoice, meta.party), "shared.not-yours", "invoice")?;
+    let invoice = invoice_facts(&record.invoice, ctx)?;
+    // The lender confirms payment of the invoice, so a buyer acting as lender could discharge its own debt.
     let buyer = record.lenders.iter().any(|lender| is_party(invoice.payer, lender));
-    demand(!buyer, "credit.lender", "lenders")?;
-    lendable(&invoice, ctx.time)
+    require(!buyer, "credit.lender", "lenders")?;
+    check_lendable(&invoice, ctx.time)
 }
 
-fn finance_offered(said: &Said<'_>, record: &FinanceOffered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let finance = finance(&record.finance, ctx)?;
-    demand(finance.lenders.contains(said.party), "credit.not-asked", "finance")?;
-    at_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
-    ahead(record.until, ctx)
+fn check_finance_offer(meta: &RecordMeta<'_>, record: &FinanceOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let finance = finance_state(&record.finance, ctx)?;
+    require(finance.lenders.contains(meta.party), "credit.not-asked", "finance")?;
+    require_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
+    require_future(record.until, ctx)
 }
 
-fn finance_accepted(said: &Said<'_>, record: &FinanceAccepted, ctx: &Context<'_>) -> Result<(), Violation> {
-    demand(owned_by(&record.finance, said.party), "shared.not-yours", "finance")?;
-    let finance = finance(&record.finance, ctx)?;
-    at_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
-    demand(record.invoice == finance.invoice, "credit.not-about", "invoice")?;
+fn check_finance_acceptance(
+    meta: &RecordMeta<'_>,
+    record: &FinanceAccepted,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    require(owned_by(&record.finance, meta.party), "shared.not-yours", "finance")?;
+    let finance = finance_state(&record.finance, ctx)?;
+    require_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
+    require(record.invoice == finance.invoice, "credit.not-about", "invoice")?;
     let mut offers = finance.offers.iter();
     let offer = offers.find(|offer| offer.record == record.offer && offer.lender == record.lender);
     let offer = offer.ok_or_else(|| Violation::new("credit.offer-gone", "offer"))?;
-    demand(ctx.time <= offer.until, "credit.over", "offer")?;
-    lendable(&invoice(&record.invoice, ctx)?, ctx.time)
+    require(ctx.time <= offer.until, "credit.over", "offer")?;
+    check_lendable(&invoice_facts(&record.invoice, ctx)?, ctx.time)
 }
 
-/// What comes after the pledge is said by the lender whose offer was taken, or by the seller, each at its stages.
-fn lent(
-    said: &Said<'_>,
+/// Checks a record after the pledge: the author must be the chosen lender or the seller, each at its permitted stages.
+fn check_loan_step(
+    meta: &RecordMeta<'_>,
     subject: &Subject,
     lender: &[FinanceStage],
     seller: &[FinanceStage],
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
-    let finance = finance(subject, ctx)?;
-    let stages = match (finance.is_lender(said.party), owned_by(subject, said.party)) {
+    let finance = finance_state(subject, ctx)?;
+    let stages = match (finance.is_lender(meta.party), owned_by(subject, meta.party)) {
         (true, _) => lender,
         (_, true) => seller,
         _ => &[],
     };
-    demand(!stages.is_empty(), "credit.loan-sides", "finance")?;
-    at_stage(finance.stage, stages, "finance")
+    require(!stages.is_empty(), "credit.loan-sides", "finance")?;
+    require_stage(finance.stage, stages, "finance")
 }
 
-/// The rules of this room.
+/// The rules of the credit system.
 pub const RULES: &[Rule] = &[
     rule!(
         "credit.own-report",

@@ -1,16 +1,19 @@
-//! How far a firm is to be trusted with money: 0 to 1,000, reckoned from its credit file by anybody who has it, to the same point.
+//! Computes a firm's credit score, 0 to 1,000, deterministically from its credit file.
 //!
-//! **What counts.** A credit file hears of all that happens to its party's orders. From that the [`Profile`] keeps *deals*, and a deal says
-//! what was promised in it and what became of it. Nobody's word counts for himself: goods came in time if the buyer says so or counts them soon
-//! after, money if who got it says so; they were late if the debtor says so, or somebody who is neither side. All else is a dispute.
-//! What the two make good between them, a refund or a penalty, counts neither way, so that it never pays to deny it.
+//! **Evidence.** A credit file receives every event on its party's orders. The [`Profile`] groups them into *deals*,
+//! each with its promises and their outcomes. A party's own statement never counts in its favour: goods were on time if
+//! the buyer confirms it or counts them soon after, a payment if the payee confirms it; they were late if the debtor or
+//! a third party reports it. Anything else is a dispute. Refunds and penalties settled between the two count neither
+//! way, so that denying them never pays.
 //!
-//! **Who counts.** Firms could trade with themselves as long as they like. So a partner counts only if an *outsider* bears it out: settled trade leads
-//! from it, past the firm that is scored, to one of those who govern the ledger and are known to all ([`Around`]), and no two partners by the
-//! same firms (`outsiders.rs`). Each then counts for at most four promises.
+//! **Partners.** Firms could trade with their own shells without limit. So a partner counts only if an *outsider*
+//! corroborates it: a path of settled trade leads from it, avoiding the scored firm, to a validator's operator
+//! ([`TradeGraph`]), and the paths of different partners are disjoint (`outsiders.rs`). Each partner then counts for at
+//! most four promises.
 //!
-//! **How it adds up.** `1000 × (4 + kept) ÷ (20 + kept + 3 × broken)`: who is new stands as if it had kept 4 of 20 promises (Beta prior), at
-//! 200. Every two years a promise counts half (evenly in between), and after 1,825 days nothing speaks against anybody.
+//! **Formula.** `1000 × (4 + kept) ÷ (20 + kept + 3 × broken)`: a new firm starts as if it had honoured 4 of 20
+//! promises (Beta prior), which gives a score of 200.
+//! A promise's weight halves every two years (linearly in between), and negative marks expire after 1,825 days.
 //!
 //! | who tries | gets |
 //! |---|---|
@@ -20,8 +23,9 @@
 //! | a partner that disputes, denies and rejects everything | nothing: the loudest of those with whom a firm is at odds is not counted |
 //! | *k* such partners, all borne out | what *k* − 1 broken promises cost |
 //!
-//! A firm is scored apart as a seller and as a buyer: who pays well need not deliver well. Prices are private, so every deal counts alike; what keeps
-//! small deals from being worth making for the score is that they need partners, not that they need money.
+//! A firm is scored separately as a seller and as a buyer, since paying well does not imply delivering well. Prices are
+//! private, so all deals count alike; small deals cannot farm the score because they need partners, not because they
+//! need money.
 //!
 //! Sources: Jøsang and Ismail, *The Beta Reputation System* (2002); Menger's theorem (1927) for the bound on rings; Cheng and Friedman, *Sybilproof
 //! Reputation Mechanisms* (2005); Credit Reporting Regulation of China (2013), Article 16, for the five years; Court of Justice of the EU, C-634/21
@@ -35,48 +39,48 @@ mod tests;
 mod weighing;
 mod wording;
 
-pub use profile::{Facts, Missing, Profile, code};
+pub use profile::{CreditFacts, MissingRecord, Profile, code_hash};
 
 use crate::contracts::records::Side;
 use crate::shared::goods::LocalText;
-use deal::{Mark, Says};
+use deal::{Mark, MarkEffect};
 use ledger::{Hash, Party, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// The model described above. Another way to reckon has another name.
+/// The name of the model described above. A different calculation needs a different name.
 pub const MODEL: &str = "score-1";
 
-/// A promise that counts in full.
+/// The full weight of one promise.
 const ONE: i64 = 1_000_000;
-/// With how many promises, kept and all, everybody begins.
+/// The prior: promises honoured, and promises in total.
 const PRIOR: [i64; 2] = [4 * ONE, 20 * ONE];
-/// Promises for which one partner can count.
-const CAP: i64 = 4 * ONE;
-/// How much more a broken promise counts than a kept one.
-const WORSE: i64 = 3;
+/// The maximum weight that one partner can contribute.
+const MAX_PARTNER_WEIGHT: i64 = 4 * ONE;
+/// The weight of a broken promise relative to an honoured one.
+const BROKEN_FACTOR: i64 = 3;
 /// A day in milliseconds.
 const DAY: i64 = 24 * 60 * 60 * 1000;
-/// Until a promise counts half.
+/// The age at which a promise counts half.
 const HALF_LIFE: i64 = 730 * DAY;
-/// Five years, however the leap days fall: longer than that nothing speaks against anybody.
-const FORGIVEN: i64 = 1_825 * DAY;
+/// The age at which negative marks expire: five years, ignoring leap days.
+const FAULT_RETENTION: i64 = 1_825 * DAY;
 
-/// The block as of which is scored.
+/// The block as of which a score is computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AsOf {
-    /// Its height. The file, and those of the others, hold what was said up to it and nothing else.
+    /// Its height. All credit files used must hold exactly the records up to it.
     pub height: u64,
     /// Its witnessed time.
     pub time: Time,
 }
 
-/// What must be known of other firms.
+/// The trade relations of other firms, used to corroborate partners.
 #[derive(Clone, Copy)]
-pub struct Around<'a> {
-    /// Whether a party governs the ledger: it runs a validator, and everybody knows who it is.
-    pub governs: &'a dyn Fn(&Party) -> bool,
-    /// With whom a party has settled trade, by its own file: [`Profile::partners`].
+pub struct TradeGraph<'a> {
+    /// Whether a party runs a validator, and so is publicly known.
+    pub is_operator: &'a dyn Fn(&Party) -> bool,
+    /// A party's partners in settled trade, from its own file: [`Profile::partners`].
     pub partners: &'a dyn Fn(&Party) -> Vec<Party>,
 }
 
@@ -86,61 +90,62 @@ pub struct Around<'a> {
 pub struct Score {
     /// 200 to 1,000.
     pub score: i32,
-    /// By which model.
+    /// The name of the model.
     pub model: String,
-    /// As of which height.
+    /// The height as of which it was computed.
     #[ts(type = "number")]
     pub as_of: u64,
-    /// As what.
+    /// The role scored: seller or buyer.
     pub side: Side,
-    /// How many orders and invoices speak against the firm. Nobody falls below 200, so the number above does not always show it.
+    /// The number of orders and invoices that count against the firm. The score has a floor of 200, so it does not
+    /// always show them.
     #[ts(type = "number")]
     pub faults: u32,
-    /// What it is made of; the points add up to the score.
-    pub parts: Vec<Part>,
+    /// Its components; their points add up to the score.
+    pub parts: Vec<ScoreComponent>,
 }
 
 /// A reason for some of the points.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "CreditPart")]
-pub struct Part {
-    /// How many; below 0 for what speaks against the firm.
+pub struct ScoreComponent {
+    /// The points; negative if it counts against the firm.
     pub points: i32,
-    /// Why.
+    /// The reason, for display.
     pub reason: LocalText,
-    /// The records that say so, in the order of their hashes.
+    /// The supporting records, sorted by hash.
     #[ts(type = "Array<string>")]
     pub records: Vec<Hash>,
 }
 
-/// What a part is about, in the order in which points are added up.
+/// The category of a score component, in the order of summation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Reason {
     Mark(Mark),
-    /// Kept towards partners that no outsider bears out.
-    Unborne,
+    /// Promises honoured towards partners that no outsider corroborates.
+    Uncorroborated,
 }
 
 /// Scores a firm as a seller or as a buyer.
 #[must_use]
-pub fn score(profile: &Profile, side: Side, around: &Around<'_>, as_of: AsOf) -> Score {
-    let sums = weighing::sums(profile, side, around, as_of.time);
-    let (mut kept, mut broken, mut faults, mut before) = (0, 0, 0, points(0, 0));
-    let mut parts = vec![Part {
+pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf) -> Score {
+    let sums = weighing::totals_by_reason(profile, side, graph, as_of.time);
+    let (mut honoured, mut broken, mut faults, mut before) = (0, 0, 0, points(0, 0));
+    let mut parts = vec![ScoreComponent {
         points: before,
-        reason: wording::start(),
+        reason: wording::base_reason(),
         records: Vec::new(),
     }];
     for (reason, mut sum) in sums {
         match reason {
-            Reason::Mark(mark) if mark.says() == Says::Kept => kept += sum.weight,
+            Reason::Mark(mark) if mark.effect() == MarkEffect::Honoured => honoured += sum.weight,
             Reason::Mark(_) if sum.weight > 0 => (broken, faults) = (broken + sum.weight, faults + sum.times),
             _ => {}
         }
-        let after = points(kept, broken);
+        let after = points(honoured, broken);
         sum.records.sort_unstable();
         sum.records.dedup();
-        parts.push(Part {
+        parts.push(ScoreComponent {
             points: after - before,
             reason: wording::reason(reason, sum.times),
             records: sum.records,
@@ -157,10 +162,10 @@ pub fn score(profile: &Profile, side: Side, around: &Around<'_>, as_of: AsOf) ->
     }
 }
 
-/// As what a firm is scored where only one number is asked for: as that on which something speaks against it, else as the better one. So good
-/// payments do not make up for bad deliveries, and nobody loses by trying something new.
+/// Chooses the role for a single overall score: the one with faults, else the better one. So good payments do not
+/// offset bad deliveries, and trying a new role costs nothing.
 #[must_use]
-pub const fn overall(merchant: &Score, buyer: &Score) -> Side {
+pub const fn overall_side(merchant: &Score, buyer: &Score) -> Side {
     let buyer_first = match (merchant.faults > 0, buyer.faults > 0) {
         (true, true) => buyer.score < merchant.score,
         (false, false) => buyer.score > merchant.score,
@@ -169,18 +174,18 @@ pub const fn overall(merchant: &Score, buyer: &Score) -> Side {
     if buyer_first { Side::Buyer } else { Side::Seller }
 }
 
-/// The score of so many kept and broken promises, in [`ONE`]s.
-fn points(kept: i64, broken: i64) -> i32 {
+/// The score for the given weights of honoured and broken promises, in [`ONE`]s.
+fn points(honoured: i64, broken: i64) -> i32 {
     let [good, all] = PRIOR.map(i128::from);
-    let (kept, broken) = (i128::from(kept), i128::from(broken));
+    let (honoured, broken) = (i128::from(honoured), i128::from(broken));
     let start = 1000 * good / all;
-    let points = 1000 * (good + kept) / (all + kept + i128::from(WORSE) * broken);
+    let points = 1000 * (good + honoured) / (all + honoured + i128::from(BROKEN_FACTOR) * broken);
     i32::try_from(points.max(start)).unwrap_or(1000)
 }
 
-/// How much of a promise is left after this time.
-fn left(said: Time, now: Time) -> i64 {
-    let age = now.millis().saturating_sub(said.millis()).max(0);
+/// The weight of a promise after decay.
+fn decayed_weight(recorded_at: Time, now: Time) -> i64 {
+    let age = now.millis().saturating_sub(recorded_at.millis()).max(0);
     let halved = ONE >> (age / HALF_LIFE).min(62);
     halved - halved / 2 * (age % HALF_LIFE / DAY) / (HALF_LIFE / DAY)
 }

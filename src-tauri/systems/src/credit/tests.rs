@@ -1,21 +1,21 @@
-//! What is promised of inquiries, guarantees and loans on invoices.
+//! Tests of credit inquiries, guarantees and invoice financing.
 
 mod later;
 
 use super::records::GuaranteeCalled;
-use super::rules::{callable, lendable};
-use super::state::{Call, GuaranteeStage, GuaranteeState};
+use super::rules::{check_callable, check_lendable};
+use super::state::{GuaranteeCall, GuaranteeStage, GuaranteeState};
 use super::view;
 use crate::shared::facts::{Due, InvoiceFacts};
-use crate::shared::goods::Who;
+use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
-use crate::testing::{Step, Story, World, party, tell, tell_in, trade};
-use crate::{Access, Told};
+use crate::testing::{Scenario, Step, World, party, run_scenario, run_scenario_in, trade};
+use crate::{Access, CommittedRecord};
 use ledger::{Hash, Subject, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// A moment of 2026, after the stories begin.
+/// Noon of a day in 2026, for deadlines after the scenarios start.
 fn until(month: u32, day: u32) -> Value {
     json!(format!("2026-{month:02}-{day:02}T12:00:00.000Z"))
 }
@@ -29,15 +29,15 @@ fn labelled(label: &'static str, who: &'static str, name: &'static str, body: Va
     Step(label, who, kind.leak(), body, rule)
 }
 
-fn is(of: &str, at: &str, is: Value) -> Step {
-    Step("", "", "is", json!({"of": of, "at": at, "is": is}), "")
+fn expect_value(subject: &str, pointer: &str, expected: Value) -> Step {
+    Step("", "", "is", json!({"of": subject, "at": pointer, "is": expected}), "")
 }
 
-fn days(many: i64) -> Step {
+fn advance_days(many: i64) -> Step {
     Step("", "", "days-pass", json!(many), "")
 }
 
-fn inquired(number: &str, about: &str) -> Value {
+fn inquiry_body(number: &str, about: &str) -> Value {
     json!({"number": number, "about": about, "purpose": "trade", "until": until(3, 8)})
 }
 
@@ -49,8 +49,8 @@ fn refusal(inquiry: &str) -> Value {
     json!({"inquiry": inquiry, "consent": false})
 }
 
-/// With one member other than it was.
-fn but(mut body: Value, member: &str, value: Value) -> Value {
+/// The body with one member replaced.
+fn with_member(mut body: Value, member: &str, value: Value) -> Value {
     body[member] = value;
     body
 }
@@ -60,132 +60,152 @@ fn without(mut body: Value, member: &str) -> Value {
     body
 }
 
-fn asking() -> Story {
-    let one = || inquired("1", "@M");
+fn inquiry_validation() -> Scenario {
+    let one = || inquiry_body("1", "@M");
     let steps = vec![
-        step("B", "inquired", inquired("1", "@B"), "credit.own-report"),
-        step("B", "inquired", but(one(), "until", until(2, 28)), "credit.over"),
-        step("B", "inquired", inquired("1", "@T"), "shared.no-such-subject"),
-        step("B", "inquired", inquired("", "@M"), "shared.text-length"),
+        step("B", "inquired", inquiry_body("1", "@B"), "credit.own-report"),
         step(
             "B",
             "inquired",
-            but(one(), "purpose", json!("curiosity")),
+            with_member(one(), "until", until(2, 28)),
+            "credit.over",
+        ),
+        step("B", "inquired", inquiry_body("1", "@T"), "shared.no-such-subject"),
+        step("B", "inquired", inquiry_body("", "@M"), "shared.text-length"),
+        step(
+            "B",
+            "inquired",
+            with_member(one(), "purpose", json!("curiosity")),
             "shared.body",
         ),
         step("B", "inquired", without(one(), "purpose"), "shared.body"),
-        // M has never traded, and can be asked all the same.
+        // M has never traded, but can still be asked.
         step("B", "inquired", one(), ""),
-        is("credit:@M:self", "/since", Value::Null),
-        is("inquiry:@B:1", "/stage", json!("asked")),
+        expect_value("credit:@M:self", "/since", Value::Null),
+        expect_value("inquiry:@B:1", "/stage", json!("asked")),
         step("B", "inquired", one(), "shared.already-exists"),
         step("C", "inquired", one(), ""),
     ];
-    Story("who asks says whom, what for and until when", steps)
+    Scenario("who asks says whom, what for and until when", steps)
 }
 
-fn answering() -> Story {
-    let asked = "inquiry:@B:1";
+fn answers_and_receipts() -> Scenario {
+    let inquiry_subject = "inquiry:@B:1";
     let steps = vec![
-        step("B", "inquired", inquired("1", "@M"), ""),
-        step("C", "answered", consent(asked), "credit.not-asked"),
-        step("B", "answered", consent(asked), "credit.not-asked"),
+        step("B", "inquired", inquiry_body("1", "@M"), ""),
+        step("C", "answered", consent(inquiry_subject), "credit.not-asked"),
+        step("B", "answered", consent(inquiry_subject), "credit.not-asked"),
         step("M", "answered", consent("credit:@M:self"), "shared.subject-type"),
         step("M", "answered", consent("inquiry:@B:9"), "shared.no-such-subject"),
-        step("M", "answered", without(consent(asked), "~"), "credit.report"),
-        step("M", "answered", without(consent(asked), "as_of"), "credit.report"),
+        step("M", "answered", without(consent(inquiry_subject), "~"), "credit.report"),
         step(
             "M",
             "answered",
-            but(consent(asked), "as_of", json!(99)),
+            without(consent(inquiry_subject), "as_of"),
             "credit.report",
         ),
-        step("M", "answered", but(refusal(asked), "as_of", json!(2)), "credit.report"),
         step(
             "M",
             "answered",
-            but(consent(asked), "consent", json!(false)),
+            with_member(consent(inquiry_subject), "as_of", json!(99)),
             "credit.report",
         ),
-        step("B", "read", json!({"inquiry": asked}), "credit.stage"),
-        step("M", "answered", consent(asked), ""),
-        is(asked, "/stage", json!("consented")),
-        step("M", "answered", refusal(asked), "credit.stage"),
-        step("M", "read", json!({"inquiry": asked}), "shared.not-yours"),
-        step("C", "read", json!({"inquiry": asked}), "shared.not-yours"),
-        step("B", "read", json!({"inquiry": asked}), ""),
-        step("B", "read", json!({"inquiry": asked}), "credit.stage"),
-        is(asked, "/stage", json!("read")),
+        step(
+            "M",
+            "answered",
+            with_member(refusal(inquiry_subject), "as_of", json!(2)),
+            "credit.report",
+        ),
+        step(
+            "M",
+            "answered",
+            with_member(consent(inquiry_subject), "consent", json!(false)),
+            "credit.report",
+        ),
+        step("B", "read", json!({"inquiry": inquiry_subject}), "credit.stage"),
+        step("M", "answered", consent(inquiry_subject), ""),
+        expect_value(inquiry_subject, "/stage", json!("consented")),
+        step("M", "answered", refusal(inquiry_subject), "credit.stage"),
+        step("M", "read", json!({"inquiry": inquiry_subject}), "shared.not-yours"),
+        step("C", "read", json!({"inquiry": inquiry_subject}), "shared.not-yours"),
+        step("B", "read", json!({"inquiry": inquiry_subject}), ""),
+        step("B", "read", json!({"inquiry": inquiry_subject}), "credit.stage"),
+        expect_value(inquiry_subject, "/stage", json!("read")),
     ];
-    Story(
+    Scenario(
         "only who was asked answers, once, with a report that can be reckoned again",
         steps,
     )
 }
 
-/// To be answered within a minute, eight days after the stories begin.
-fn hasty(number: &str) -> Value {
-    but(inquired(number, "@M"), "until", json!("2026-03-09T12:01:00.000Z"))
+/// An inquiry with a deadline of one minute, eight days after the scenarios start.
+fn short_deadline_inquiry(number: &str) -> Value {
+    with_member(inquiry_body(number, "@M"), "until", json!("2026-03-09T12:01:00.000Z"))
 }
 
-fn silence() -> Story {
+fn unanswered_inquiries() -> Scenario {
     let steps = vec![
-        step("B", "inquired", inquired("1", "@M"), ""),
-        step("B", "inquired", inquired("2", "@M"), "credit.asked"),
+        step("B", "inquired", inquiry_body("1", "@M"), ""),
+        step("B", "inquired", inquiry_body("2", "@M"), "credit.asked"),
         step("M", "answered", refusal("inquiry:@B:1"), ""),
-        step("B", "inquired", inquired("2", "@M"), ""),
-        is("inquiry:@B:1", "/stage", json!("refused")),
+        step("B", "inquired", inquiry_body("2", "@M"), ""),
+        expect_value("inquiry:@B:1", "/stage", json!("refused")),
         step("M", "answered", consent("inquiry:@B:1"), "credit.stage"),
         step("B", "read", json!({"inquiry": "inquiry:@B:1"}), "credit.stage"),
-        days(8),
+        advance_days(8),
         step("M", "answered", consent("inquiry:@B:2"), "credit.over"),
-        step("B", "inquired", hasty("3"), ""),
-        // However little time it gave.
-        step("B", "inquired", hasty("4"), "credit.asked"),
+        step("B", "inquired", short_deadline_inquiry("3"), ""),
+        // The wait applies however short the deadline was.
+        step("B", "inquired", short_deadline_inquiry("4"), "credit.asked"),
     ];
-    Story("nobody must answer, and nobody answers too late", steps)
+    Scenario("nobody must answer, and nobody answers too late", steps)
 }
 
-fn listening() -> Story {
-    let mut steps = vec![step("B", "inquired", inquired("1", "@M"), "")];
+fn first_trade_date() -> Scenario {
+    let mut steps = vec![step("B", "inquired", inquiry_body("1", "@M"), "")];
     steps.extend(trade::agreed());
     for file in ["credit:@M:self", "credit:@B:self"] {
-        steps.push(is(file, "/since", json!(World::now())));
-        steps.push(is(file, "/settled", json!(0)));
+        steps.push(expect_value(file, "/since", json!(World::now())));
+        steps.push(expect_value(file, "/settled", json!(0)));
     }
-    Story("a credit file knows since when its party trades", steps)
+    Scenario("a credit file knows since when its party trades", steps)
 }
 
-/// What can be told with this room alone.
-pub(crate) fn stories() -> Vec<Story> {
-    vec![asking(), answering(), silence(), listening()]
+/// The scenarios that need only the credit system.
+pub(crate) fn scenarios() -> Vec<Scenario> {
+    vec![
+        inquiry_validation(),
+        answers_and_receipts(),
+        unanswered_inquiries(),
+        first_trade_date(),
+    ]
 }
 
-/// What needs contracts and invoices.
-pub(crate) fn later_stories() -> Vec<Story> {
-    later::stories()
+/// The scenarios that need contracts and invoices.
+pub(crate) fn cross_system_scenarios() -> Vec<Scenario> {
+    later::scenarios()
 }
 
 #[test]
-fn stories_hold() {
-    for story in stories() {
-        tell(story);
+fn inquiry_scenarios_have_expected_outcomes() {
+    for scenario in scenarios() {
+        run_scenario(scenario);
     }
 }
 
 #[test]
-fn later_stories_hold() {
-    for story in later_stories() {
-        tell(story);
+fn guarantee_and_finance_scenarios_have_expected_outcomes() {
+    for scenario in cross_system_scenarios() {
+        run_scenario(scenario);
     }
 }
 
-fn told<'a>(world: &'a World, subject: &Subject) -> Vec<Told<'a>> {
+fn subject_history<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedRecord<'a>> {
     let of = world
-        .told
+        .history
         .iter()
         .filter(|(record, ..)| record.subjects().contains(subject));
-    let view = |(record, payload, height): &'a (ledger::Record, crate::Payload, u64)| Told {
+    let view = |(record, payload, height): &'a (ledger::Record, crate::Payload, u64)| CommittedRecord {
         record,
         payload,
         height: *height,
@@ -195,32 +215,32 @@ fn told<'a>(world: &'a World, subject: &Subject) -> Vec<Told<'a>> {
 }
 
 #[test]
-fn a_file_hears_the_trade_and_says_who_asked() {
+fn credit_file_receives_trade_records_and_lists_inquiries() {
     let mut steps = trade::packed();
-    steps.extend(trade::carried(25));
-    steps.push(labelled("", "B", "inquired", inquired("1", "@M"), ""));
-    steps.push(labelled("", "C", "inquired", inquired("2", "@M"), ""));
+    steps.extend(trade::transported(25));
+    steps.push(labelled("", "B", "inquired", inquiry_body("1", "@M"), ""));
+    steps.push(labelled("", "C", "inquired", inquiry_body("2", "@M"), ""));
     steps.push(labelled("answer", "M", "answered", consent("inquiry:@B:1"), ""));
-    let world = tell_in(World::with(&["M", "C", "B"]), Story("a trade", steps));
+    let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a trade", steps));
     let file = world.subject("credit:@M:self");
-    let told = told(&world, &file);
-    let arrived = told
+    let history = subject_history(&world, &file);
+    let arrived = history
         .iter()
-        .any(|told| matches!(told.payload, crate::Payload::Arrived(_)));
+        .any(|history| matches!(history.payload, crate::Payload::Arrived(_)));
     assert!(arrived, "one scan moves the credit file too");
 
     let inquiry = world.subject("inquiry:@B:1");
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-    let row = crate::view::row(&inquiry, &world.entries[&inquiry], told[0].record, &lookup);
-    let row = row.read_by(&party("M"));
+    let row = crate::view::row(&inquiry, &world.entries[&inquiry], history[0].record, &lookup);
+    let row = row.for_reader(&party("M"));
     assert_eq!((row.name.en.as_deref(), row.status.as_str()), (Some("B"), "consented"));
 
-    let seen = |now: Time| view::credit_file(&file, &world.entries[&file], &told, now).unwrap();
+    let seen = |now: Time| view::credit_file(&file, &world.entries[&file], &history, now).unwrap();
     let now = World::now().plus_millis(8 * 24 * 60 * 60 * 1000);
     let log = seen(now).inquiries;
     let summary: Vec<_> = log
         .iter()
-        .map(|asked| (asked.number.as_str(), asked.stage, asked.over))
+        .map(|request| (request.number.as_str(), request.stage, request.over))
         .collect();
     assert_eq!(
         summary,
@@ -238,23 +258,23 @@ fn a_file_hears_the_trade_and_says_who_asked() {
 }
 
 #[test]
-fn a_report_is_for_who_asked_and_an_amount_for_the_lenders() {
+fn report_and_amount_are_disclosed_to_their_readers() {
     let world = World::default();
     let readers = |kind: &str, body: &Value| {
         let payload = world.payload(kind, body).unwrap();
-        payload.confidants(&party("M"), &|_: &Subject| None)
+        payload.readers(&party("M"), &|_: &Subject| None)
     };
     let report = readers("credit.answered", &refusal("inquiry:@B:1"));
     assert_eq!(report, BTreeSet::from([party("M"), party("B")]));
-    let asked = json!({"number": "F1", "invoice": "invoice:@M:R1", "lenders": ["@E"]});
-    let amount = readers("credit.finance-asked", &asked);
+    let request = json!({"number": "F1", "invoice": "invoice:@M:R1", "lenders": ["@E"]});
+    let amount = readers("credit.finance-asked", &request);
     assert_eq!(amount, BTreeSet::from([party("M"), party("E")]));
 }
 
 #[test]
-fn a_guarantor_owes_what_is_due_up_to_the_cap() {
+fn guarantee_call_is_limited_to_amount_due_and_cap() {
     let contract: Subject = Subject::owned("contract", &party("B"), "K").unwrap();
-    let called = |clause, share| Call {
+    let called = |clause, share| GuaranteeCall {
         clause,
         record: Hash::of(b""),
         share: Bps(share),
@@ -270,7 +290,8 @@ fn a_guarantor_owes_what_is_due_up_to_the_cap() {
         stage: GuaranteeStage::Standing,
         until: World::now(),
     };
-    // 150 of the cap were called for clause 0. Due are so much, after so much was met.
+    // 150 of the cap were called for clause 0. Cases: clause, share called, (debtor, amount due, amount met), expected
+    // rule.
     let cases = [
         (0, 150, Some(("M", 300, 0)), ""),
         (0, 151, Some(("M", 300, 0)), "credit.call-share"),
@@ -300,7 +321,7 @@ fn a_guarantor_owes_what_is_due_up_to_the_cap() {
             met: Bps(met),
             from: World::now(),
         });
-        let outcome = callable(&guarantee, &call, due);
+        let outcome = check_callable(&guarantee, &call, due);
         assert_eq!(
             outcome.err().map_or("", |violation| violation.rule),
             rule,
@@ -310,9 +331,9 @@ fn a_guarantor_owes_what_is_due_up_to_the_cap() {
 }
 
 #[test]
-fn money_is_lent_on_what_is_owed_and_free() {
+fn only_acknowledged_unpledged_open_invoices_are_lendable() {
     let (order, finance) = (Subject::party(&party("B")), Subject::party(&party("E")));
-    let payer = Who::Party(party("B"));
+    let payer = PartyRef::Party(party("B"));
     let good = InvoiceFacts {
         order: &order,
         payer: &payer,
@@ -338,7 +359,7 @@ fn money_is_lent_on_what_is_owed_and_free() {
         ),
     ];
     for (invoice, later, rule) in cases {
-        let outcome = lendable(&invoice, World::now().plus_millis(later));
+        let outcome = check_lendable(&invoice, World::now().plus_millis(later));
         assert_eq!(
             outcome.err().map_or("", |violation| violation.rule),
             rule,
@@ -348,11 +369,11 @@ fn money_is_lent_on_what_is_owed_and_free() {
 }
 
 #[test]
-fn of_two_pledges_of_an_invoice_one_stands() {
+fn pledge_writes_invoice_exclusively() {
     let world = World::default();
     let body = json!({"finance": "finance:@M:F", "invoice": "invoice:@M:R", "offer": "a".repeat(64), "lender": "@E"});
     let payload = world.payload("credit.finance-accepted", &body).unwrap();
-    let touches = payload.touches(&party("M")).unwrap();
+    let touches = payload.access_set(&party("M")).unwrap();
     // Each must have seen the invoice's newest turn, and moves it.
     assert!(touches.writes.iter().all(|write| write.access == Access::Exclusive));
     assert!(touches.subjects().contains(&world.subject("invoice:@M:R")));

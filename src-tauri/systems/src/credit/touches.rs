@@ -1,18 +1,18 @@
-//! The form each record of this room must have, and what it touches.
+//! Stateless validation, access sets and private-field readers of the credit records.
 
 use super::records::{
-    Answered, FinanceAccepted, FinanceAsked, FinanceDrawn, FinanceEnded, FinanceOffered, FinanceRepaid,
-    GuaranteeAccepted, GuaranteeCalled, GuaranteeOffered, GuaranteeReleased, Inquired, Read,
+    CreditAnswered, CreditInquired, CreditRead, FinanceAccepted, FinanceDrawn, FinanceEnded, FinanceOffered,
+    FinanceRepaid, FinanceRequested, GuaranteeAccepted, GuaranteeCalled, GuaranteeOffered, GuaranteeReleased,
 };
 use crate::shared::check;
-use crate::shared::context::{Lookup, Touches, Violation, demand};
-use crate::shared::goods::{When, Who};
+use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::money;
-use crate::shared::statement::{Statement, own};
+use crate::shared::statement::{RecordBody, own_subject};
 use ledger::{Party, Subject};
 
-/// Lenders that one request asks, most.
-const LENDERS: usize = 8;
+/// Maximum number of lenders in one request.
+const MAX_LENDERS: usize = 8;
 
 fn inquiry(subject: &Subject) -> Result<(), Violation> {
     check::subject(subject, &["inquiry"], "inquiry")
@@ -34,25 +34,26 @@ fn invoice(subject: &Subject) -> Result<(), Violation> {
     check::subject(subject, &["invoice"], "invoice")
 }
 
-/// Records that only decide what comes next of one subject, some of them at a time; those hear of it whom that subject tells.
+/// Implements `RecordBody` for records that advance one subject exclusively, optionally with a time, and propagate to
+/// its subscribers.
 macro_rules! decides {
     ($($kind:ident($subject:ident $(, $at:ident)?)),+ $(,)?) => {
-        $(impl Statement for $kind {
+        $(impl RecordBody for $kind {
             fn validate(&self) -> Result<(), Violation> {
-                $(check::when(&self.$at, "at")?;)?
+                $(check::event_time(&self.$at, "at")?;)?
                 $subject(&self.$subject)
             }
 
-            fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
+            fn declare_access(&self, _author: &Party, touches: &mut AccessSet) -> Result<(), Violation> {
                 touches.exclusive(&self.$subject);
                 Ok(())
             }
 
-            $(fn at(&self) -> Option<&When> {
+            $(fn event_time(&self) -> Option<&EventTime> {
                 Some(&self.$at)
             })?
 
-            fn is_heard(&self) -> bool {
+            fn propagates(&self) -> bool {
                 true
             }
         })+
@@ -60,148 +61,148 @@ macro_rules! decides {
 }
 
 decides! {
-    Read(inquiry),
+    CreditRead(inquiry),
     GuaranteeReleased(guarantee),
     FinanceDrawn(finance, at),
     FinanceRepaid(finance, at),
     FinanceEnded(finance),
 }
 
-impl Statement for Inquired {
+impl RecordBody for CreditInquired {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        demand(self.about != *author, "credit.own-report", "about")?;
-        touches.founds(own("inquiry", author, &self.number)?);
-        touches.opens(own("credit", &self.about, "self")?);
-        touches.reads(&Subject::party(&self.about));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.about != *author, "credit.own-report", "about")?;
+        access.creates(own_subject("inquiry", author, &self.number)?);
+        access.upserts(own_subject("credit", &self.about, "self")?);
+        access.reads(&Subject::party(&self.about));
         Ok(())
     }
 }
 
-impl Statement for Answered {
+impl RecordBody for CreditAnswered {
     fn validate(&self) -> Result<(), Violation> {
         inquiry(&self.inquiry)
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.inquiry);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.inquiry);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, _author: &Party, _look: &Lookup<'_>) -> Vec<Who> {
-        self.inquiry.owner().map(Who::Party).into_iter().collect()
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        self.inquiry.owner().map(PartyRef::Party).into_iter().collect()
     }
 }
 
-impl Statement for GuaranteeOffered {
+impl RecordBody for GuaranteeOffered {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
         contract(&self.contract)?;
-        money::share(self.cap, 1, 10_000, "cap")
+        money::check_share(self.cap, 1, 10_000, "cap")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(own("guarantee", author, &self.number)?);
-        touches.reads(&self.contract);
-        touches.reads(&Subject::party(&self.debtor));
-        touches.reads(&Subject::party(&self.creditor));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("guarantee", author, &self.number)?);
+        access.reads(&self.contract);
+        access.reads(&Subject::party(&self.debtor));
+        access.reads(&Subject::party(&self.creditor));
         Ok(())
     }
 }
 
-impl Statement for GuaranteeAccepted {
+impl RecordBody for GuaranteeAccepted {
     fn validate(&self) -> Result<(), Violation> {
         guarantee(&self.guarantee)?;
         contract(&self.contract)
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.guarantee);
-        touches.commuting(&self.contract);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.guarantee);
+        access.commuting(&self.contract);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for GuaranteeCalled {
+impl RecordBody for GuaranteeCalled {
     fn validate(&self) -> Result<(), Violation> {
         guarantee(&self.guarantee)?;
-        money::share(self.met, 0, 10_000, "met")?;
-        money::share(self.share, 1, 10_000, "share")
+        money::check_share(self.met, 0, 10_000, "met")?;
+        money::check_share(self.share, 1, 10_000, "share")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.guarantee);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.guarantee);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for FinanceAsked {
+impl RecordBody for FinanceRequested {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
         invoice(&self.invoice)?;
-        check::list(&self.lenders, 1, LENDERS, "lenders")?;
+        check::list(&self.lenders, 1, MAX_LENDERS, "lenders")?;
         check::sorted(&self.lenders, "lenders")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        demand(!self.lenders.contains(author), "credit.lender", "lenders")?;
-        touches.founds(own("finance", author, &self.number)?);
-        touches.reads(&self.invoice);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(!self.lenders.contains(author), "credit.lender", "lenders")?;
+        access.creates(own_subject("finance", author, &self.number)?);
+        access.reads(&self.invoice);
         let lenders = self.lenders.iter().map(Subject::party);
-        lenders.for_each(|lender| touches.reads(&lender));
+        lenders.for_each(|lender| access.reads(&lender));
         Ok(())
     }
 
-    fn confides_in(&self, _author: &Party, _look: &Lookup<'_>) -> Vec<Who> {
-        self.lenders.iter().copied().map(Who::Party).collect()
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        self.lenders.iter().copied().map(PartyRef::Party).collect()
     }
 }
 
-impl Statement for FinanceOffered {
+impl RecordBody for FinanceOffered {
     fn validate(&self) -> Result<(), Violation> {
         finance(&self.finance)?;
-        money::share(self.advance, 1, 10_000, "advance")?;
-        // What the buyer pays must cover both.
-        money::share(self.fee, 0, 10_000 - self.advance.0, "fee")
+        money::check_share(self.advance, 1, 10_000, "advance")?;
+        // The buyer's payment must cover both advance and fee.
+        money::check_share(self.fee, 0, 10_000 - self.advance.0, "fee")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        // Commuting: lenders do not shut each other out, nor the seller who takes another offer.
-        touches.commuting(&self.finance);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting, so that an offer blocks neither other lenders nor the seller's acceptance of another offer.
+        access.commuting(&self.finance);
         Ok(())
     }
 }
 
-impl Statement for FinanceAccepted {
+impl RecordBody for FinanceAccepted {
     fn validate(&self) -> Result<(), Violation> {
         finance(&self.finance)?;
         invoice(&self.invoice)
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.finance);
-        // Exclusive: of two pledges of one invoice only the first stands, wherever they were signed.
-        touches.exclusive(&self.invoice);
-        touches.refers.push(self.offer);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.finance);
+        // Exclusive, so that only the first of two pledges of an invoice is committed, wherever they were signed.
+        access.exclusive(&self.invoice);
+        access.refers.push(self.offer);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }

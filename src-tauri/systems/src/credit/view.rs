@@ -1,13 +1,13 @@
-//! What people see of credit files, inquiries, guarantees and loans on invoices, as of a time.
+//! Builds the UI views of credit files, inquiries, guarantees and invoice financing, as of a time.
 
-use super::records::{Answered, Inquired, Purpose};
-use super::state::{Call, FinanceState, word};
+use super::records::{CreditAnswered, CreditInquired, Purpose};
 pub use super::state::{FinanceStage, GuaranteeStage, InquiryStage};
-use crate::shared::context::{Entry, Lookup, Told};
-use crate::shared::goods::Who;
+use super::state::{FinanceState, GuaranteeCall, stage_name};
+use crate::shared::context::{CommittedRecord, Entry, Lookup};
+use crate::shared::goods::PartyRef;
 use crate::shared::money::Bps;
 use crate::shared::standing::{number, owner, subject_of};
-use crate::shared::statement::own;
+use crate::shared::statement::own_subject;
 use crate::view::Row;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
@@ -15,23 +15,23 @@ use serde::Serialize;
 use ts_rs::TS;
 
 const DAY: i64 = 24 * 60 * 60 * 1000;
-/// What may speak against somebody is shown for five years at most (Credit Reporting Regulation of China, in force 15 March 2013, Article 16); to
-/// be asked after, or to refuse, may.
-const SHOWN: i64 = 5 * 365 * DAY;
+/// Adverse information is shown for at most five years (Credit Reporting Regulation of China, in force 15 March 2013,
+/// Article 16). Inquiries and refusals may be adverse.
+const MAX_DISPLAY_AGE: i64 = 5 * 365 * DAY;
 
-/// A party's credit file, without what it is worth.
+/// A party's credit file, without its score.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct CreditFileView {
     /// Subject.
     pub subject: String,
-    /// Whose.
+    /// The party that it describes.
     pub party: String,
-    /// Invoices of its trades that were paid, as both sides say.
+    /// The number of its invoices that both sides confirm as paid.
     #[ts(type = "number")]
     pub settled: u64,
-    /// Since when it trades here.
+    /// The time of its first binding order.
     pub since: Option<String>,
-    /// Who asked after it in the last five years, oldest first.
+    /// The inquiries of the last five years, oldest first.
     pub inquiries: Vec<InquiryView>,
 }
 
@@ -40,21 +40,21 @@ pub struct CreditFileView {
 pub struct InquiryView {
     /// Subject.
     pub subject: String,
-    /// Own number of who asked.
+    /// The inquirer's own number.
     pub number: String,
-    /// Who asked.
+    /// The inquirer.
     pub by: String,
-    /// After whom.
+    /// The party whose report is requested.
     pub about: String,
-    /// What for.
+    /// The purpose of the inquiry.
     pub purpose: Purpose,
-    /// How far it is.
+    /// Its stage.
     pub stage: InquiryStage,
     /// When it was asked.
     pub asked: String,
     /// Last moment to answer.
     pub until: String,
-    /// Nobody has answered in time.
+    /// Whether it expired unanswered.
     pub over: bool,
     /// When it was answered.
     pub answered: Option<String>,
@@ -72,15 +72,15 @@ pub struct GuaranteeView {
     pub subject: String,
     /// Own number of the guarantor.
     pub number: String,
-    /// Who stands in …
+    /// The guarantor.
     pub guarantor: String,
-    /// … for whom …
+    /// The party whose debts are guaranteed.
     pub debtor: String,
-    /// … towards whom.
+    /// The beneficiary.
     pub creditor: String,
-    /// Under which contract.
+    /// The contract.
     pub contract: String,
-    /// How far it is.
+    /// Its stage.
     pub stage: GuaranteeStage,
     /// Last moment to accept or call it.
     pub until: String,
@@ -88,55 +88,55 @@ pub struct GuaranteeView {
     pub over: bool,
     /// Of the contract's value, at most.
     pub cap: Bps,
-    /// What can still be called.
+    /// The amount that can still be called.
     pub left: Bps,
-    /// What was called, clause by clause.
+    /// The calls, one per clause.
     pub calls: Vec<CallView>,
 }
 
-/// What a guarantor owes, or owed.
+/// The total called on one clause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct CallView {
     /// The newest record that called.
     pub record: String,
-    /// Place of the clause in the contract, from 0.
+    /// Index of the clause in the contract, from 0.
     pub clause: u8,
     /// Of the contract's value, in all.
     pub share: Bps,
-    /// How far what the clause has come to is called, with what was met of it before.
+    /// The level up to which the clause's amount is covered: called, or met before the call.
     pub upto: Bps,
-    /// So much is still to be paid: the creditor has neither released the guarantee nor said that it is met.
+    /// The amount still to be paid: neither released nor confirmed as met by the creditor.
     pub open: Bps,
 }
 
-/// A request for money on an invoice, or the loan it has become.
+/// A request to finance an invoice, or the resulting loan.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FinanceView {
     /// Subject.
     pub subject: String,
     /// Own number of the seller.
     pub number: String,
-    /// Who borrows.
+    /// The borrower.
     pub seller: String,
     /// The invoice.
     pub invoice: String,
-    /// Who owes it.
-    pub payer: Option<Who>,
-    /// When the buyer has to pay it, and the money has to be back.
+    /// The invoice's payer.
+    pub payer: Option<PartyRef>,
+    /// The invoice's due date, by which the loan must also be repaid.
     pub due: Option<String>,
     /// The buyer has signed a receipt of goods for its order.
     pub received: bool,
-    /// Nothing is left to pay of the invoice, says who is paid: while it is pledged, the lender.
+    /// Whether the payee has confirmed full payment; while the invoice is pledged, the payee is the lender.
     pub paid: bool,
-    /// How far it is.
+    /// Its stage.
     pub stage: FinanceStage,
-    /// While lenders are asked: code of the rule by which nothing can be lent on the invoice now.
+    /// While offers are requested: the code of the rule that now prevents financing the invoice.
     pub obstacle: Option<String>,
-    /// Who are asked.
+    /// The lenders asked.
     pub lenders: Vec<String>,
-    /// Their newest offers; once one is taken, that one.
+    /// Their newest offers; only the accepted one after acceptance.
     pub offers: Vec<FinanceOfferView>,
-    /// Started days for which money has been missing.
+    /// Started days of arrears.
     #[ts(type = "number")]
     pub arrears: i64,
 }
@@ -146,11 +146,11 @@ pub struct FinanceView {
 pub struct FinanceOfferView {
     /// RecordId.
     pub record: String,
-    /// Who offers.
+    /// The lender.
     pub lender: String,
     /// How much of the invoice is advanced.
     pub advance: Bps,
-    /// What it costs, of the invoice.
+    /// The fee, as a share of the invoice.
     pub fee: Bps,
     /// Last moment to take it.
     pub until: String,
@@ -160,36 +160,41 @@ pub struct FinanceOfferView {
 
 /// The view of a credit file from its state and its records, oldest first.
 #[must_use]
-pub fn credit_file(subject: &Subject, entry: &Entry, told: &[Told<'_>], now: Time) -> Option<CreditFileView> {
+pub fn credit_file(
+    subject: &Subject,
+    entry: &Entry,
+    history: &[CommittedRecord<'_>],
+    now: Time,
+) -> Option<CreditFileView> {
     let State::Credit(file) = entry.state.as_ref() else {
         return None;
     };
-    let first = now.plus_millis(-SHOWN);
+    let first = now.plus_millis(-MAX_DISPLAY_AGE);
     Some(CreditFileView {
         subject: subject.to_string(),
         party: owner(subject),
         settled: file.settled,
         since: file.since.map(|since| since.to_string()),
-        inquiries: inquiries(told.iter().filter(|told| told.time >= first), now),
+        inquiries: inquiries(history.iter().filter(|history| history.time >= first), now),
     })
 }
 
 /// The view of an inquiry from its records, oldest first.
 #[must_use]
-pub fn inquiry(told: &[Told<'_>], now: Time) -> Option<InquiryView> {
-    inquiries(told.iter(), now).into_iter().next()
+pub fn inquiry(history: &[CommittedRecord<'_>], now: Time) -> Option<InquiryView> {
+    inquiries(history.iter(), now).into_iter().next()
 }
 
-fn inquiries<'a>(told: impl Iterator<Item = &'a Told<'a>>, now: Time) -> Vec<InquiryView> {
+fn inquiries<'a>(history: impl Iterator<Item = &'a CommittedRecord<'a>>, now: Time) -> Vec<InquiryView> {
     let mut found = Vec::new();
-    for told in told {
-        match told.payload {
-            Payload::CreditInquired(record) => found.extend(asked(told, record, now)),
+    for history in history {
+        match history.payload {
+            Payload::CreditInquired(record) => found.extend(new_inquiry_view(history, record, now)),
             Payload::CreditAnswered(record) => {
-                named(&mut found, &record.inquiry).for_each(|view| answered(view, told, record));
+                matching_views(&mut found, &record.inquiry).for_each(|view| apply_answer(view, history, record));
             }
             Payload::CreditRead(record) => {
-                named(&mut found, &record.inquiry).for_each(|view| view.stage = InquiryStage::Read);
+                matching_views(&mut found, &record.inquiry).for_each(|view| view.stage = InquiryStage::Read);
             }
             _ => {}
         }
@@ -197,20 +202,20 @@ fn inquiries<'a>(told: impl Iterator<Item = &'a Told<'a>>, now: Time) -> Vec<Inq
     found
 }
 
-fn named<'a>(found: &'a mut [InquiryView], inquiry: &Subject) -> impl Iterator<Item = &'a mut InquiryView> {
+fn matching_views<'a>(found: &'a mut [InquiryView], inquiry: &Subject) -> impl Iterator<Item = &'a mut InquiryView> {
     found.iter_mut().filter(|view| view.subject == inquiry.as_str())
 }
 
-fn asked(told: &Told<'_>, record: &Inquired, now: Time) -> Option<InquiryView> {
-    let by = told.record.party();
+fn new_inquiry_view(history: &CommittedRecord<'_>, record: &CreditInquired, now: Time) -> Option<InquiryView> {
+    let by = history.record.party();
     Some(InquiryView {
-        subject: own("inquiry", by, &record.number).ok()?.to_string(),
+        subject: own_subject("inquiry", by, &record.number).ok()?.to_string(),
         number: record.number.clone(),
         by: by.to_string(),
         about: record.about.to_string(),
         purpose: record.purpose,
         stage: InquiryStage::Asked,
-        asked: told.time.to_string(),
+        asked: history.time.to_string(),
         until: record.until.to_string(),
         over: now > record.until,
         answered: None,
@@ -219,15 +224,15 @@ fn asked(told: &Told<'_>, record: &Inquired, now: Time) -> Option<InquiryView> {
     })
 }
 
-fn answered(view: &mut InquiryView, told: &Told<'_>, record: &Answered) {
+fn apply_answer(view: &mut InquiryView, history: &CommittedRecord<'_>, record: &CreditAnswered) {
     view.stage = match record.consent {
         true => InquiryStage::Consented,
         false => InquiryStage::Refused,
     };
     view.over = false;
-    view.answered = Some(told.time.to_string());
+    view.answered = Some(history.time.to_string());
     view.as_of = record.as_of;
-    view.report = record.consent.then(|| told.record.id().to_string());
+    view.report = record.consent.then(|| history.record.id().to_string());
 }
 
 /// The view of a guarantee from its state and its contract's.
@@ -238,9 +243,9 @@ pub fn guarantee(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_
     };
     let contract = lookup(&guarantee.contract);
     let contract = contract.as_deref().and_then(State::contract);
-    let standing = guarantee.stage == GuaranteeStage::Standing;
-    // What was called stays due while more is claimed and can be disputed.
-    let open = |call: &Call| {
+    let in_force = guarantee.stage == GuaranteeStage::Standing;
+    // An amount called stays due while a further claim can be disputed.
+    let open = |call: &GuaranteeCall| {
         let due = contract.as_ref()?.due(call.clause, now)?;
         Some(Bps(call.upto.0.saturating_sub(due.met.0).min(due.share.0)))
     };
@@ -250,7 +255,7 @@ pub fn guarantee(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_
         clause: call.clause,
         share: call.share,
         upto: call.upto,
-        open: open(call).filter(|_| standing).unwrap_or_default(),
+        open: open(call).filter(|_| in_force).unwrap_or_default(),
     });
     Some(GuaranteeView {
         subject: subject.to_string(),
@@ -263,12 +268,16 @@ pub fn guarantee(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_
         until: guarantee.until.to_string(),
         over,
         cap: guarantee.cap,
-        left: if standing && !over { guarantee.left() } else { Bps(0) },
+        left: if in_force && !over {
+            guarantee.remaining_cap()
+        } else {
+            Bps(0)
+        },
         calls: calls.collect(),
     })
 }
 
-/// The view of a request for money from its state, its invoice's and its order's.
+/// The view of a financing from its state, its invoice's and its order's.
 #[must_use]
 pub fn finance(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>) -> Option<FinanceView> {
     let State::Finance(finance) = entry.state.as_ref() else {
@@ -278,7 +287,7 @@ pub fn finance(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup<'_>)
     let invoice = invoice.as_deref().and_then(State::invoice);
     let order = invoice.and_then(|invoice| lookup(invoice.order));
     let order = order.as_deref().and_then(State::order);
-    let obstacle = invoice.and_then(|invoice| invoice.obstacle(now));
+    let obstacle = invoice.and_then(|invoice| invoice.financing_obstacle(now));
     let obstacle = obstacle.filter(|_| finance.stage == FinanceStage::Asked);
     let paid = invoice.is_some_and(|invoice| invoice.settled);
     let due = invoice.map(|invoice| invoice.due);
@@ -312,32 +321,36 @@ fn offers(finance: &FinanceState, now: Time) -> Vec<FinanceOfferView> {
     view.collect()
 }
 
-/// Days that have begun since a moment.
+/// The number of started days since a time.
 fn started_days(since: Time, now: Time) -> i64 {
     let past = now.millis().saturating_sub(since.millis());
     past.max(0).saturating_add(DAY - 1) / DAY
 }
 
-/// The line of a table: how far it is, and until when.
+/// Fills in the table row of a credit subject: counterparty, stage and deadline.
 pub(crate) fn row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
     let (about, stage, due) = match state {
-        State::Inquiry(inquiry) => (inquiry.links.first().cloned(), word(inquiry.stage), Some(inquiry.until)),
+        State::Inquiry(inquiry) => (
+            inquiry.links.first().cloned(),
+            stage_name(inquiry.stage),
+            Some(inquiry.until),
+        ),
         State::Guarantee(guarantee) => {
             let debtor = Subject::party(&guarantee.debtor);
-            (Some(debtor), word(guarantee.stage), Some(guarantee.until))
+            (Some(debtor), stage_name(guarantee.stage), Some(guarantee.until))
         }
         State::Finance(finance) => {
             let invoice = lookup(&finance.invoice);
             let invoice = invoice.as_deref().and_then(State::invoice);
             let payer = invoice.map(|invoice| subject_of(invoice.payer));
-            (payer, word(finance.stage), invoice.map(|invoice| invoice.due))
+            (payer, stage_name(finance.stage), invoice.map(|invoice| invoice.due))
         }
         _ => {
             row.name = row.owner.clone();
             return;
         }
     };
-    row.between(about, lookup);
+    row.set_counterparty(about, lookup);
     row.status = stage;
     row.due = due.map(|due| due.to_string());
 }

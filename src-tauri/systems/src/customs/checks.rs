@@ -1,9 +1,9 @@
-//! What a declarant is told before filing: where the papers contradict each other, what is missing, what is worth a look.
+//! Checks a consignment's trade documents before filing, for contradictions, missing data and risk indicators.
 //!
-//! The same findings stand on the officer's desk, so whoever files sees first what the other side will ask. Nothing is blocked by
-//! them. A check speaks only of what the papers say: two cells that cannot both be true, a value that a dated rule wants, a sign
-//! that authorities follow up. What people write untidily but truly (a rounded price, a shortened name, a part of an order, a scale
-//! that is five percent off) is no finding.
+//! The officer sees the same findings, so the declarant learns in advance what will be asked. Findings never block a
+//! filing. Checks use only the documents: two fields that cannot both be true, a value that a dated rule requires, or
+//! an indicator that authorities follow up. Untidy but truthful data (a rounded price, a shortened name, a partial
+//! delivery, a scale that is five percent off) is not a finding.
 
 mod certificates;
 mod compare;
@@ -21,7 +21,7 @@ mod text;
 mod valuation;
 mod words;
 
-pub use coverage::agreed;
+pub use coverage::verified_aspects;
 
 use super::packs::Packs;
 use super::papers::{Day, Declared, Papers};
@@ -29,51 +29,51 @@ use super::records::Regime;
 use crate::shared::goods::LocalText;
 use crate::shared::places;
 use ledger::Hash;
-use pairs::Pair;
+use pairs::LineMatch;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use ts_rs::TS;
 
-/// How much a finding weighs.
+/// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "FindingLevel")]
-pub enum Level {
-    /// Two cells cannot both be true, or a rule forbids what is written.
+pub enum FindingLevel {
+    /// Two fields cannot both be true, or a rule forbids the value.
     Contradiction,
-    /// A rule wants something that is not there.
+    /// A rule requires something that is absent.
     Missing,
-    /// It may well be right; authorities look at such things.
+    /// A warning: it may be correct, but authorities examine such cases.
     Look,
 }
 
-/// Something to mend or to know before filing.
+/// A problem to correct or review before filing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct Finding {
     /// Which check found it: one of [`CHECKS`].
     #[ts(type = "string")]
     pub check: &'static str,
-    /// How much it weighs.
-    pub level: Level,
-    /// The cell to look at, as a path into [`Papers`]: `declaration.lines.2.net`.
+    /// Its severity.
+    pub level: FindingLevel,
+    /// The field concerned, as a path into [`Papers`]: `declaration.lines.2.net`.
     pub field: String,
-    /// The cell it does not agree with.
+    /// The field that it conflicts with.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub against: Option<String>,
-    /// The records that both cells come from.
+    /// The records that both fields come from.
     #[ts(type = "Array<string>")]
     pub records: Vec<Hash>,
-    /// What is wrong, in a sentence.
+    /// The message for the user.
     pub reason: LocalText,
-    /// The rule of a pack that it rests on.
+    /// The id of the underlying rule in a rule pack.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub rule: Option<String>,
 }
 
-/// All checks. The sentences of a check are `assets/words/checks.*.json`, each under `check.what`.
+/// The names of all checks. Their messages are in `assets/words/checks.*.json`, under `check.what`.
 pub const CHECKS: &[&str] = &[
     "amount",
     "arithmetic",
@@ -97,101 +97,101 @@ pub const CHECKS: &[&str] = &[
     "zero",
 ];
 
-/// Checks the papers by the rules that come with the app.
+/// Checks the documents with the bundled rule packs.
 #[must_use]
-pub fn check(papers: &Papers) -> Vec<Finding> {
-    check_by(papers, Packs::shipped())
+pub fn check(documents: &Papers) -> Vec<Finding> {
+    check_with_packs(documents, Packs::bundled())
 }
 
-/// Checks the papers by these rules. Contradictions come first.
+/// Checks the documents with the given rule packs. Contradictions come first.
 #[must_use]
-pub fn check_by(papers: &Papers, packs: &Packs) -> Vec<Finding> {
-    finish(papers, drafts(papers, packs, Source::Files))
+pub fn check_with_packs(documents: &Papers, packs: &Packs) -> Vec<Finding> {
+    finish_findings(documents, run_checks(documents, packs, Source::Files))
 }
 
-/// Checks a filing on the ledger. What it could not be compared with, and what its customs value lacks, are findings too.
+/// Checks a filing on the ledger. Missing comparison data and missing parts of the customs value are findings too.
 #[must_use]
-pub fn check_filing(papers: &Papers) -> Vec<Finding> {
-    finish(papers, drafts(papers, Packs::shipped(), Source::Ledger))
+pub fn check_filing(documents: &Papers) -> Vec<Finding> {
+    finish_findings(documents, run_checks(documents, Packs::bundled(), Source::Ledger))
 }
 
-/// Files are any selection of a consignment's papers; the ledger is all that is known of it.
+/// The origin of the documents: files may be any subset, while the ledger has all that is known of a consignment.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Files,
     Ledger,
 }
 
-fn finish(papers: &Papers, drafts: Vec<Draft>) -> Vec<Finding> {
-    let mut findings: Vec<Finding> = drafts.into_iter().map(|draft| draft.finish(papers)).collect();
+fn finish_findings(documents: &Papers, drafts: Vec<FindingDraft>) -> Vec<Finding> {
+    let mut findings: Vec<Finding> = drafts.into_iter().map(|draft| draft.finish(documents)).collect();
     findings.sort_by_key(|finding| finding.level);
     findings
 }
 
-fn drafts(papers: &Papers, packs: &Packs, source: Source) -> Vec<Draft> {
-    let pairs = pairs::pair(papers);
-    let mut desk = Desk {
-        papers,
+fn run_checks(documents: &Papers, packs: &Packs, source: Source) -> Vec<FindingDraft> {
+    let pairs = pairs::match_lines(documents);
+    let mut checker = Checker {
+        documents,
         packs,
         pairs: &pairs,
-        found: Vec::new(),
+        findings: Vec::new(),
     };
-    sums::check(&mut desk);
-    compare::check(&mut desk);
-    money::check(&mut desk);
-    goods::check(&mut desk);
-    words::check(&mut desk);
-    law::check(&mut desk);
-    earlier::check(&mut desk);
+    sums::check(&mut checker);
+    compare::check(&mut checker);
+    money::check(&mut checker);
+    goods::check(&mut checker);
+    words::check(&mut checker);
+    law::check(&mut checker);
+    earlier::check(&mut checker);
     if source == Source::Ledger {
-        coverage::check(&mut desk);
-        valuation::check(&mut desk);
+        coverage::check(&mut checker);
+        valuation::check(&mut checker);
     }
-    desk.found
+    checker.findings
 }
 
-/// The papers on the table, and what was found in them.
-struct Desk<'a> {
-    papers: &'a Papers,
+/// The documents under check, the rule packs, and the findings so far.
+struct Checker<'a> {
+    documents: &'a Papers,
     packs: &'a Packs,
-    pairs: &'a [Pair],
-    found: Vec<Draft>,
+    pairs: &'a [LineMatch],
+    findings: Vec<FindingDraft>,
 }
 
-/// A declaration, and the day and regime by which rules are chosen.
+/// A declaration with the date and regime that select its rules.
 #[derive(Clone, Copy)]
-struct Case<'a> {
+struct DeclarationContext<'a> {
     declaration: &'a Declared,
     regime: Regime,
     day: Day,
 }
 
-/// A finding whose sentence is not written yet.
-struct Draft {
-    /// The sentence: `mass.net`.
+/// A finding whose message is not rendered yet.
+struct FindingDraft {
+    /// The message key, such as `mass.net`.
     code: &'static str,
-    level: Level,
+    level: FindingLevel,
     field: String,
     against: Option<String>,
     rule: Option<String>,
     values: BTreeMap<&'static str, LocalText>,
 }
 
-impl<'a> Desk<'a> {
-    /// The declaration under its dated rules. Who names no day is judged by the rules as we last read them.
-    fn case(&self) -> Option<Case<'a>> {
-        let declaration = self.papers.declaration.as_ref()?;
+impl<'a> Checker<'a> {
+    /// The declaration with its regime and date. Without a date, the day the rules were last reviewed applies.
+    fn declaration_context(&self) -> Option<DeclarationContext<'a>> {
+        let declaration = self.documents.declaration.as_ref()?;
         let read = self.packs.eu.low_value.last().map(|limit| limit.rule.read);
-        Some(Case {
+        Some(DeclarationContext {
             declaration,
             regime: declaration.regime?,
             day: declaration.date.or(read)?,
         })
     }
 
-    fn add(&mut self, level: Level, code: &'static str, field: impl Into<String>) -> &mut Draft {
-        let at = self.found.len();
-        self.found.push(Draft {
+    fn add(&mut self, level: FindingLevel, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        let at = self.findings.len();
+        self.findings.push(FindingDraft {
             code,
             level,
             field: field.into(),
@@ -199,88 +199,88 @@ impl<'a> Desk<'a> {
             rule: None,
             values: BTreeMap::new(),
         });
-        &mut self.found[at]
+        &mut self.findings[at]
     }
 
-    /// Two cells cannot both be true.
-    fn wrong(&mut self, code: &'static str, field: impl Into<String>) -> &mut Draft {
-        self.add(Level::Contradiction, code, field)
+    /// Reports two fields that cannot both be true.
+    fn contradiction(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        self.add(FindingLevel::Contradiction, code, field)
     }
 
-    /// Something is not there.
-    fn missing(&mut self, code: &'static str, field: impl Into<String>) -> &mut Draft {
-        self.add(Level::Missing, code, field)
+    /// Reports missing data.
+    fn missing(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        self.add(FindingLevel::Missing, code, field)
     }
 
-    /// It may be right.
-    fn look(&mut self, code: &'static str, field: impl Into<String>) -> &mut Draft {
-        self.add(Level::Look, code, field)
+    /// Reports something that may be correct but needs review.
+    fn warning(&mut self, code: &'static str, field: impl Into<String>) -> &mut FindingDraft {
+        self.add(FindingLevel::Look, code, field)
     }
 }
 
-impl Draft {
-    /// The cell it does not agree with.
+impl FindingDraft {
+    /// Sets the conflicting field.
     fn against(&mut self, field: impl Into<String>) -> &mut Self {
         self.against = Some(field.into());
         self
     }
 
-    /// The rule it rests on.
-    fn by(&mut self, rule: &str) -> &mut Self {
+    /// Sets the underlying rule.
+    fn rule_id(&mut self, rule: &str) -> &mut Self {
         self.rule = Some(rule.to_owned());
         self
     }
 
-    /// A value that reads the same in every language.
+    /// Adds a message argument that is the same in every language.
     fn with(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
-        self.with_words(name, LocalText::everywhere(&value.to_string()))
+        self.with_text(name, LocalText::in_all_languages(&value.to_string()))
     }
 
-    /// An amount, mass or quantity. To a German reader 1.250 kg are more than a tonne, so there it has a comma.
+    /// Adds an amount, mass or quantity. German gets a decimal comma, since 1.250 kg would read as more than a tonne.
     fn with_figure(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
-        let mut words = LocalText::everywhere(&value.to_string());
-        words.de = words.de.map(|figure| figure.replace('.', ","));
-        self.with_words(name, words)
+        let mut text = LocalText::in_all_languages(&value.to_string());
+        text.de = text.de.map(|figure| figure.replace('.', ","));
+        self.with_text(name, text)
     }
 
-    /// A country, by its name where its code is one.
+    /// Adds a country, by name if the code is known.
     fn with_country(&mut self, name: &'static str, code: &str) -> &mut Self {
-        self.with_words(
+        self.with_text(
             name,
-            places::country(code).unwrap_or_else(|| LocalText::everywhere(code)),
+            places::country(code).unwrap_or_else(|| LocalText::in_all_languages(code)),
         )
     }
 
-    fn with_words(&mut self, name: &'static str, value: LocalText) -> &mut Self {
+    fn with_text(&mut self, name: &'static str, value: LocalText) -> &mut Self {
         self.values.insert(name, value);
         self
     }
 
-    fn finish(self, papers: &Papers) -> Finding {
+    fn finish(self, documents: &Papers) -> Finding {
         let cells = [Some(&self.field), self.against.as_ref()];
         let mut records: Vec<Hash> = cells
             .into_iter()
             .flatten()
-            .filter_map(|field| papers.record(field))
+            .filter_map(|field| documents.record(field))
             .collect();
         records.sort_unstable();
         records.dedup();
-        let [en, zh, de] = &*SENTENCES;
-        let say = |book: &Sentences, pick: fn(&LocalText) -> &Option<String>| {
-            let sentence = book.get(self.code).cloned().unwrap_or_default();
+        let [en, zh, de] = &*MESSAGES;
+        let render = |catalog: &MessageCatalog, pick: fn(&LocalText) -> &Option<String>| {
+            let template = catalog.get(self.code).cloned().unwrap_or_default();
             let put = |text: String, (name, value): (&&str, &LocalText)| {
                 text.replace(&format!("{{{name}}}"), pick(value).as_deref().unwrap_or_default())
             };
-            Some(self.values.iter().fold(sentence, put))
+            Some(self.values.iter().fold(template, put))
         };
         Finding {
             check: self.code.split('.').next().unwrap_or(self.code),
             level: self.level,
             records,
             reason: LocalText {
-                en: say(en, |text| &text.en),
-                zh: say(zh, |text| &text.zh),
-                de: say(de, |text| &text.de),
+                en: render(en, |text| &text.en),
+                zh: render(zh, |text| &text.zh),
+                de: render(de, |text| &text.de),
             },
             field: self.field,
             against: self.against,
@@ -289,7 +289,7 @@ impl Draft {
     }
 }
 
-type Sentences = BTreeMap<String, String>;
+type MessageCatalog = BTreeMap<String, String>;
 
 macro_rules! sentences {
     ($($language:literal),*) => {
@@ -297,7 +297,7 @@ macro_rules! sentences {
     };
 }
 
-static SENTENCES: LazyLock<[Sentences; 3]> = LazyLock::new(|| {
-    // A file that cannot be read fails the tests; here its sentences are empty.
-    sentences!("en", "zh", "de").map(|book| serde_json::from_str(book).unwrap_or_default())
+static MESSAGES: LazyLock<[MessageCatalog; 3]> = LazyLock::new(|| {
+    // An unparsable file fails the tests; at run time it gives empty messages.
+    sentences!("en", "zh", "de").map(|catalog| serde_json::from_str(catalog).unwrap_or_default())
 });

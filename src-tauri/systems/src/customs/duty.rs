@@ -1,13 +1,13 @@
-//! What goods cost when they have arrived: duty, tax and fees, each number with the rule behind it.
+//! Calculates the landed cost of an import into the EU: duty, VAT and fees, each with its legal basis.
 //!
-//! Only what the packs know is reckoned. An ordinary rate of duty is the user's to look up: until it is given, the sum says that
-//! something is missing from it instead of guessing.
+//! Only charges in the rule packs are calculated. The user must look up the ordinary duty rate; until then the total is
+//! marked incomplete rather than guessed.
 
 pub mod modes;
 #[cfg(test)]
 mod tests;
 
-use super::packs::{Confidence, Dated, Duty, Fee, Packs, Per, Reckoning, VatRate, VatScheme};
+use super::packs::{Confidence, Duty, DutyCalculation, Fee, FeeUnit, Packs, RuleInfo, VatRate, VatScheme};
 use super::papers::{Day, Decimal, Papers};
 use super::valuation::Cost;
 use crate::shared::goods::LocalText;
@@ -29,7 +29,7 @@ pub struct Consignment {
     /// Freight and insurance.
     #[ts(type = "number")]
     pub freight: i64,
-    /// The part of it that arises inside the EU: it is taxed, but bears no duty.
+    /// The part of the freight incurred inside the EU; it bears VAT but no duty.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "number")]
     pub inland: Option<i64>,
@@ -46,7 +46,7 @@ pub struct Consignment {
 pub struct Goods {
     /// Tariff code, digits only.
     pub tariff: String,
-    /// Its words in the declaration.
+    /// The description in the declaration.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub description: Option<String>,
@@ -54,7 +54,7 @@ pub struct Goods {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub origin: Option<String>,
-    /// What the goods of the line cost without freight.
+    /// The value of the line without freight.
     #[ts(type = "number")]
     pub value: i64,
     /// The ordinary rate of duty, if the user knows it.
@@ -63,10 +63,10 @@ pub struct Goods {
     pub rate: Option<Bps>,
 }
 
-/// One number of the sum, and the rule that it follows.
+/// One duty, tax or fee, with its rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct Charge {
-    /// What it is.
+    /// Its display name.
     pub what: LocalText,
     /// Euro cents; `None` as long as a rate is not known.
     #[ts(type = "number | null")]
@@ -81,24 +81,24 @@ pub struct Charge {
     pub rate: Option<Bps>,
     /// Paid with the purchase, not at the border.
     pub at_sale: bool,
-    /// The rule: its name in the packs.
+    /// The id of the rule in the rule packs.
     pub rule: String,
-    /// Where the rule stands.
+    /// The rule's legal source.
     pub source: String,
-    /// Since when it holds.
+    /// The day the rule took effect.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub since: Option<Day>,
-    /// When we last read it there.
+    /// The day the source was last reviewed.
     pub read: Day,
-    /// How sure we are of it.
+    /// The confidence in the rule.
     pub confidence: Confidence,
 }
 
-/// What goods cost when they have arrived. All amounts are euro cents.
+/// The landed cost of a consignment. All amounts are euro cents.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "LandedCost")]
-pub struct Landed {
+pub struct LandedCost {
     /// The goods.
     #[ts(type = "number")]
     pub goods: i64,
@@ -107,37 +107,38 @@ pub struct Landed {
     pub freight: i64,
     /// Duty, tax, fees.
     pub charges: Vec<Charge>,
-    /// All of it, as far as it is known.
+    /// The sum of all known amounts.
     #[ts(type = "number")]
     pub total: i64,
-    /// Whether every number is known; else the total is the least it can be.
+    /// Whether every amount is known; otherwise the total is a lower bound.
     pub complete: bool,
 }
 
-/// What these goods cost when they arrive on that day.
+/// Calculates the landed cost of a consignment that arrives on `day`.
 #[must_use]
-pub fn landed(consignment: &Consignment, day: Day, packs: &Packs) -> Landed {
+pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> LandedCost {
     let goods = sum(consignment.goods.iter().map(|line| line.value));
     let small = packs
         .eu
         .low_value
         .iter()
-        .any(|limit| limit.rule.holds(day) && goods <= limit.cents);
+        .any(|limit| limit.rule.is_in_force(day) && goods <= limit.cents);
     let mut charges = duties(consignment, goods, day, packs);
-    let before_tax = sum([goods, consignment.freight].into_iter().chain(known(&charges)));
-    let open = |scheme: &&VatScheme| scheme.rule.holds(day) && (!scheme.low_value || small && consignment.consumer);
+    let before_tax = sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges)));
+    let open =
+        |scheme: &&VatScheme| scheme.rule.is_in_force(day) && (!scheme.low_value || small && consignment.consumer);
     let mut schemes = packs.eu.vat_schemes.iter().filter(open).rev();
-    // Who cannot pay tax in the way that was asked for pays it in the ordinary one, which is the last of them.
+    // If the requested VAT scheme does not apply, use the ordinary one, which is listed last.
     let ordinary = schemes.next();
     let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
     charges.extend(scheme.map(|scheme| vat(scheme, consignment, before_tax, day, packs)));
     if small {
         charges.extend(fees(consignment, day, packs));
     }
-    Landed {
+    LandedCost {
         goods,
         freight: consignment.freight,
-        total: sum([goods, consignment.freight].into_iter().chain(known(&charges))),
+        total: sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges))),
         complete: charges.iter().all(|charge| charge.amount.is_some()),
         charges,
     }
@@ -147,12 +148,12 @@ fn sum(cents: impl Iterator<Item = i64>) -> i64 {
     cents.fold(0, i64::saturating_add)
 }
 
-fn known(charges: &[Charge]) -> impl Iterator<Item = i64> {
+fn known_amounts(charges: &[Charge]) -> impl Iterator<Item = i64> {
     charges.iter().filter_map(|charge| charge.amount)
 }
 
 impl Charge {
-    fn by(rule: &Dated, what: &LocalText, amount: Option<i64>) -> Self {
+    fn from_rule(rule: &RuleInfo, what: &LocalText, amount: Option<i64>) -> Self {
         Self {
             what: what.clone(),
             amount,
@@ -168,25 +169,33 @@ impl Charge {
     }
 }
 
-/// What makes two lines one item: the tariff code, and words and origin where they are declared. Under IOSS six digits are.
-fn item(consignment: &Consignment, line: &Goods) -> (String, String, Option<String>) {
+/// The key under which lines count as one item: tariff code, and description and origin if declared. Under IOSS only
+/// six digits of the code count.
+fn item_key(consignment: &Consignment, line: &Goods) -> (String, String, Option<String>) {
     let digits = if consignment.vat == "F48" { 6 } else { 10 };
-    let words = line.description.as_deref().unwrap_or_default().to_lowercase();
-    let words = words.split_whitespace().collect::<Vec<_>>().join(" ");
-    (line.tariff.chars().take(digits).collect(), words, line.origin.clone())
+    let description = line.description.as_deref().unwrap_or_default().to_lowercase();
+    let description = description.split_whitespace().collect::<Vec<_>>().join(" ");
+    (
+        line.tariff.chars().take(digits).collect(),
+        description,
+        line.origin.clone(),
+    )
 }
 
-fn items<'a>(consignment: &Consignment, lines: impl Iterator<Item = &'a Goods>) -> usize {
-    lines.map(|line| item(consignment, line)).collect::<BTreeSet<_>>().len()
+fn count_items<'a>(consignment: &Consignment, lines: impl Iterator<Item = &'a Goods>) -> usize {
+    lines
+        .map(|line| item_key(consignment, line))
+        .collect::<BTreeSet<_>>()
+        .len()
 }
 
-/// Each line falls under the first duty that fits it; lines under the same one are reckoned together.
+/// Each line takes the first duty that applies; lines with the same duty are calculated together.
 fn duties(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec<Charge> {
     let mut lines: BTreeMap<usize, Vec<&Goods>> = BTreeMap::new();
     for line in &consignment.goods {
         let fits = |duty: &Duty| {
-            duty.rule.holds(day)
-                && duty.up_to.is_none_or(|most| goods <= most)
+            duty.rule.is_in_force(day)
+                && duty.up_to.is_none_or(|limit| goods <= limit)
                 && (consignment.consumer || !duty.consumers)
                 && !duty
                     .except
@@ -202,36 +211,38 @@ fn duties(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec
         .saturating_sub(consignment.inland.unwrap_or_default());
     let charge = |(which, lines): (usize, Vec<&Goods>)| {
         let duty = &packs.eu.duties[which];
-        let count = items(consignment, lines.iter().copied());
+        let count = count_items(consignment, lines.iter().copied());
         let amount = match duty.reckoning {
-            Reckoning::Free => Some(0),
-            Reckoning::PerItem(cents) => Some(times(cents, count)),
-            Reckoning::ByTariff => lines.iter().try_fold(0_i64, |sum, line| {
-                Some(sum.saturating_add(by_tariff(line, dutiable, goods)?))
+            DutyCalculation::Free => Some(0),
+            DutyCalculation::PerItem(cents) => Some(per_unit_total(cents, count)),
+            DutyCalculation::ByTariff => lines.iter().try_fold(0_i64, |sum, line| {
+                Some(sum.saturating_add(ad_valorem_duty(line, dutiable, goods)?))
             }),
         };
-        let counted = matches!(duty.reckoning, Reckoning::PerItem(_)).then_some(count);
+        let counted = matches!(duty.reckoning, DutyCalculation::PerItem(_)).then_some(count);
         Charge {
             count: counted,
-            ..Charge::by(&duty.rule, &duty.name, amount)
+            ..Charge::from_rule(&duty.rule, &duty.name, amount)
         }
     };
     lines.into_iter().map(charge).collect()
 }
 
-/// The customs value has its part of the freight in it (Regulation (EU) No 952/2013, Article 71).
-fn by_tariff(line: &Goods, freight: i64, goods: i64) -> Option<i64> {
-    let freight = Decimal::of_minor(freight, 0).share(Decimal::of_minor(line.value, 0), Decimal::of_minor(goods, 0));
-    Some(line.rate?.of(line.value.saturating_add(freight.minor(0)?)))
+/// Ad valorem duty on a line. The customs value includes its share of the freight (Regulation (EU) No 952/2013, Article
+/// 71).
+fn ad_valorem_duty(line: &Goods, freight: i64, goods: i64) -> Option<i64> {
+    let freight =
+        Decimal::from_minor(freight, 0).share(Decimal::from_minor(line.value, 0), Decimal::from_minor(goods, 0));
+    Some(line.rate?.of(line.value.saturating_add(freight.to_minor(0)?)))
 }
 
 fn vat(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Day, packs: &Packs) -> Charge {
-    let known = |rate: &&VatRate| rate.rule.holds(day) && rate.country == consignment.destination;
+    let known = |rate: &&VatRate| rate.rule.is_in_force(day) && rate.country == consignment.destination;
     let rate = packs.eu.vat_rates.iter().find(known).map(|rate| rate.rate);
     Charge {
         rate,
         at_sale: scheme.at_sale,
-        ..Charge::by(&scheme.rule, &scheme.name, rate.map(|rate| rate.of(taxed)))
+        ..Charge::from_rule(&scheme.rule, &scheme.name, rate.map(|rate| rate.of(taxed)))
     }
 }
 
@@ -245,38 +256,38 @@ fn fees(consignment: &Consignment, day: Day, packs: &Packs) -> Vec<Charge> {
         .eu
         .fees
         .iter()
-        .filter(|fee| fee.on && fee.rule.holds(day) && here(fee))
+        .filter(|fee| fee.on && fee.rule.is_in_force(day) && here(fee))
         .collect();
     let replaced = |fee: &Fee| raised.iter().any(|other| fee.unless.as_ref() == Some(&other.rule.id));
     let charge = |fee: &&Fee| {
         let count = match fee.per {
-            Per::Item => items(consignment, consignment.goods.iter()),
-            Per::Package => usize::try_from(consignment.packages).unwrap_or(usize::MAX),
-            Per::Consignment => 1,
+            FeeUnit::Item => count_items(consignment, consignment.goods.iter()),
+            FeeUnit::Package => usize::try_from(consignment.packages).unwrap_or(usize::MAX),
+            FeeUnit::Consignment => 1,
         };
         Charge {
             count: Some(count),
-            ..Charge::by(&fee.rule, &fee.name, Some(times(fee.cents, count)))
+            ..Charge::from_rule(&fee.rule, &fee.name, Some(per_unit_total(fee.cents, count)))
         }
     };
     raised.iter().filter(|fee| !replaced(fee)).map(charge).collect()
 }
 
-fn times(cents: i64, count: usize) -> i64 {
+fn per_unit_total(cents: i64, count: usize) -> i64 {
     cents.saturating_mul(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 impl Consignment {
-    /// Whether it goes to a member state: of other countries' duties the packs know nothing.
+    /// Whether the destination is an EU member state; the rule packs cover no other duties.
     #[must_use]
-    pub fn enters_the_union(&self, packs: &Packs) -> bool {
+    pub fn enters_eu(&self, packs: &Packs) -> bool {
         packs.eu.vat_rates.iter().any(|rate| rate.country == self.destination)
     }
 
-    /// Drawn from a declaration in euros, so that nothing is typed twice; rates of duty are still to be given.
+    /// Builds a consignment from a declaration in euros. The duty rates must still be supplied.
     #[must_use]
-    pub fn of(papers: &Papers) -> Option<Self> {
-        let declaration = papers.declaration.as_ref()?;
+    pub fn from_documents(documents: &Papers) -> Option<Self> {
+        let declaration = documents.declaration.as_ref()?;
         let all = || {
             declaration
                 .lines
@@ -291,7 +302,7 @@ impl Consignment {
                 tariff: line.tariff.clone()?,
                 description: line.description.clone(),
                 origin: line.origin.clone(),
-                value: line.total?.minor(2)?,
+                value: line.total?.to_minor(2)?,
                 rate: None,
             })
         });
@@ -306,8 +317,8 @@ impl Consignment {
             destination: declaration.destination.clone()?,
             consumer: declaration.for_consumer(),
             vat: vat.map_or("F53", String::as_str).to_owned(),
-            freight: freight.minor(2)?,
-            inland: inland.minor(2).filter(|inland| *inland != 0),
+            freight: freight.to_minor(2)?,
+            inland: inland.to_minor(2).filter(|inland| *inland != 0),
             packages: declaration.packages.unwrap_or(1),
             goods: goods.collect::<Option<Vec<_>>>().filter(|goods| !goods.is_empty())?,
         })

@@ -1,8 +1,9 @@
-//! Goods at the border: what a firm declares, and what an authority decides.
+//! Customs: declarations by firms, decisions by authorities, consistency checks, duty calculation and official file
+//! formats.
 //!
-//! A *filing* is one declaration about a shipment, by somebody with a part in it: who sends, who receives, who planned it or who holds the goods.
-//! It names the authority that decides. From then on the shipment tells the filing what happens to the goods, and the filing tells the shipment
-//! what is decided on them; so the orders whose goods they are, their contracts and the credit files of both sides hear of it too.
+//! A *filing* is one declaration about a shipment, made by its shipper, consignee, planner or current holder. It names
+//! the deciding authority. Shipment and filing then subscribe to each other, so decisions also propagate to the orders,
+//! their contracts and both sides' credit files.
 //!
 //! ```text
 //! filed ──► waiting ◄──► requested          the officer asks, the declarant supplies, each request with its own deadline
@@ -14,22 +15,25 @@
 //! appealed: each decision that holds goods, once, within 60 days ──► rejected | upheld: it ends, and counts against nobody
 //! ```
 //!
-//! Who could lie here, and why it gains nothing:
-//! - A seller who is late might bring a friend who calls himself customs and holds the goods for him, because such time does not count against
-//!   the seller. So an authority is who the alliance has voted to be one, by more than two thirds ([`alliance`](crate::alliance)); and a
-//!   declarant cannot go to another authority once it has named one.
-//! - A declarant might mend its declaration when the boxes are about to be opened: it is closed from the order to inspect until the next decision.
-//! - A declaration in clear says neither what the goods are worth nor who the people are. It commits to both, so no other values can be shown later.
-//! - Somebody with a part in the shipment might fill it with filings so that the others cannot declare theirs: each has places of its own.
-//! - An officer might decide on a version that is no longer in force, because it was still on the screen: a decision names the version.
-//! - An authority might refuse the goods before the time is over that it gave for an answer: it may hold them meanwhile, not refuse them.
+//! Threats and their defences:
+//! - A late seller could have an accomplice pose as customs and hold the goods, since such time is excused. So only a
+//!   member that more than two thirds of the alliance recognised is an authority ([`alliance`](crate::alliance)), and a
+//!   declarant cannot change the authority once named.
+//! - A declarant could amend its declaration just before the boxes are opened, so it is locked from the inspection
+//!   order until the next decision.
+//! - The public part of a declaration shows neither values nor persons. It commits to both, so they cannot be
+//!   replaced later.
+//! - One party to a shipment could use up its filing slots to block the others, so each party has its own.
+//! - An officer could decide on an outdated version still on screen, so a decision names the version.
+//! - An authority could refuse the goods before its own deadline for an answer; until then it may only hold them.
 //!
-//! Whose fault it is that goods are held is said with each decision, about the declarant. An appeal that is upheld clears it. Where the authority
-//! has no key here nothing is decided here: the declaration stands as `declared`, and no other may say what became of it.
+//! Each decision states whether the declarant is at fault for a hold; an upheld appeal clears the fault. If the
+//! authority has no key on this ledger, the declaration stays `declared` and no other party may record an outcome.
 //!
-//! Sources: Regulation (EU) No 952/2013 (Union Customs Code), Articles 22, 44, 134, 158, 170 to 174, 188 to 194; Delegated Regulation (EU)
-//! 2015/2446, Annex B (data sets H1 and H7; LRN, data element 12 09); Customs Law of the People's Republic of China (2021), Articles 24 to 29;
-//! Administrative Reconsideration Law (2023), Article 20; UN/CEFACT Buy-Ship-Pay; requirements R45 to R47 of the founding papers.
+//! Sources: Regulation (EU) No 952/2013 (Union Customs Code), Articles 22, 44, 134, 158, 170 to 174, 188 to 194;
+//! Delegated Regulation (EU) 2015/2446, Annex B (data sets H1 and H7; LRN, data element 12 09); Customs Law of the
+//! People's Republic of China (2021), Articles 24 to 29; Administrative Reconsideration Law (2023), Article 20;
+//! UN/CEFACT Buy-Ship-Pay; requirements R45 to R47.
 
 pub mod checks;
 pub mod duty;

@@ -1,7 +1,7 @@
-//! Dated rule packs: what the law asks for on which day, as data with source, date of reading and confidence.
+//! Dated rule packs: legal requirements as data, each with its validity period, source, review date and confidence.
 //!
-//! The packs that come with the app are `assets/rules/*.json`. Law changes faster than programs: whoever knows better edits a copy
-//! and gives that to [`check_by`](super::checks::check_by) and [`landed`](super::duty::landed).
+//! The bundled packs are `assets/rules/*.json`. Law changes faster than releases, so users can edit a copy and pass it
+//! to [`check_with_packs`](super::checks::check_with_packs) and [`landed_cost`](super::duty::landed_cost).
 
 use super::papers::Day;
 use super::records::{Decision, Regime};
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::LazyLock;
 use ts_rs::TS;
 
-/// How sure we are of a rule.
+/// The confidence in a rule's accuracy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Confidence {
@@ -23,32 +23,32 @@ pub enum Confidence {
     High,
 }
 
-/// What every rule of a pack says of itself.
+/// The id, source and validity period of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "DatedRule")]
-pub struct Dated {
-    /// Its name for machines: `eu-item-duty`.
+pub struct RuleInfo {
+    /// Its stable identifier: `eu-item-duty`.
     pub id: String,
     /// Law or announcement.
     pub source: String,
-    /// The day on which we looked.
+    /// The day the source was last reviewed.
     pub read: Day,
-    /// How sure we are.
+    /// The confidence in its accuracy.
     pub confidence: Confidence,
-    /// First day it holds.
+    /// First day in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub from: Option<Day>,
-    /// First day it no longer holds.
+    /// First day no longer in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub until: Option<Day>,
 }
 
-impl Dated {
+impl RuleInfo {
     /// Whether it is in force on that day.
     #[must_use]
-    pub fn holds(&self, day: Day) -> bool {
+    pub fn is_in_force(&self, day: Day) -> bool {
         self.from.is_none_or(|from| from <= day) && self.until.is_none_or(|until| day < until)
     }
 }
@@ -60,19 +60,19 @@ macro_rules! rule {
         pub struct $name {
             /// Source and dates.
             #[serde(flatten)]
-            pub rule: Dated,
+            pub rule: RuleInfo,
             $($(#[$doc])* pub $field: $type,)*
         }
     };
 }
 
-/// How a duty is reckoned.
+/// How a duty is calculated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum Reckoning {
+pub enum DutyCalculation {
     /// None is due.
     Free,
-    /// So many cents for each distinct item.
+    /// A fixed amount in cents per distinct item.
     PerItem(#[ts(type = "number")] i64),
     /// By the tariff of each line.
     ByTariff,
@@ -81,25 +81,25 @@ pub enum Reckoning {
 rule! {
     /// A customs duty. Of those in force the first that fits a line is taken.
     Duty {
-        /// What people call it.
+        /// Display name.
         name: LocalText,
-        /// How it is reckoned.
-        reckoning: Reckoning,
-        /// Only for consignments whose goods are worth at most so many euro cents.
+        /// How it is calculated.
+        reckoning: DutyCalculation,
+        /// Only for consignments whose goods are worth at most this many euro cents.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional, type = "number")]
         up_to: Option<i64>,
-        /// Only for what consumers buy.
+        /// Only for sales to consumers.
         consumers: bool,
-        /// Not for goods whose tariff code begins so.
+        /// Tariff code prefixes that it does not apply to.
         except: Vec<String>,
     }
 }
 
 rule! {
-    /// A way of paying value added tax on what is imported.
+    /// A scheme for paying import VAT.
     VatScheme {
-        /// What people call it.
+        /// Display name.
         name: LocalText,
         /// Additional procedure code that declares it.
         code: String,
@@ -120,11 +120,11 @@ rule! {
     }
 }
 
-/// What a fee is counted by.
+/// The unit by which a fee is charged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "FeePer")]
-pub enum Per {
+pub enum FeeUnit {
     /// Each distinct item.
     Item,
     /// Each package.
@@ -134,22 +134,22 @@ pub enum Per {
 }
 
 rule! {
-    /// A fee on consignments of low value, beside duty and tax.
+    /// A fee on low-value consignments, in addition to duty and tax.
     Fee {
-        /// What people call it.
+        /// Display name.
         name: LocalText,
         /// Only for goods that go to this country.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]
         country: Option<String>,
-        /// Euro cents for each …
+        /// The amount per unit, in euro cents.
         #[ts(type = "number")]
         cents: i64,
-        /// … of these.
-        per: Per,
-        /// It is reckoned with. Off where we do not know whether it is raised.
+        /// The unit charged.
+        per: FeeUnit,
+        /// Whether it is included in calculations; off if it is uncertain whether it is levied.
         on: bool,
-        /// It ends as soon as this other fee is raised.
+        /// The id of another fee that replaces this one once it is levied.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]
         unless: Option<String>,
@@ -161,9 +161,9 @@ rule! {
     Procedure {
         /// The code.
         code: String,
-        /// Regimes that know it.
+        /// The regimes in which it is valid.
         regimes: Vec<Regime>,
-        /// Codes that cannot stand beside it.
+        /// Codes that cannot be combined with it.
         excludes: Vec<String>,
     }
 }
@@ -177,30 +177,30 @@ rule! {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]
         procedure: Option<String>,
-        /// At least so many.
+        /// The minimum number of digits.
         least: u8,
     }
 }
 
 rule! {
-    /// Product identifiers of what consumers buy.
+    /// The product identifiers required for goods sold to consumers.
     ProductNumbers {
-        /// Most characters of the merchant's (C127).
+        /// Maximum length of the merchant's identifier (C127).
         merchant: u8,
-        /// Most characters of the manufacturer's (C128).
+        /// Maximum length of the manufacturer's identifier (C128).
         manufacturer: u8,
-        /// Not for goods whose tariff code begins so.
+        /// Tariff code prefixes that it does not apply to.
         except: Vec<String>,
     }
 }
 
 rule! {
-    /// Low value: H7, IOSS and the fees on small consignments end above it.
+    /// The low-value limit, above which H7, IOSS and the fees on small consignments do not apply.
     LowValue {
         /// In euro cents.
         #[ts(type = "number")]
         cents: i64,
-        /// Consignments to one buyer within so many days are looked at together.
+        /// Consignments to one buyer within this many days are considered together.
         #[ts(type = "number")]
         days: u64,
     }
@@ -209,11 +209,11 @@ rule! {
 rule! {
     /// Goods that need a certificate to be sold.
     CertificateNeeded {
-        /// What is needed.
+        /// The name of the required certificate.
         name: LocalText,
-        /// Their tariff codes begin so.
+        /// The tariff code prefixes of these goods.
         tariff: Vec<String>,
-        /// A certificate does if its standard has one of these words.
+        /// A certificate qualifies if its standard contains one of these phrases.
         standards: Vec<String>,
     }
 }
@@ -222,12 +222,12 @@ rule! {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "EuRules")]
-pub struct Eu {
-    /// What is of low value.
+pub struct EuRules {
+    /// Low-value limits.
     pub low_value: Vec<LowValue>,
     /// Customs duties.
     pub duties: Vec<Duty>,
-    /// Ways of paying value added tax.
+    /// VAT payment schemes.
     pub vat_schemes: Vec<VatScheme>,
     /// Standard rates.
     pub vat_rates: Vec<VatRate>,
@@ -243,7 +243,7 @@ pub struct Eu {
     pub certificates: Vec<CertificateNeeded>,
 }
 
-/// Who is at the other end of an export.
+/// The kind of buyer of an export.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "ExportBuyer")]
@@ -252,15 +252,15 @@ pub enum Buyer {
     Consumer,
     /// A firm.
     Business,
-    /// Nobody yet: the goods go to a warehouse abroad and are sold from there.
+    /// No buyer yet: the goods go to a warehouse abroad and are sold from there.
     Warehouse,
 }
 
-/// A paper that an authority wants to have beside the declaration.
+/// A document that must accompany the declaration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "PaperBeside")]
-pub enum Beside {
+pub enum SupportingDocument {
     /// The order, or the booking of a warehouse abroad.
     Order,
     /// The receipt of the payment.
@@ -274,23 +274,24 @@ rule! {
     ExportMode {
         /// The authority's code: `9610`.
         code: String,
-        /// What people call it.
+        /// Display name.
         name: LocalText,
-        /// When it is the right one, and what it brings.
+        /// When it applies, and its benefits.
         about: LocalText,
-        /// The regime under which we declare it; without one it is only named.
+        /// The regime under which it is declared; without one the mode is only listed.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]
         regime: Option<Regime>,
-        /// For whom.
+        /// The kinds of buyer it is for.
         buyers: Vec<Buyer>,
-        /// Only for what was sold on a platform or in a shop online.
+        /// Only for online sales.
         online: bool,
-        /// What the authority wants to have beside the declaration.
-        needs: Vec<Beside>,
+        /// The documents that must accompany the declaration.
+        needs: Vec<SupportingDocument>,
         /// Fewest digits of the tariff code, in the simplified form.
         digits: u8,
-        /// Up to so many fen the short list does; above it, and for licensed goods, a full declaration.
+        /// The value in fen up to which a simplified list suffices; above it, and for licensed goods, a full
+        /// declaration is needed.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional, type = "number")]
         list_up_to: Option<i64>,
@@ -298,52 +299,52 @@ rule! {
 }
 
 rule! {
-    /// A law that a decision can rest on; its source is the article.
+    /// A legal basis for decisions; its source is the article.
     #[ts(rename = "DecisionBasis")]
     Basis {
-        /// When it is the right one.
+        /// When it applies.
         about: LocalText,
         /// Regimes it is for.
         regimes: Vec<Regime>,
-        /// What can be decided by it.
+        /// The decisions that it permits.
         decisions: Vec<Decision>,
     }
 }
 
 rule! {
-    /// Descriptions that say too little.
+    /// Descriptions that are too vague.
     VagueWords {
         /// Words and phrases that do not describe goods, in all languages.
         words: Vec<String>,
-        /// Words that add nothing to others.
+        /// Filler words, which are ignored.
         fillers: Vec<String>,
     }
 }
 
 rule! {
-    /// Words that name goods, and where the tariff has those.
+    /// Names of goods, with their place in the tariff.
     GoodsWords {
         /// The words.
         words: Vec<String>,
-        /// Tariff codes of such goods begin so.
+        /// The tariff code prefixes of such goods.
         tariff: Vec<String>,
-        /// Words that make something else of them.
+        /// Words that cancel the match.
         unless: Vec<String>,
     }
 }
 
 rule! {
-    /// Words that shut goods out of a part of the tariff.
+    /// Words that exclude goods from a part of the tariff.
     KindWords {
         /// The words.
         words: Vec<String>,
-        /// Where such goods are never …
+        /// Tariff code prefixes that such goods never have.
         never: Vec<String>,
-        /// … but for these codes …
+        /// Exceptions to `never`.
         except: Vec<String>,
-        /// … and where they are.
+        /// The tariff code prefixes of such goods.
         tariff: Vec<String>,
-        /// Words that make something else of them.
+        /// Words that cancel the match.
         unless: Vec<String>,
     }
 }
@@ -351,23 +352,23 @@ rule! {
 rule! {
     /// Tariff codes for goods of one material.
     MaterialCodes {
-        /// What people call it.
+        /// Display name.
         name: LocalText,
         /// Words for the material.
         words: Vec<String>,
-        /// Codes of goods that are mostly of it.
+        /// Codes for goods made mainly of it.
         tariff: Vec<String>,
-        /// Codes of the same goods of anything else.
+        /// Codes for the same goods made of any other material.
         others: Vec<String>,
     }
 }
 
-/// What words say of goods.
+/// The keyword rules for goods descriptions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "WordRules")]
-pub struct Words {
-    /// Descriptions that say too little.
+pub struct KeywordRules {
+    /// Descriptions that are too vague.
     pub vague: Vec<VagueWords>,
     /// Names of goods.
     pub goods: Vec<GoodsWords>,
@@ -375,7 +376,7 @@ pub struct Words {
     pub kinds: Vec<KindWords>,
     /// Materials.
     pub materials: Vec<MaterialCodes>,
-    /// Words after which a material is not the whole truth.
+    /// Words that indicate a mix of materials.
     pub mixed: Vec<String>,
 }
 
@@ -385,42 +386,43 @@ pub struct Words {
 #[ts(rename = "RulePacks")]
 pub struct Packs {
     /// The European Union's.
-    pub eu: Eu,
-    /// China's ways of exporting.
+    pub eu: EuRules,
+    /// China's export modes.
     pub cn: Vec<ExportMode>,
-    /// What decisions rest on.
+    /// Legal bases for decisions.
     pub bases: Vec<Basis>,
-    /// What words say of goods.
-    pub words: Words,
+    /// Keyword rules for goods descriptions.
+    pub words: KeywordRules,
 }
 
-static SHIPPED: LazyLock<Packs> = LazyLock::new(|| {
-    // A file that cannot be read fails the tests; here it only leaves its rules out.
+static BUNDLED: LazyLock<Packs> = LazyLock::new(|| {
+    // An unparsable file fails the tests; at run time its rules are left out.
     Packs {
         eu: serde_json::from_str(EU).unwrap_or_default(),
         cn: serde_json::from_str(CN).unwrap_or_default(),
         bases: serde_json::from_str(BASES).unwrap_or_default(),
-        words: serde_json::from_str(WORDS).unwrap_or_default(),
+        words: serde_json::from_str(KEYWORDS).unwrap_or_default(),
     }
 });
 
 pub(super) const EU: &str = include_str!("../../../../assets/rules/eu-import.json");
 pub(super) const CN: &str = include_str!("../../../../assets/rules/cn-export.json");
 pub(super) const BASES: &str = include_str!("../../../../assets/rules/decisions.json");
-pub(super) const WORDS: &str = include_str!("../../../../assets/rules/goods-words.json");
+pub(super) const KEYWORDS: &str = include_str!("../../../../assets/rules/goods-words.json");
 
 impl Packs {
-    /// The packs that come with the app.
+    /// The bundled packs.
     #[must_use]
-    pub fn shipped() -> &'static Self {
-        &SHIPPED
+    pub fn bundled() -> &'static Self {
+        &BUNDLED
     }
 
-    /// What a declaration calls the rules that it is made by: `eu-2026-11-01`, after the day on which they changed last.
+    /// The edition name that a declaration cites, such as `eu-2026-11-01`: the area and the day of the last rule
+    /// change.
     #[must_use]
     pub fn edition(&self, regime: Regime, day: Day) -> String {
         let eu = &self.eu;
-        let (area, rules): (_, Vec<&Dated>) = match regime {
+        let (area, rules): (_, Vec<&RuleInfo>) = match regime {
             Regime::EuH7 | Regime::EuH1 => {
                 let duties = eu.duties.iter().map(|duty| &duty.rule);
                 let codes = eu.procedures.iter().map(|procedure| &procedure.rule);

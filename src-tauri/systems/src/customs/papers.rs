@@ -1,10 +1,11 @@
-//! What the papers of one consignment say, each paper apart: the common ground of checks, forms and exports.
+//! The trade documents of one consignment (orders, payments, waybill, declaration): the data model shared by checks,
+//! file formats and exports.
 //!
-//! Readers of files and the ledger fill it in, [`checks`](super::checks) compare it, exports write it out. A value that a paper
-//! does not have is `None`: nothing is guessed, and what is missing contradicts nothing.
+//! File readers and the ledger fill it in, [`checks`](super::checks) compare it, exports write it out. A value that a
+//! document lacks is `None`: nothing is guessed, and a missing value contradicts nothing.
 //!
-//! A cell is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`Papers::record`] finds the record
-//! that a cell comes from.
+//! A field is named by its path: `declaration.lines.2.net` is the net mass of the third line. [`Papers::record`] finds
+//! the record that a field comes from.
 
 mod day;
 mod decimal;
@@ -20,8 +21,8 @@ use ledger::Hash;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// A paper, or a part of one: each value may be missing, lists may be empty.
-macro_rules! paper {
+/// Defines a document or a part of one, with optional fields and possibly empty lists.
+macro_rules! document {
     ($(#[$about:meta])* $name:ident {
         $($(#[$doc:meta])* $field:ident: $type:ty,)*
     } $(lists {
@@ -37,20 +38,20 @@ macro_rules! paper {
     };
 }
 
-paper! {
-    /// All papers of a consignment.
+document! {
+    /// All trade documents of a consignment.
     Papers {
-        /// What the carrier says.
+        /// The carrier's waybill.
         waybill: Waybill,
-        /// What is declared to customs.
+        /// The customs declaration.
         declaration: Declared,
     }
     lists {
-        /// What was ordered; a consignment may carry goods of several orders.
+        /// The orders; a consignment may carry goods of several.
         orders: Order,
-        /// What was paid.
+        /// The payments.
         payments: Payment,
-        /// What the ledger knows of the goods in the packages.
+        /// The goods in the packages, according to the ledger.
         packed: Packed,
         /// Certificates of the goods.
         certificates: Certificate,
@@ -59,8 +60,8 @@ paper! {
     }
 }
 
-paper! {
-    /// A firm or person that a paper names.
+document! {
+    /// A firm or person named in a document.
     #[ts(rename = "PaperParty")]
     Named {
         /// Name.
@@ -74,23 +75,23 @@ paper! {
     }
 }
 
-paper! {
-    /// What a declaration says to the authority only: its private field `persons`.
+document! {
+    /// The part of a declaration disclosed only to the authority: its private field `persons`.
     Persons {
-        /// Who exports.
+        /// The exporter.
         exporter: Named,
-        /// Who receives.
+        /// The consignee.
         consignee: Named,
         /// A consumer bought the goods.
         consumer: bool,
         /// IOSS number, under which value added tax was paid with the purchase.
         ioss: String,
-        /// What one unit of the currency of its values is in euros.
+        /// The rate from the currency of its values to euros.
         euro: Decimal,
     }
 }
 
-paper! {
+document! {
     /// An order, or the invoice for it.
     #[ts(rename = "PaperOrder")]
     Order {
@@ -99,25 +100,25 @@ paper! {
         record: Hash,
         /// Its number.
         number: String,
-        /// Who buys.
+        /// The buyer.
         buyer: Named,
-        /// Who sells.
+        /// The seller.
         seller: Named,
-        /// To whom the goods go.
+        /// The consignee.
         consignee: Named,
         /// ISO 4217 code.
         currency: String,
         /// The agreed Incoterm.
         incoterm: Incoterm,
-        /// What all goods cost.
+        /// The value of all goods.
         goods: Decimal,
         /// Freight that the buyer pays.
         freight: Decimal,
         /// Taxes that the buyer pays with it.
         tax: Decimal,
-        /// What is taken off.
+        /// The discount.
         discount: Decimal,
-        /// What the buyer pays in all.
+        /// The total payable.
         total: Decimal,
     }
     lists {
@@ -126,7 +127,7 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// A line of an order.
     #[ts(rename = "PaperOrderLine")]
     OrderLine {
@@ -134,7 +135,7 @@ paper! {
         number: u32,
         /// The seller's number of the goods, or their subject on the ledger.
         item: String,
-        /// The words under which they were sold.
+        /// The description under which they were sold.
         description: String,
         /// How many.
         quantity: Decimal,
@@ -149,7 +150,7 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// A payment.
     #[ts(rename = "PaperPayment")]
     Payment {
@@ -158,9 +159,9 @@ paper! {
         record: Hash,
         /// Number of the order it is for.
         order: String,
-        /// Who paid.
+        /// The payer.
         payer: Named,
-        /// Who was paid.
+        /// The payee.
         payee: Named,
         /// How much.
         amount: Decimal,
@@ -169,7 +170,7 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// A waybill or another transport document.
     #[ts(rename = "PaperWaybill")]
     Waybill {
@@ -180,13 +181,13 @@ paper! {
         number: String,
         /// Number of the order, where it names one.
         order: String,
-        /// Who sends.
+        /// The shipper.
         sender: Named,
-        /// Who receives.
+        /// The consignee.
         consignee: Named,
         /// Country it leaves from, ISO 3166-1 alpha-2.
         from: String,
-        /// What the carrier was told is inside.
+        /// The description of the contents given to the carrier.
         description: String,
         /// Gross mass in kilograms.
         gross: Decimal,
@@ -203,7 +204,7 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// A customs declaration.
     #[ts(rename = "PaperDeclaration")]
     Declared {
@@ -212,19 +213,19 @@ paper! {
         record: Hash,
         /// Our own reference (LRN).
         number: String,
-        /// The day it is made: by it the rules in force are chosen.
+        /// The date of the declaration, which selects the rules in force.
         date: Day,
-        /// Under which rules.
+        /// The customs regime.
         regime: Regime,
-        /// China's customs supervision mode, as the paper writes it.
+        /// China's customs supervision mode, as written in the document.
         mode: String,
         /// Number of the order.
         order: String,
         /// Number of the transport document.
         transport_document: String,
-        /// Who exports.
+        /// The exporter.
         exporter: Named,
-        /// Who receives.
+        /// The consignee.
         consignee: Named,
         /// The buyer is a consumer.
         consumer: bool,
@@ -234,9 +235,9 @@ paper! {
         ioss: String,
         /// ISO 4217 code.
         currency: String,
-        /// What one unit of the order's currency is in this one.
+        /// The rate from the order's currency to this one.
         rate: Decimal,
-        /// What one unit of this one is in euros.
+        /// The rate from this currency to euros.
         euro: Decimal,
         /// Value of all goods, without freight.
         goods: Decimal,
@@ -249,7 +250,7 @@ paper! {
         /// Costs that were entered for the customs value.
         #[ts(type = "Partial<Record<ValuationCost, string>>")]
         costs: Costs,
-        /// What leads from goods and freight to the customs value.
+        /// The adjustments that lead from goods and freight to the customs value.
         adjustments: Vec<Adjustment>,
         /// FOB in China, the value at the border in the EU.
         customs_value: Decimal,
@@ -270,7 +271,7 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// A line of a declaration.
     #[ts(rename = "PaperDeclarationLine")]
     DeclaredLine {
@@ -280,7 +281,7 @@ paper! {
         item: String,
         /// Tariff code, digits only.
         tariff: String,
-        /// What it is.
+        /// The description of the goods.
         description: String,
         /// Country of origin, ISO 3166-1 alpha-2.
         origin: String,
@@ -310,7 +311,7 @@ paper! {
         no_standard: bool,
     }
     lists {
-        /// The same goods in the units that the tariff asks for.
+        /// The quantities in the tariff's statutory units.
         measures: Measure,
         /// Additional procedure codes: `F48`.
         procedures: String,
@@ -319,7 +320,7 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// An amount of goods.
     #[ts(rename = "PaperMeasure")]
     Measure {
@@ -330,11 +331,11 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// Goods in the packages, traced to where they were made.
     #[ts(rename = "PaperGoods")]
     Packed {
-        /// The record of their making.
+        /// The record of their production.
         #[ts(type = "string")]
         record: Hash,
         /// The number under which orders and declarations name them.
@@ -347,13 +348,13 @@ paper! {
         origin: String,
     }
     lists {
-        /// What they are made of.
+        /// Their materials.
         materials: Material,
     }
 }
 
-paper! {
-    /// A certificate and how it stands.
+document! {
+    /// A certificate and its validity.
     #[ts(rename = "PaperCertificate")]
     Certificate {
         /// The record that issued it.
@@ -367,7 +368,7 @@ paper! {
         from: Day,
         /// Last day.
         until: Day,
-        /// Called back.
+        /// Whether it was revoked.
         revoked: bool,
     }
     lists {
@@ -376,14 +377,14 @@ paper! {
     }
 }
 
-paper! {
+document! {
     /// A declaration made before.
     #[ts(rename = "EarlierDeclaration")]
     Earlier {
         /// Its record.
         #[ts(type = "string")]
         record: Hash,
-        /// Its reference (LRN): a declaration is not its own forerunner.
+        /// Its reference (LRN), used to skip earlier versions of the same declaration.
         number: String,
         /// When it was made.
         date: Day,
@@ -391,7 +392,7 @@ paper! {
         transport_document: String,
         /// Number of its order.
         order: String,
-        /// Who received.
+        /// The consignee.
         consignee: Named,
         /// Value of its goods in euros.
         euros: Decimal,
@@ -401,13 +402,13 @@ paper! {
 impl Certificate {
     /// Whether it is valid on a day.
     #[must_use]
-    pub fn holds(&self, day: Day) -> bool {
+    pub fn is_valid_on(&self, day: Day) -> bool {
         self.revoked != Some(true) && self.from <= Some(day) && self.until.is_none_or(|until| day <= until)
     }
 }
 
 impl Declared {
-    /// An amount of it in euros, if it is in euros or says their rate.
+    /// Converts an amount to euros, if the declaration is in euros or gives the rate.
     #[must_use]
     pub fn in_euros(&self, amount: Decimal) -> Option<Decimal> {
         match self.currency.as_deref() {
@@ -419,7 +420,7 @@ impl Declared {
         }
     }
 
-    /// Whether a consumer bought the goods; where nobody says it, the regime does.
+    /// Whether a consumer bought the goods; inferred from the regime if not stated.
     #[must_use]
     pub fn for_consumer(&self) -> bool {
         let retail = matches!(self.regime, None | Some(Regime::EuH7 | Regime::Cn9610));
@@ -428,13 +429,13 @@ impl Declared {
 }
 
 impl Papers {
-    /// The record that the cell at this path comes from.
+    /// The record that the field at this path comes from.
     #[must_use]
     pub fn record(&self, field: &str) -> Option<Hash> {
         let mut path = field.split('.');
-        let paper = path.next()?;
+        let section = path.next()?;
         let at: usize = path.next().and_then(|index| index.parse().ok()).unwrap_or_default();
-        match paper {
+        match section {
             "orders" => self.orders.get(at)?.record,
             "payments" => self.payments.get(at)?.record,
             "packed" => self.packed.get(at)?.record,

@@ -1,12 +1,12 @@
-//! What can be said at the border: what a firm declares, and what an authority decides.
+//! Record bodies of the customs system: a firm's declarations, and an authority's requests and decisions.
 
 use crate::marketplace::records::Identifiers;
-use crate::shared::goods::{LocalText, Place, Quantity, When};
+use crate::shared::goods::{EventTime, LocalText, Place, Quantity};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// Under which rules goods cross the border.
+/// The customs regime under which goods cross the border.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Regime {
@@ -31,11 +31,11 @@ pub struct FilingLine {
     pub product: Subject,
     /// Tariff code: 6 digits (HS 2022), or 8 or 10 where the regime wants them.
     pub tariff: String,
-    /// What it is, in words of the trade, 1–512 code points.
+    /// The commercial description, 1–512 code points.
     pub description: String,
     /// Country of origin, ISO 3166-1 alpha-2.
     pub origin: String,
-    /// How much.
+    /// The quantity.
     pub quantity: Quantity,
     /// Net mass in grams.
     #[ts(type = "number")]
@@ -52,16 +52,18 @@ pub struct FilingLine {
     pub certificates: Vec<Subject>,
 }
 
-/// All that a declaration says in clear. What the goods are worth and who the people are is private: `values` are [`Prices`] of these lines as
-/// invoiced, `valuation` the Incoterm and the costs that lead from there to the customs value, and `persons` the consignor and consignee.
+/// The public part of a declaration. Values and persons are private: `values` are the invoiced [`Prices`] of these
+/// lines, `valuation` the Incoterm and the costs that lead to the customs value, and `persons` the consignor and
+/// consignee.
 ///
 /// [`Prices`]: crate::shared::money::Prices
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Declaration {
-    /// Under which rules.
+    /// The customs regime.
     pub regime: Regime,
-    /// The authority that decides, where it has a key here: one that the alliance knows as such. Later versions name the same.
+    /// The deciding authority, if it has a key on this ledger; the alliance must have recognised it. Later versions
+    /// must name the same one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub authority: Option<Party>,
@@ -75,7 +77,7 @@ pub struct Declaration {
     pub gross_grams: i64,
     /// 1–40.
     pub lines: Vec<FilingLine>,
-    /// The dated pack of rules it was made by: `eu-2026-11-01`, 1–40 code points.
+    /// The edition of the rule pack used: `eu-2026-11-01`, 1–40 code points.
     pub rules: String,
 }
 
@@ -83,35 +85,36 @@ pub struct Declaration {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "FilingMade")]
-pub struct Filed {
+pub struct FilingMade {
     /// Our own reference (LRN), 1–22 letters, digits and hyphens.
     pub number: String,
-    /// The shipment, which from now on tells it what happens.
+    /// The shipment, which propagates its events to the filing from now on.
     #[ts(type = "string")]
     pub shipment: Subject,
-    /// What is declared.
+    /// The declaration.
     pub declaration: Declaration,
 }
 
-/// `customs.amended.1`: the whole new declaration, as long as the goods are neither looked at nor decided on. Private: `values`, `persons`.
+/// `customs.amended.1`: replaces the whole declaration, unless the goods are under inspection, detained or finally
+/// decided on. Private: `values`, `persons`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "FilingAmended")]
-pub struct Amended {
+pub struct FilingAmended {
     /// The filing.
     #[ts(type = "string")]
     pub filing: Subject,
-    /// What is declared.
+    /// The new declaration.
     pub declaration: Declaration,
     /// Why, 1–500 code points.
     pub reason: String,
 }
 
-/// `customs.withdrawn.1`: the declaration is taken back, as long as nothing that was decided on it stands.
+/// `customs.withdrawn.1`: withdraws the declaration, if no decision on it is in force.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "FilingWithdrawn")]
-pub struct Withdrawn {
+pub struct FilingWithdrawn {
     /// The filing.
     #[ts(type = "string")]
     pub filing: Subject,
@@ -119,26 +122,27 @@ pub struct Withdrawn {
     pub reason: String,
 }
 
-/// `customs.requested.1`: the officer wants a document or an answer. What it says stands in clear and names no persons and prices.
+/// `customs.requested.1`: the officer requests a document or an answer. The text is public and names no persons or
+/// prices.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "DocumentRequested")]
-pub struct Requested {
+pub struct DocumentRequested {
     /// The filing.
     #[ts(type = "string")]
     pub filing: Subject,
-    /// What, each 1–500 code points.
+    /// The request, 1–500 code points per language.
     pub what: LocalText,
-    /// Until when; before that nothing is refused.
+    /// The deadline; the goods cannot be refused before it.
     #[ts(type = "string")]
     pub until: Time,
 }
 
-/// `customs.supplied.1`: the declarant answers a request; files travel beside it. Private: `note`.
+/// `customs.supplied.1`: the declarant answers a request; files are sent as attachments. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "DocumentSupplied")]
-pub struct Supplied {
+pub struct DocumentSupplied {
     /// The filing.
     #[ts(type = "string")]
     pub filing: Subject,
@@ -150,19 +154,19 @@ pub struct Supplied {
     pub certificates: Vec<Subject>,
 }
 
-/// What an authority decides about goods.
+/// An authority's decision about goods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Decision {
-    /// They are looked at.
+    /// They are to be inspected.
     Inspect,
-    /// They stay until a question is answered.
+    /// They are held until a question is answered.
     Hold,
     /// They are seized.
     Detain,
-    /// They may go on.
+    /// They are released.
     Release,
-    /// They may not come in.
+    /// They are refused entry.
     Refuse,
 }
 
@@ -184,34 +188,34 @@ impl Decision {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "CustomsDecided")]
-pub struct Decided {
+pub struct CustomsDecided {
     /// The filing.
     #[ts(type = "string")]
     pub filing: Subject,
     /// The version of the declaration that was decided on: the record that filed it or amended it last.
     #[ts(type = "string")]
     pub declaration: Hash,
-    /// What.
+    /// The decision.
     pub decision: Decision,
-    /// The law it rests on: "Regulation (EU) No 952/2013, Article 188"; 1–200 code points.
+    /// The legal basis: "Regulation (EU) No 952/2013, Article 188"; 1–200 code points.
     pub basis: String,
     /// Why, each 1–500 code points.
     pub reason: LocalText,
-    /// The declarant gave cause for holding them; else the time does not count against the seller.
+    /// Whether the declarant is at fault for the hold; otherwise the time does not count against the seller.
     pub at_fault: bool,
-    /// Where.
+    /// The place of the decision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub place: Option<Place>,
-    /// When.
-    pub at: When,
+    /// The time of the decision.
+    pub at: EventTime,
 }
 
-/// `customs.appealed.1`: the declarant asks for a decision to be looked at again.
+/// `customs.appealed.1`: the declarant appeals a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "DecisionAppealed")]
-pub struct Appealed {
+pub struct DecisionAppealed {
     /// The filing.
     #[ts(type = "string")]
     pub filing: Subject,
@@ -222,7 +226,7 @@ pub struct Appealed {
     pub grounds: LocalText,
 }
 
-/// `customs.appeal-answered.1`: by the authority. What it decides instead is a decision of its own.
+/// `customs.appeal-answered.1`: the authority answers an appeal. A replacement decision is a separate record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct AppealAnswered {
@@ -232,10 +236,10 @@ pub struct AppealAnswered {
     /// The appeal.
     #[ts(type = "string")]
     pub appeal: Hash,
-    /// The decision that was appealed, so that all who heard it know which one is meant.
+    /// The appealed decision, repeated so that subscribers can identify it.
     #[ts(type = "string")]
     pub decision: Hash,
-    /// The decision does not stand: it counts against nobody.
+    /// Whether the appeal succeeds: the decision ends and counts against no party.
     pub upheld: bool,
     /// Why, each 1–1,000 code points.
     pub reason: LocalText,

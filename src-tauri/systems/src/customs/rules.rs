@@ -1,50 +1,53 @@
-//! What is allowed next at the border.
+//! Validates customs records against the current state.
 
-use super::records::{Amended, AppealAnswered, Appealed, Decided, Decision, Declaration, Filed, Requested, Supplied};
-use super::state::{FilingState, FilingStatus, Judged};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by, type_of};
+use super::records::{
+    AppealAnswered, CustomsDecided, Decision, DecisionAppealed, Declaration, DocumentRequested, DocumentSupplied,
+    FilingAmended, FilingMade,
+};
+use super::state::{DecisionEntry, FilingState, FilingStatus};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require, type_of};
 use crate::shared::rules::rule;
 use crate::shared::standing::is_party;
 use crate::{Payload, State};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
 
-/// Filings about one shipment that each of these may have: who sends, who receives, who planned it, and together all others who held the goods.
-/// So there are at most eight, and nobody takes another's place.
-const FILINGS: usize = 2;
-/// Versions of one declaration: whoever amends without end keeps the officer from deciding on the newest.
-const VERSIONS: u32 = 20;
-/// Requests that stand open at once.
-const REQUESTS: usize = 8;
-/// Certificates of one case.
-const CERTIFICATES: usize = 24;
-/// Decisions on one case.
-const DECISIONS: usize = 16;
-/// Most milliseconds for an answer: 180 days.
-const ANSWER_MILLIS: i64 = 180 * 24 * 60 * 60 * 1000;
-/// Milliseconds in which a decision can be appealed: 60 days, the longer of the times that China and EU members give.
+/// Maximum number of filings per shipment for each of shipper, consignee, planner, and all other holders together. This
+/// gives at most eight, and no party can use up another's.
+const MAX_FILINGS_PER_ROLE: usize = 2;
+/// Maximum number of versions of a declaration; endless amendments would keep the officer from deciding on the newest.
+const MAX_VERSIONS: u32 = 20;
+/// Maximum number of open requests.
+const MAX_OPEN_REQUESTS: usize = 8;
+/// Maximum number of certificates per filing.
+const MAX_CERTIFICATES: usize = 24;
+/// Maximum number of decisions per filing.
+const MAX_DECISIONS: usize = 16;
+/// The longest deadline for an answer: 180 days.
+const MAX_ANSWER_MILLIS: i64 = 180 * 24 * 60 * 60 * 1000;
+/// The appeal period: 60 days, the longer of those in China and in EU member states.
 const APPEAL_MILLIS: i64 = 60 * 24 * 60 * 60 * 1000;
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a record against the rules of the customs system.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::FilingMade(record) => filed(said, record, ctx),
-        Payload::FilingAmended(record) => amended(said, record, ctx),
+        Payload::FilingMade(record) => check_new_filing(meta, record, ctx),
+        Payload::FilingAmended(record) => check_amendment(meta, record, ctx),
         Payload::FilingWithdrawn(record) => {
-            let filing = declared(said, &record.filing, ctx)?;
-            at_stage(filing, filing.status().is_undecided())
+            let filing = declarant_filing(meta, &record.filing, ctx)?;
+            require_stage(filing, filing.status().is_undecided())
         }
-        Payload::DocumentRequested(record) => requested(said, record, ctx),
-        Payload::DocumentSupplied(record) => supplied(said, record, ctx),
-        Payload::CustomsDecided(record) => decided(said, record, ctx),
-        Payload::DecisionAppealed(record) => appealed(said, record, ctx),
-        Payload::AppealAnswered(record) => answered(said, record, ctx),
+        Payload::DocumentRequested(record) => check_request(meta, record, ctx),
+        Payload::DocumentSupplied(record) => check_supply(meta, record, ctx),
+        Payload::CustomsDecided(record) => check_decision(meta, record, ctx),
+        Payload::DecisionAppealed(record) => check_appeal(meta, record, ctx),
+        Payload::AppealAnswered(record) => check_appeal_answer(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
 /// The filing a record is about.
-fn filing<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, Violation> {
+fn filing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, Violation> {
     match ctx.existing(subject, "filing")? {
         State::Filing(filing) => Ok(filing),
         _ => Err(Violation::new("shared.subject-type", "filing")),
@@ -52,106 +55,125 @@ fn filing<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, V
 }
 
 /// The author's own filing.
-fn declared<'a>(said: &Said<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, Violation> {
-    demand(owned_by(subject, said.party), "customs.not-declarant", "filing")?;
-    filing(subject, ctx)
+fn declarant_filing<'a>(
+    meta: &RecordMeta<'_>,
+    subject: &Subject,
+    ctx: &Context<'a>,
+) -> Result<&'a FilingState, Violation> {
+    require(owned_by(subject, meta.party), "customs.not-declarant", "filing")?;
+    filing_state(subject, ctx)
 }
 
-/// The filing on which the author decides, as an authority that the alliance still knows.
-fn judged<'a>(said: &Said<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a FilingState, Violation> {
-    let filing = filing(subject, ctx)?;
-    demand(
-        filing.authority == Some(*said.party),
+/// The filing, if the author is its authority and is still recognised by the alliance.
+fn authority_filing<'a>(
+    meta: &RecordMeta<'_>,
+    subject: &Subject,
+    ctx: &Context<'a>,
+) -> Result<&'a FilingState, Violation> {
+    let filing = filing_state(subject, ctx)?;
+    require(
+        filing.authority == Some(*meta.party),
         "customs.not-the-authority",
         "filing",
     )?;
-    known(said.party, "party", ctx)?;
+    require_authority(meta.party, "party", ctx)?;
     Ok(filing)
 }
 
-/// The alliance knows this party as an authority.
-fn known(authority: &Party, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Checks that the alliance recognises this party as an authority.
+fn require_authority(authority: &Party, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
     let member = ctx.state(&Subject::member(authority));
-    demand(member.is_some_and(State::is_authority), "customs.no-authority", field)
+    require(member.is_some_and(State::is_authority), "customs.no-authority", field)
 }
 
-fn at_stage(filing: &FilingState, good: bool) -> Result<(), Violation> {
-    demand(good, "customs.stage", "filing").map_err(|wrong| wrong.with("status", filing.status().word()))
+fn require_stage(filing: &FilingState, good: bool) -> Result<(), Violation> {
+    require(good, "customs.stage", "filing").map_err(|wrong| wrong.with("status", filing.status().wire_name()))
 }
 
-fn filed(said: &Said<'_>, record: &Filed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_new_filing(meta: &RecordMeta<'_>, record: &FilingMade, ctx: &Context<'_>) -> Result<(), Violation> {
     let shipment = ctx.existing(&record.shipment, "shipment")?.shipment();
     let shipment = shipment.ok_or_else(|| Violation::new("shared.subject-type", "shipment"))?;
     let planner = record.shipment.owner();
     let named = |party: &Party| {
         planner == Some(*party) || is_party(shipment.consignor, party) || is_party(shipment.consignee, party)
     };
-    let us = named(said.party);
-    demand(
-        us || is_party(shipment.holder, said.party),
+    let is_named = named(meta.party);
+    require(
+        is_named || is_party(shipment.holder, meta.party),
         "customs.stranger",
         "shipment",
     )?;
-    let filings = shipment.tells.iter().filter(|told| type_of(told) == "filing");
-    let of_ours = |party: &Party| if us { party == said.party } else { !named(party) };
-    let taken = filings.filter_map(Subject::owner).filter(of_ours).count();
-    demand(taken < FILINGS, "customs.filings-full", "shipment")?;
-    declaration(said, &record.declaration, &[], ctx)
+    let filings = shipment
+        .subscribers
+        .iter()
+        .filter(|subscriber| type_of(subscriber) == "filing");
+    let same_quota = |party: &Party| if is_named { party == meta.party } else { !named(party) };
+    let taken = filings.filter_map(Subject::owner).filter(same_quota).count();
+    require(taken < MAX_FILINGS_PER_ROLE, "customs.filings-full", "shipment")?;
+    check_declaration(meta, &record.declaration, &[], ctx)
 }
 
-/// A declaration of a case that has these links.
-fn declaration(
-    said: &Said<'_>,
+/// Validates a declaration for a filing with these links.
+fn check_declaration(
+    meta: &RecordMeta<'_>,
     declaration: &Declaration,
     links: &[Subject],
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
-    demand(said.committed("values").is_some(), "customs.values", "commits")?;
-    fits(links, declaration.lines.iter().flat_map(|line| &line.certificates))?;
+    require(meta.commitment("values").is_some(), "customs.values", "commits")?;
+    check_certificate_limit(links, declaration.lines.iter().flat_map(|line| &line.certificates))?;
     match &declaration.authority {
-        Some(authority) => known(authority, "declaration.authority", ctx),
+        Some(authority) => require_authority(authority, "declaration.authority", ctx),
         None => Ok(()),
     }
 }
 
-fn amended(said: &Said<'_>, record: &Amended, ctx: &Context<'_>) -> Result<(), Violation> {
-    let filing = declared(said, &record.filing, ctx)?;
+fn check_amendment(meta: &RecordMeta<'_>, record: &FilingAmended, ctx: &Context<'_>) -> Result<(), Violation> {
+    let filing = declarant_filing(meta, &record.filing, ctx)?;
     let status = filing.status();
-    at_stage(filing, status.is_undecided() || status == FilingStatus::Held)?;
+    require_stage(filing, status.is_undecided() || status == FilingStatus::Held)?;
     let same = record.declaration.regime == filing.regime
         && (filing.authority.is_none() || record.declaration.authority == filing.authority);
-    demand(same, "customs.another", "declaration")?;
-    demand(filing.versions < VERSIONS, "customs.versions-full", "declaration")?;
-    declaration(said, &record.declaration, &filing.links, ctx)
+    require(same, "customs.another", "declaration")?;
+    require(filing.versions < MAX_VERSIONS, "customs.versions-full", "declaration")?;
+    check_declaration(meta, &record.declaration, &filing.links, ctx)
 }
 
-/// The state has room for these certificates beside those among its links.
-fn fits<'a>(links: &'a [Subject], more: impl Iterator<Item = &'a Subject>) -> Result<(), Violation> {
+/// Checks that the certificates in `links` and `more` together are within the limit.
+fn check_certificate_limit<'a>(links: &'a [Subject], more: impl Iterator<Item = &'a Subject>) -> Result<(), Violation> {
     let known = links.iter().filter(|known| type_of(known) == "certificate");
     let all: BTreeSet<&Subject> = known.chain(more).collect();
-    demand(all.len() <= CERTIFICATES, "customs.certificates-full", "certificates")
+    require(
+        all.len() <= MAX_CERTIFICATES,
+        "customs.certificates-full",
+        "certificates",
+    )
 }
 
-fn requested(said: &Said<'_>, record: &Requested, ctx: &Context<'_>) -> Result<(), Violation> {
-    let filing = judged(said, &record.filing, ctx)?;
-    at_stage(filing, filing.ended().is_none())?;
-    let latest = ctx.time.plus_millis(ANSWER_MILLIS);
+fn check_request(meta: &RecordMeta<'_>, record: &DocumentRequested, ctx: &Context<'_>) -> Result<(), Violation> {
+    let filing = authority_filing(meta, &record.filing, ctx)?;
+    require_stage(filing, filing.ended().is_none())?;
+    let latest = ctx.time.plus_millis(MAX_ANSWER_MILLIS);
     let good = ctx.time < record.until && record.until <= latest;
-    demand(good, "customs.deadline", "until").map_err(|wrong| wrong.with("latest", latest))?;
-    demand(filing.requests.len() < REQUESTS, "customs.requests-full", "filing")
+    require(good, "customs.deadline", "until").map_err(|wrong| wrong.with("latest", latest))?;
+    require(
+        filing.requests.len() < MAX_OPEN_REQUESTS,
+        "customs.requests-full",
+        "filing",
+    )
 }
 
-fn supplied(said: &Said<'_>, record: &Supplied, ctx: &Context<'_>) -> Result<(), Violation> {
-    let filing = declared(said, &record.filing, ctx)?;
+fn check_supply(meta: &RecordMeta<'_>, record: &DocumentSupplied, ctx: &Context<'_>) -> Result<(), Violation> {
+    let filing = declarant_filing(meta, &record.filing, ctx)?;
     let asked = filing.requests.iter().any(|open| open.record == record.request);
-    demand(asked, "customs.request-gone", "request")?;
-    fits(&filing.links, record.certificates.iter())
+    require(asked, "customs.request-gone", "request")?;
+    check_certificate_limit(&filing.links, record.certificates.iter())
 }
 
-fn decided(said: &Said<'_>, record: &Decided, ctx: &Context<'_>) -> Result<(), Violation> {
-    let filing = judged(said, &record.filing, ctx)?;
-    at_stage(filing, filing.ended().is_none())?;
-    demand(
+fn check_decision(meta: &RecordMeta<'_>, record: &CustomsDecided, ctx: &Context<'_>) -> Result<(), Violation> {
+    let filing = authority_filing(meta, &record.filing, ctx)?;
+    require_stage(filing, filing.ended().is_none())?;
+    require(
         record.declaration == filing.declaration,
         "customs.superseded",
         "declaration",
@@ -159,34 +181,36 @@ fn decided(said: &Said<'_>, record: &Decided, ctx: &Context<'_>) -> Result<(), V
     if let Some(last) = filing.decisions.last().filter(|last| record.at.time < last.at) {
         return Err(Violation::new("customs.time-order", "at").with("last", last.at));
     }
-    // One place stays free, so that the last word can always be said.
-    let most = DECISIONS - usize::from(!record.decision.is_final());
-    demand(filing.decisions.len() < most, "customs.decisions-full", "decision")?;
-    let given = filing.requests.iter().map(|open| open.until).max();
-    match given.filter(|until| record.decision == Decision::Refuse && ctx.time <= *until) {
+    // One slot is reserved for the final decision.
+    let limit = MAX_DECISIONS - usize::from(!record.decision.is_final());
+    require(filing.decisions.len() < limit, "customs.decisions-full", "decision")?;
+    let deadline = filing.requests.iter().map(|open| open.until).max();
+    match deadline.filter(|until| record.decision == Decision::Refuse && ctx.time <= *until) {
         Some(until) => Err(Violation::new("customs.time-given", "decision").with("until", until)),
         None => Ok(()),
     }
 }
 
-fn appealed(said: &Said<'_>, record: &Appealed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let filing = declared(said, &record.filing, ctx)?;
-    let can_be =
-        |judged: &&Judged| judged.record == record.decision && judged.decision.holds() && judged.appeal.is_none();
-    let judged = filing.decisions.iter().find(can_be);
-    let judged = judged.ok_or_else(|| Violation::new("customs.appeal-unknown", "decision"))?;
-    let until = judged.told.plus_millis(APPEAL_MILLIS);
-    demand(ctx.time <= until, "customs.appeal-late", "decision").map_err(|wrong| wrong.with("until", until))
+fn check_appeal(meta: &RecordMeta<'_>, record: &DecisionAppealed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let filing = declarant_filing(meta, &record.filing, ctx)?;
+    let appealable = |decision: &&DecisionEntry| {
+        decision.record == record.decision && decision.decision.holds() && decision.appeal.is_none()
+    };
+    let decision = filing.decisions.iter().find(appealable);
+    let decision = decision.ok_or_else(|| Violation::new("customs.appeal-unknown", "decision"))?;
+    let until = decision.told.plus_millis(APPEAL_MILLIS);
+    require(ctx.time <= until, "customs.appeal-late", "decision").map_err(|wrong| wrong.with("until", until))
 }
 
-fn answered(said: &Said<'_>, record: &AppealAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let filing = judged(said, &record.filing, ctx)?;
-    let waits =
-        |judged: &Judged| judged.record == record.decision && judged.appeal == Some(record.appeal) && !judged.answered;
-    demand(filing.decisions.iter().any(waits), "customs.appeal-gone", "appeal")
+fn check_appeal_answer(meta: &RecordMeta<'_>, record: &AppealAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let filing = authority_filing(meta, &record.filing, ctx)?;
+    let waits = |decision: &DecisionEntry| {
+        decision.record == record.decision && decision.appeal == Some(record.appeal) && !decision.answered
+    };
+    require(filing.decisions.iter().any(waits), "customs.appeal-gone", "appeal")
 }
 
-/// The rules of this room.
+/// The rules of the customs system.
 pub const RULES: &[Rule] = &[
     rule!(
         "customs.reference",

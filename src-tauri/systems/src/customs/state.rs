@@ -1,12 +1,13 @@
-//! Where a declaration stands. What it says is in its records: the state keeps what the next record is judged by.
+//! The ledger state and transitions of a customs filing. The declaration stays in its records; the state holds only
+//! what validation needs.
 
-use super::records::{Decided, Decision, Declaration, Filed, Regime};
+use super::records::{CustomsDecided, Decision, Declaration, FilingMade, Regime};
 use crate::Payload;
 use crate::logistics::records::CorrectionReason;
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::FilingFacts;
-use crate::shared::stand::Stand;
-use crate::shared::standing::link;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::insert_link;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -15,47 +16,47 @@ use ts_rs::TS;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FilingState {
-    /// Where the goods came to last, since it was filed.
+    /// The goods' latest arrival since the filing.
     pub arrived: Option<Arrival>,
-    /// Who decides.
+    /// The deciding authority.
     pub authority: Option<Party>,
     /// The record with the declaration in force.
     pub declaration: Hash,
-    /// What was decided, oldest first; at most 16.
-    pub decisions: Vec<Judged>,
+    /// The decisions, oldest first; at most 16.
+    pub decisions: Vec<DecisionEntry>,
     /// Witnessed time of the filing.
     pub filed: Time,
     /// The shipment, the authority, and every certificate that was declared or supplied; at most 24 of these.
     pub links: Vec<Subject>,
     /// Packages declared.
     pub packages: u32,
-    /// Where they had come to when the authority first decided: the case does not begin anew when they go on.
+    /// The arrival at the time of the first decision, so that later movements do not restart the case.
     pub presented: Option<Arrival>,
-    /// Under which rules.
+    /// The customs regime.
     pub regime: Regime,
-    /// What the authority waits for, oldest first; at most 8.
+    /// The open requests, oldest first; at most 8.
     pub requests: Vec<OpenRequest>,
-    /// The goods: they hear what is decided on them.
+    /// The shipment, which subscribes to the decisions.
     pub shipment: Subject,
     /// Number of the transport document.
     pub transport_document: String,
     /// How many versions of the declaration there were; at most 20.
     pub versions: u32,
-    /// Witnessed time at which it was taken back.
+    /// Witnessed time of its withdrawal.
     pub withdrawn: Option<Time>,
 }
 
-/// The goods came to a place.
+/// An arrival of the goods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Arrival {
-    /// When.
+    /// The time of arrival.
     pub at: Time,
     /// RecordId, which may be corrected.
     pub record: Hash,
 }
 
-/// Something the authority waits for.
+/// An unanswered request of the authority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenRequest {
@@ -65,64 +66,64 @@ pub struct OpenRequest {
     pub until: Time,
 }
 
-/// A decision.
+/// A decision with its appeal status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Judged {
-    /// It was appealed, and that was answered.
+pub struct DecisionEntry {
+    /// Whether its appeal was answered.
     pub answered: bool,
     /// The appeal against it.
     pub appeal: Option<Hash>,
-    /// When, as the authority says.
+    /// The time claimed by the authority.
     pub at: Time,
-    /// The declarant gave cause for it; not so after an appeal that was upheld.
+    /// Whether the declarant is at fault; cleared by an upheld appeal.
     pub at_fault: bool,
-    /// What.
+    /// The decision.
     pub decision: Decision,
     /// RecordId.
     pub record: Hash,
-    /// Witnessed time: from then on the declarant knows of it.
+    /// Witnessed time, from which the declarant is deemed to know of it.
     pub told: Time,
     /// When it ended: by the next decision, or by an appeal that was upheld.
     pub until: Option<Time>,
 }
 
-/// Where a filing stands, in a word.
+/// The status of a filing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum FilingStatus {
-    /// The authority has no key here: nothing is decided here.
+    /// The authority has no key on this ledger, so no decision is recorded.
     Declared,
     /// The authority has not decided.
     Waiting,
     /// The authority has asked for something.
     Requested,
-    /// The goods are looked at.
+    /// The goods are under inspection.
     Inspected,
-    /// They stay until a question is answered.
+    /// They are held until a question is answered.
     Held,
     /// They are seized.
     Detained,
-    /// They may go on.
+    /// They are released.
     Released,
-    /// They may not come in.
+    /// They are refused entry.
     Refused,
-    /// The declaration was taken back.
+    /// The declaration was withdrawn.
     Withdrawn,
 }
 
 impl FilingStatus {
-    /// Nothing that was decided stands.
+    /// Whether no decision is in force.
     #[must_use]
     pub const fn is_undecided(self) -> bool {
         matches!(self, Self::Declared | Self::Waiting | Self::Requested)
     }
 
-    /// As its JSON says it.
+    /// Its serialised name.
     #[must_use]
-    pub fn word(self) -> String {
-        let word = serde_json::to_value(self).unwrap_or_default();
-        word.as_str().unwrap_or_default().to_owned()
+    pub fn wire_name(self) -> String {
+        let value = serde_json::to_value(self).unwrap_or_default();
+        value.as_str().unwrap_or_default().to_owned()
     }
 }
 
@@ -138,8 +139,8 @@ impl From<Decision> for FilingStatus {
     }
 }
 
-/// The filing that a record is about; none if it founds one, or is of another room.
-pub(super) fn about(payload: &Payload) -> Option<&Subject> {
+/// The filing that a record refers to; `None` if it creates one or belongs to another system.
+pub(super) fn referenced_filing(payload: &Payload) -> Option<&Subject> {
     match payload {
         Payload::FilingAmended(record) => Some(&record.filing),
         Payload::FilingWithdrawn(record) => Some(&record.filing),
@@ -152,17 +153,17 @@ pub(super) fn about(payload: &Payload) -> Option<&Subject> {
     }
 }
 
-/// Milliseconds from one time to another, none if that was before it.
-fn span(from: Time, to: Time) -> i64 {
+/// Milliseconds from one time to another; 0 if negative.
+fn millis_between(from: Time, to: Time) -> i64 {
     to.millis().saturating_sub(from.millis()).max(0)
 }
 
 impl FilingState {
-    fn filed(said: &Said<'_>, record: &Filed, at: &At<'_>) -> Self {
+    fn filed(meta: &RecordMeta<'_>, record: &FilingMade, at: &BlockContext<'_>) -> Self {
         let mut filing = Self {
             arrived: None,
             authority: None,
-            declaration: said.id,
+            declaration: meta.id,
             decisions: Vec::new(),
             filed: at.time,
             links: vec![record.shipment.clone()],
@@ -175,40 +176,40 @@ impl FilingState {
             versions: 0,
             withdrawn: None,
         };
-        filing.declare(said, &record.declaration);
+        filing.set_declaration(meta, &record.declaration);
         filing
     }
 
-    /// This is the declaration from now on. Certificates of earlier versions stay part of the case.
-    fn declare(&mut self, said: &Said<'_>, declaration: &Declaration) {
-        self.declaration = said.id;
+    /// Makes this the current declaration. Certificates of earlier versions stay linked.
+    fn set_declaration(&mut self, meta: &RecordMeta<'_>, declaration: &Declaration) {
+        self.declaration = meta.id;
         self.versions = self.versions.saturating_add(1);
         self.authority = declaration.authority;
         self.packages = declaration.packages;
         self.transport_document.clone_from(&declaration.transport_document);
         if let Some(authority) = &declaration.authority {
-            link(&mut self.links, Subject::party(authority));
+            insert_link(&mut self.links, Subject::party(authority));
         }
         let lines = declaration.lines.iter();
-        self.certify(lines.flat_map(|line| &line.certificates));
+        self.link_certificates(lines.flat_map(|line| &line.certificates));
     }
 
-    fn certify<'a>(&mut self, certificates: impl Iterator<Item = &'a Subject>) {
-        certificates.for_each(|certificate| link(&mut self.links, certificate.clone()));
+    fn link_certificates<'a>(&mut self, certificates: impl Iterator<Item = &'a Subject>) {
+        certificates.for_each(|certificate| insert_link(&mut self.links, certificate.clone()));
     }
 
-    /// The decision that stands.
+    /// The decision in force.
     #[must_use]
-    pub fn standing(&self) -> Option<&Judged> {
+    pub fn decision_in_force(&self) -> Option<&DecisionEntry> {
         self.decisions.last().filter(|last| last.until.is_none())
     }
 
-    /// Where it stands.
+    /// The current status.
     #[must_use]
     pub fn status(&self) -> FilingStatus {
-        match self.standing() {
+        match self.decision_in_force() {
             _ if self.withdrawn.is_some() => FilingStatus::Withdrawn,
-            Some(standing) => standing.decision.into(),
+            Some(in_force) => in_force.decision.into(),
             None if self.authority.is_none() => FilingStatus::Declared,
             None if self.requests.is_empty() => FilingStatus::Waiting,
             None => FilingStatus::Requested,
@@ -218,13 +219,13 @@ impl FilingState {
     /// When the case ended, if nothing more is to be decided.
     #[must_use]
     pub fn ended(&self) -> Option<Time> {
-        let last_word = self.standing().filter(|standing| standing.decision.is_final());
-        self.withdrawn.or(last_word.map(|word| word.told))
+        let final_decision = self.decision_in_force().filter(|in_force| in_force.decision.is_final());
+        self.withdrawn.or(final_decision.map(|value| value.told))
     }
 
-    /// Since when the authority can decide: the goods and their declaration are there.
+    /// The time from which the authority could decide: both goods and declaration were there.
     #[must_use]
-    pub fn since(&self) -> Time {
+    pub fn decidable_since(&self) -> Time {
         let arrived = match self.decisions.is_empty() {
             true => &self.arrived,
             false => &self.presented,
@@ -233,17 +234,19 @@ impl FilingState {
         self.filed.max(arrived)
     }
 
-    /// Milliseconds for which it has waited for the last word, as of `now`.
+    /// Milliseconds spent waiting for the final decision, as of `now`.
     #[must_use]
-    pub fn waited(&self, now: Time) -> i64 {
-        span(self.since(), self.ended().unwrap_or(now))
+    pub fn waiting_millis(&self, now: Time) -> i64 {
+        millis_between(self.decidable_since(), self.ended().unwrap_or(now))
     }
 
     /// Milliseconds for which the goods were inspected, held or detained, as of `now`.
     #[must_use]
-    pub fn held(&self, now: Time) -> i64 {
-        let holds = self.decisions.iter().filter(|judged| !judged.decision.is_final());
-        holds.map(|hold| span(hold.at, hold.until.unwrap_or(now))).sum()
+    pub fn held_millis(&self, now: Time) -> i64 {
+        let holds = self.decisions.iter().filter(|entry| !entry.decision.is_final());
+        holds
+            .map(|hold| millis_between(hold.at, hold.until.unwrap_or(now)))
+            .sum()
     }
 
     /// Whether an appeal waits for its answer.
@@ -251,23 +254,23 @@ impl FilingState {
     pub fn is_appealed(&self) -> bool {
         self.decisions
             .iter()
-            .any(|judged| judged.appeal.is_some() && !judged.answered)
+            .any(|entry| entry.appeal.is_some() && !entry.answered)
     }
 
-    fn decided(&mut self, said: &Said<'_>, record: &Decided, at: &At<'_>) {
+    fn apply_decision(&mut self, meta: &RecordMeta<'_>, record: &CustomsDecided, at: &BlockContext<'_>) {
         if self.decisions.is_empty() {
             self.presented.clone_from(&self.arrived);
         }
         if let Some(last) = self.decisions.last_mut() {
             last.until.get_or_insert(record.at.time);
         }
-        self.decisions.push(Judged {
+        self.decisions.push(DecisionEntry {
             answered: false,
             appeal: None,
             at: record.at.time,
             at_fault: record.at_fault,
             decision: record.decision,
-            record: said.id,
+            record: meta.id,
             told: at.time,
             until: None,
         });
@@ -276,22 +279,22 @@ impl FilingState {
         }
     }
 
-    fn decision(&mut self, record: &Hash) -> Option<&mut Judged> {
-        self.decisions.iter_mut().find(|judged| judged.record == *record)
+    fn decision_mut(&mut self, record: &Hash) -> Option<&mut DecisionEntry> {
+        self.decisions.iter_mut().find(|entry| entry.record == *record)
     }
 
-    /// What the shipment tells.
-    fn on_the_way(&mut self, said: &Said<'_>, payload: &Payload) {
+    /// Applies an arrival or correction propagated from the shipment.
+    fn apply_shipment_event(&mut self, meta: &RecordMeta<'_>, payload: &Payload) {
         match payload {
             Payload::Arrived(record) if record.shipment == self.shipment => {
-                let (at, record) = (record.at.time, said.id);
+                let (at, record) = (record.at.time, meta.id);
                 self.arrived = Some(Arrival { at, record });
             }
             Payload::ShipmentCorrected(record) => {
                 for arrival in [&mut self.arrived, &mut self.presented] {
-                    let meant = arrival.take_if(|arrived| arrived.record == record.record);
-                    let stands = meant.filter(|_| record.reason != CorrectionReason::DidNotOccur);
-                    if let Some(mut arrived) = stands {
+                    let corrected = arrival.take_if(|arrived| arrived.record == record.record);
+                    let still_valid = corrected.filter(|_| record.reason != CorrectionReason::DidNotOccur);
+                    if let Some(mut arrived) = still_valid {
                         arrived.at = record.at.as_ref().map_or(arrived.at, |at| at.time);
                         *arrival = Some(arrived);
                     }
@@ -302,50 +305,50 @@ impl FilingState {
     }
 }
 
-impl Stand for FilingState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self> {
+impl SubjectState for FilingState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::FilingMade(record) if type_of(subject) == "filing" => Some(Self::filed(said, record, at)),
+            Payload::FilingMade(record) if type_of(subject) == "filing" => Some(Self::filed(meta, record, at)),
             _ => None,
         }
     }
 
-    fn hear(&self, subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
-        // A shipment tells each of its filings what is decided on the others.
-        if about(payload).is_some_and(|filing| filing != subject) {
+        // A shipment propagates the decisions on each filing to all its other filings.
+        if referenced_filing(payload).is_some_and(|filing| filing != subject) {
             return next;
         }
         match payload {
-            Payload::FilingAmended(record) => next.declare(said, &record.declaration),
+            Payload::FilingAmended(record) => next.set_declaration(meta, &record.declaration),
             Payload::FilingWithdrawn(_) => {
                 next.withdrawn = Some(at.time);
                 next.requests.clear();
             }
             Payload::DocumentRequested(record) => next.requests.push(OpenRequest {
-                record: said.id,
+                record: meta.id,
                 until: record.until,
             }),
             Payload::DocumentSupplied(record) => {
                 next.requests.retain(|open| open.record != record.request);
-                next.certify(record.certificates.iter());
+                next.link_certificates(record.certificates.iter());
             }
-            Payload::CustomsDecided(record) => next.decided(said, record, at),
+            Payload::CustomsDecided(record) => next.apply_decision(meta, record, at),
             Payload::DecisionAppealed(record) => {
-                if let Some(judged) = next.decision(&record.decision) {
-                    judged.appeal = Some(said.id);
+                if let Some(entry) = next.decision_mut(&record.decision) {
+                    entry.appeal = Some(meta.id);
                 }
             }
             Payload::AppealAnswered(record) => {
-                if let Some(judged) = next.decision(&record.decision) {
-                    judged.answered = true;
+                if let Some(entry) = next.decision_mut(&record.decision) {
+                    entry.answered = true;
                     if record.upheld {
-                        judged.at_fault = false;
-                        judged.until.get_or_insert(at.time);
+                        entry.at_fault = false;
+                        entry.until.get_or_insert(at.time);
                     }
                 }
             }
-            _ => next.on_the_way(said, payload),
+            _ => next.apply_shipment_event(meta, payload),
         }
         next
     }
@@ -354,18 +357,18 @@ impl Stand for FilingState {
         &self.links
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         std::slice::from_ref(&self.shipment)
     }
 
     fn filing(&self) -> Option<FilingFacts<'_>> {
-        let standing = self.standing();
-        let holds = standing.filter(|standing| standing.decision.holds());
+        let in_force = self.decision_in_force();
+        let holds = in_force.filter(|in_force| in_force.decision.holds());
         Some(FilingFacts {
             shipment: &self.shipment,
             authority: self.authority,
-            released: standing.is_some_and(|standing| !standing.decision.holds()),
-            held: holds.map(|standing| standing.record),
+            released: in_force.is_some_and(|in_force| !in_force.decision.holds()),
+            held: holds.map(|in_force| in_force.record),
         })
     }
 }

@@ -1,16 +1,16 @@
-//! What is promised of goods at the border.
+//! Scenario tests of customs filings, and the step builders they share.
 
 mod cases;
 mod filing;
 mod room;
 
-use crate::supply_chain::tests::but;
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, SHIPMENT};
-use crate::testing::{Step, Story, amount, day, tell};
+use crate::testing::{Scenario, Step, amount, day, run_scenario};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// What M declares.
+/// M's filing.
 const FILING: &str = "filing:@M:F1";
 
 /// M declares 20 covers to D.
@@ -45,7 +45,7 @@ fn withdraws(who: &'static str, rule: &'static str) -> Step {
 }
 
 /// D asks for something by a day of March.
-fn asks(label: &'static str, by: u32, rule: &'static str) -> Step {
+fn requests_document(label: &'static str, by: u32, rule: &'static str) -> Step {
     let until = format!("2026-03-{by:02}T12:00:00.000Z");
     let body = json!({"filing": FILING, "what": {"en": "Proof of payment"}, "until": until});
     Step(label, "D", "customs.requested", body, rule)
@@ -77,9 +77,9 @@ fn answers(who: &'static str, appeal: &str, decision: &str, upheld: bool, rule: 
     Step("", who, "customs.appeal-answered", body, rule)
 }
 
-/// The alliance says where a party stands.
-fn votes(whom: &str, standing: &str) -> Step {
-    let body = json!({"party": format!("@{whom}"), "standing": standing, "reason": "r"});
+/// The alliance votes on a party's membership status.
+fn votes(member: &str, status: &str) -> Step {
+    let body = json!({"party": format!("@{member}"), "standing": status, "reason": "r"});
     Step("", "M", "alliance.member-voted", body, "")
 }
 
@@ -87,13 +87,13 @@ fn days_pass(days: i64) -> Step {
     Step("", "", "days-pass", json!(days), "")
 }
 
-/// The filing has at `at` the value `is`.
-fn is(at: &str, is: Value) -> Step {
-    Step("", "", "is", json!({"of": FILING, "at": at, "is": is}), "")
+/// Asserts that the filing has the value `expected` at the JSON pointer `pointer`.
+fn expect_value(pointer: &str, expected: Value) -> Step {
+    Step("", "", "is", json!({"of": FILING, "at": pointer, "is": expected}), "")
 }
 
-/// Customs holds the shipment by this decision, said on its first filing.
-fn holds(decision: Value) -> Step {
+/// Asserts the decision by which the shipment is held under its first filing.
+fn expect_held_by(decision: Value) -> Step {
     Step(
         "",
         "",
@@ -103,35 +103,35 @@ fn holds(decision: Value) -> Step {
     )
 }
 
-/// Goods are packed.
-fn story(promise: &'static str, more: Vec<Step>) -> Story {
+/// A scenario that starts with packed goods.
+fn packed_scenario(description: &'static str, more: Vec<Step>) -> Scenario {
     let mut steps = trade::packed();
     steps.extend(more);
-    Story(promise, steps)
+    Scenario(description, steps)
 }
 
-/// Goods are packed and declared (`filed`).
-fn case(promise: &'static str, more: Vec<Step>) -> Story {
+/// A scenario that starts with packed and declared goods (`filed`).
+fn filed_scenario(description: &'static str, more: Vec<Step>) -> Scenario {
     let mut steps = trade::packed();
     steps.push(files("filed", "M", "F1", ""));
     steps.extend(more);
-    Story(promise, steps)
+    Scenario(description, steps)
 }
 
-fn declared(path: &str, value: Value) -> Value {
-    but(declaration(), path, value)
+fn declaration_with(path: &str, value: Value) -> Value {
+    with_field(declaration(), path, value)
 }
 
-pub(crate) fn stories() -> Vec<Story> {
-    let mut stories = filing::stories();
-    stories.extend(cases::stories());
-    stories
+pub(crate) fn scenarios() -> Vec<Scenario> {
+    let mut all = filing::scenarios();
+    all.extend(cases::scenarios());
+    all
 }
 
 #[test]
-fn stories_end_as_they_should_and_every_rule_refuses_something() {
-    assert!(stories().len() >= 25);
-    let seen: BTreeSet<&str> = stories().into_iter().flat_map(tell).collect();
+fn scenarios_pass_and_trigger_every_rule() {
+    assert!(scenarios().len() >= 25);
+    let seen: BTreeSet<&str> = scenarios().into_iter().flat_map(run_scenario).collect();
     let ours = seen.into_iter().filter(|rule| rule.starts_with("customs."));
     let all: BTreeSet<&str> = super::rules::RULES.iter().map(|rule| rule.code).collect();
     assert_eq!(ours.collect::<BTreeSet<_>>(), all);

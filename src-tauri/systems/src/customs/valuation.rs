@@ -1,7 +1,8 @@
-//! From the invoice to the value that customs want: FOB in China, the value at the border in the EU.
+//! Converts an invoice price to the customs value: FOB in China, the value at the border in the EU.
 //!
-//! The Incoterm says which costs the invoice includes. A cost that customs want and the invoice lacks is added; one that it includes
-//! and customs do not want is subtracted. A cost that nobody entered is never taken as zero where the Incoterm implies it.
+//! The Incoterm determines which costs the invoice includes. Dutiable costs that the invoice lacks are added;
+//! non-dutiable costs that it includes are subtracted. A cost that the Incoterm implies is never assumed to be zero
+//! when it was not entered.
 //!
 //! Sources: Incoterms 2020, articles A9 and B9; Regulation (EU) No 952/2013, Articles 70 to 72; CEB 202205, `goodsValue` and `price`.
 
@@ -16,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use ts_rs::TS;
 
-/// A cost between the seller's door and the buyer's.
+/// A cost incurred between the seller's premises and the buyer's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "ValuationCost")]
@@ -70,7 +71,7 @@ pub struct Terms {
     pub costs: Costs,
 }
 
-/// Which value customs want.
+/// The valuation basis that a customs regime requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "ValuationBasis")]
@@ -85,22 +86,22 @@ pub enum Basis {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "ValuationStep")]
 pub struct Step {
-    /// Which.
+    /// The kind of cost.
     pub cost: Cost,
-    /// It is subtracted.
+    /// Whether the cost is subtracted rather than added.
     pub subtract: bool,
-    /// Null if it was not entered, or is no amount of this currency.
+    /// Null if it was not entered or is not a valid amount in this currency.
     pub amount: Option<Decimal>,
     /// The value cannot be calculated without it.
     pub required: bool,
 }
 
-/// A step as the data elements list it.
+/// A signed step, as listed in the declaration's data elements.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ValueAdjustment")]
 pub struct Adjustment {
-    /// Which cost.
+    /// The kind of cost.
     pub cost: Cost,
     /// Negative if it is subtracted.
     pub amount: Decimal,
@@ -109,9 +110,9 @@ pub struct Adjustment {
 /// The calculation: goods plus invoiced freight, then the steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct Valuation {
-    /// Which value is calculated.
+    /// The valuation basis.
     pub basis: Basis,
-    /// From which Incoterm.
+    /// The Incoterm of the invoice.
     pub incoterm: Incoterm,
     /// ISO 4217 code of all amounts.
     pub currency: String,
@@ -130,7 +131,7 @@ pub struct Valuation {
 impl Basis {
     /// None for H7, which declares the intrinsic value (Delegated Regulation (EU) 2015/2446, Article 1(48)).
     #[must_use]
-    pub const fn of(regime: Regime) -> Option<Self> {
+    pub const fn for_regime(regime: Regime) -> Option<Self> {
         match regime {
             Regime::EuH7 => None,
             Regime::EuH1 => Some(Self::EuBorder),
@@ -165,7 +166,8 @@ const fn seller_pays(incoterm: Incoterm, cost: Cost) -> bool {
 
 fn steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, digits: u32) -> Vec<Step> {
     let carriage = [Cost::Freight, Cost::Insurance, Cost::OnCarriage];
-    // An invoice that lists freight and insurance separately says what to subtract for FOB, unless the actual costs are entered.
+    // An invoice that itemises freight and insurance gives the amount to subtract for FOB, unless the actual costs are
+    // entered.
     let itemised =
         basis == Basis::Fob && invoiced > Decimal::ZERO && !carriage.iter().any(|cost| costs.contains_key(cost));
     // Under the E and F terms freight is the buyer's, also where the seller advances it.
@@ -198,14 +200,14 @@ fn steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, dig
     invoiced.into_iter().chain(differ.map(step)).collect()
 }
 
-/// Rounds the running sum, so that no cent is lost or gained.
+/// Splits `value` in proportion to `prices`. Rounds the running sum, so that no cent is lost or gained.
 fn apportion(value: Decimal, prices: &[Decimal], digits: u32) -> Vec<Decimal> {
     let whole: Decimal = prices.iter().copied().sum();
-    let (mut priced, mut given) = (Decimal::ZERO, Decimal::ZERO);
+    let (mut priced, mut allocated) = (Decimal::ZERO, Decimal::ZERO);
     let part = |price: &Decimal| {
         priced = priced + *price;
-        let before = std::mem::replace(&mut given, value.share(priced, whole).rounded(digits));
-        given - before
+        let before = std::mem::replace(&mut allocated, value.share(priced, whole).rounded(digits));
+        allocated - before
     };
     prices.iter().map(part).collect()
 }
@@ -213,8 +215,8 @@ fn apportion(value: Decimal, prices: &[Decimal], digits: u32) -> Vec<Decimal> {
 impl Valuation {
     /// None where the regime needs no conversion, or the Incoterm or the price of a line is not known.
     #[must_use]
-    pub fn of(declared: &Declared) -> Option<Self> {
-        let (basis, incoterm) = (Basis::of(declared.regime?)?, declared.incoterm?);
+    pub fn from_declared(declared: &Declared) -> Option<Self> {
+        let (basis, incoterm) = (Basis::for_regime(declared.regime?)?, declared.incoterm?);
         let currency = declared.currency.clone()?;
         let digits = u32::from(minor_digits(&currency));
         let prices: Vec<Decimal> = declared.lines.iter().map(|line| line.total).collect::<Option<_>>()?;
@@ -265,10 +267,10 @@ impl Valuation {
 }
 
 impl Declared {
-    /// With its customs value, where that can be calculated.
+    /// Fills in the customs value, if it can be calculated.
     #[must_use]
-    pub fn valued(mut self) -> Self {
-        if let Some(valuation) = Valuation::of(&self).filter(|valuation| valuation.value.is_some()) {
+    pub fn with_customs_value(mut self) -> Self {
+        if let Some(valuation) = Valuation::from_declared(&self).filter(|valuation| valuation.value.is_some()) {
             self.customs_value = valuation.value;
             self.adjustments = Some(valuation.adjustments());
             for (line, value) in self.lines.iter_mut().zip(valuation.lines) {
@@ -280,7 +282,7 @@ impl Declared {
 }
 
 impl Cost {
-    /// Its cell in the papers: `declaration.costs.on-carriage`.
+    /// The cost's field path in the trade documents: `declaration.costs.on-carriage`.
     #[must_use]
     pub fn field(self) -> String {
         let name = serde_json::json!(self);

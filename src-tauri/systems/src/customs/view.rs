@@ -1,10 +1,10 @@
-//! What people see of filings: the declarant who waits, and the officer who decides.
+//! Builds the views of customs filings for declarants and officers.
 
 use super::records::{AppealAnswered, Decision, Declaration, FilingLine, Regime};
 pub use super::state::FilingStatus;
-use super::state::{FilingState, about};
-use crate::shared::context::{Entry, Lookup, Told};
-use crate::shared::goods::{LocalText, Place, Quantity, Unit, When};
+use super::state::{FilingState, referenced_filing};
+use crate::shared::context::{CommittedRecord, Entry, Lookup};
+use crate::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use crate::shared::places;
 use crate::shared::standing::{number, owner};
 use crate::view::Row;
@@ -22,32 +22,32 @@ pub struct FilingView {
     pub subject: String,
     /// The declarant's reference.
     pub number: String,
-    /// Who declares.
+    /// The declarant.
     pub owner: String,
     /// The shipment.
     pub shipment: String,
-    /// Where it stands.
+    /// Current status.
     pub status: FilingStatus,
     /// The declaration in force.
     pub declaration: Declaration,
     /// Every version of it, oldest first; the last is in force.
     pub versions: Vec<FilingVersionView>,
-    /// What the authority asked for, oldest first.
+    /// The authority's document requests, oldest first.
     pub requests: Vec<FilingRequestView>,
-    /// What it decided, oldest first.
+    /// The authority's decisions, oldest first.
     pub decisions: Vec<FilingDecisionView>,
-    /// Why it was taken back, if it was.
+    /// The reason for withdrawal, if the filing was withdrawn.
     pub withdrawn: Option<String>,
-    /// How long it takes; none where nobody decides here.
+    /// Processing times; none if the filing names no authority on this ledger.
     pub clock: Option<FilingClockView>,
 }
 
-/// How long a case takes, as of the time asked for.
+/// Processing times of a filing at the requested time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FilingClockView {
-    /// Since when the authority can decide: the goods and their declaration are there.
+    /// When both the goods and their declaration were available to the authority.
     pub since: String,
-    /// Minutes since then, until the last word.
+    /// Minutes since then, until the final decision.
     #[ts(type = "number")]
     pub waited: i64,
     /// Minutes for which the goods were inspected, held or detained.
@@ -64,37 +64,37 @@ pub struct FilingVersionView {
     pub at: String,
     /// Why it was amended; none for the first.
     pub reason: Option<String>,
-    /// What is other than in the version before.
+    /// Differences from the previous version.
     pub changes: Vec<FilingChangeView>,
 }
 
 /// A difference between two versions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FilingChangeView {
-    /// Path into the declaration: `lines.0.tariff`; a line that came or went is one change, `lines.2`.
+    /// Path into the declaration, such as `lines.0.tariff`. An added or removed line is one change, such as `lines.2`.
     pub path: String,
-    /// What it said; of a line that went its product.
+    /// The old value; for a removed line, its product.
     pub before: Option<String>,
-    /// What it says; of a line that came its product.
+    /// The new value; for an added line, its product.
     pub after: Option<String>,
 }
 
-/// Something the authority asked for.
+/// A document request by the authority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FilingRequestView {
     /// RecordId.
     pub record: String,
-    /// What.
+    /// The requested document or information.
     pub what: LocalText,
-    /// Last moment to answer.
+    /// Deadline for the answer.
     pub until: String,
-    /// It still waits.
+    /// Whether the request is still open.
     pub open: bool,
-    /// What the declarant answered.
+    /// The declarant's answer.
     pub answer: Option<FilingAnswerView>,
 }
 
-/// An answer to a request; its note and files travel beside the record.
+/// An answer to a request; its note and files are sent off-ledger.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct FilingAnswerView {
     /// RecordId.
@@ -110,20 +110,20 @@ pub struct FilingAnswerView {
 pub struct FilingDecisionView {
     /// RecordId.
     pub record: String,
-    /// What.
+    /// The outcome.
     pub decision: Decision,
     /// The version it was decided on.
     pub declaration: String,
-    /// The law it rests on.
+    /// The legal basis.
     pub basis: String,
-    /// Why.
+    /// The reason given.
     pub reason: LocalText,
-    /// The declarant gave cause for it, and no appeal has cleared it of that.
+    /// Whether the declarant was at fault and no appeal has cleared it.
     pub at_fault: bool,
     /// Where.
     pub place: Option<Place>,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// When it ended: by the next decision, or by an appeal.
     pub until: Option<String>,
     /// The appeal against it.
@@ -137,31 +137,32 @@ pub struct FilingAppealView {
     pub record: String,
     /// Witnessed time.
     pub at: String,
-    /// Why.
+    /// The grounds of the appeal.
     pub grounds: LocalText,
-    /// Whether the authority agreed; none: it has not answered.
+    /// Whether the appeal was upheld; none while unanswered.
     pub upheld: Option<bool>,
-    /// What it said to it.
+    /// The authority's reason.
     pub reason: Option<LocalText>,
 }
 
-/// The view of a filing from its state and its records, oldest first, as of `now`.
+/// Builds the view of a filing as of `now` from its state and its records, oldest first.
 #[must_use]
-pub fn filing(subject: &Subject, entry: &Entry, told: &[Told<'_>], now: Time) -> Option<FilingView> {
+pub fn filing(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>], now: Time) -> Option<FilingView> {
     let State::Filing(state) = entry.state.as_ref() else {
         return None;
     };
-    let Payload::FilingMade(first) = told.first()?.payload else {
+    let Payload::FilingMade(first) = committed.first()?.payload else {
         return None;
     };
-    // The shipment also tells it what is decided on other filings.
-    let ours = |told: &&Told<'_>| about(told.payload).is_none_or(|filing| filing == subject);
-    let told: Vec<Told<'_>> = told.iter().filter(ours).copied().collect();
-    let amended = told.iter().rev().find_map(|told| match told.payload {
+    // The shipment also propagates decisions on other filings; skip those.
+    let is_relevant =
+        |committed: &&CommittedRecord<'_>| referenced_filing(committed.payload).is_none_or(|filing| filing == subject);
+    let committed: Vec<CommittedRecord<'_>> = committed.iter().filter(is_relevant).copied().collect();
+    let amended = committed.iter().rev().find_map(|committed| match committed.payload {
         Payload::FilingAmended(record) => Some(&record.declaration),
         _ => None,
     });
-    let withdrawn = told.iter().find_map(|told| match told.payload {
+    let withdrawn = committed.iter().find_map(|committed| match committed.payload {
         Payload::FilingWithdrawn(record) => Some(record.reason.clone()),
         _ => None,
     });
@@ -172,43 +173,46 @@ pub fn filing(subject: &Subject, entry: &Entry, told: &[Told<'_>], now: Time) ->
         shipment: state.shipment.to_string(),
         status: state.status(),
         declaration: amended.unwrap_or(&first.declaration).clone(),
-        versions: versions(&told),
-        requests: requests(state, &told),
-        decisions: decisions(state, &told),
+        versions: versions(&committed),
+        requests: requests(state, &committed),
+        decisions: decisions(state, &committed),
         withdrawn,
         clock: state.authority.map(|_| FilingClockView {
-            since: state.since().to_string(),
-            waited: state.waited(now) / MINUTE,
-            held: state.held(now) / MINUTE,
+            since: state.decidable_since().to_string(),
+            waited: state.waiting_millis(now) / MINUTE_MILLIS,
+            held: state.held_millis(now) / MINUTE_MILLIS,
         }),
     })
 }
 
-/// Milliseconds.
-const MINUTE: i64 = 60_000;
+/// One minute in milliseconds.
+const MINUTE_MILLIS: i64 = 60_000;
 
-fn versions(told: &[Told<'_>]) -> Vec<FilingVersionView> {
+fn versions(committed: &[CommittedRecord<'_>]) -> Vec<FilingVersionView> {
     let mut before: Option<&Declaration> = None;
     let mut found = Vec::new();
-    for told in told {
-        let (declaration, reason) = match told.payload {
+    for committed in committed {
+        let (declaration, reason) = match committed.payload {
             Payload::FilingMade(record) => (&record.declaration, None),
             Payload::FilingAmended(record) => (&record.declaration, Some(record.reason.clone())),
             _ => continue,
         };
         found.push(FilingVersionView {
-            record: told.record.id().to_string(),
-            at: told.time.to_string(),
+            record: committed.record.id().to_string(),
+            at: committed.time.to_string(),
             reason,
-            changes: before.map(|before| changes(before, declaration)).unwrap_or_default(),
+            changes: before
+                .map(|before| diff_declarations(before, declaration))
+                .unwrap_or_default(),
         });
         before = Some(declaration);
     }
     found
 }
 
-/// What an officer who has read `before` has to read of `after`. Lines are compared by product: one that goes moves those behind it.
-fn changes(before: &Declaration, after: &Declaration) -> Vec<FilingChangeView> {
+/// Lists the differences between two declarations. Lines are matched by product, since removing one shifts the indices
+/// of the rest.
+fn diff_declarations(before: &Declaration, after: &Declaration) -> Vec<FilingChangeView> {
     let header = |declaration: &Declaration| {
         json!(Declaration {
             lines: Vec::new(),
@@ -216,14 +220,14 @@ fn changes(before: &Declaration, after: &Declaration) -> Vec<FilingChangeView> {
         })
     };
     let mut found = Vec::new();
-    differences(String::new(), Some(&header(before)), Some(&header(after)), &mut found);
+    diff_values(String::new(), Some(&header(before)), Some(&header(after)), &mut found);
     let mut rest: Vec<Option<&FilingLine>> = before.lines.iter().map(Some).collect();
     for (i, line) in after.lines.iter().enumerate() {
         let path = format!("lines.{i}");
         let mut same = rest.iter_mut();
         let same = same.find(|known| known.is_some_and(|known| known.product == line.product));
         match same.and_then(Option::take) {
-            Some(known) => differences(path, Some(&json!(known)), Some(&json!(line)), &mut found),
+            Some(known) => diff_values(path, Some(&json!(known)), Some(&json!(line)), &mut found),
             None => found.push(FilingChangeView {
                 path,
                 before: None,
@@ -231,8 +235,8 @@ fn changes(before: &Declaration, after: &Declaration) -> Vec<FilingChangeView> {
             }),
         }
     }
-    let gone = rest.into_iter().enumerate();
-    found.extend(gone.filter_map(|(i, line)| {
+    let removed = rest.into_iter().enumerate();
+    found.extend(removed.filter_map(|(i, line)| {
         Some(FilingChangeView {
             path: format!("lines.{i}"),
             before: Some(line?.product.to_string()),
@@ -242,12 +246,12 @@ fn changes(before: &Declaration, after: &Declaration) -> Vec<FilingChangeView> {
     found
 }
 
-/// The leaves in which two values differ.
-fn differences(path: String, before: Option<&Value>, after: Option<&Value>, found: &mut Vec<FilingChangeView>) {
+/// Collects the leaves in which two JSON values differ.
+fn diff_values(path: String, before: Option<&Value>, after: Option<&Value>, found: &mut Vec<FilingChangeView>) {
     if before == after {
         return;
     }
-    let names: BTreeSet<String> = [before, after].into_iter().flat_map(members).collect();
+    let names: BTreeSet<String> = [before, after].into_iter().flat_map(child_keys).collect();
     if names.is_empty() {
         let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         let (before, after) = (before.map(text), after.map(text));
@@ -263,12 +267,12 @@ fn differences(path: String, before: Option<&Value>, after: Option<&Value>, foun
         } else {
             format!("{path}.{name}")
         };
-        differences(path, before, after, found);
+        diff_values(path, before, after, found);
     }
 }
 
-/// Names of members, or places of items.
-fn members(value: Option<&Value>) -> Vec<String> {
+/// The member names of an object, or the indices of an array.
+fn child_keys(value: Option<&Value>) -> Vec<String> {
     match value {
         Some(Value::Object(members)) => members.keys().cloned().collect(),
         Some(Value::Array(items)) => (0..items.len()).map(|i| i.to_string()).collect(),
@@ -276,65 +280,65 @@ fn members(value: Option<&Value>) -> Vec<String> {
     }
 }
 
-fn requests(state: &FilingState, told: &[Told<'_>]) -> Vec<FilingRequestView> {
+fn requests(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<FilingRequestView> {
     let answer = |request: Hash| {
-        told.iter().find_map(|told| match told.payload {
+        committed.iter().find_map(|committed| match committed.payload {
             Payload::DocumentSupplied(record) if record.request == request => Some(FilingAnswerView {
-                record: told.record.id().to_string(),
-                at: told.time.to_string(),
+                record: committed.record.id().to_string(),
+                at: committed.time.to_string(),
                 certificates: record.certificates.iter().map(ToString::to_string).collect(),
             }),
             _ => None,
         })
     };
-    let view = |told: &Told<'_>| match told.payload {
+    let view = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::DocumentRequested(record) => Some(FilingRequestView {
-            record: told.record.id().to_string(),
+            record: committed.record.id().to_string(),
             what: record.what.clone(),
             until: record.until.to_string(),
-            open: state.requests.iter().any(|open| open.record == told.record.id()),
-            answer: answer(told.record.id()),
+            open: state.requests.iter().any(|open| open.record == committed.record.id()),
+            answer: answer(committed.record.id()),
         }),
         _ => None,
     };
-    told.iter().filter_map(view).collect()
+    committed.iter().filter_map(view).collect()
 }
 
-fn decisions(state: &FilingState, told: &[Told<'_>]) -> Vec<FilingDecisionView> {
-    let view = |told_one: &Told<'_>| {
-        let Payload::CustomsDecided(record) = told_one.payload else {
+fn decisions(state: &FilingState, committed: &[CommittedRecord<'_>]) -> Vec<FilingDecisionView> {
+    let view = |item: &CommittedRecord<'_>| {
+        let Payload::CustomsDecided(record) = item.payload else {
             return None;
         };
-        let id = told_one.record.id();
-        let judged = state.decisions.iter().find(|judged| judged.record == id)?;
+        let id = item.record.id();
+        let tracked = state.decisions.iter().find(|tracked| tracked.record == id)?;
         Some(FilingDecisionView {
             record: id.to_string(),
             decision: record.decision,
             declaration: record.declaration.to_string(),
             basis: record.basis.clone(),
             reason: record.reason.clone(),
-            at_fault: judged.at_fault,
+            at_fault: tracked.at_fault,
             place: record.place.clone(),
             at: record.at.clone(),
-            until: judged.until.map(|until| until.to_string()),
-            appeal: judged.appeal.and_then(|appeal| self::appeal(appeal, told)),
+            until: tracked.until.map(|until| until.to_string()),
+            appeal: tracked.appeal.and_then(|appeal| self::appeal(appeal, committed)),
         })
     };
-    told.iter().filter_map(view).collect()
+    committed.iter().filter_map(view).collect()
 }
 
-fn appeal(appeal: Hash, told: &[Told<'_>]) -> Option<FilingAppealView> {
-    let said = told.iter().find(|told| told.record.id() == appeal)?;
-    let Payload::DecisionAppealed(record) = said.payload else {
+fn appeal(appeal: Hash, committed: &[CommittedRecord<'_>]) -> Option<FilingAppealView> {
+    let appeal_record = committed.iter().find(|committed| committed.record.id() == appeal)?;
+    let Payload::DecisionAppealed(record) = appeal_record.payload else {
         return None;
     };
-    let answer: Option<&AppealAnswered> = told.iter().find_map(|told| match told.payload {
+    let answer: Option<&AppealAnswered> = committed.iter().find_map(|committed| match committed.payload {
         Payload::AppealAnswered(answer) if answer.appeal == appeal => Some(answer),
         _ => None,
     });
     Some(FilingAppealView {
         record: appeal.to_string(),
-        at: said.time.to_string(),
+        at: appeal_record.time.to_string(),
         grounds: record.grounds.clone(),
         upheld: answer.map(|answer| answer.upheld),
         reason: answer.map(|answer| answer.reason.clone()),
@@ -342,7 +346,7 @@ fn appeal(appeal: Hash, told: &[Told<'_>]) -> Option<FilingAppealView> {
 }
 
 impl Regime {
-    /// What officers call it in every language.
+    /// The official code, the same in every language.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -354,7 +358,7 @@ impl Regime {
         }
     }
 
-    /// What people call it, with that code: as the screens do, see `values.regime` in `ui/src/words`.
+    /// The localised name with its code. Must match `values.regime` in the UI's translations.
     #[must_use]
     pub fn name(self) -> LocalText {
         let (en, zh, de) = match self {
@@ -386,7 +390,7 @@ impl Regime {
 }
 
 impl FilingState {
-    /// Its line in the officer's worklist and the declarant's list.
+    /// Fills in the filing's row for the officer's worklist and the declarant's list.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         row.name = self.regime.name();
         row.code = Some(self.transport_document.clone());
@@ -395,19 +399,19 @@ impl FilingState {
             scale: 0,
             unit: Unit::H87,
         });
-        row.status = self.status().word();
+        row.status = self.status().wire_name();
         row.due = self
             .requests
             .iter()
             .map(|open| open.until)
             .min()
             .map(|until| until.to_string());
-        // The shipment tells it of every movement, so the line is written anew when the goods have moved.
+        // The shipment propagates every movement to the filing, so the row is rebuilt when the goods move.
         let shipment = lookup(&self.shipment);
         let place = shipment
             .as_deref()
             .and_then(State::shipment)
             .and_then(|facts| facts.place);
-        row.place = place.map(places::named);
+        row.place = place.map(places::localised_name);
     }
 }

@@ -1,84 +1,93 @@
-//! The rules of packing: whose goods, how much of them, how many in one shipment.
+//! Validates packing records: ownership, available quantity and shipment capacity.
 
 use super::records::{Content, Packed};
-use super::rules::{at_stage, holds, in_order, shipment};
-use super::state::{CONTENT_BYTES, CONTENTS, Stage};
+use super::rules::{has_custody, require_in_sequence, require_stage, shipment_state};
+use super::state::{MAX_CONTENT_BYTES, MAX_CONTENTS, Stage};
 use crate::shared::check::MILLION;
-use crate::shared::context::{Context, Said, Violation, demand, owned_by};
+use crate::shared::context::{Context, RecordMeta, Violation, owned_by, require};
 use crate::shared::facts::GoodsFacts;
-use crate::shared::goods::{Quantity, Who};
+use crate::shared::goods::{PartyRef, Quantity};
 use crate::shared::standing::is_party;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Packing is by the holder, or by the consignor as long as nobody has taken the goods over; of goods that are the packer's own, or that a
-/// delivered shipment brought to it.
-pub(super) fn packed(said: &Said<'_>, record: &Packed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
+/// The holder may pack, and so may the consignor while the planner still holds custody. The goods must be the packer's
+/// own or have been delivered to it.
+pub(super) fn check_packed(meta: &RecordMeta<'_>, record: &Packed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
     let planner = record.shipment.owner();
-    let at_first = planner.is_some_and(|planner| is_party(&shipment.holder, &planner));
-    let may = holds(said, &record.shipment, shipment) || (at_first && is_party(&shipment.consignor, said.party));
-    demand(may, "logistics.custody", "shipment")?;
-    at_stage(shipment, &[Stage::Planned, Stage::Packed])?;
-    in_order(shipment, record.at.time)?;
-    let mut asked: BTreeMap<(&Subject, Option<&Subject>), i64> = BTreeMap::new();
+    let planner_holds = planner.is_some_and(|planner| is_party(&shipment.holder, &planner));
+    let authorised =
+        has_custody(meta, &record.shipment, shipment) || (planner_holds && is_party(&shipment.consignor, meta.party));
+    require(authorised, "logistics.custody", "shipment")?;
+    require_stage(shipment, &[Stage::Planned, Stage::Packed])?;
+    require_in_sequence(shipment, record.at.time)?;
+    let mut requested: BTreeMap<(&Subject, Option<&Subject>), i64> = BTreeMap::new();
     for (i, package) in record.packages.iter().enumerate() {
         for (j, content) in package.contents.iter().enumerate() {
-            let sum = asked
+            let sum = requested
                 .entry((&content.subject, content.received_in.as_ref()))
                 .or_default();
             *sum = sum.saturating_add(content.quantity.millionths().unwrap_or(i64::MAX));
             let field = || format!("packages.{i}.contents.{j}");
-            available(said, record, content, *sum, ctx).map_err(|violation| violation.inside(&field()))?;
+            check_available(meta, record, content, *sum, ctx).map_err(|violation| violation.with_prefix(&field()))?;
         }
     }
     let held: BTreeSet<&Subject> = shipment.contents().collect();
-    let subjects: BTreeSet<&Subject> = asked.keys().map(|(goods, _)| *goods).collect();
+    let subjects: BTreeSet<&Subject> = requested.keys().map(|(goods, _)| *goods).collect();
     let added = || subjects.difference(&held).copied();
-    let fits = held.len() + added().count() <= CONTENTS && shipment.content_bytes(added()) <= CONTENT_BYTES;
-    demand(fits, "logistics.shipment-full", "packages")
+    let fits = held.len() + added().count() <= MAX_CONTENTS && shipment.content_bytes(added()) <= MAX_CONTENT_BYTES;
+    require(fits, "logistics.shipment-full", "packages")
 }
 
-/// One content is there, ours or come to us, and with what was asked before it enough.
-fn available(
-    said: &Said<'_>,
+/// Checks that one content exists, is owned or was received by the author, and covers the cumulative `requested`
+/// amount.
+fn check_available(
+    meta: &RecordMeta<'_>,
     record: &Packed,
     content: &Content,
-    asked: i64,
+    requested: i64,
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
     let facts = ctx.existing(&content.subject, "subject")?.goods();
     let facts = facts.ok_or_else(|| Violation::new("shared.subject-type", "subject"))?;
-    let (GoodsFacts::Lot { made, void, .. } | GoodsFacts::Serial { made, void, .. }) = facts;
-    demand(!void, "logistics.never-made", "subject")?;
-    demand(record.at.time >= made, "shared.before-made", "subject")?;
-    let came = match &content.received_in {
+    let (GoodsFacts::Lot {
+        made_at: made, void, ..
+    }
+    | GoodsFacts::Serial {
+        made_at: made, void, ..
+    }) = facts;
+    require(!void, "logistics.never-made", "subject")?;
+    require(record.at.time >= made, "shared.before-made", "subject")?;
+    let received = match &content.received_in {
         None => {
-            demand(owned_by(&content.subject, said.party), "shared.not-yours", "subject")?;
+            require(owned_by(&content.subject, meta.party), "shared.not-yours", "subject")?;
             None
         }
         Some(before) => {
             let state = ctx.existing(before, "received_in")?;
-            let ours = state
+            let delivered_to_author = state
                 .shipment()
-                .is_some_and(|facts| facts.delivered && *facts.consignee == Who::Party(*said.party));
-            demand(ours, "logistics.not-received", "received_in")?;
-            Some(state.holds(&content.subject).unwrap_or_default())
+                .is_some_and(|facts| facts.delivered && *facts.consignee == PartyRef::Party(*meta.party));
+            require(delivered_to_author, "logistics.not-received", "received_in")?;
+            Some(state.amount_held(&content.subject).unwrap_or_default())
         }
     };
     match facts {
-        GoodsFacts::Lot { unit, left, .. } => {
-            demand(content.quantity.unit == unit, "logistics.unit-differs", "quantity.unit")?;
-            let left = came.unwrap_or(left);
-            if asked <= left {
+        GoodsFacts::Lot {
+            unit, remaining: left, ..
+        } => {
+            require(content.quantity.unit == unit, "logistics.unit-differs", "quantity.unit")?;
+            let left = received.unwrap_or(left);
+            if requested <= left {
                 return Ok(());
             }
-            let left = Quantity::of_millionths(left, unit);
+            let left = Quantity::from_millionths(left, unit);
             Err(Violation::new("logistics.left", "quantity").with("left", left))
         }
         GoodsFacts::Serial { shipment, .. } => {
-            let free = shipment == content.received_in.as_ref() && came.is_none_or(|held| held >= MILLION);
-            demand(free, "logistics.item-packed", "subject")
+            let free = shipment == content.received_in.as_ref() && received.is_none_or(|held| held >= MILLION);
+            require(free, "logistics.item-packed", "subject")
         }
     }
 }

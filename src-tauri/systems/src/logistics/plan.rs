@@ -1,17 +1,17 @@
-//! What rule set 2 adds to the plan of a shipment: cargo without lots, references, an ETA, amendments and cancellation.
+//! Shipment plan features of rule set 2: cargo without lots, references, an ETA, amendments and cancellation.
 
 use super::records::ShipmentPlanned;
 use super::state::{ShipmentState, Stage};
-use super::touches::{GROSS, PACKAGES};
-use crate::shared::amendment::{Amendable, Amendment, Lifecycle, unchanged};
+use super::touches::{MAX_PACKAGE_GRAMS, MAX_PACKAGES};
+use crate::shared::amendment::{Amendable, Amendment, Lifecycle, require_unchanged};
 use crate::shared::check;
 use crate::shared::codes::ContainerNumber;
-use crate::shared::context::{Context, Said, Violation, demand};
-use crate::shared::standing::Spot;
+use crate::shared::context::{Context, RecordMeta, Violation, require};
+use crate::shared::standing::StoredPlace;
 use crate::{Payload, State};
 use ledger::Subject;
 
-/// Containers beside the first.
+/// Containers in addition to the first.
 const MAX_MORE_CONTAINERS: usize = 19;
 
 impl ShipmentPlanned {
@@ -31,7 +31,7 @@ impl ShipmentPlanned {
         self.container.iter().chain(self.more_containers.iter().flatten())
     }
 
-    /// Numbers and names by which people look for it.
+    /// The numbers and names under which the shipment is indexed for search.
     pub fn search_terms(&self) -> impl Iterator<Item = &String> {
         let references = [&self.bill_of_lading, &self.reference, &self.carrier, &self.conveyance];
         self.containers().chain(references.into_iter().flatten())
@@ -41,17 +41,17 @@ impl ShipmentPlanned {
         if let Some(more) = &self.more_containers {
             check::list(more, 1, MAX_MORE_CONTAINERS, "more_containers")?;
             let good = |number: &String| ContainerNumber::parse(number).is_ok_and(|parsed| parsed.as_str() == number);
-            demand(more.iter().all(good), "logistics.container", "more_containers")?;
+            require(more.iter().all(good), "logistics.container", "more_containers")?;
         }
-        check::optional(self.bill_of_lading.as_ref(), 1, 60, "bill_of_lading")?;
-        check::optional(self.reference.as_ref(), 1, 100, "reference")?;
-        check::optional(self.carrier.as_ref(), 1, 100, "carrier")?;
-        check::optional(self.conveyance.as_ref(), 1, 60, "conveyance")?;
+        check::optional_text(self.bill_of_lading.as_ref(), 1, 60, "bill_of_lading")?;
+        check::optional_text(self.reference.as_ref(), 1, 100, "reference")?;
+        check::optional_text(self.carrier.as_ref(), 1, 100, "carrier")?;
+        check::optional_text(self.conveyance.as_ref(), 1, 60, "conveyance")?;
         let Some(cargo) = &self.cargo else { return Ok(()) };
         check::text(&cargo.description, 1, 500, "cargo.description")?;
-        check::range(cargo.packages.into(), 1, PACKAGES, "cargo.packages")?;
-        let most = GROSS * (MAX_MORE_CONTAINERS as i64 + 1);
-        let weight = |grams| check::range(grams, 1, most, "cargo.gross_grams");
+        check::range(cargo.packages.into(), 1, MAX_PACKAGES, "cargo.packages")?;
+        let max_grams = MAX_PACKAGE_GRAMS * (MAX_MORE_CONTAINERS as i64 + 1);
+        let weight = |grams| check::range(grams, 1, max_grams, "cargo.gross_grams");
         cargo.gross_grams.map_or(Ok(()), weight)
     }
 
@@ -89,26 +89,30 @@ pub const fn plan_of(payload: &Payload) -> Option<&ShipmentPlanned> {
     }
 }
 
-pub(super) fn check(meta: &Said<'_>, record: &Amendment<ShipmentPlanned>, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(
+    meta: &RecordMeta<'_>,
+    record: &Amendment<ShipmentPlanned>,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
     let State::Shipment(state) = record.target(meta, ctx)? else {
         return Err(Violation::new("shared.subject-type", "details.number"));
     };
     let plan = &record.details;
     let orders = state.tells.iter().skip(state.held.len());
-    unchanged(orders.eq(plan.orders.iter().flatten()), "orders")?;
+    require_unchanged(orders.eq(plan.orders.iter().flatten()), "orders")?;
     // Orders, filings and the delivery were checked against these parties.
     if !state.tells.is_empty() || state.stage == Stage::Delivered {
-        unchanged(plan.consignor == state.consignor, "consignor")?;
-        unchanged(plan.consignee == state.consignee, "consignee")?;
+        require_unchanged(plan.consignor == state.consignor, "consignor")?;
+        require_unchanged(plan.consignee == state.consignee, "consignee")?;
     }
     let packages = state.packages_with(plan);
-    check::range(packages.into(), 0, PACKAGES, "details.cargo.packages")?;
-    unchanged(packages > 0 || !state.has_left(), "cargo")?;
-    unchanged(packages == state.packages || state.stage != Stage::Delivered, "cargo")?;
-    let in_own_hands = super::rules::holds(meta, &record.subject(meta.party)?, state) && state.offer.is_none();
+    check::range(packages.into(), 0, MAX_PACKAGES, "details.cargo.packages")?;
+    require_unchanged(packages > 0 || !state.has_departed(), "cargo")?;
+    require_unchanged(packages == state.packages || state.stage != Stage::Delivered, "cargo")?;
+    let in_own_custody = super::rules::has_custody(meta, &record.subject(meta.party)?, state) && state.offer.is_none();
     let unused = state.tells.is_empty() && state.contents().next().is_none();
-    let may_cancel = in_own_hands && unused && !state.has_left();
-    demand(
+    let may_cancel = in_own_custody && unused && !state.has_departed();
+    require(
         record.lifecycle == Lifecycle::Active || may_cancel,
         "logistics.cancel",
         "lifecycle",
@@ -116,22 +120,22 @@ pub(super) fn check(meta: &Said<'_>, record: &Amendment<ShipmentPlanned>, ctx: &
 }
 
 impl ShipmentState {
-    fn has_left(&self) -> bool {
+    fn has_departed(&self) -> bool {
         matches!(self.stage, Stage::UnderWay | Stage::AtPlace | Stage::Delivered)
     }
 
-    /// The packed packages, and those of this plan's cargo.
+    /// The number of packed packages plus those of this plan's cargo.
     fn packages_with(&self, plan: &ShipmentPlanned) -> u32 {
         let packed = self.packages.saturating_sub(self.cargo.unwrap_or(0));
         packed.saturating_add(plan.cargo_packages())
     }
 
-    /// Takes the cargo and the ETA of a plan. Described cargo is ready to depart.
-    pub(super) fn load(&mut self, plan: &ShipmentPlanned) {
+    /// Applies the cargo and the ETA of a plan. Described cargo is ready to depart.
+    pub(super) fn apply_cargo_and_eta(&mut self, plan: &ShipmentPlanned) {
         self.packages = self.packages_with(plan);
         self.cargo = plan.cargo.as_ref().map(|cargo| cargo.packages);
         self.expected = plan.eta;
-        if !self.has_left() {
+        if !self.has_departed() {
             self.stage = if self.packages > 0 {
                 Stage::Packed
             } else {
@@ -140,7 +144,7 @@ impl ShipmentState {
         }
     }
 
-    pub(super) fn amend(&mut self, meta: &Said<'_>, record: &Amendment<ShipmentPlanned>) {
+    pub(super) fn amend(&mut self, meta: &RecordMeta<'_>, record: &Amendment<ShipmentPlanned>) {
         let plan = &record.details;
         self.consignee = plan.consignee.clone();
         self.consignor = plan.consignor.clone();
@@ -148,9 +152,9 @@ impl ShipmentState {
         self.tracking.clone_from(&plan.tracking);
         self.due = plan.due;
         if let (Some(first), Some(last)) = (plan.legs.first(), plan.legs.last()) {
-            (self.origin, self.destination) = (Spot::of(&first.from), Spot::of(&last.to));
+            (self.origin, self.destination) = (StoredPlace::from_place(&first.from), StoredPlace::from_place(&last.to));
         }
-        self.load(plan);
+        self.apply_cargo_and_eta(plan);
         if record.lifecycle == Lifecycle::Cancelled {
             self.stage = Stage::Cancelled;
         }

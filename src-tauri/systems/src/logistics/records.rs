@@ -1,7 +1,7 @@
-//! What can be said about goods on their way.
+//! Record bodies of the logistics system.
 
-use crate::rule_set::later_member;
-use crate::shared::goods::{Mode, Place, Quantity, When, Who};
+use crate::rule_set::deserialize_later_member;
+use crate::shared::goods::{EventTime, Mode, PartyRef, Place, Quantity};
 pub use crate::supply_chain::records::CorrectionReason;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ pub struct Leg {
     pub from: Place,
     /// Where it ends.
     pub to: Place,
-    /// How.
+    /// Mode of transport.
     pub mode: Mode,
     /// Planned departure (DCSA event classifier PLN).
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -28,16 +28,16 @@ pub struct Leg {
 }
 
 /// `logistics.shipment-planned.1`: goods will go from one party to another. Subject `shipment:<us>:<number>`, and
-/// `container:<number>`, `tracking:<number>` when given. Whoever plans it holds custody at first.
+/// `container:<number>`, `tracking:<number>` when given. The planner holds custody at first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ShipmentPlanned {
     /// Our own shipment number, 1–60 code points.
     pub number: String,
-    /// Who sends.
-    pub consignor: Who,
-    /// Who receives.
-    pub consignee: Who,
+    /// The consignor (shipper).
+    pub consignor: PartyRef,
+    /// The consignee.
+    pub consignee: PartyRef,
     /// The route, 1–12 legs, each beginning where the one before ends.
     pub legs: Vec<Leg>,
     /// Container number, ISO 6346.
@@ -48,40 +48,68 @@ pub struct ShipmentPlanned {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub tracking: Option<String>,
-    /// Promised at the consignee's.
+    /// Agreed delivery date.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub due: Option<Time>,
-    /// The orders whose goods it carries, which from now on hear what happens; sorted, 1–12.
+    /// The orders whose goods it carries; they subscribe to its events. Sorted, 1–12.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "Array<string>")]
     pub orders: Option<Vec<Subject>>,
     /// Further containers, 1–19. This and the following members exist from rule set 2 on.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub more_containers: Option<Vec<String>>,
     /// Number of the bill of lading or waybill, 1–60 code points.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub bill_of_lading: Option<String>,
     /// The customer's reference, 1–100 code points.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub reference: Option<String>,
     /// Name of the carrier, 1–100 code points.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub carrier: Option<String>,
     /// Vessel and voyage, or train; 1–60 code points.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub conveyance: Option<String>,
     /// Estimated arrival at the destination (DCSA event classifier EST).
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional, type = "string")]
     pub eta: Option<Time>,
     /// Goods that are known only by description.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub cargo: Option<Cargo>,
 }
@@ -90,7 +118,7 @@ pub struct ShipmentPlanned {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Cargo {
-    /// What it is, 1–500 code points.
+    /// Description of the goods, 1–500 code points.
     pub description: String,
     /// How many packages.
     pub packages: u32,
@@ -109,7 +137,8 @@ pub struct Content {
     pub subject: Subject,
     /// How much of the lot; for an item one piece.
     pub quantity: Quantity,
-    /// For goods of another owner: the shipment that brought them to us; the amount is taken from what arrived with it.
+    /// For goods of another owner: the shipment that delivered them to the author. The amount is deducted from that
+    /// shipment's contents.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub received_in: Option<Subject>,
@@ -123,7 +152,7 @@ pub struct Package {
     pub mark: String,
     /// Package type, UN/ECE Recommendation 21 code (`CT` carton, `PX` pallet, `CR` crate, `BX` box, `BG` bag, `RO` roll).
     pub kind: String,
-    /// What is in it, 1–30.
+    /// Contents, 1–30.
     pub contents: Vec<Content>,
     /// Gross mass in grams.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -138,12 +167,12 @@ pub struct Packed {
     /// The shipment.
     #[ts(type = "string")]
     pub shipment: Subject,
-    /// 1–200.
+    /// The packages, 1–200.
     pub packages: Vec<Package>,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
 }
 
 /// `logistics.departed.1` (DCSA transport event DEPA).
@@ -156,8 +185,8 @@ pub struct Departed {
     /// From where.
     pub place: Place,
     /// When.
-    pub at: When,
-    /// How.
+    pub at: EventTime,
+    /// Mode of transport.
     pub mode: Mode,
     /// Train, wagon, vessel and voyage, plate; 1–60 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -178,12 +207,12 @@ pub struct Arrived {
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
-    /// How.
+    pub at: EventTime,
+    /// Mode of transport.
     pub mode: Mode,
 }
 
-/// `logistics.delivered.1`: at the consignee's, signed by whoever holds custody.
+/// `logistics.delivered.1`: the goods reached the consignee. Signed by the holder of custody.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Delivered {
@@ -193,7 +222,7 @@ pub struct Delivered {
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// How many packages.
     #[ts(type = "number")]
     pub packages: u32,
@@ -206,16 +235,16 @@ pub struct HandoverOffered {
     /// The shipment.
     #[ts(type = "string")]
     pub shipment: Subject,
-    /// To whom; must be a party with a key (for a partner without one see [`CustodyStated`]).
-    pub to: Who,
+    /// The recipient; must be a party with a key (for a partner without one see [`CustodyStated`]).
+    pub to: PartyRef,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// How many packages are handed over.
     #[ts(type = "number")]
     pub packages: u32,
-    /// Condition in words, 1–500 code points.
+    /// Condition of the goods, 1–500 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub condition: Option<String>,
@@ -232,17 +261,17 @@ pub struct HandoverAccepted {
     #[ts(type = "string")]
     pub offer: Hash,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// How many packages were counted; fewer than offered needs a remark.
     #[ts(type = "number")]
     pub packages: u32,
-    /// What differs, 1–500 code points.
+    /// Remark on any discrepancy, 1–500 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub remark: Option<String>,
 }
 
-/// `logistics.handover-ended.1`: the offer is withdrawn by who made it, or declined by whom it was made to.
+/// `logistics.handover-ended.1`: the offer is withdrawn by its author or declined by its recipient.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct HandoverEnded {
@@ -256,28 +285,28 @@ pub struct HandoverEnded {
     pub reason: String,
 }
 
-/// `logistics.custody-stated.1`: custody passed between us and a partner without a key; one side speaks for both,
-/// shown as single-sourced until the other confirms. The founder of the shipment may state it.
+/// `logistics.custody-stated.1`: custody passed between the author and a partner without a key. One side signs for
+/// both, so it is shown as single-sourced until the other confirms. The shipment's planner may state it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct CustodyStated {
     /// The shipment.
     #[ts(type = "string")]
     pub shipment: Subject,
-    /// Who held it.
-    pub from: Who,
-    /// Who holds it now.
-    pub to: Who,
+    /// The previous holder.
+    pub from: PartyRef,
+    /// The new holder.
+    pub to: PartyRef,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// How many packages.
     #[ts(type = "number")]
     pub packages: u32,
 }
 
-/// What went wrong (after the reason codes of DCSA Track & Trace 3.0 and UN/EDIFACT 9013).
+/// The kind of exception (based on the reason codes of DCSA Track & Trace 3.0 and UN/EDIFACT 9013).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExceptionCode {
@@ -285,7 +314,7 @@ pub enum ExceptionCode {
     Delay,
     /// Goods or packages damaged.
     Damage,
-    /// Fewer packages than there should be.
+    /// Packages are missing.
     Shortage,
     /// A seal is broken or differs.
     Seal,
@@ -293,26 +322,27 @@ pub enum ExceptionCode {
     Temperature,
     /// Stopped by an authority.
     Held,
-    /// Anything else, said in the note.
+    /// Anything else, described in the note.
     Other,
 }
 
-/// `logistics.exception-raised.1`: something went wrong on the way. Commuting: the holder, consignor or consignee may say it.
+/// `logistics.exception-raised.1`: something went wrong in transit. Commuting: the holder, consignor or consignee may
+/// raise it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ExceptionRaised {
     /// The shipment.
     #[ts(type = "string")]
     pub shipment: Subject,
-    /// What.
+    /// The kind of exception.
     pub code: ExceptionCode,
     /// Which packages, by mark; empty means all or not known.
     pub packages: Vec<String>,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
-    /// In words, 1–1,000 code points.
+    pub at: EventTime,
+    /// Description, 1–1,000 code points.
     pub note: String,
     /// New expected arrival (DCSA event classifier EST).
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -320,7 +350,7 @@ pub struct ExceptionRaised {
     pub expected: Option<Time>,
 }
 
-/// `logistics.exception-resolved.1`.
+/// `logistics.exception-resolved.1`: closes an open exception.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ExceptionResolved {
@@ -330,7 +360,7 @@ pub struct ExceptionResolved {
     /// The exception.
     #[ts(type = "string")]
     pub exception: Hash,
-    /// How, 1–1,000 code points.
+    /// How it was resolved, 1–1,000 code points.
     pub note: String,
 }
 
@@ -347,19 +377,19 @@ pub struct Corrected {
     pub record: Hash,
     /// Why.
     pub reason: CorrectionReason,
-    /// The right place.
+    /// The corrected place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub place: Option<Place>,
-    /// The right time.
+    /// The corrected time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub at: Option<When>,
-    /// What a reader must know, 1–1,000 code points.
+    pub at: Option<EventTime>,
+    /// Explanation, 1–1,000 code points.
     pub note: String,
 }
 
-/// `logistics.confirmed.1`: the party on whose behalf something was entered says that it is so.
+/// `logistics.confirmed.1`: a party confirms a record that was entered on its behalf.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ShipmentConfirmed")]
@@ -370,7 +400,7 @@ pub struct Confirmed {
     /// The record entered on our behalf.
     #[ts(type = "string")]
     pub record: Hash,
-    /// The partner as which we were named, when the record does not name us by our own did:key.
+    /// The partner entry that represents the author, if the record does not name the author's did:key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub partner: Option<Subject>,

@@ -1,59 +1,59 @@
-//! What is allowed next with shipments.
+//! Stateful validation rules of logistics records.
 
 use super::packing;
 use super::records::{
     Arrived, Confirmed, Corrected, CorrectionReason, CustodyStated, Delivered, Departed, ExceptionRaised,
     ExceptionResolved, HandoverAccepted, HandoverEnded, HandoverOffered,
 };
-use super::state::{AWAITING, EXCEPTIONS, Offer, ShipmentState, Stage};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
-use crate::shared::goods::{Place, Who};
+use super::state::{MAX_AWAITING, MAX_OPEN_EXCEPTIONS, Offer, ShipmentState, Stage};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::goods::{PartyRef, Place};
 use crate::shared::rules::rule;
 use crate::shared::standing::is_party;
 use crate::{Payload, RuleSet, State};
 use ledger::{Hash, Party, Subject, Time};
 use std::collections::BTreeSet;
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a logistics record against the current state.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::ShipmentAmended(record) => super::plan::check(said, record, ctx),
-        Payload::Packed(record) => packing::packed(said, record, ctx),
-        Payload::Departed(record) => departed(said, record, ctx),
-        Payload::Arrived(record) => arrived(said, record, ctx),
-        Payload::Delivered(record) => delivered(said, record, ctx),
-        Payload::HandoverOffered(record) => offered(said, record, ctx),
-        Payload::HandoverAccepted(record) => accepted(said, record, ctx),
-        Payload::HandoverEnded(record) => ended(said, record, ctx),
-        Payload::CustodyStated(record) => stated(said, record, ctx),
-        Payload::ExceptionRaised(record) => raised(said, record, ctx),
-        Payload::ExceptionResolved(record) => resolved(said, record, ctx),
-        Payload::ShipmentCorrected(record) => corrected(said, record, ctx),
-        Payload::ShipmentConfirmed(record) => confirmed(said, record, ctx),
+        Payload::ShipmentAmended(record) => super::plan::check(meta, record, ctx),
+        Payload::Packed(record) => packing::check_packed(meta, record, ctx),
+        Payload::Departed(record) => check_departed(meta, record, ctx),
+        Payload::Arrived(record) => check_arrived(meta, record, ctx),
+        Payload::Delivered(record) => check_delivered(meta, record, ctx),
+        Payload::HandoverOffered(record) => check_handover_offered(meta, record, ctx),
+        Payload::HandoverAccepted(record) => check_handover_accepted(meta, record, ctx),
+        Payload::HandoverEnded(record) => check_handover_ended(meta, record, ctx),
+        Payload::CustodyStated(record) => check_custody_stated(meta, record, ctx),
+        Payload::ExceptionRaised(record) => check_exception_raised(meta, record, ctx),
+        Payload::ExceptionResolved(record) => check_exception_resolved(meta, record, ctx),
+        Payload::ShipmentCorrected(record) => check_corrected(meta, record, ctx),
+        Payload::ShipmentConfirmed(record) => check_confirmed(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-/// The shipment a record is about.
-pub(super) fn shipment<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ShipmentState, Violation> {
+/// Looks up the state of the shipment that a record refers to.
+pub(super) fn shipment_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ShipmentState, Violation> {
     match ctx.existing(subject, "shipment")? {
         State::Shipment(shipment) => Ok(shipment),
         _ => Err(Violation::new("shared.subject-type", "shipment")),
     }
 }
 
-/// Whether the author holds the goods, or founded the shipment and speaks for a holder without a key.
-pub(super) fn holds(said: &Said<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
-    let for_partner = || shipment.holder_has_no_key() && owned_by(subject, said.party);
-    is_party(&shipment.holder, said.party) || for_partner()
+/// Whether the author holds the goods, or planned the shipment and acts for a holder without a key.
+pub(super) fn has_custody(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
+    let for_partner = || shipment.holder_has_no_key() && owned_by(subject, meta.party);
+    is_party(&shipment.holder, meta.party) || for_partner()
 }
 
-fn custody(said: &Said<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<(), Violation> {
-    demand(holds(said, subject, shipment), "logistics.custody", "shipment")
+fn require_custody(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> Result<(), Violation> {
+    require(has_custody(meta, subject, shipment), "logistics.custody", "shipment")
 }
 
-/// The shipment is at one of these stages.
-pub(super) fn at_stage(shipment: &ShipmentState, stages: &[Stage]) -> Result<(), Violation> {
+/// Requires the shipment to be at one of `stages`.
+pub(super) fn require_stage(shipment: &ShipmentState, stages: &[Stage]) -> Result<(), Violation> {
     if stages.contains(&shipment.stage) {
         return Ok(());
     }
@@ -61,69 +61,69 @@ pub(super) fn at_stage(shipment: &ShipmentState, stages: &[Stage]) -> Result<(),
     Err(Violation::new("logistics.stage", "shipment").with("stage", stage.as_str().unwrap_or_default()))
 }
 
-/// Nothing happens before what has already happened, and nothing moves while custody is on offer.
-pub(super) fn in_order(shipment: &ShipmentState, at: Time) -> Result<(), Violation> {
-    demand(shipment.offer.is_none(), "logistics.offer-open", "shipment")?;
-    after_last(shipment, at)
+/// Requires that the event does not predate the last one and that no custody offer is open.
+pub(super) fn require_in_sequence(shipment: &ShipmentState, at: Time) -> Result<(), Violation> {
+    require(shipment.offer.is_none(), "logistics.offer-open", "shipment")?;
+    require_after_last_event(shipment, at)
 }
 
-fn after_last(shipment: &ShipmentState, at: Time) -> Result<(), Violation> {
+fn require_after_last_event(shipment: &ShipmentState, at: Time) -> Result<(), Violation> {
     match shipment.last {
         Some(last) if at < last => Err(Violation::new("logistics.time-order", "at").with("last", last)),
         _ => Ok(()),
     }
 }
 
-fn where_it_is(shipment: &ShipmentState, place: &Place) -> Result<(), Violation> {
+fn require_current_place(shipment: &ShipmentState, place: &Place) -> Result<(), Violation> {
     match &shipment.place {
-        Some(spot) if !spot.may_be(place) => {
+        Some(spot) if !spot.may_match(place) => {
             Err(Violation::new("logistics.elsewhere", "place").with("place", &spot.name))
         }
         _ => Ok(()),
     }
 }
 
-fn no_more_than(packages: u32, most: u32) -> Result<(), Violation> {
-    if packages <= most {
+fn require_package_count(packages: u32, max: u32) -> Result<(), Violation> {
+    if packages <= max {
         return Ok(());
     }
-    Err(Violation::new("logistics.packages-count", "packages").with("most", most))
+    Err(Violation::new("logistics.packages-count", "packages").with("most", max))
 }
 
-fn departed(said: &Said<'_>, record: &Departed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
-    custody(said, &record.shipment, shipment)?;
-    at_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
-    in_order(shipment, record.at.time)?;
-    where_it_is(shipment, &record.place)
+fn check_departed(meta: &RecordMeta<'_>, record: &Departed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require_custody(meta, &record.shipment, shipment)?;
+    require_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
+    require_in_sequence(shipment, record.at.time)?;
+    require_current_place(shipment, &record.place)
 }
 
-fn arrived(said: &Said<'_>, record: &Arrived, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
-    custody(said, &record.shipment, shipment)?;
-    at_stage(shipment, &[Stage::UnderWay])?;
-    in_order(shipment, record.at.time)
+fn check_arrived(meta: &RecordMeta<'_>, record: &Arrived, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require_custody(meta, &record.shipment, shipment)?;
+    require_stage(shipment, &[Stage::UnderWay])?;
+    require_in_sequence(shipment, record.at.time)
 }
 
-fn delivered(said: &Said<'_>, record: &Delivered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
-    custody(said, &record.shipment, shipment)?;
-    at_stage(shipment, &[Stage::AtPlace])?;
-    in_order(shipment, record.at.time)?;
-    where_it_is(shipment, &record.place)?;
-    let at_end = shipment.destination.may_be(&record.place) || shipment.holder == shipment.consignee;
-    demand(at_end, "logistics.destination", "place")?;
-    no_more_than(record.packages, shipment.packages)
+fn check_delivered(meta: &RecordMeta<'_>, record: &Delivered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require_custody(meta, &record.shipment, shipment)?;
+    require_stage(shipment, &[Stage::AtPlace])?;
+    require_in_sequence(shipment, record.at.time)?;
+    require_current_place(shipment, &record.place)?;
+    let at_end = shipment.destination.may_match(&record.place) || shipment.holder == shipment.consignee;
+    require(at_end, "logistics.destination", "place")?;
+    require_package_count(record.packages, shipment.packages)
 }
 
-fn offered(said: &Said<'_>, record: &HandoverOffered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
-    custody(said, &record.shipment, shipment)?;
-    at_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
-    in_order(shipment, record.at.time)?;
-    demand(record.to != shipment.holder, "logistics.handover-self", "to")?;
-    where_it_is(shipment, &record.place)?;
-    no_more_than(record.packages, shipment.packages)
+fn check_handover_offered(meta: &RecordMeta<'_>, record: &HandoverOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require_custody(meta, &record.shipment, shipment)?;
+    require_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
+    require_in_sequence(shipment, record.at.time)?;
+    require(record.to != shipment.holder, "logistics.handover-self", "to")?;
+    require_current_place(shipment, &record.place)?;
+    require_package_count(record.packages, shipment.packages)
 }
 
 fn open_offer<'a>(shipment: &'a ShipmentState, offer: &Hash) -> Result<&'a Offer, Violation> {
@@ -131,134 +131,146 @@ fn open_offer<'a>(shipment: &'a ShipmentState, offer: &Hash) -> Result<&'a Offer
     open.ok_or_else(|| Violation::new("logistics.offer-gone", "offer"))
 }
 
-fn accepted(said: &Said<'_>, record: &HandoverAccepted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
+fn check_handover_accepted(
+    meta: &RecordMeta<'_>,
+    record: &HandoverAccepted,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
     let offer = open_offer(shipment, &record.offer)?;
-    demand(is_party(&offer.to, said.party), "logistics.offer-not-to-you", "offer")?;
-    after_last(shipment, record.at.time)?;
-    no_more_than(record.packages, offer.packages)?;
-    demand(
+    require(is_party(&offer.to, meta.party), "logistics.offer-not-to-you", "offer")?;
+    require_after_last_event(shipment, record.at.time)?;
+    require_package_count(record.packages, offer.packages)?;
+    require(
         record.packages == offer.packages || record.remark.is_some(),
         "logistics.remark-missing",
         "remark",
     )
 }
 
-fn ended(said: &Said<'_>, record: &HandoverEnded, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
+fn check_handover_ended(meta: &RecordMeta<'_>, record: &HandoverEnded, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
     let offer = open_offer(shipment, &record.offer)?;
-    let may = is_party(&offer.to, said.party) || holds(said, &record.shipment, shipment);
-    demand(may, "logistics.offer-not-to-you", "offer")
+    let authorised = is_party(&offer.to, meta.party) || has_custody(meta, &record.shipment, shipment);
+    require(authorised, "logistics.offer-not-to-you", "offer")
 }
 
-fn stated(said: &Said<'_>, record: &CustodyStated, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
-    demand(record.from == shipment.holder, "logistics.custody-from", "from")?;
-    let may = match (&record.from, &record.to) {
-        (Who::Party(_), Who::Party(_)) => return Err(Violation::new("logistics.both-have-keys", "to")),
-        (Who::Party(from), Who::Partner(_)) => from == said.party,
-        (Who::Partner(_), to) => {
+fn check_custody_stated(meta: &RecordMeta<'_>, record: &CustodyStated, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require(record.from == shipment.holder, "logistics.custody-from", "from")?;
+    let authorised = match (&record.from, &record.to) {
+        (PartyRef::Party(_), PartyRef::Party(_)) => return Err(Violation::new("logistics.both-have-keys", "to")),
+        (PartyRef::Party(from), PartyRef::Partner(_)) => from == meta.party,
+        (PartyRef::Partner(_), to) => {
             let named = *to == shipment.consignee || *to == shipment.consignor;
-            owned_by(&record.shipment, said.party) || (named && is_party(to, said.party))
+            owned_by(&record.shipment, meta.party) || (named && is_party(to, meta.party))
         }
     };
-    demand(may, "logistics.custody-statement", "from")?;
-    at_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
-    in_order(shipment, record.at.time)?;
-    where_it_is(shipment, &record.place)?;
-    // One place stays free, so that a delivery can always be said.
-    demand(
-        shipment.awaiting.len() + 1 < AWAITING,
+    require(authorised, "logistics.custody-statement", "from")?;
+    require_stage(shipment, &[Stage::Packed, Stage::AtPlace])?;
+    require_in_sequence(shipment, record.at.time)?;
+    require_current_place(shipment, &record.place)?;
+    // One slot stays free, so that a delivery can always be recorded.
+    require(
+        shipment.awaiting.len() + 1 < MAX_AWAITING,
         "logistics.statements-full",
         "shipment",
     )?;
-    no_more_than(record.packages, shipment.packages)
+    require_package_count(record.packages, shipment.packages)
 }
 
-/// Whether the author has a part in the shipment.
-fn takes_part(said: &Said<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
+/// Whether the author is the shipment's holder, consignor, consignee or planner.
+fn is_participant(meta: &RecordMeta<'_>, subject: &Subject, shipment: &ShipmentState) -> bool {
     let named = [&shipment.holder, &shipment.consignor, &shipment.consignee];
-    named.into_iter().any(|who| is_party(who, said.party)) || owned_by(subject, said.party)
+    named.into_iter().any(|who| is_party(who, meta.party)) || owned_by(subject, meta.party)
 }
 
-fn raised(said: &Said<'_>, record: &ExceptionRaised, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
-    demand(
-        takes_part(said, &record.shipment, shipment),
+fn check_exception_raised(meta: &RecordMeta<'_>, record: &ExceptionRaised, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
+    require(
+        is_participant(meta, &record.shipment, shipment),
         "logistics.stranger",
         "shipment",
     )?;
     let reserved = match ctx.alliance.rules {
         RuleSet::One => 0,
-        RuleSet::Two => reserved_places(said.party, &record.shipment, shipment),
+        RuleSet::Two => reserved_slots(meta.party, &record.shipment, shipment),
     };
-    let fits = shipment.exceptions.len() + reserved < EXCEPTIONS;
-    demand(fits, "logistics.exceptions-full", "shipment")
+    let fits = shipment.exceptions.len() + reserved < MAX_OPEN_EXCEPTIONS;
+    require(fits, "logistics.exceptions-full", "shipment")
 }
 
-/// Who has an exception open leaves one place for each party of the shipment that has none.
-fn reserved_places(author: &Party, subject: &Subject, shipment: &ShipmentState) -> usize {
+/// An author with an open exception must leave one slot for each party of the shipment that has none.
+fn reserved_slots(author: &Party, subject: &Subject, shipment: &ShipmentState) -> usize {
     let has_none = |party: &Party| shipment.exceptions.iter().all(|open| open.party != *party);
     if has_none(author) {
         return 0;
     }
     let mut parties: BTreeSet<Party> = subject.owner().into_iter().collect();
     for who in [&shipment.holder, &shipment.consignor, &shipment.consignee] {
-        if let Who::Party(party) = who {
+        if let PartyRef::Party(party) = who {
             parties.insert(*party);
         }
     }
     parties.into_iter().filter(has_none).count()
 }
 
-fn resolved(said: &Said<'_>, record: &ExceptionResolved, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
+fn check_exception_resolved(
+    meta: &RecordMeta<'_>,
+    record: &ExceptionResolved,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
     let open = shipment.exceptions.iter().find(|open| open.record == record.exception);
     let open = open.ok_or_else(|| Violation::new("logistics.exception-unknown", "exception"))?;
-    let may = open.party == *said.party || owned_by(&record.shipment, said.party);
-    demand(may, "logistics.exception-resolver", "exception")
+    let authorised = open.party == *meta.party || owned_by(&record.shipment, meta.party);
+    require(authorised, "logistics.exception-resolver", "exception")
 }
 
-fn corrected(said: &Said<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<(), Violation> {
     let undone = record.reason == CorrectionReason::DidNotOccur;
-    demand(
+    require(
         (record.place.is_some() || record.at.is_some()) != undone,
         "logistics.correction-empty",
         "reason",
     )?;
-    let shipment = shipment(&record.shipment, ctx)?;
+    let shipment = shipment_state(&record.shipment, ctx)?;
     let events = &shipment.events;
-    let place = events.iter().position(|event| event.record == record.record);
-    let place = place.ok_or_else(|| Violation::new("logistics.correct-unknown", "record"))?;
-    let event = &events[place];
-    demand(event.party == *said.party, "logistics.correct-not-yours", "record")?;
+    let index = events.iter().position(|event| event.record == record.record);
+    let index = index.ok_or_else(|| Violation::new("logistics.correct-unknown", "record"))?;
+    let event = &events[index];
+    require(event.party == *meta.party, "logistics.correct-not-yours", "record")?;
     let newest = shipment.is_newest(event);
-    demand(
+    require(
         !undone || (newest && event.before.is_some()),
         "logistics.correct-newest",
         "reason",
     )?;
     if let Some(at) = &record.at {
-        let not_before = place
+        let not_before = index
             .checked_sub(1)
             .and_then(|before| events.get(before))
             .map(|before| before.time);
-        let next = events.get(place + 1).map(|next| next.time);
+        let next = events.get(index + 1).map(|next| next.time);
         let not_after = next.or(shipment.last.filter(|_| !newest));
         let fits = not_before.is_none_or(|before| before <= at.time) && not_after.is_none_or(|after| at.time <= after);
-        demand(fits, "logistics.time-order", "at")?;
+        require(fits, "logistics.time-order", "at")?;
     }
     Ok(())
 }
 
-fn confirmed(said: &Said<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let shipment = shipment(&record.shipment, ctx)?;
+fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let shipment = shipment_state(&record.shipment, ctx)?;
     let open = shipment.awaiting.iter().find(|open| open.record == record.record);
     let open = open.ok_or_else(|| Violation::new("logistics.confirm-unknown", "record"))?;
-    demand(ctx.is(said.party, &open.who), "logistics.confirm-not-you", "record")
+    require(
+        ctx.is_same_party(meta.party, &open.who),
+        "logistics.confirm-not-you",
+        "record",
+    )
 }
 
-/// The rules of this room.
+/// The catalogue of logistics rules.
 pub const RULES: &[Rule] = &[
     rule!(
         "logistics.cancel",

@@ -1,35 +1,35 @@
-//! Shipments, as subjects among others.
+//! Implements `SubjectState` for shipments.
 
 use super::state::{ShipmentState, Stage};
 use crate::Payload;
 use crate::shared::amendment::Version;
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::ShipmentFacts;
-use crate::shared::stand::Stand;
-use crate::shared::standing::Awaiting;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::PendingConfirmation;
 use ledger::Subject;
 
-impl Stand for ShipmentState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for ShipmentState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::ShipmentPlanned(record) if type_of(subject) == "shipment" => Self::planned(said, record),
+            Payload::ShipmentPlanned(record) if type_of(subject) == "shipment" => Self::from_plan(meta, record),
             _ => None,
         }
     }
 
-    fn hear(&self, subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
-        self.after(said, subject, payload)
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
+        self.next_state(meta, subject, payload)
     }
 
     fn links(&self) -> &[Subject] {
         &self.links
     }
 
-    fn awaiting(&self) -> &[Awaiting] {
+    fn awaiting(&self) -> &[PendingConfirmation] {
         &self.awaiting
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         &self.tells
     }
 
@@ -45,11 +45,11 @@ impl Stand for ShipmentState {
             consignor: &self.consignor,
             holder: &self.holder,
             place: self.place.as_ref(),
-            tells: &self.tells,
+            subscribers: &self.tells,
         })
     }
 
-    fn holds(&self, goods: &Subject) -> Option<i64> {
-        ShipmentState::holds(self, goods)
+    fn amount_held(&self, goods: &Subject) -> Option<i64> {
+        ShipmentState::content_amount(self, goods)
     }
 }

@@ -1,28 +1,28 @@
-//! Where shipments stand.
+//! The state of a shipment and its transitions.
 
 use super::records::{CorrectionReason, ShipmentPlanned};
 use crate::Payload;
 use crate::shared::amendment::{Lifecycle, Version};
-use crate::shared::context::{Said, type_of};
-use crate::shared::goods::{Quantity, Who};
-use crate::shared::standing::{Awaiting, Spot, link, subject_of};
-use crate::shared::statement::own;
+use crate::shared::context::{RecordMeta, type_of};
+use crate::shared::goods::{PartyRef, Quantity};
+use crate::shared::standing::{PendingConfirmation, StoredPlace, insert_link, subject_of};
+use crate::shared::statement::own_subject;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// Statements of custody that may stand unconfirmed at once.
-pub(crate) const AWAITING: usize = 6;
-/// Exceptions that may stand open at once.
-pub(crate) const EXCEPTIONS: usize = 10;
-/// Lots and items one shipment may hold.
-pub(crate) const CONTENTS: usize = 100;
-/// Bytes that contents and orders may take in the state; with every other member at its greatest the state stays below 16 KiB.
-pub(crate) const CONTENT_BYTES: usize = 5_600;
-/// Movements remembered: those that can still be corrected.
-const REMEMBERED: usize = 8;
+/// Unconfirmed custody statements per shipment.
+pub(crate) const MAX_AWAITING: usize = 6;
+/// Open exceptions per shipment.
+pub(crate) const MAX_OPEN_EXCEPTIONS: usize = 10;
+/// Lots and items per shipment.
+pub(crate) const MAX_CONTENTS: usize = 100;
+/// Byte budget for contents and orders. With every other member at its maximum the state stays below 16 KiB.
+pub(crate) const MAX_CONTENT_BYTES: usize = 5_600;
+/// Movements retained in the state; only these can be corrected.
+const MAX_MOVEMENTS: usize = 8;
 
-/// Where a shipment stands.
+/// The stage of a shipment's journey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stage {
@@ -34,9 +34,9 @@ pub enum Stage {
     UnderWay,
     /// At a place on the route.
     AtPlace,
-    /// At the consignee's.
+    /// Delivered to the consignee.
     Delivered,
-    /// Does not take place.
+    /// Cancelled before departure.
     Cancelled,
 }
 
@@ -47,55 +47,55 @@ pub struct ShipmentState {
     /// For each lot and item among `links`, in that order: how much the shipment holds, in millionths of the unit. After
     /// delivery the consignee takes from it.
     pub amounts: Vec<i64>,
-    /// Custody stated or delivered without the other side's word; at most 6.
-    pub awaiting: Vec<Awaiting>,
+    /// Custody statements and deliveries that the other side has not confirmed; at most 6.
+    pub awaiting: Vec<PendingConfirmation>,
     /// How many of its packages are cargo without lots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cargo: Option<u32>,
-    /// Who receives.
-    pub consignee: Who,
-    /// Who sends.
-    pub consignor: Who,
+    /// The consignee.
+    pub consignee: PartyRef,
+    /// The consignor (shipper).
+    pub consignor: PartyRef,
     /// Container number.
     pub container: Option<String>,
-    /// Where it is to go.
-    pub destination: Spot,
-    /// Promised there.
+    /// The destination.
+    pub destination: StoredPlace,
+    /// Agreed delivery date.
     pub due: Option<Time>,
     /// The last 8 movements, oldest first.
     pub events: Vec<Movement>,
-    /// Exceptions that stand open; at most 10.
+    /// Open exceptions; at most 10.
     pub exceptions: Vec<OpenException>,
-    /// Latest expected arrival that anybody gave.
+    /// The most recently reported ETA.
     pub expected: Option<Time>,
-    /// For each customs filing among `tells`, in that order: the decision by which the goods do not go on.
+    /// For each customs filing in `tells`, in that order: the decision that holds the goods, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub held: Vec<Option<Hash>>,
-    /// Who holds the goods.
-    pub holder: Who,
-    /// Time of the last movement or change of custody: nothing may be said to have happened before it.
+    /// The current holder of custody.
+    pub holder: PartyRef,
+    /// Time of the last movement or change of custody; no later record may claim an earlier time.
     pub last: Option<Time>,
-    /// Contents, and whoever is needed to understand who may do what.
+    /// The contents, and the parties and partners needed to check authorisation.
     pub links: Vec<Subject>,
-    /// An offer of custody that stands.
+    /// The open custody offer.
     pub offer: Option<Offer>,
     /// Where the journey begins.
-    pub origin: Spot,
+    pub origin: StoredPlace,
     /// How many packages were packed.
     pub packages: u32,
-    /// Where it was last.
-    pub place: Option<Spot>,
-    /// It brought goods back to a seller, who has closed a return with them. It closes no other.
+    /// The last known place.
+    pub place: Option<StoredPlace>,
+    /// The record with which a seller closed a return using this shipment. A shipment closes only one return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refunded: Option<Hash>,
     /// Stage.
     pub stage: Stage,
-    /// The orders whose goods it carries, and the customs filings about it: they hear what happens to it; at most 12 and 8.
+    /// Subscribers: the orders whose goods it carries (at most 12) and its customs filings (at most 8).
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tells: Vec<Subject>,
     /// Tracking number.
     pub tracking: Option<String>,
-    /// The record that holds its current details; none while that is a founding record as rule set 1 knows it.
+    /// The record that holds its current details; none while that is the original plan in the form of rule set 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<Version>,
 }
@@ -114,11 +114,11 @@ pub struct Movement {
     pub time: Time,
 }
 
-/// An exception that stands open.
+/// An open exception.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenException {
-    /// Who raised it.
+    /// The party that raised it.
     pub party: Party,
     /// RecordId.
     pub record: Hash,
@@ -134,25 +134,28 @@ pub struct Offer {
     pub packages: u32,
     /// RecordId.
     pub record: Hash,
-    /// To whom.
-    pub to: Who,
+    /// The recipient.
+    pub to: PartyRef,
 }
 
-/// Whether a link is content.
+/// Whether a link is a lot or an item.
 fn is_content(subject: &Subject) -> bool {
     matches!(type_of(subject), "lot" | "item")
 }
 
 impl ShipmentState {
-    /// When it is expected, as long as it is not where it is to go.
-    pub(crate) fn still_expected(&self) -> Option<Time> {
+    /// The ETA, until the shipment has reached its destination.
+    pub(crate) fn current_eta(&self) -> Option<Time> {
         let there = matches!(self.stage, Stage::AtPlace | Stage::Delivered)
-            && self.place.as_ref().is_some_and(|place| place.is(&self.destination));
+            && self
+                .place
+                .as_ref()
+                .is_some_and(|place| place.is_same(&self.destination));
         self.expected.filter(|_| !there)
     }
 
-    /// As it was planned.
-    pub(crate) fn planned(said: &Said<'_>, record: &ShipmentPlanned) -> Option<Self> {
+    /// Creates the initial state from the plan.
+    pub(crate) fn from_plan(meta: &RecordMeta<'_>, record: &ShipmentPlanned) -> Option<Self> {
         let (first, last) = (record.legs.first()?, record.legs.last()?);
         let mut planned = Self {
             amounts: Vec::new(),
@@ -161,17 +164,17 @@ impl ShipmentState {
             consignee: record.consignee.clone(),
             consignor: record.consignor.clone(),
             container: record.container.clone(),
-            destination: Spot::of(&last.to),
+            destination: StoredPlace::from_place(&last.to),
             due: record.due,
             events: Vec::new(),
             exceptions: Vec::new(),
             expected: None,
             held: Vec::new(),
-            holder: Who::Party(*said.party),
+            holder: PartyRef::Party(*meta.party),
             last: None,
             links: Vec::new(),
             offer: None,
-            origin: Spot::of(&first.from),
+            origin: StoredPlace::from_place(&first.from),
             packages: 0,
             place: None,
             refunded: None,
@@ -180,11 +183,11 @@ impl ShipmentState {
             tracking: record.tracking.clone(),
             version: record.needs_set_2().then_some(Version {
                 lifecycle: Lifecycle::Active,
-                record: said.id,
+                record: meta.id,
                 revision: 0,
             }),
         };
-        planned.load(record);
+        planned.apply_cargo_and_eta(record);
         planned.relink();
         Some(planned)
     }
@@ -196,14 +199,14 @@ impl ShipmentState {
 
     /// How much of a lot or item it holds, in millionths of the unit.
     #[must_use]
-    pub fn holds(&self, goods: &Subject) -> Option<i64> {
-        let place = self.contents().position(|content| content == goods)?;
-        self.amounts.get(place).copied()
+    pub fn content_amount(&self, goods: &Subject) -> Option<i64> {
+        let index = self.contents().position(|content| content == goods)?;
+        self.amounts.get(index).copied()
     }
 
     /// Customs filings about it, with the decision by which each holds the goods, if it does.
     pub fn filings(&self) -> impl Iterator<Item = (&Subject, Option<&Hash>)> {
-        // Filings stand before orders, as the list is sorted.
+        // The list is sorted, so filings precede orders.
         self.tells.iter().zip(self.held.iter().map(Option::as_ref))
     }
 
@@ -215,163 +218,163 @@ impl ShipmentState {
         self.contents().chain(more).chain(orders).map(bytes).sum()
     }
 
-    /// Whether nobody with a key holds it.
+    /// Whether the holder is a partner without a key.
     #[must_use]
     pub fn holder_has_no_key(&self) -> bool {
-        matches!(self.holder, Who::Partner(_))
+        matches!(self.holder, PartyRef::Partner(_))
     }
 
     fn relink(&mut self) {
         self.links.retain(is_content);
         let waiting = self.awaiting.iter().map(|open| &open.who);
         let offered = self.offer.iter().map(|offer| &offer.to);
-        let whos = [&self.consignor, &self.consignee, &self.holder]
+        let parties = [&self.consignor, &self.consignee, &self.holder]
             .into_iter()
             .chain(waiting)
             .chain(offered);
-        let subjects: Vec<Subject> = whos.map(subject_of).collect();
+        let subjects: Vec<Subject> = parties.map(subject_of).collect();
         for subject in subjects {
-            link(&mut self.links, subject);
+            insert_link(&mut self.links, subject);
         }
     }
 
-    fn add(&mut self, goods: &Subject, amount: i64) {
-        let place = self.contents().take_while(|content| *content < goods).count();
-        if self.contents().nth(place) == Some(goods) {
-            if let Some(held) = self.amounts.get_mut(place) {
+    fn add_content(&mut self, goods: &Subject, amount: i64) {
+        let index = self.contents().take_while(|content| *content < goods).count();
+        if self.contents().nth(index) == Some(goods) {
+            if let Some(held) = self.amounts.get_mut(index) {
                 *held = held.saturating_add(amount);
             }
         } else {
-            link(&mut self.links, goods.clone());
-            self.amounts.insert(place.min(self.amounts.len()), amount);
+            insert_link(&mut self.links, goods.clone());
+            self.amounts.insert(index.min(self.amounts.len()), amount);
         }
     }
 
-    fn take(&mut self, goods: &Subject, amount: i64) {
-        let Some(place) = self.contents().position(|content| content == goods) else {
+    fn take_content(&mut self, goods: &Subject, amount: i64) {
+        let Some(index) = self.contents().position(|content| content == goods) else {
             return;
         };
-        if let Some(held) = self.amounts.get_mut(place) {
+        if let Some(held) = self.amounts.get_mut(index) {
             *held -= amount.min(*held);
         }
     }
 
-    fn moved(&mut self, said: &Said<'_>, time: Time, before: Option<Stage>) {
+    fn push_movement(&mut self, meta: &RecordMeta<'_>, time: Time, before: Option<Stage>) {
         self.events.push(Movement {
             before,
-            party: *said.party,
-            record: said.id,
+            party: *meta.party,
+            record: meta.id,
             time,
         });
-        if self.events.len() > REMEMBERED {
+        if self.events.len() > MAX_MOVEMENTS {
             self.events.remove(0);
         }
         self.last = Some(time);
     }
 
-    /// Custody passes; whoever did not speak is awaited.
-    fn pass(&mut self, said: &Said<'_>, to: &Who, silent: Option<&Who>) {
-        if let Some(silent) = silent {
-            self.awaiting.push(Awaiting {
-                record: said.id,
-                who: silent.clone(),
+    /// Transfers custody to `to` and awaits confirmation by the side that did not sign.
+    fn transfer_custody(&mut self, meta: &RecordMeta<'_>, to: &PartyRef, unconfirmed: Option<&PartyRef>) {
+        if let Some(unconfirmed) = unconfirmed {
+            self.awaiting.push(PendingConfirmation {
+                record: meta.id,
+                who: unconfirmed.clone(),
             });
         }
         self.holder = to.clone();
         self.offer = None;
     }
 
-    /// After a record of this room, or one that takes goods which came with this shipment.
-    pub(crate) fn after(&self, said: &Said<'_>, subject: &Subject, payload: &Payload) -> Self {
+    /// The state after a logistics record, or after one that draws on goods delivered with this shipment.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, subject: &Subject, payload: &Payload) -> Self {
         let mut next = self.clone();
         match payload {
-            Payload::ShipmentAmended(record) => next.amend(said, record),
-            Payload::Packed(record) => next.packed(said, subject, record),
+            Payload::ShipmentAmended(record) => next.amend(meta, record),
+            Payload::Packed(record) => next.apply_packed(meta, subject, record),
             Payload::Processed(record) => {
                 let here = record
                     .inputs
                     .iter()
                     .filter(|input| input.received_in.as_ref() == Some(subject));
-                here.for_each(|input| next.take(&input.lot, millionths(&input.quantity)));
+                here.for_each(|input| next.take_content(&input.lot, millionths(&input.quantity)));
             }
             Payload::Departed(record) => {
                 next.stage = Stage::UnderWay;
-                next.place = Some(Spot::of(&record.place));
-                next.moved(said, record.at.time, Some(self.stage));
+                next.place = Some(StoredPlace::from_place(&record.place));
+                next.push_movement(meta, record.at.time, Some(self.stage));
             }
             Payload::Arrived(record) => {
                 next.stage = Stage::AtPlace;
-                next.place = Some(Spot::of(&record.place));
-                next.moved(said, record.at.time, Some(self.stage));
+                next.place = Some(StoredPlace::from_place(&record.place));
+                next.push_movement(meta, record.at.time, Some(self.stage));
             }
             Payload::Delivered(record) => {
                 next.stage = Stage::Delivered;
-                next.place = Some(Spot::of(&record.place));
-                next.moved(said, record.at.time, None);
+                next.place = Some(StoredPlace::from_place(&record.place));
+                next.push_movement(meta, record.at.time, None);
                 let consignee = self.consignee.clone();
-                let silent = (consignee != Who::Party(*said.party)).then_some(&consignee);
-                next.pass(said, &consignee, silent);
+                let unconfirmed = (consignee != PartyRef::Party(*meta.party)).then_some(&consignee);
+                next.transfer_custody(meta, &consignee, unconfirmed);
             }
             Payload::HandoverOffered(_) | Payload::HandoverAccepted(_) | Payload::HandoverEnded(_) => {
-                next.handover(said, payload);
+                next.apply_handover(meta, payload);
             }
             Payload::CustodyStated(record) => {
-                let silent = if record.to == Who::Party(*said.party) {
+                let unconfirmed = if record.to == PartyRef::Party(*meta.party) {
                     &record.from
                 } else {
                     &record.to
                 };
-                next.pass(said, &record.to, Some(silent));
+                next.transfer_custody(meta, &record.to, Some(unconfirmed));
                 next.last = Some(record.at.time);
             }
             Payload::ExceptionRaised(record) => {
                 next.exceptions.push(OpenException {
-                    party: *said.party,
-                    record: said.id,
+                    party: *meta.party,
+                    record: meta.id,
                 });
                 next.expected = record.expected.or(next.expected);
             }
             Payload::ExceptionResolved(record) => next.exceptions.retain(|open| open.record != record.exception),
             Payload::ShipmentConfirmed(record) => next.awaiting.retain(|open| open.record != record.record),
-            Payload::ShipmentCorrected(record) => next.correct(record),
-            Payload::ReturnClosed(record) if record.shipment.as_ref() == Some(subject) => next.refunded = Some(said.id),
-            _ => next.at_border(said, subject, payload),
+            Payload::ShipmentCorrected(record) => next.apply_correction(record),
+            Payload::ReturnClosed(record) if record.shipment.as_ref() == Some(subject) => next.refunded = Some(meta.id),
+            _ => next.apply_customs(meta, subject, payload),
         }
-        if !next.same_people(self) || next.links != self.links {
+        if !next.same_parties(self) || next.links != self.links {
             next.relink();
         }
         next
     }
 
-    /// Whether [`relink`](Self::relink) finds the same people in both.
-    fn same_people(&self, other: &Self) -> bool {
+    /// Whether both states name the same parties for [`relink`](Self::relink).
+    fn same_parties(&self, other: &Self) -> bool {
         (&self.consignor, &self.consignee, &self.holder) == (&other.consignor, &other.consignee, &other.holder)
             && (&self.awaiting, &self.offer) == (&other.awaiting, &other.offer)
     }
 
-    /// What is declared and decided about it at a border.
-    fn at_border(&mut self, said: &Said<'_>, subject: &Subject, payload: &Payload) {
+    /// Applies customs filings, decisions and appeals.
+    fn apply_customs(&mut self, meta: &RecordMeta<'_>, subject: &Subject, payload: &Payload) {
         match payload {
             Payload::FilingMade(record) if record.shipment == *subject => {
-                let Ok(filing) = own("filing", said.party, &record.number) else {
+                let Ok(filing) = own_subject("filing", meta.party, &record.number) else {
                     return;
                 };
-                if let Err(place) = self.tells.binary_search(&filing) {
-                    self.tells.insert(place, filing);
-                    self.held.insert(place.min(self.held.len()), None);
+                if let Err(index) = self.tells.binary_search(&filing) {
+                    self.tells.insert(index, filing);
+                    self.held.insert(index.min(self.held.len()), None);
                 }
             }
             Payload::FilingWithdrawn(record) => {
-                let place = self.tells.binary_search(&record.filing);
-                if let Some(place) = place.ok().filter(|place| *place < self.held.len()) {
-                    self.tells.remove(place);
-                    self.held.remove(place);
+                let index = self.tells.binary_search(&record.filing);
+                if let Some(index) = index.ok().filter(|index| *index < self.held.len()) {
+                    self.tells.remove(index);
+                    self.held.remove(index);
                 }
             }
             Payload::CustomsDecided(record) => {
-                let place = self.tells.binary_search(&record.filing).ok();
-                if let Some(held) = place.and_then(|place| self.held.get_mut(place)) {
-                    *held = record.decision.holds().then_some(said.id);
+                let index = self.tells.binary_search(&record.filing).ok();
+                if let Some(held) = index.and_then(|index| self.held.get_mut(index)) {
+                    *held = record.decision.holds().then_some(meta.id);
                 }
             }
             Payload::AppealAnswered(record) if record.upheld => {
@@ -382,76 +385,78 @@ impl ShipmentState {
         }
     }
 
-    fn packed(&mut self, said: &Said<'_>, subject: &Subject, record: &super::records::Packed) {
+    fn apply_packed(&mut self, meta: &RecordMeta<'_>, subject: &Subject, record: &super::records::Packed) {
         let contents = || record.packages.iter().flat_map(|package| &package.contents);
         if record.shipment == *subject {
-            contents().for_each(|content| self.add(&content.subject, millionths(&content.quantity)));
+            contents().for_each(|content| self.add_content(&content.subject, millionths(&content.quantity)));
             let more = u32::try_from(record.packages.len()).unwrap_or(u32::MAX);
             self.packages = self.packages.saturating_add(more);
             self.stage = Stage::Packed;
-            self.place = Some(Spot::of(&record.place));
-            self.moved(said, record.at.time, None);
+            self.place = Some(StoredPlace::from_place(&record.place));
+            self.push_movement(meta, record.at.time, None);
         } else {
             let here = contents().filter(|content| content.received_in.as_ref() == Some(subject));
-            here.for_each(|content| self.take(&content.subject, millionths(&content.quantity)));
+            here.for_each(|content| self.take_content(&content.subject, millionths(&content.quantity)));
         }
     }
 
-    fn handover(&mut self, said: &Said<'_>, payload: &Payload) {
+    fn apply_handover(&mut self, meta: &RecordMeta<'_>, payload: &Payload) {
         match payload {
             Payload::HandoverOffered(record) => {
                 let (at, packages) = (record.at.time, record.packages);
                 self.offer = Some(Offer {
                     at,
                     packages,
-                    record: said.id,
+                    record: meta.id,
                     to: record.to.clone(),
                 });
                 self.last = Some(at);
             }
             Payload::HandoverAccepted(record) => {
-                self.pass(said, &Who::Party(*said.party), None);
+                self.transfer_custody(meta, &PartyRef::Party(*meta.party), None);
                 self.last = Some(record.at.time);
             }
             _ => self.offer = None,
         }
     }
 
-    /// Whether somebody else has taken the goods over from who said a movement, or may have by now, out of reach. Then that one says where they are.
+    /// Whether custody has passed from the movement's author to another party, or may have passed offline through an
+    /// open offer. The new holder then determines the location.
     fn is_handed_on(&self, event: &Movement) -> bool {
-        let other = matches!(&self.holder, Who::Party(holder) if *holder != event.party);
+        let other = matches!(&self.holder, PartyRef::Party(holder) if *holder != event.party);
         self.stage != Stage::Delivered && (other || self.offer.is_some())
     }
 
-    /// Whether nothing rests on a movement.
+    /// Whether no later event depends on the movement.
     pub(crate) fn is_newest(&self, event: &Movement) -> bool {
         self.events.last() == Some(event) && self.last == Some(event.time) && !self.is_handed_on(event)
     }
 
-    /// A correction of the newest movement moves the place and time the next one is measured by, or undoes it.
-    fn correct(&mut self, record: &super::records::Corrected) {
-        let Some(place) = self.events.iter().position(|event| event.record == record.record) else {
+    /// Applies a correction. Correcting the newest movement changes the place and time that the next one is checked
+    /// against, or undoes the movement.
+    fn apply_correction(&mut self, record: &super::records::Corrected) {
+        let Some(index) = self.events.iter().position(|event| event.record == record.record) else {
             return;
         };
-        let event = &self.events[place];
+        let event = &self.events[index];
         let (is_last, handed_on) = (self.is_newest(event), self.is_handed_on(event));
         if record.reason == CorrectionReason::DidNotOccur {
             if let Some(before) = event.before.filter(|_| is_last) {
                 self.stage = before;
                 self.place = None;
-                self.events.remove(place);
+                self.events.remove(index);
                 self.last = self.events.last().map(|event| event.time);
             }
             return;
         }
         if let Some(at) = &record.at {
-            self.events[place].time = at.time;
+            self.events[index].time = at.time;
             if is_last {
                 self.last = Some(at.time);
             }
         }
-        if let Some(right) = record.place.as_ref().filter(|_| place + 1 == self.events.len()) {
-            self.place = Some(Spot::of(right)).filter(|_| !handed_on);
+        if let Some(corrected_place) = record.place.as_ref().filter(|_| index + 1 == self.events.len()) {
+            self.place = Some(StoredPlace::from_place(corrected_place)).filter(|_| !handed_on);
         }
     }
 }

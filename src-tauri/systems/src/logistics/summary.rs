@@ -1,4 +1,4 @@
-//! What the row of a shipment shows of its records, beyond its state: references, shortage and damage.
+//! Adds references, shortage and damage from a shipment's records to its list row.
 
 use super::plan::plan_of;
 use super::records::ExceptionCode;
@@ -10,17 +10,17 @@ use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// Kinds that pack or count the packages of a shipment.
-const COUNTING: [&str; 4] = [
+const COUNTING_KINDS: [&str; 4] = [
     "logistics.packed.1",
     "logistics.handover-accepted.1",
     "logistics.custody-stated.1",
     "logistics.delivered.1",
 ];
 
-/// What is missing or damaged of a shipment's goods.
+/// Shortage and damage of a shipment's goods.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct Discrepancy {
-    /// How many packages fewer than were sent the latest handover or the delivery counted.
+    /// Packages missing at the latest handover or delivery count.
     pub missing: u32,
     /// Packages are missing, or a reported shortage is not resolved.
     pub shortage: bool,
@@ -41,7 +41,7 @@ pub struct PackageCount {
 /// Whether a record packs or counts packages.
 #[must_use]
 pub fn counts_packages(record: &Record) -> bool {
-    COUNTING.contains(&record.kind().as_str())
+    COUNTING_KINDS.contains(&record.kind().as_str())
 }
 
 /// The count that a record states, if it states one.
@@ -95,7 +95,7 @@ pub fn summarise(row: &mut Row, state: &ShipmentState, bodies: &[Payload], count
 }
 
 impl ExceptionCode {
-    /// A delay or a hold ends with the delivery; what concerns the goods stays until it is resolved.
+    /// A delay or a hold ends with the delivery; other exceptions stay open until resolved.
     #[must_use]
     pub const fn outlasts_delivery(self) -> bool {
         !matches!(self, Self::Delay | Self::Held)

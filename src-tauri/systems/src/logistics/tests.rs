@@ -1,12 +1,12 @@
-//! What is promised of shipments.
+//! Scenario tests for the logistics rules.
 
 mod mended;
 
-use crate::supply_chain::tests::{but, goods, lot, serial};
-use crate::testing::{Step, Story, amount, day, place, tell};
+use crate::supply_chain::tests::{goods_setup, lot, serial, with_field};
+use crate::testing::{Scenario, Step, amount, day, place, run_scenario};
 use serde_json::{Value, json};
 
-pub(crate) const S: &str = "shipment:@M:S";
+pub(crate) const SHIPMENT: &str = "shipment:@M:S";
 
 fn plan(number: &str) -> Value {
     let leg = |from: &str, to: &str| json!({"from": place(from), "to": place(to), "mode": "rail"});
@@ -19,7 +19,7 @@ fn packages(contents: Value) -> Value {
 }
 
 fn packed(contents: Value) -> Value {
-    json!({"shipment": S, "packages": packages(contents), "place": place("CNXIA"), "at": day(10)})
+    json!({"shipment": SHIPMENT, "packages": packages(contents), "place": place("CNXIA"), "at": day(10)})
 }
 
 fn yarn(value: i64) -> Value {
@@ -27,23 +27,23 @@ fn yarn(value: i64) -> Value {
 }
 
 fn event(locode: &str, at: u32) -> Value {
-    json!({"shipment": S, "place": place(locode), "at": day(at), "mode": "rail"})
+    json!({"shipment": SHIPMENT, "place": place(locode), "at": day(at), "mode": "rail"})
 }
 
 fn delivered(locode: &str, at: u32, packages: u32) -> Value {
-    json!({"shipment": S, "place": place(locode), "at": day(at), "packages": packages})
+    json!({"shipment": SHIPMENT, "place": place(locode), "at": day(at), "packages": packages})
 }
 
 fn offered(to: &str, at: u32) -> Value {
-    json!({"shipment": S, "to": {"party": to}, "place": place("CNXIA"), "at": day(at), "packages": 1})
+    json!({"shipment": SHIPMENT, "to": {"party": to}, "place": place("CNXIA"), "at": day(at), "packages": 1})
 }
 
 fn accepted(offer: &str, at: u32, packages: u32) -> Value {
-    json!({"shipment": S, "offer": format!("#{offer}"), "at": day(at), "packages": packages})
+    json!({"shipment": SHIPMENT, "offer": format!("#{offer}"), "at": day(at), "packages": packages})
 }
 
 fn stated(from: Value, to: Value, at: u32) -> Value {
-    json!({"shipment": S, "from": from, "to": to, "place": place("CNXIA"), "at": day(at), "packages": 1})
+    json!({"shipment": SHIPMENT, "from": from, "to": to, "place": place("CNXIA"), "at": day(at), "packages": 1})
 }
 
 fn step(who: &'static str, name: &'static str, body: Value, rule: &'static str) -> Step {
@@ -55,39 +55,40 @@ fn labelled(label: &'static str, who: &'static str, name: &'static str, body: Va
     Step(label, who, kind.leak(), body, rule)
 }
 
-fn planned() -> Vec<Step> {
-    let mut steps = goods();
+fn planned_shipment() -> Vec<Step> {
+    let mut steps = goods_setup();
     steps.push(labelled("plan", "M", "shipment-planned", plan("S"), ""));
     steps
 }
 
-fn under_way() -> Vec<Step> {
-    let mut steps = planned();
+fn packed_shipment() -> Vec<Step> {
+    let mut steps = planned_shipment();
     steps.push(labelled("packed", "M", "packed", packed(yarn(10)), ""));
     steps
 }
 
-fn story(promise: &'static str, mut steps: Vec<Step>, more: Vec<Step>) -> Story {
+fn scenario(title: &'static str, mut steps: Vec<Step>, more: Vec<Step>) -> Scenario {
     steps.extend(more);
-    Story(promise, steps)
+    Scenario(title, steps)
 }
 
-fn forms() -> Story {
-    let wrong = |path: &str, value: Value, rule| step("M", "shipment-planned", but(plan("T"), path, value), rule);
+fn malformed_records() -> Scenario {
+    let wrong =
+        |path: &str, value: Value, rule| step("M", "shipment-planned", with_field(plan("T"), path, value), rule);
     let packing = |body: Value, rule| step("M", "packed", body, rule);
-    let package = |path: &str, value: Value, rule| packing(but(packed(yarn(1)), path, value), rule);
+    let package = |path: &str, value: Value, rule| packing(with_field(packed(yarn(1)), path, value), rule);
     let twice = |body: Value| json!([body["packages"][0], body["packages"][0]]);
     let two = json!([{"subject": "item:@M:COVER.1", "quantity": amount(2, "H87")}]);
-    story(
+    scenario(
         "shipments have the form the standards demand",
-        planned(),
+        planned_shipment(),
         vec![
             wrong("consignee", json!({"party": "@M"}), "logistics.same-parties"),
             wrong("legs.1.from", place("DEHAM"), "logistics.route"),
             wrong(
                 "legs.0",
-                but(
-                    but(
+                with_field(
+                    with_field(
                         plan("T")["legs"][0].clone(),
                         "departs",
                         json!("2026-01-02T00:00:00.000Z"),
@@ -105,23 +106,27 @@ fn forms() -> Story {
             package("packages.0.contents", two, "logistics.item-is-one"),
             package(
                 "packages.0.contents.0.received_in",
-                json!(S),
+                json!(SHIPMENT),
                 "logistics.received-in-itself",
             ),
             step(
                 "M",
                 "handover-offered",
-                but(offered("@C", 11), "to", json!({"partner": "partner:@M:Y"})),
+                with_field(offered("@C", 11), "to", json!({"partner": "partner:@M:Y"})),
                 "logistics.offer-needs-key",
             ),
         ],
     )
 }
 
-fn packing() -> Story {
+fn packing() -> Scenario {
     let item = |received: Option<&str>| {
         let content = json!({"subject": "item:@M:COVER.1", "quantity": amount(1, "H87")});
-        json!([received.map_or(content.clone(), |shipment| but(content, "received_in", json!(shipment)))])
+        json!([received.map_or(content.clone(), |shipment| with_field(
+            content,
+            "received_in",
+            json!(shipment)
+        ))])
     };
     let pack = |who, contents: Value, rule| step(who, "packed", packed(contents), rule);
     let undone =
@@ -131,31 +136,31 @@ fn packing() -> Story {
         pack("C", yarn(1), "logistics.custody"),
         pack(
             "M",
-            but(yarn(1), "0.quantity.unit", json!("GRM")),
+            with_field(yarn(1), "0.quantity.unit", json!("GRM")),
             "logistics.unit-differs",
         ),
         pack("M", yarn(101), "logistics.left"),
         pack(
             "M",
-            but(yarn(1), "0.received_in", json!("shipment:@M:T")),
+            with_field(yarn(1), "0.received_in", json!("shipment:@M:T")),
             "shared.no-such-subject",
         ),
         step("M", "shipment-planned", plan("T"), ""),
         pack(
             "M",
-            but(yarn(1), "0.received_in", json!("shipment:@M:T")),
+            with_field(yarn(1), "0.received_in", json!("shipment:@M:T")),
             "logistics.not-received",
         ),
         Step(
             "",
             "M",
             "supply-chain.lot-made",
-            but(lot("NEW", "YARN", amount(1, "KGM")), "at", day(12)),
+            with_field(lot("NEW", "YARN", amount(1, "KGM")), "at", day(12)),
             "",
         ),
         pack(
             "M",
-            but(yarn(1), "0.subject", json!("lot:@M:NEW")),
+            with_field(yarn(1), "0.subject", json!("lot:@M:NEW")),
             "shared.before-made",
         ),
         Step("", "M", "supply-chain.serial-made", serial("1", "COVERS"), ""),
@@ -163,7 +168,7 @@ fn packing() -> Story {
         step(
             "M",
             "packed",
-            but(packed(item(None)), "shipment", json!("shipment:@M:T")),
+            with_field(packed(item(None)), "shipment", json!("shipment:@M:T")),
             "logistics.item-packed",
         ),
         pack("M", yarn(100), ""),
@@ -179,15 +184,15 @@ fn packing() -> Story {
         Step("", "M", "supply-chain.corrected", undone("lot:@M:GONE", "#gone"), ""),
         pack(
             "M",
-            but(yarn(1), "0.subject", json!("lot:@M:GONE")),
+            with_field(yarn(1), "0.subject", json!("lot:@M:GONE")),
             "logistics.never-made",
         ),
     ];
-    story("what is packed is there and is ours", planned(), steps)
+    scenario("what is packed is there and is ours", planned_shipment(), steps)
 }
 
-/// A shipment takes what its state can hold, and then no more.
-fn filling() -> Story {
+/// A shipment rejects contents that would exceed its state size limit.
+fn capacity_limit() -> Scenario {
     let mut steps = Vec::new();
     let name = |i: usize| format!("{i:060}");
     let mut contents = Vec::new();
@@ -203,7 +208,7 @@ fn filling() -> Story {
     }
     let body = |contents: &[Value]| {
         let of = |(i, part): (usize, &[Value])| json!({"mark": format!("{i}"), "kind": "CT", "contents": part});
-        but(
+        with_field(
             packed(json!([])),
             "packages",
             contents.chunks(30).enumerate().map(of).collect(),
@@ -215,15 +220,15 @@ fn filling() -> Story {
         .map(|i| json!({"subject": format!("lot:@M:{i}"), "quantity": amount(1, "KGM")}))
         .collect();
     steps.push(step("M", "packed", body(&many), "shared.subjects-many"));
-    story("a shipment is full before its state is", planned(), steps)
+    scenario("a shipment is full before its state is", planned_shipment(), steps)
 }
 
-fn movement() -> Story {
-    let corrected = |record: &str, reason: &str| json!({"shipment": S, "record": format!("#{record}"), "reason": reason, "note": "n"});
-    let at = |record: &str, at: u32| but(corrected(record, "incorrect-entry"), "at", day(at));
-    story(
+fn movement() -> Scenario {
+    let corrected = |record: &str, reason: &str| json!({"shipment": SHIPMENT, "record": format!("#{record}"), "reason": reason, "note": "n"});
+    let at = |record: &str, at: u32| with_field(corrected(record, "incorrect-entry"), "at", day(at));
+    scenario(
         "goods depart, arrive and are delivered in this order, by who holds them",
-        planned(),
+        planned_shipment(),
         vec![
             step("M", "departed", event("CNXIA", 10), "logistics.stage"),
             labelled("packed", "M", "packed", packed(yarn(10)), ""),
@@ -258,25 +263,25 @@ fn movement() -> Story {
             step(
                 "C",
                 "confirmed",
-                json!({"shipment": S, "record": "#pod"}),
+                json!({"shipment": SHIPMENT, "record": "#pod"}),
                 "logistics.confirm-not-you",
             ),
-            step("B", "confirmed", json!({"shipment": S, "record": "#pod"}), ""),
+            step("B", "confirmed", json!({"shipment": SHIPMENT, "record": "#pod"}), ""),
             step(
                 "B",
                 "confirmed",
-                json!({"shipment": S, "record": "#pod"}),
+                json!({"shipment": SHIPMENT, "record": "#pod"}),
                 "logistics.confirm-unknown",
             ),
         ],
     )
 }
 
-pub(crate) fn handover() -> Story {
-    let end = |offer: &str| json!({"shipment": S, "offer": format!("#{offer}"), "reason": "no wagon"});
-    story(
+pub(crate) fn handover() -> Scenario {
+    let end = |offer: &str| json!({"shipment": SHIPMENT, "offer": format!("#{offer}"), "reason": "no wagon"});
+    scenario(
         "custody passes by two signatures, and the first answer wins",
-        under_way(),
+        packed_shipment(),
         vec![
             step("M", "handover-offered", offered("@M", 11), "logistics.handover-self"),
             step("C", "handover-offered", offered("@C", 11), "logistics.custody"),
@@ -308,17 +313,22 @@ pub(crate) fn handover() -> Story {
             step(
                 "C",
                 "handover-accepted",
-                but(accepted("o2", 12, 0), "remark", json!("carton crushed")),
+                with_field(accepted("o2", 12, 0), "remark", json!("carton crushed")),
                 "",
             ),
             step("M", "departed", event("CNXIA", 12), "logistics.custody"),
-            step("M", "packed", but(packed(yarn(1)), "at", day(12)), "logistics.custody"),
+            step(
+                "M",
+                "packed",
+                with_field(packed(yarn(1)), "at", day(12)),
+                "logistics.custody",
+            ),
             step("C", "departed", event("CNXIA", 12), ""),
         ],
     )
 }
 
-fn without_keys() -> Story {
+fn keyless_partner_custody() -> Scenario {
     let y = || json!({"partner": "partner:@M:Y"});
     let (m, c, b) = (
         || json!({"party": "@M"}),
@@ -346,7 +356,7 @@ fn without_keys() -> Story {
         step("M", "arrived", event("CNXIA", 12), ""),
         step("B", "custody-stated", stated(y(), b(), 12), ""),
     ];
-    // Between the buyer and the partner to and fro until five statements wait.
+    // Custody alternates between the buyer and the partner until five statements are unconfirmed.
     for i in 0..4 {
         let (who, from, to) = if i % 2 == 0 { ("B", b(), y()) } else { ("M", y(), b()) };
         more.push(step(
@@ -356,12 +366,12 @@ fn without_keys() -> Story {
             if i < 3 { "" } else { "logistics.statements-full" },
         ));
     }
-    story("one firm alone can say who holds its goods", under_way(), more)
+    scenario("one firm alone can say who holds its goods", packed_shipment(), more)
 }
 
-fn exceptions() -> Story {
-    let raised = || json!({"shipment": S, "code": "delay", "packages": [], "place": place("PLMAA"), "at": day(14), "note": "Gauge change"});
-    let resolved = |record: &str| json!({"shipment": S, "exception": format!("#{record}"), "note": "moved on"});
+fn exceptions() -> Scenario {
+    let raised = || json!({"shipment": SHIPMENT, "code": "delay", "packages": [], "place": place("PLMAA"), "at": day(14), "note": "Gauge change"});
+    let resolved = |record: &str| json!({"shipment": SHIPMENT, "exception": format!("#{record}"), "note": "moved on"});
     let mut more = vec![
         step("C", "exception-raised", raised(), "logistics.stranger"),
         labelled("late", "B", "exception-raised", raised(), ""),
@@ -389,14 +399,18 @@ fn exceptions() -> Story {
     }
     more.push(step("M", "exception-raised", raised(), ""));
     more.push(step("M", "exception-raised", raised(), "logistics.exceptions-full"));
-    story("what goes wrong is said by who has a part in it", under_way(), more)
+    scenario(
+        "what goes wrong is said by who has a part in it",
+        packed_shipment(),
+        more,
+    )
 }
 
-/// What arrived is the consignee's to use and to send on, as much as came.
-fn received() -> Story {
-    let receive = |value: i64| but(yarn(value), "0.received_in", json!(S));
+/// The consignee may consume or forward delivered goods, up to the amount received.
+fn received_goods() -> Scenario {
+    let receive = |value: i64| with_field(yarn(value), "0.received_in", json!(SHIPMENT));
     let use_up = |value: i64| {
-        json!({"inputs": [{"lot": "lot:@M:YARN", "quantity": amount(value, "KGM"), "received_in": S}],
+        json!({"inputs": [{"lot": "lot:@M:YARN", "quantity": amount(value, "KGM"), "received_in": SHIPMENT}],
             "outputs": [{"number": "DYED", "product": "product:@M:YARN", "quantity": amount(1, "KGM")}],
             "place": place("DEDUI"), "at": day(27)})
     };
@@ -404,15 +418,15 @@ fn received() -> Story {
     onward["consignor"] = json!({"party": "@B"});
     onward["consignee"] = json!({"party": "@C"});
     let on = |value: i64| {
-        but(
-            but(packed(receive(value)), "shipment", json!("shipment:@B:ON")),
+        with_field(
+            with_field(packed(receive(value)), "shipment", json!("shipment:@B:ON")),
             "at",
             day(28),
         )
     };
-    story(
+    scenario(
         "goods that came are the consignee's to use and send on",
-        under_way(),
+        packed_shipment(),
         vec![
             Step(
                 "",
@@ -441,21 +455,21 @@ fn received() -> Story {
     )
 }
 
-pub(crate) fn stories() -> Vec<Story> {
+pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
-        forms(),
+        malformed_records(),
         packing(),
-        filling(),
+        capacity_limit(),
         movement(),
         handover(),
-        without_keys(),
+        keyless_partner_custody(),
         exceptions(),
-        received(),
-        mended::by_who_has_handed_on(),
+        received_goods(),
+        mended::correction_by_former_holder(),
     ]
 }
 
 #[test]
-fn stories_end_as_they_should() {
-    stories().into_iter().for_each(|story| drop(tell(story)));
+fn scenarios_produce_expected_verdicts() {
+    scenarios().into_iter().for_each(|case| drop(run_scenario(case)));
 }

@@ -1,4 +1,4 @@
-//! The form each record on shipments must have, and what it touches.
+//! Stateless validation and access sets of logistics records.
 
 use super::records::{
     Arrived, Confirmed, Content, Corrected, CorrectionReason, CustodyStated, Delivered, Departed, ExceptionRaised,
@@ -7,30 +7,30 @@ use super::records::{
 use crate::shared::amendment::Amendable;
 use crate::shared::check;
 use crate::shared::codes::{ContainerNumber, S10, Sscc};
-use crate::shared::context::{Touches, Violation, demand};
-use crate::shared::goods::{Place, Quantity, Unit, When, Who};
-use crate::shared::statement::{Statement, own};
+use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::goods::{EventTime, PartyRef, Place, Quantity, Unit};
+use crate::shared::statement::{RecordBody, own_subject};
 use ledger::{Party, Subject};
 
-/// Most packages a shipment counts.
-pub(crate) const PACKAGES: i64 = 1_000_000;
-/// Most grams a package may weigh: 100 tonnes.
-pub(super) const GROSS: i64 = 100_000_000;
-/// Orders whose goods one shipment may carry: with their contracts and the credit files of both sides, 48 of the 64 subjects of a record.
-const ORDERS: usize = 12;
+/// Packages per shipment.
+pub(crate) const MAX_PACKAGES: i64 = 1_000_000;
+/// Maximum mass of a package in grams: 100 tonnes.
+pub(super) const MAX_PACKAGE_GRAMS: i64 = 100_000_000;
+/// Orders per shipment. With their contracts and both sides' credit files they take 48 of a record's 64 subjects.
+const MAX_ORDERS: usize = 12;
 
-fn shipment(subject: &Subject) -> Result<(), Violation> {
+fn check_shipment(subject: &Subject) -> Result<(), Violation> {
     check::subject(subject, &["shipment"], "shipment")
 }
 
-/// Where and when an event of a shipment took place.
-fn event(subject: &Subject, place: &Place, at: &When) -> Result<(), Violation> {
-    shipment(subject)?;
+/// Checks the subject, place and time of a shipment event.
+fn check_event(subject: &Subject, place: &Place, at: &EventTime) -> Result<(), Violation> {
+    check_shipment(subject)?;
     check::place(place, "place")?;
-    check::when(at, "at")
+    check::event_time(at, "at")
 }
 
-/// Whether two places may be one: the finest code both have decides, else the name.
+/// Whether two places match: by the most specific code that both have, otherwise by name.
 pub(crate) fn same_place(a: &Place, b: &Place) -> bool {
     match ((&a.locode, &b.locode), (&a.gln, &b.gln)) {
         (_, (Some(a), Some(b))) => a == b,
@@ -40,7 +40,7 @@ pub(crate) fn same_place(a: &Place, b: &Place) -> bool {
 }
 
 impl ShipmentPlanned {
-    /// `tracking:NUMBER`.
+    /// The `tracking:NUMBER` subject, if the plan has a tracking number.
     pub(crate) fn tracking_code(&self) -> Result<Option<Subject>, Violation> {
         let code = |number: &String| {
             Subject::code("tracking", number).map_err(|_| Violation::new("shared.subject-long", "tracking"))
@@ -49,8 +49,8 @@ impl ShipmentPlanned {
     }
 }
 
-/// A tracking number that has the form of UPU S10 (two letters, nine digits, two letters) has its check digit too.
-fn tracking_is_good(number: &str) -> bool {
+/// A tracking number in UPU S10 form (two letters, nine digits, two letters) must have a valid check digit.
+fn is_valid_tracking_number(number: &str) -> bool {
     let bytes = number.as_bytes();
     let s10 = bytes.len() == 13
         && bytes[..2].iter().chain(&bytes[11..]).all(u8::is_ascii_uppercase)
@@ -58,12 +58,12 @@ fn tracking_is_good(number: &str) -> bool {
     !s10 || S10::parse(number).is_ok()
 }
 
-impl Statement for ShipmentPlanned {
+impl RecordBody for ShipmentPlanned {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
-        check::who(&self.consignor, "consignor")?;
-        check::who(&self.consignee, "consignee")?;
-        demand(self.consignor != self.consignee, "logistics.same-parties", "consignee")?;
+        check::party_ref(&self.consignor, "consignor")?;
+        check::party_ref(&self.consignee, "consignee")?;
+        require(self.consignor != self.consignee, "logistics.same-parties", "consignee")?;
         check::list(&self.legs, 1, 12, "legs")?;
         for (i, leg) in self.legs.iter().enumerate() {
             check::place(&leg.from, &format!("legs.{i}.from"))?;
@@ -72,11 +72,11 @@ impl Statement for ShipmentPlanned {
                 .departs
                 .zip(leg.arrives)
                 .is_none_or(|(departs, arrives)| departs <= arrives);
-            demand(in_order, "logistics.leg-times", &format!("legs.{i}.arrives"))?;
+            require(in_order, "logistics.leg-times", &format!("legs.{i}.arrives"))?;
         }
         for (i, pair) in self.legs.windows(2).enumerate() {
             let field = format!("legs.{}", i + 1);
-            demand(
+            require(
                 same_place(&pair[0].to, &pair[1].from),
                 "logistics.route",
                 &format!("{field}.from"),
@@ -85,18 +85,18 @@ impl Statement for ShipmentPlanned {
                 .arrives
                 .zip(pair[1].departs)
                 .is_none_or(|(arrives, departs)| arrives <= departs);
-            demand(in_order, "logistics.leg-times", &format!("{field}.departs"))?;
+            require(in_order, "logistics.leg-times", &format!("{field}.departs"))?;
         }
         if let Some(number) = &self.container {
             let good = ContainerNumber::parse(number).is_ok_and(|parsed| parsed.as_str() == number);
-            demand(good, "logistics.container", "container")?;
+            require(good, "logistics.container", "container")?;
         }
         if let Some(number) = &self.tracking {
             check::text(number, 1, 40, "tracking")?;
-            demand(tracking_is_good(number), "logistics.tracking", "tracking")?;
+            require(is_valid_tracking_number(number), "logistics.tracking", "tracking")?;
         }
         if let Some(orders) = &self.orders {
-            check::list(orders, 1, ORDERS, "orders")?;
+            check::list(orders, 1, MAX_ORDERS, "orders")?;
             check::sorted(orders, "orders")?;
             let mut numbered = orders.iter().enumerate();
             numbered.try_for_each(|(i, order)| check::subject(order, &["order"], &format!("orders.{i}")))?;
@@ -104,24 +104,24 @@ impl Statement for ShipmentPlanned {
         self.validate_details()
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(own("shipment", author, &self.number)?);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("shipment", author, &self.number)?);
         self.tracking_code()?;
-        self.codes().iter().for_each(|code| touches.commuting(code));
-        touches.who(&self.consignor, author);
-        touches.who(&self.consignee, author);
-        self.orders.iter().flatten().for_each(|order| touches.commuting(order));
+        self.codes().iter().for_each(|code| access.commuting(code));
+        access.reads_party(&self.consignor, author);
+        access.reads_party(&self.consignee, author);
+        self.orders.iter().flatten().for_each(|order| access.commuting(order));
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-fn content(content: &Content, shipment: &Subject, field: &str) -> Result<(), Violation> {
+fn check_content(content: &Content, shipment: &Subject, field: &str) -> Result<(), Violation> {
     check::subject(&content.subject, &["lot", "item"], &format!("{field}.subject"))?;
-    check::some(&content.quantity, &format!("{field}.quantity"))?;
+    check::positive_quantity(&content.quantity, &format!("{field}.quantity"))?;
     if crate::shared::context::type_of(&content.subject) == "item" {
         let one = Quantity {
             value: 1,
@@ -129,11 +129,11 @@ fn content(content: &Content, shipment: &Subject, field: &str) -> Result<(), Vio
             unit: Unit::H87,
         };
         let is_one = content.quantity.unit == Unit::H87 && content.quantity.millionths() == one.millionths();
-        demand(is_one, "logistics.item-is-one", &format!("{field}.quantity"))?;
+        require(is_one, "logistics.item-is-one", &format!("{field}.quantity"))?;
     }
     if let Some(before) = &content.received_in {
         check::subject(before, &["shipment"], &format!("{field}.received_in"))?;
-        demand(
+        require(
             before != shipment,
             "logistics.received-in-itself",
             &format!("{field}.received_in"),
@@ -142,9 +142,9 @@ fn content(content: &Content, shipment: &Subject, field: &str) -> Result<(), Vio
     Ok(())
 }
 
-impl Statement for Packed {
+impl RecordBody for Packed {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)?;
+        check_event(&self.shipment, &self.place, &self.at)?;
         check::list(&self.packages, 1, 200, "packages")?;
         let mut marks = Vec::with_capacity(self.packages.len());
         let mut items = Vec::new();
@@ -152,7 +152,7 @@ impl Statement for Packed {
             let field = |name: &str| format!("packages.{i}.{name}");
             check::text(&package.mark, 1, 40, &field("mark"))?;
             let digits = package.mark.len() == 18 && package.mark.bytes().all(|byte| byte.is_ascii_digit());
-            demand(
+            require(
                 !digits || Sscc::parse(&package.mark).is_ok(),
                 "logistics.sscc",
                 &field("mark"),
@@ -162,16 +162,16 @@ impl Statement for Packed {
                     .kind
                     .bytes()
                     .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
-            demand(code, "logistics.package-kind", &field("kind"))?;
+            require(code, "logistics.package-kind", &field("kind"))?;
             check::list(&package.contents, 1, 30, &field("contents"))?;
             for (j, inside) in package.contents.iter().enumerate() {
-                content(inside, &self.shipment, &field(&format!("contents.{j}")))?;
+                check_content(inside, &self.shipment, &field(&format!("contents.{j}")))?;
                 if crate::shared::context::type_of(&inside.subject) == "item" {
                     items.push(&inside.subject);
                 }
             }
             if let Some(grams) = package.gross_grams {
-                check::range(grams, 1, GROSS, &field("gross_grams"))?;
+                check::range(grams, 1, MAX_PACKAGE_GRAMS, &field("gross_grams"))?;
             }
             marks.push(&package.mark);
         }
@@ -180,33 +180,33 @@ impl Statement for Packed {
             return Err(Violation::new("logistics.mark-twice", "packages").with("mark", pair[0]));
         }
         items.sort();
-        demand(
+        require(
             items.windows(2).all(|pair| pair[0] != pair[1]),
             "logistics.item-packed",
             "packages",
         )
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
         for content in self.packages.iter().flat_map(|package| &package.contents) {
-            touches.commuting(&content.subject);
+            access.commuting(&content.subject);
             if let Some(shipment) = &content.received_in {
-                touches.commuting(shipment);
+                access.commuting(shipment);
             }
         }
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 }
 
-impl Statement for Departed {
+impl RecordBody for Departed {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)?;
-        check::optional(self.conveyance.as_ref(), 1, 60, "conveyance")?;
+        check_event(&self.shipment, &self.place, &self.at)?;
+        check::optional_text(self.conveyance.as_ref(), 1, 60, "conveyance")?;
         check::list(&self.seals, 0, 10, "seals")?;
         self.seals
             .iter()
@@ -214,134 +214,134 @@ impl Statement for Departed {
             .try_for_each(|(i, seal)| check::text(seal, 1, 40, &format!("seals.{i}")))
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for Arrived {
+impl RecordBody for Arrived {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)
+        check_event(&self.shipment, &self.place, &self.at)
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for Delivered {
+impl RecordBody for Delivered {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)?;
-        check::range(i64::from(self.packages), 0, PACKAGES, "packages")
+        check_event(&self.shipment, &self.place, &self.at)?;
+        check::range(i64::from(self.packages), 0, MAX_PACKAGES, "packages")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for HandoverOffered {
+impl RecordBody for HandoverOffered {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)?;
-        demand(matches!(self.to, Who::Party(_)), "logistics.offer-needs-key", "to")?;
-        check::range(i64::from(self.packages), 1, PACKAGES, "packages")?;
-        check::optional(self.condition.as_ref(), 1, 500, "condition")
+        check_event(&self.shipment, &self.place, &self.at)?;
+        require(matches!(self.to, PartyRef::Party(_)), "logistics.offer-needs-key", "to")?;
+        check::range(i64::from(self.packages), 1, MAX_PACKAGES, "packages")?;
+        check::optional_text(self.condition.as_ref(), 1, 500, "condition")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
-        touches.who(&self.to, author);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        access.reads_party(&self.to, author);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 }
 
-impl Statement for HandoverAccepted {
+impl RecordBody for HandoverAccepted {
     fn validate(&self) -> Result<(), Violation> {
-        shipment(&self.shipment)?;
-        check::when(&self.at, "at")?;
-        check::range(i64::from(self.packages), 0, PACKAGES, "packages")?;
-        check::optional(self.remark.as_ref(), 1, 500, "remark")
+        check_shipment(&self.shipment)?;
+        check::event_time(&self.at, "at")?;
+        check::range(i64::from(self.packages), 0, MAX_PACKAGES, "packages")?;
+        check::optional_text(self.remark.as_ref(), 1, 500, "remark")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
-        touches.refers.push(self.offer);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        access.refers.push(self.offer);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 }
 
-impl Statement for HandoverEnded {
+impl RecordBody for HandoverEnded {
     fn validate(&self) -> Result<(), Violation> {
-        shipment(&self.shipment)?;
+        check_shipment(&self.shipment)?;
         check::text(&self.reason, 1, 500, "reason")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
-        touches.refers.push(self.offer);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        access.refers.push(self.offer);
         Ok(())
     }
 }
 
-impl Statement for CustodyStated {
+impl RecordBody for CustodyStated {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)?;
-        check::who(&self.from, "from")?;
-        check::who(&self.to, "to")?;
-        demand(self.from != self.to, "logistics.handover-self", "to")?;
-        check::range(i64::from(self.packages), 1, PACKAGES, "packages")
+        check_event(&self.shipment, &self.place, &self.at)?;
+        check::party_ref(&self.from, "from")?;
+        check::party_ref(&self.to, "to")?;
+        require(self.from != self.to, "logistics.handover-self", "to")?;
+        check::range(i64::from(self.packages), 1, MAX_PACKAGES, "packages")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.shipment);
-        touches.who(&self.from, author);
-        touches.who(&self.to, author);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.shipment);
+        access.reads_party(&self.from, author);
+        access.reads_party(&self.to, author);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 }
 
-impl Statement for ExceptionRaised {
+impl RecordBody for ExceptionRaised {
     fn validate(&self) -> Result<(), Violation> {
-        event(&self.shipment, &self.place, &self.at)?;
+        check_event(&self.shipment, &self.place, &self.at)?;
         check::list(&self.packages, 0, 200, "packages")?;
         for (i, mark) in self.packages.iter().enumerate() {
             check::text(mark, 1, 40, &format!("packages.{i}"))?;
@@ -349,83 +349,84 @@ impl Statement for ExceptionRaised {
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.shipment);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for ExceptionResolved {
+impl RecordBody for ExceptionResolved {
     fn validate(&self) -> Result<(), Violation> {
-        shipment(&self.shipment)?;
+        check_shipment(&self.shipment)?;
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.shipment);
-        touches.refers.push(self.exception);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.shipment);
+        access.refers.push(self.exception);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for Corrected {
+impl RecordBody for Corrected {
     fn validate(&self) -> Result<(), Violation> {
-        shipment(&self.shipment)?;
+        check_shipment(&self.shipment)?;
         if let Some(place) = &self.place {
             check::place(place, "place")?;
         }
         if let Some(at) = &self.at {
-            check::when(at, "at")?;
+            check::event_time(at, "at")?;
         }
         check::text(&self.note, 1, 1000, "note")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        // Only what did not occur changes what can come next. Who has handed the goods on mends its words without holding up who has them.
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Only undoing a movement affects what may follow. Other corrections commute, so a former holder does not block
+        // the current one.
         if self.reason == CorrectionReason::DidNotOccur {
-            touches.exclusive(&self.shipment);
+            access.exclusive(&self.shipment);
         } else {
-            touches.commuting(&self.shipment);
+            access.commuting(&self.shipment);
         }
-        touches.refers.push(self.record);
+        access.refers.push(self.record);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         self.at.as_ref()
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for Confirmed {
+impl RecordBody for Confirmed {
     fn validate(&self) -> Result<(), Violation> {
-        shipment(&self.shipment)?;
+        check_shipment(&self.shipment)?;
         self.partner
             .as_ref()
             .map_or(Ok(()), |partner| check::subject(partner, &["partner"], "partner"))
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.shipment);
         if let Some(partner) = &self.partner {
-            touches.reads(partner);
+            access.reads(partner);
         }
-        touches.refers.push(self.record);
+        access.refers.push(self.record);
         Ok(())
     }
 }

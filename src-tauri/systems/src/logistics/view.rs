@@ -1,11 +1,11 @@
-//! What people see of shipments.
+//! Builds the view of a shipment from its state and records.
 
 use super::plan::plan_of;
 use super::records::{CorrectionReason, ExceptionCode, Leg, Package, ShipmentPlanned};
 use super::state::ShipmentState;
 pub use super::state::Stage;
-use crate::shared::context::{Entry, Told};
-use crate::shared::goods::{Mode, Place, When, Who};
+use crate::shared::context::{CommittedRecord, Entry};
+use crate::shared::goods::{EventTime, Mode, PartyRef, Place};
 use crate::shared::standing::{number, owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject};
@@ -19,15 +19,15 @@ pub struct ShipmentView {
     pub subject: String,
     /// Own number.
     pub number: String,
-    /// Who founded it.
+    /// The party that planned it.
     pub owner: String,
-    /// Who sends.
-    pub consignor: Who,
-    /// Who receives.
-    pub consignee: Who,
-    /// Who holds it now.
-    pub holder: Who,
-    /// Where it stands.
+    /// The consignor (shipper).
+    pub consignor: PartyRef,
+    /// The consignee.
+    pub consignee: PartyRef,
+    /// The current holder of custody.
+    pub holder: PartyRef,
+    /// Current stage.
     pub stage: Stage,
     /// Route.
     pub legs: Vec<Leg>,
@@ -35,21 +35,21 @@ pub struct ShipmentView {
     pub container: Option<String>,
     /// Tracking number.
     pub tracking: Option<String>,
-    /// Promised at the consignee's.
+    /// Agreed delivery date.
     pub due: Option<String>,
-    /// Latest expected arrival that anybody gave, until it is there.
+    /// The most recently reported ETA, until arrival.
     pub expected: Option<String>,
-    /// What happened, oldest first.
+    /// Movements, oldest first.
     pub movements: Vec<MovementView>,
-    /// Who held it, oldest first.
+    /// The chain of custody, oldest first.
     pub custody: Vec<CustodyView>,
-    /// An offer of custody that nobody has answered.
+    /// The open custody offer.
     pub offer: Option<OfferView>,
     /// Packages.
     pub packages: Vec<Package>,
-    /// What went wrong and stands open.
+    /// Open exceptions.
     pub exceptions: Vec<ExceptionView>,
-    /// What was declared about it at a border.
+    /// Customs filings.
     pub filings: Vec<ShipmentFilingView>,
     /// The current plan, where it has references, a carrier or cargo.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -76,12 +76,12 @@ pub struct MovementView {
     /// Where (after corrections).
     pub place: Place,
     /// When (after corrections).
-    pub at: When,
-    /// How.
+    pub at: EventTime,
+    /// Mode of transport.
     pub mode: Option<Mode>,
     /// Train, vessel, plate.
     pub conveyance: Option<String>,
-    /// Who says so.
+    /// The record's author.
     pub author: String,
     /// Corrected by a later record.
     pub corrected: bool,
@@ -90,20 +90,20 @@ pub struct MovementView {
 /// A link of the chain of custody.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct CustodyView {
-    /// RecordId (acceptance, statement or founding).
+    /// RecordId of the acceptance, custody statement or plan.
     pub record: String,
-    /// From whom; none at the beginning.
-    pub from: Option<Who>,
-    /// To whom.
-    pub to: Who,
+    /// The previous holder; none for the first entry.
+    pub from: Option<PartyRef>,
+    /// The new holder.
+    pub to: PartyRef,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// How many packages.
     #[ts(type = "number")]
     pub packages: u32,
-    /// Only one side says so.
+    /// Only one side has signed the transfer.
     pub single_sourced: bool,
-    /// What differed.
+    /// Remark on any discrepancy.
     pub remark: Option<String>,
 }
 
@@ -112,14 +112,14 @@ pub struct CustodyView {
 pub struct OfferView {
     /// RecordId.
     pub record: String,
-    /// From whom.
-    pub from: Who,
-    /// To whom.
-    pub to: Who,
+    /// The current holder.
+    pub from: PartyRef,
+    /// The recipient.
+    pub to: PartyRef,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// How many packages.
     #[ts(type = "number")]
     pub packages: u32,
@@ -130,26 +130,29 @@ pub struct OfferView {
 pub struct ExceptionView {
     /// RecordId.
     pub record: String,
-    /// What.
+    /// The kind of exception.
     pub code: ExceptionCode,
     /// Which packages.
     pub packages: Vec<String>,
-    /// In words.
+    /// Description.
     pub note: String,
     /// When.
-    pub at: When,
-    /// Who says so.
+    pub at: EventTime,
+    /// The record's author.
     pub author: String,
 }
 
 /// The view of a shipment from its state and its records, oldest first.
 #[must_use]
-pub fn shipment(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<ShipmentView> {
+pub fn shipment(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<ShipmentView> {
     let State::Shipment(state) = entry.state.as_ref() else {
         return None;
     };
-    let plan = told.iter().rev().find_map(|told| plan_of(told.payload))?;
-    let packed = told.iter().filter_map(|told| match told.payload {
+    let plan = committed
+        .iter()
+        .rev()
+        .find_map(|committed| plan_of(committed.payload))?;
+    let packed = committed.iter().filter_map(|committed| match committed.payload {
         Payload::Packed(record) if record.shipment == *subject => Some(&record.packages),
         _ => None,
     });
@@ -165,12 +168,12 @@ pub fn shipment(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<S
         container: plan.container.clone(),
         tracking: plan.tracking.clone(),
         due: plan.due.map(|due| due.to_string()),
-        expected: state.still_expected().map(|expected| expected.to_string()),
-        movements: movements(subject, told),
-        custody: custody(state, told),
-        offer: offer(state, told),
+        expected: state.current_eta().map(|expected| expected.to_string()),
+        movements: movements(subject, committed),
+        custody: custody(state, committed),
+        offer: offer(state, committed),
         packages: packed.flatten().cloned().collect(),
-        exceptions: exceptions(state, told),
+        exceptions: exceptions(state, committed),
         filings: state.filings().map(filing).collect(),
         plan: plan.needs_set_2().then(|| Box::new(plan.clone())),
     })
@@ -183,26 +186,26 @@ fn filing((filing, held): (&Subject, Option<&Hash>)) -> ShipmentFilingView {
     }
 }
 
-/// Movements oldest first, as later corrections say; those that were found not to have occurred are left to the history.
-fn movements(subject: &Subject, told: &[Told<'_>]) -> Vec<MovementView> {
+/// Movements, oldest first, with corrections applied. Undone movements appear only in the history.
+fn movements(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<MovementView> {
     let mut found = Vec::new();
-    for told in told {
-        let mut view = match told.payload {
+    for committed in committed {
+        let mut view = match committed.payload {
             Payload::Packed(record) if record.shipment == *subject => {
-                movement(told, "packed", &record.place, &record.at)
+                movement(committed, "packed", &record.place, &record.at)
             }
             Payload::Departed(record) => {
-                let mut view = movement(told, "departed", &record.place, &record.at);
+                let mut view = movement(committed, "departed", &record.place, &record.at);
                 view.mode = Some(record.mode);
                 view.conveyance.clone_from(&record.conveyance);
                 view
             }
             Payload::Arrived(record) => {
-                let mut view = movement(told, "arrived", &record.place, &record.at);
+                let mut view = movement(committed, "arrived", &record.place, &record.at);
                 view.mode = Some(record.mode);
                 view
             }
-            Payload::Delivered(record) => movement(told, "delivered", &record.place, &record.at),
+            Payload::Delivered(record) => movement(committed, "delivered", &record.place, &record.at),
             Payload::ShipmentCorrected(record) => {
                 let id = record.record.to_string();
                 if record.reason == CorrectionReason::DidNotOccur {
@@ -217,15 +220,15 @@ fn movements(subject: &Subject, told: &[Told<'_>]) -> Vec<MovementView> {
             }
             _ => continue,
         };
-        view.author = told.record.party().to_string();
+        view.author = committed.record.party().to_string();
         found.push(view);
     }
     found
 }
 
-fn movement(told: &Told<'_>, event: &str, place: &Place, at: &When) -> MovementView {
+fn movement(committed: &CommittedRecord<'_>, event: &str, place: &Place, at: &EventTime) -> MovementView {
     MovementView {
-        record: told.record.id().to_string(),
+        record: committed.record.id().to_string(),
         event: event.to_owned(),
         place: place.clone(),
         at: at.clone(),
@@ -236,15 +239,15 @@ fn movement(told: &Told<'_>, event: &str, place: &Place, at: &When) -> MovementV
     }
 }
 
-/// Who held it, oldest first: the planner, then each acceptance, statement and delivery.
-fn custody(state: &ShipmentState, told: &[Told<'_>]) -> Vec<CustodyView> {
+/// The chain of custody, oldest first: the planner, then each acceptance, statement and delivery.
+fn custody(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<CustodyView> {
     let mut found: Vec<CustodyView> = Vec::new();
-    for told in told {
-        let author = Who::Party(*told.record.party());
-        let (to, at, packages, remark) = match told.payload {
+    for committed in committed {
+        let author = PartyRef::Party(*committed.record.party());
+        let (to, at, packages, remark) = match committed.payload {
             Payload::ShipmentPlanned(_) => {
-                let at = When {
-                    time: told.record.claimed(),
+                let at = EventTime {
+                    time: committed.record.claimed(),
                     zone: "+00:00".to_owned(),
                 };
                 (author, at, 0, None)
@@ -256,7 +259,7 @@ fn custody(state: &ShipmentState, told: &[Told<'_>]) -> Vec<CustodyView> {
             }
             _ => continue,
         };
-        let record = told.record.id();
+        let record = committed.record.id();
         found.push(CustodyView {
             record: record.to_string(),
             from: found.last().map(|last| last.to.clone()),
@@ -270,10 +273,12 @@ fn custody(state: &ShipmentState, told: &[Told<'_>]) -> Vec<CustodyView> {
     found
 }
 
-fn offer(state: &ShipmentState, told: &[Told<'_>]) -> Option<OfferView> {
+fn offer(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Option<OfferView> {
     let open = state.offer.as_ref()?;
-    let told = told.iter().find(|told| told.record.id() == open.record)?;
-    let Payload::HandoverOffered(record) = told.payload else {
+    let committed = committed
+        .iter()
+        .find(|committed| committed.record.id() == open.record)?;
+    let Payload::HandoverOffered(record) = committed.payload else {
         return None;
     };
     Some(OfferView {
@@ -286,18 +291,19 @@ fn offer(state: &ShipmentState, told: &[Told<'_>]) -> Option<OfferView> {
     })
 }
 
-fn exceptions(state: &ShipmentState, told: &[Told<'_>]) -> Vec<ExceptionView> {
-    let view = |told: &Told<'_>| match told.payload {
+fn exceptions(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<ExceptionView> {
+    let view = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::ExceptionRaised(record) => Some(ExceptionView {
-            record: told.record.id().to_string(),
+            record: committed.record.id().to_string(),
             code: record.code,
             packages: record.packages.clone(),
             note: record.note.clone(),
             at: record.at.clone(),
-            author: told.record.party().to_string(),
+            author: committed.record.party().to_string(),
         }),
         _ => None,
     };
-    let open = |told: &&Told<'_>| state.exceptions.iter().any(|open| open.record == told.record.id());
-    told.iter().filter(open).filter_map(view).collect()
+    let open =
+        |committed: &&CommittedRecord<'_>| state.exceptions.iter().any(|open| open.record == committed.record.id());
+    committed.iter().filter(open).filter_map(view).collect()
 }

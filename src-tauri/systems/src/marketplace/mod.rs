@@ -1,4 +1,4 @@
-//! Goods on offer, and a trade from the first question to the last cent, between two firms and nobody else.
+//! The marketplace system: listings, and bilateral trade from enquiry to settled invoice.
 //!
 //! ```text
 //! listing      offered ──► changed ──► ended        certificate  issued ──► revoked        review  written ──► answered
@@ -9,29 +9,30 @@
 //! invoice      open ──► owed | disputed ──► paid, says the buyer ──► settled, says who gets the money
 //! ```
 //!
-//! **Two sides.** A quotation invites to order, the order offers, its acceptance binds; nobody else need be in reach. Both sign the same prices
-//! without showing them: the acceptance repeats the hash that the offer committed to. What binds both is changed by both, and no
-//! change makes a seller late for a day that has passed: its credit file would say so, and a guarantor pay for it. One side alone lets go only
-//! what it has waited for in vain. For a partner without a key the other side speaks, single-sourced: nobody's trust grows by that, and once the
-//! partner has come with a key and confirmed the order, it speaks for itself.
+//! **Two sides.** A quotation invites an order, the order is an offer, and its acceptance binds; no third party needs
+//! to be online. Both sides sign the same prices without publishing them: the acceptance repeats the offer's
+//! commitment. Changes need both sides, and no change may make a seller late for a date that has passed, which would
+//! harm its credit file and cost its guarantor. One side alone may cancel only an order that is long overdue with
+//! nothing received. The other side acts for a partner without a key; such an order is single-sourced and affects no
+//! credit score. Once the partner has a key and confirms the order, it acts for itself.
 //!
-//! **Goods.** An order hears from its shipments when goods are where they are to be; nobody sets that it is late or complete. The buyer counts
-//! each shipment once. A carrier that forgets to report a delivery does not keep it from that, nor does a seller that announces none: the buyer
-//! then plans the shipment itself, which counts for no review.
+//! **Goods.** An order learns from its shipments when goods reach the delivery place; lateness and completeness are
+//! derived, never declared. The buyer records one goods receipt per shipment, even if the carrier reports no delivery.
+//! If the seller announces no shipment, the buyer plans one itself, which does not qualify for a review.
 //!
-//! **Money.** An invoice stands for what the buyer owes once the buyer has said so, and that cannot be taken back: lenders rely on it. Whether it
-//! is overdue follows from the clock. While it is pledged the lender is who is paid, and a return or a cancelled order leaves it as it is. Who is
-//! to be paid may let the rest go: so a wrong invoice is undone.
+//! **Money.** An invoice is owed once the buyer acknowledges it. That is irrevocable, because lenders rely on it.
+//! Whether it is overdue is derived from the clock. While it is pledged the lender is the payee, and returns or
+//! cancellation do not alter it. The payee may waive the remainder, which is how a wrong invoice is undone.
 //!
-//! **Returns.** No more goes back than came. In the days that the order gives the buyer for it a withdrawal stands by itself: the record is its
-//! acknowledgement, the seller cannot decline it, and refunds less than all only for goods that are back. Whether the money came says the
-//! buyer. The goods travel by an ordinary
-//! shipment that names the order, so that each piece keeps one history. The days run from the goods receipt: who does not sign for what came has
-//! nothing to send back.
+//! **Returns.** Returns cannot exceed the received quantity. Within the order's withdrawal period a withdrawal needs no
+//! approval: the record is its acknowledgement, the seller cannot decline it, and a partial refund requires the goods
+//! to be back. The buyer confirms the refund. Returned goods travel in an ordinary shipment that names the order, so
+//! each item keeps one history. The period runs from the goods receipt; without one there is nothing to return.
 //!
-//! Sources: UN/CEFACT Buy-Ship-Pay reference data model; UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles
-//! 14 to 19, 29, 38, 49, 64; Incoterms 2020; Directive 2011/83/EU, Articles 9 to 14, with Article 11a that Directive (EU) 2023/2673 put there
-//! (applied since 19 June 2026); Directive 2011/7/EU; Regulation (EU) 2023/988, Article 19; requirements R9 to R19 and R41 of the founding papers.
+//! Sources: UN/CEFACT Buy-Ship-Pay reference data model; UN Convention on Contracts for the International Sale of Goods
+//! (Vienna, 1980), Articles 14 to 19, 29, 38, 49, 64; Incoterms 2020; Directive 2011/83/EU, Articles 9 to 14, with
+//! Article 11a inserted by Directive (EU) 2023/2673 (applied since 19 June 2026); Directive 2011/7/EU; Regulation (EU)
+//! 2023/988, Article 19; requirements R9 to R19 and R41.
 
 pub mod records;
 pub mod rules;

@@ -1,18 +1,18 @@
-//! What is allowed next on the marketplace.
+//! Stateful validation rules of marketplace records.
 
 mod listing;
 mod order;
 mod settling;
 
 use crate::Payload;
-use crate::shared::context::{Context, Rule, Said, Violation};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation};
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
-    order::check(said, payload, ctx)?;
-    listing::check(said, payload, ctx)?;
-    settling::check(said, payload, ctx)
+/// Validates a marketplace record against the current state.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+    order::check(meta, payload, ctx)?;
+    listing::check(meta, payload, ctx)?;
+    settling::check(meta, payload, ctx)
 }
 
-/// The rules of this room: of orders, of invoices, payments and returns, and of goods on offer.
+/// The catalogue of marketplace rules: orders; invoices, payments and returns; listings.
 pub const RULES: [&[Rule]; 3] = [order::RULES, settling::RULES, listing::RULES];

@@ -1,4 +1,4 @@
-//! Where listings, certificates, orders and invoices stand.
+//! States of listings, certificates, orders and invoices.
 
 mod carried;
 mod invoice;
@@ -6,12 +6,12 @@ mod listing;
 mod order;
 mod returns;
 
-pub use carried::Carried;
+pub use carried::OrderShipment;
 pub use invoice::{InvoiceState, Pledge};
-pub use listing::{CertificateState, Claimed, ListingState, ReviewState, Validity};
+pub use listing::{CertificateState, ClaimRef, ListingState, ReviewState, Validity};
 pub use order::{OpenChange, OrderStage, OrderState, Terms};
 pub use returns::{OpenReturn, ReturnStage};
 
 pub(crate) use invoice::payment_limit;
-pub(crate) use order::{fingerprint, line_bytes, terms};
-pub(crate) use returns::RETURNS;
+pub(crate) use order::{change_hash, line_bytes, stored_terms};
+pub(crate) use returns::MAX_RETURNS;

@@ -1,4 +1,4 @@
-//! What is promised of the marketplace.
+//! Scenario tests for the marketplace rules, and their shared helpers.
 
 mod carried;
 mod chance;
@@ -11,57 +11,57 @@ mod views;
 
 use super::rules::RULES;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
-use crate::testing::{Step, Story, amount, day, tell};
+use crate::testing::{Scenario, Step, amount, day, run_scenario};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// All stories of this room.
-pub(crate) fn stories() -> Vec<Story> {
+/// All marketplace scenarios.
+pub(crate) fn scenarios() -> Vec<Scenario> {
     let parts = [
-        order::stories(),
-        carried::stories(),
-        settling::stories(),
-        returns::stories(),
-        listing::stories(),
+        order::scenarios(),
+        carried::scenarios(),
+        settling::scenarios(),
+        returns::scenarios(),
+        listing::scenarios(),
     ];
     parts.into_iter().flatten().collect()
 }
 
 #[test]
-fn every_rule_refuses_something_in_a_story() {
-    let seen: BTreeSet<&str> = stories().into_iter().flat_map(tell).collect();
+fn every_rule_is_triggered_by_a_scenario() {
+    let seen: BTreeSet<&str> = scenarios().into_iter().flat_map(run_scenario).collect();
     let listed = RULES.iter().flat_map(|rules| rules.iter()).map(|rule| rule.code);
     let never: Vec<&str> = listed.filter(|code| !seen.contains(code)).collect();
     assert!(never.is_empty(), "never produced: {never:?}");
 }
 
-/// A step of this room, by the name of its kind.
+/// Builds a step from a marketplace kind without its prefix.
 fn step(label: &'static str, who: &'static str, name: &str, body: Value, rule: &'static str) -> Step {
     Step(label, who, format!("marketplace.{name}").leak(), body, rule)
 }
 
-/// Of a subject's state this value stands at this pointer.
-fn is(of: &str, at: &str, value: Value) -> Step {
+/// A step that asserts the value at a JSON pointer in a subject's state.
+fn expect_state(of: &str, at: &str, value: Value) -> Step {
     Step("", "", "is", json!({"of": of, "at": at, "is": value}), "")
 }
 
-fn days_pass(days: i64) -> Step {
+fn advance_days(days: i64) -> Step {
     Step("", "", "days-pass", json!(days), "")
 }
 
-/// A member of what was said under a label is another.
-fn but_in(mut steps: Vec<Step>, label: &str, path: &str, value: Value) -> Vec<Step> {
-    let said = steps.iter_mut().find(|step| step.0 == label).unwrap();
-    said.3 = crate::supply_chain::tests::but(said.3.take(), path, value);
+/// Overrides one member in the body of the step with this label.
+fn override_step(mut steps: Vec<Step>, label: &str, path: &str, value: Value) -> Vec<Step> {
+    let target = steps.iter_mut().find(|step| step.0 == label).unwrap();
+    target.3 = crate::supply_chain::tests::with_field(target.3.take(), path, value);
     steps
 }
 
-/// So many covers came with a shipment, and so many of them are not taken.
-fn came(shipment: &str, received: i64, rejected: i64) -> Value {
-    json!({"order": ORDER, "shipment": shipment, "lines": counted(received, rejected), "at": day(26)})
+/// A goods receipt body with the given received and rejected covers.
+fn receipt(shipment: &str, received: i64, rejected: i64) -> Value {
+    json!({"order": ORDER, "shipment": shipment, "lines": receipt_lines(received, rejected), "at": day(26)})
 }
 
-fn counted(received: i64, rejected: i64) -> Value {
+fn receipt_lines(received: i64, rejected: i64) -> Value {
     let mut line = json!({"product": "product:@M:COVER", "received": amount(received, "H87")});
     if rejected > 0 {
         line["rejected"] = amount(rejected, "H87");
@@ -69,16 +69,16 @@ fn counted(received: i64, rejected: i64) -> Value {
     json!([line])
 }
 
-/// The trade up to the goods receipt (`came`): 20 covers, 2 of them not taken.
-fn received() -> Vec<Step> {
+/// The trade up to the goods receipt (label `came`): 20 covers, 2 of them rejected.
+fn steps_to_receipt() -> Vec<Step> {
     let mut steps = trade::packed();
-    steps.extend(trade::carried(25));
+    steps.extend(trade::transported(25));
     steps.extend(trade::delivered(26));
-    steps.push(step("came", "B", "received", came(SHIPMENT, 20, 2), ""));
+    steps.push(step("came", "B", "received", receipt(SHIPMENT, 20, 2), ""));
     steps
 }
 
-fn story(promise: &'static str, mut steps: Vec<Step>, more: Vec<Step>) -> Story {
+fn scenario(title: &'static str, mut steps: Vec<Step>, more: Vec<Step>) -> Scenario {
     steps.extend(more);
-    Story(promise, steps)
+    Scenario(title, steps)
 }

@@ -1,4 +1,4 @@
-//! The form each record of the marketplace must have, and what it touches.
+//! Stateless validation and access sets of marketplace records.
 
 mod listing;
 mod order;

@@ -1,4 +1,4 @@
-//! What people see of the marketplace.
+//! Views of listings, certificates, reviews, orders and invoices.
 
 mod claims;
 mod filter;
@@ -7,9 +7,9 @@ mod listing;
 mod missing;
 mod order;
 
-pub use claims::{Backing, ClaimStanding, ClaimView, backings, claims};
+pub use claims::{ClaimBacking, ClaimStatus, ClaimView, backings, claims};
 pub use filter::OfferFilter;
-pub use invoice::{InvoiceStanding, InvoiceView, PaymentView, invoice};
+pub use invoice::{InvoiceStatus, InvoiceView, PaymentView, invoice};
 pub use listing::{CertificateView, ListingView, ReplyView, ReviewView, certificate, listing, reviews};
-pub use missing::{Gap, Missing, missing};
-pub use order::{OpenChangeView, OrderLineView, OrderShipmentView, OrderView, ReturnStanding, ReturnView, order};
+pub use missing::{MissingInfo, RequiredInfo, missing_info};
+pub use order::{OpenChangeView, OrderLineView, OrderShipmentView, OrderView, ReturnStatus, ReturnView, order};

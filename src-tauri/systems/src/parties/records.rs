@@ -1,6 +1,6 @@
-//! What can be said about who is who.
+//! Record bodies for parties, partners, keys and mandates.
 
-use crate::shared::brought::Brought;
+use crate::shared::brought::Provenance;
 use crate::shared::goods::LocalText;
 use ledger::{Party, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ use ts_rs::TS;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Identifier {
-    /// Which register.
+    /// The issuing register.
     pub scheme: IdentifierScheme,
     /// The identifier as registered, without spaces.
     pub value: String,
@@ -34,7 +34,7 @@ pub enum IdentifierScheme {
     CnCustoms,
 }
 
-/// What a party does in trade.
+/// A party's role in trade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -48,25 +48,26 @@ pub enum Role {
     Carrier,
     /// Organises transport.
     Forwarder,
-    /// Keeps goods.
+    /// Stores goods.
     Warehouse,
     /// Inspects or certifies.
     Inspector,
     /// Decides on goods at a border.
     Authority,
-    /// Lends money or answers for others.
+    /// Lends money or gives guarantees.
     Lender,
 }
 
-/// Name, seat, identifiers and roles of a firm.
+/// Name, country, identifiers and roles of a firm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Profile {
     /// The firm's name.
     pub name: LocalText,
-    /// Seat, ISO 3166-1 alpha-2. From rule set 2 on, empty for a partner whose country is not known.
+    /// Country of establishment, ISO 3166-1 alpha-2. From rule set 2 on, empty for a partner whose country is not
+    /// known.
     pub country: String,
-    /// Postal address of the business, 1–300 code points: papers of trade name it.
+    /// Business address for trade documents, 1–300 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub address: Option<String>,
@@ -76,11 +77,11 @@ pub struct Profile {
     pub roles: Vec<Role>,
 }
 
-/// `parties.registered.1`: a firm founds itself, signed by its root key.
+/// `parties.registered.1`: a firm registers, signed by its root key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Registered {
-    /// Who it is.
+    /// Its profile.
     pub profile: Profile,
 }
 
@@ -92,14 +93,15 @@ pub struct Updated {
     pub profile: Profile,
 }
 
-/// `parties.mandate-granted.1`: a key may speak for the firm (a clerk, a device). Signed by the root key.
+/// `parties.mandate-granted.1`: authorises a clerk's or device's key to sign for the firm. Signed by the root key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct MandateGranted {
     /// The key that gets the mandate.
     #[ts(type = "string")]
     pub key: PublicKey,
-    /// What people call it: "Clerk 2", "Scanner gate 4"; 1–60 code points. No personal names: it stands in clear.
+    /// Display label such as "Clerk 2" or "Scanner gate 4"; 1–60 code points. It is public, so it must not contain
+    /// personal names.
     pub label: String,
     /// Clerk or device.
     pub holder: Holder,
@@ -111,7 +113,7 @@ pub struct MandateGranted {
     pub until: Option<Time>,
 }
 
-/// Who holds a mandate.
+/// The kind of mandate holder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Holder {
@@ -123,7 +125,7 @@ pub enum Holder {
     Kit,
 }
 
-/// `parties.mandate-revoked.1`: a key may no longer speak, from the next block on.
+/// `parties.mandate-revoked.1`: revokes a key's mandate from the next block on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct MandateRevoked {
@@ -132,14 +134,14 @@ pub struct MandateRevoked {
     pub key: PublicKey,
     /// Why, 1–200 code points.
     pub reason: String,
-    /// Records since then are marked, not unmade (protocol: what a key signed while valid stays valid).
+    /// Records signed since then are marked as suspect but stay valid.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub suspected_since: Option<Time>,
 }
 
-/// `parties.root-replaced.1`: from the next block on another key is the root key. Signed by the root key that stands, or by the
-/// recovery kit's. The party stays who it is: its did:key never changes.
+/// `parties.root-replaced.1`: replaces the root key from the next block on. Signed by the current root key or the
+/// recovery kit. The party's did:key never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct RootReplaced {
@@ -148,13 +150,13 @@ pub struct RootReplaced {
     pub key: PublicKey,
     /// Why, 1–200 code points.
     pub reason: String,
-    /// The old key was stolen: records it signed since then are marked, not unmade.
+    /// When the old key was stolen; records it signed since then are marked as suspect but stay valid.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub suspected_since: Option<Time>,
 }
 
-/// `parties.recovery-named.1`: the key printed on the recovery kit. Signed by the root key; an earlier kit is good no more.
+/// `parties.recovery-named.1`: sets the recovery kit's key and revokes any earlier kit. Signed by the root key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct RecoveryNamed {
@@ -163,28 +165,28 @@ pub struct RecoveryNamed {
     pub key: PublicKey,
 }
 
-/// `parties.partner-named.1`: we name a firm that has no key here, so that our records can speak of it.
+/// `parties.partner-named.1`: names a firm without a key, so that records can refer to it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct PartnerNamed {
     /// Our own number for it; the subject is `partner:<us>:<number>`.
     pub number: String,
-    /// What we know of it.
+    /// Its profile.
     pub profile: Profile,
-    /// Where it comes from, if it was first said on another ledger.
+    /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub brought: Option<Brought>,
+    pub brought: Option<Provenance>,
 }
 
-/// `parties.partner-linked.1`: the partner we named has come with a key of its own; it may now confirm what we entered for it.
+/// `parties.partner-linked.1`: links a partner to its own key, so it can confirm records entered on its behalf.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct PartnerLinked {
     /// The partner we named.
     #[ts(type = "string")]
     pub partner: Subject,
-    /// The party it is.
+    /// The party that the partner represents.
     #[ts(type = "string")]
     pub party: Party,
 }

@@ -1,83 +1,86 @@
-//! What is allowed next among parties, and who may speak at all.
+//! Stateful validation of party records, and the mandate check that every record must pass.
 
 use super::records::{MandateGranted, MandateRevoked, PartnerLinked, RecoveryNamed, RootReplaced};
 use super::state::{Mandate, PartyState};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{PublicKey, Record, Subject};
 
-/// Bytes all mandates of a party may take in its state after a clerk's or device's was granted; the profile needs 2,600 of the
-/// 16,384 beside them.
-const GRANTED_BYTES: usize = 11_000;
-/// The same after a recovery kit was named: however many clerks there are, three kits fit.
-const KIT_BYTES: usize = 12_300;
-/// The same after the root key was replaced: however many clerks and kits there are, it can be done three more times …
-const ROOT_BYTES: usize = 13_500;
-/// … the last two of them by the kit alone: who replaces the key every year must not be lost with the one that is lost.
-const KIT_ONLY_BYTES: usize = 640;
+/// Byte budget for all of a party's mandates after a grant to a clerk or device. The profile needs another 2,600 of the
+/// state's 16,384 bytes.
+const MAX_BYTES_AFTER_GRANT: usize = 11_000;
+/// The budget after naming a recovery kit; three kits fit however many clerks there are.
+const MAX_BYTES_AFTER_KIT: usize = 12_300;
+/// The budget after replacing the root key; three more replacements fit however many clerks and kits there are.
+const MAX_BYTES_AFTER_ROTATION: usize = 13_500;
+/// Bytes reserved for the last two replacements, which only the kit may sign, so a party that rotates its key yearly
+/// can still recover from a loss.
+const KIT_RESERVED_BYTES: usize = 640;
 
-fn party<'a>(said: &Said<'_>, ctx: &Context<'a>) -> Option<&'a PartyState> {
-    keys_of(&Subject::party(said.party), ctx)
+fn author_state<'a>(meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Option<&'a PartyState> {
+    party_state(&Subject::party(meta.party), ctx)
 }
 
-fn keys_of<'a>(party: &Subject, ctx: &Context<'a>) -> Option<&'a PartyState> {
+fn party_state<'a>(party: &Subject, ctx: &Context<'a>) -> Option<&'a PartyState> {
     match ctx.state(party) {
         Some(State::Party(party)) => Some(party),
         _ => None,
     }
 }
 
-/// The author, whose keys stand in the subject `author`, is registered, or registers itself with its root key, and the signing
-/// key has a mandate for this kind.
-pub(crate) fn may_speak(
+/// Requires that the signing key has a mandate for this kind in the party subject `author`, or that the record is a
+/// registration signed by the root key.
+pub(crate) fn require_mandate(
     record: &Record,
     author: &Subject,
     payload: &Payload,
     ctx: &Context<'_>,
 ) -> Result<(), Violation> {
-    let said = Said::of(record);
-    match (keys_of(author, ctx), payload) {
-        (None, Payload::Registered(_)) => demand(said.key == said.party.root_key(), "shared.mandate", "proof"),
+    let meta = RecordMeta::from_record(record);
+    match (party_state(author, ctx), payload) {
+        (None, Payload::Registered(_)) => require(meta.key == meta.party.root_key(), "shared.mandate", "proof"),
         (None, _) => Err(Violation::new("shared.not-registered", "party")),
         (Some(party), _) => {
-            let mandated = party.mandates(said.party, said.key, record.kind(), ctx.height, ctx.time);
-            demand(mandated, "shared.mandate", "proof")
+            let mandated = party.may_sign(meta.party, meta.key, record.kind(), ctx.height, ctx.time);
+            require(mandated, "shared.mandate", "proof")
         }
     }
 }
 
-/// Whether a record takes a standing mandate from one of its author's keys: a firm that is shut out may still shut out a thief. Its kit stays, so
-/// that no thief can shut the firm out for good.
-pub(crate) fn shuts_out(author: &Subject, payload: &Payload, ctx: &Context<'_>) -> bool {
-    let standing = |party: &PartyState, key| {
-        let mut standing = party.keys.iter().filter(|mandate| mandate.revoked.is_none());
-        party.kit_key() != Some(key) && standing.any(|mandate| mandate.key == *key)
+/// Whether a record revokes one of its author's active keys; a suspended firm may still lock out a thief. The kit is
+/// exempt, so that a thief cannot lock the firm out for good.
+pub(crate) fn revokes_own_key(author: &Subject, payload: &Payload, ctx: &Context<'_>) -> bool {
+    let active = |party: &PartyState, key| {
+        let mut active = party.keys.iter().filter(|mandate| mandate.revoked.is_none());
+        party.kit_key() != Some(key) && active.any(|mandate| mandate.key == *key)
     };
     match payload {
         Payload::RootReplaced(_) => true,
-        Payload::MandateRevoked(record) => keys_of(author, ctx).is_some_and(|party| standing(party, &record.key)),
+        Payload::MandateRevoked(record) => party_state(author, ctx).is_some_and(|party| active(party, &record.key)),
         _ => false,
     }
 }
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a party record against the current state.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::MandateGranted(record) => granted(said, record, ctx),
-        Payload::MandateRevoked(record) => revoked(said, record, ctx),
-        Payload::RootReplaced(record) => replaced(said, record, ctx),
-        Payload::RecoveryNamed(record) => recovery(said, record, ctx),
-        Payload::PartnerAmended(record) => record.target(said, ctx).map(drop),
-        Payload::PartnerLinked(record) => linked(said, record, ctx),
+        Payload::MandateGranted(record) => check_mandate_granted(meta, record, ctx),
+        Payload::MandateRevoked(record) => check_mandate_revoked(meta, record, ctx),
+        Payload::RootReplaced(record) => check_root_replaced(meta, record, ctx),
+        Payload::RecoveryNamed(record) => check_recovery_named(meta, record, ctx),
+        Payload::PartnerAmended(record) => record.target(meta, ctx).map(drop),
+        Payload::PartnerLinked(record) => check_partner_linked(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-fn granted(said: &Said<'_>, record: &MandateGranted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let Some(party) = party(said, ctx) else { return Ok(()) };
-    demand(party.root_key() == Some(said.key), "parties.root-only", "proof")?;
-    demand(
+fn check_mandate_granted(meta: &RecordMeta<'_>, record: &MandateGranted, ctx: &Context<'_>) -> Result<(), Violation> {
+    let Some(party) = author_state(meta, ctx) else {
+        return Ok(());
+    };
+    require(party.root_key() == Some(meta.key), "parties.root-only", "proof")?;
+    require(
         record.until.is_none_or(|until| until > ctx.time),
         "parties.until-past",
         "until",
@@ -86,70 +89,80 @@ fn granted(said: &Said<'_>, record: &MandateGranted, ctx: &Context<'_>) -> Resul
         return Ok(());
     }
     let mut before = party.keys.iter().filter(|mandate| mandate.key == record.key);
-    demand(
-        !before.clone().any(|mandate| mandate.stands(ctx.time)),
+    require(
+        !before.clone().any(|mandate| mandate.is_active(ctx.time)),
         "parties.key-known",
         "key",
     )?;
-    demand(before.all(Mandate::is_granted), "parties.key-used", "key")?;
+    require(before.all(Mandate::is_granted), "parties.key-used", "key")?;
     let kinds: usize = record.kinds.iter().map(|kind| kind.len() + 3).sum();
-    room(party, 310 + kinds + 2 * record.label.len(), GRANTED_BYTES)
+    require_capacity(party, 310 + kinds + 2 * record.label.len(), MAX_BYTES_AFTER_GRANT)
 }
 
-/// The mandates have room for `more` bytes, up to `most` in all.
-fn room(party: &PartyState, more: usize, most: usize) -> Result<(), Violation> {
-    let bytes: usize = party.keys.iter().map(Mandate::bytes).sum();
-    demand(bytes + more <= most, "parties.mandates-full", "key")
+/// Requires that the mandates plus `extra` bytes stay within `max`.
+fn require_capacity(party: &PartyState, extra: usize, max: usize) -> Result<(), Violation> {
+    let bytes: usize = party.keys.iter().map(Mandate::max_size).sum();
+    require(bytes + extra <= max, "parties.mandates-full", "key")
 }
 
-/// A root key or kit is a key this party never used: the mandates of one key must not be taken for another's.
-fn fresh(party: &PartyState, key: &PublicKey) -> Result<(), Violation> {
+/// Requires a key that this party never used, so a root key or kit is not confused with another mandate.
+fn require_unused_key(party: &PartyState, key: &PublicKey) -> Result<(), Violation> {
     let used = party.keys.iter().any(|mandate| mandate.key == *key);
-    demand(!used, "parties.key-used", "key")
+    require(!used, "parties.key-used", "key")
 }
 
-fn revoked(said: &Said<'_>, record: &MandateRevoked, ctx: &Context<'_>) -> Result<(), Violation> {
-    let Some(party) = party(said, ctx) else { return Ok(()) };
+fn check_mandate_revoked(meta: &RecordMeta<'_>, record: &MandateRevoked, ctx: &Context<'_>) -> Result<(), Violation> {
+    let Some(party) = author_state(meta, ctx) else {
+        return Ok(());
+    };
     let root = party.root_key();
-    demand(root != Some(&record.key), "parties.root-stays", "key")?;
-    let by_root_or_itself = root == Some(said.key) || *said.key == record.key;
-    demand(by_root_or_itself, "parties.root-only", "proof")?;
-    let ends = |mandate: &Mandate| mandate.revoked.is_none() || mandate.is_suspected_anew(record.suspected_since);
+    require(root != Some(&record.key), "parties.root-stays", "key")?;
+    let by_root_or_itself = root == Some(meta.key) || *meta.key == record.key;
+    require(by_root_or_itself, "parties.root-only", "proof")?;
+    let ends = |mandate: &Mandate| mandate.revoked.is_none() || mandate.is_earlier_theft(record.suspected_since);
     let known = party
         .keys
         .iter()
         .any(|mandate| mandate.key == record.key && ends(mandate));
-    demand(known, "parties.key-unknown", "key")
+    require(known, "parties.key-unknown", "key")
 }
 
-fn replaced(said: &Said<'_>, record: &RootReplaced, ctx: &Context<'_>) -> Result<(), Violation> {
-    let Some(party) = party(said, ctx) else { return Ok(()) };
-    // The keys that stand in the state, not those that still hold for the rest of this block: of two that replace the root key
-    // in one block, as thief and owner may, the second no longer decides.
-    let entitled = [party.root_key(), party.kit_key()].contains(&Some(said.key));
-    demand(entitled, "parties.root-only", "proof")?;
-    fresh(party, &record.key)?;
-    let by_kit = party.kit_key() == Some(said.key);
-    room(party, 320, ROOT_BYTES - if by_kit { 0 } else { KIT_ONLY_BYTES })
+fn check_root_replaced(meta: &RecordMeta<'_>, record: &RootReplaced, ctx: &Context<'_>) -> Result<(), Violation> {
+    let Some(party) = author_state(meta, ctx) else {
+        return Ok(());
+    };
+    // Uses the keys in the current state, not those still valid for the rest of this block, so of two replacements in
+    // one block (thief and owner) the second fails.
+    let entitled = [party.root_key(), party.kit_key()].contains(&Some(meta.key));
+    require(entitled, "parties.root-only", "proof")?;
+    require_unused_key(party, &record.key)?;
+    let by_kit = party.kit_key() == Some(meta.key);
+    require_capacity(
+        party,
+        320,
+        MAX_BYTES_AFTER_ROTATION - if by_kit { 0 } else { KIT_RESERVED_BYTES },
+    )
 }
 
-fn recovery(said: &Said<'_>, record: &RecoveryNamed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let Some(party) = party(said, ctx) else { return Ok(()) };
-    demand(party.root_key() == Some(said.key), "parties.root-only", "proof")?;
-    fresh(party, &record.key)?;
-    room(party, 340, KIT_BYTES)
+fn check_recovery_named(meta: &RecordMeta<'_>, record: &RecoveryNamed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let Some(party) = author_state(meta, ctx) else {
+        return Ok(());
+    };
+    require(party.root_key() == Some(meta.key), "parties.root-only", "proof")?;
+    require_unused_key(party, &record.key)?;
+    require_capacity(party, 340, MAX_BYTES_AFTER_KIT)
 }
 
-fn linked(said: &Said<'_>, record: &PartnerLinked, ctx: &Context<'_>) -> Result<(), Violation> {
-    demand(owned_by(&record.partner, said.party), "shared.not-yours", "partner")?;
-    demand(record.party != *said.party, "parties.linked-to-itself", "party")?;
+fn check_partner_linked(meta: &RecordMeta<'_>, record: &PartnerLinked, ctx: &Context<'_>) -> Result<(), Violation> {
+    require(owned_by(&record.partner, meta.party), "shared.not-yours", "partner")?;
+    require(record.party != *meta.party, "parties.linked-to-itself", "party")?;
     match ctx.existing(&record.partner, "partner")? {
-        State::Partner(partner) => demand(partner.linked.is_none(), "parties.already-linked", "partner"),
+        State::Partner(partner) => require(partner.linked.is_none(), "parties.already-linked", "partner"),
         _ => Ok(()),
     }
 }
 
-/// The rules of this room.
+/// The catalogue of party rules.
 pub const RULES: &[Rule] = &[
     rule!(
         "parties.identifier",

@@ -1,24 +1,24 @@
-//! Parties and partners, as subjects among others.
+//! Implements `SubjectState` for parties and partners.
 
-use super::state::{PartnerState, PartyState, partner, party};
+use super::state::{PartnerState, PartyState, next_partner_state, next_party_state};
 use crate::Payload;
 use crate::shared::amendment::Version;
-use crate::shared::context::{At, Said, type_of};
-use crate::shared::stand::Stand;
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
+use crate::shared::stand::SubjectState;
 use ledger::{Party, Subject};
 
-impl Stand for PartyState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self> {
+impl SubjectState for PartyState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
         match payload {
             Payload::Registered(record) if type_of(subject) == "party" => {
-                Some(Self::founded(&record.profile, said, at))
+                Some(Self::from_registration(&record.profile, meta, at))
             }
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, _said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-        party(self, payload, at)
+    fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        next_party_state(self, payload, at)
     }
 
     fn links(&self) -> &[Subject] {
@@ -26,16 +26,16 @@ impl Stand for PartyState {
     }
 }
 
-impl Stand for PartnerState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for PartnerState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::PartnerNamed(record) if type_of(subject) == "partner" => Some(Self::named(&record.profile)),
+            Payload::PartnerNamed(record) if type_of(subject) == "partner" => Some(Self::from_profile(&record.profile)),
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
-        partner(self, said, payload)
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
+        next_partner_state(self, meta, payload)
     }
 
     fn links(&self) -> &[Subject] {
@@ -46,7 +46,7 @@ impl Stand for PartnerState {
         self.version
     }
 
-    fn linked(&self) -> Option<Party> {
+    fn linked_party(&self) -> Option<Party> {
         self.linked
     }
 }

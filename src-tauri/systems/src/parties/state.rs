@@ -1,8 +1,8 @@
-//! Where parties and partners stand.
+//! States and transitions of parties, their mandates, and partners.
 
 use super::records::{Holder, MandateGranted, Profile, RecoveryNamed, Role, RootReplaced};
 use crate::shared::amendment::Version;
-use crate::shared::context::{At, Said};
+use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::goods::LocalText;
 use ledger::{Kind, Party, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -11,11 +11,11 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PartyState {
-    /// Seat, ISO 3166-1 alpha-2.
+    /// Country of establishment, ISO 3166-1 alpha-2.
     pub country: String,
     /// Mandates in the order they were granted; none is ever removed, since old records rest on them.
     pub keys: Vec<Mandate>,
-    /// Nothing.
+    /// Always empty.
     pub links: Vec<Subject>,
     /// Name.
     pub name: LocalText,
@@ -28,11 +28,11 @@ const KIT_KINDS: &str = "parties.root-replaced";
 /// Milliseconds of a day.
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
-/// A key's right to speak for the party.
+/// A key's authority to sign for the party.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Mandate {
-    /// Height of the block that carries it; it holds from the next one on (the founding key's from this one on).
+    /// Height of the granting block. The mandate is valid from the next block (the registering key's from this one).
     pub from: u64,
     /// Clerk, device or recovery kit; none for a root key.
     pub holder: Option<Holder>,
@@ -40,19 +40,19 @@ pub struct Mandate {
     pub key: PublicKey,
     /// Kinds it may sign.
     pub kinds: Vec<String>,
-    /// What people call it; empty for root keys and recovery kits.
+    /// Display label; empty for root keys and recovery kits.
     pub label: String,
-    /// Height of the block that carries its revocation; it holds up to that one.
+    /// Height of the revoking block, the last in which it is valid.
     pub revoked: Option<u64>,
-    /// Records since then are to be marked.
+    /// Records signed since then are marked as suspect.
     pub suspected_since: Option<Time>,
-    /// Last witnessed time at which it is good.
+    /// Last witnessed time at which it is valid.
     pub until: Option<Time>,
 }
 
 impl Mandate {
-    /// A root key's: for everything, until it is replaced.
-    fn root(key: PublicKey, at: &At<'_>) -> Self {
+    /// A root key's mandate: all kinds, until it is replaced.
+    fn root(key: PublicKey, at: &BlockContext<'_>) -> Self {
         Self {
             from: at.height,
             holder: None,
@@ -65,8 +65,8 @@ impl Mandate {
         }
     }
 
-    /// A recovery kit's: it names another root key, and says nothing else.
-    fn kit(record: &RecoveryNamed, at: &At<'_>) -> Self {
+    /// A recovery kit's mandate: it can only replace the root key.
+    fn kit(record: &RecoveryNamed, at: &BlockContext<'_>) -> Self {
         Self {
             holder: Some(Holder::Kit),
             kinds: vec![KIT_KINDS.to_owned()],
@@ -74,7 +74,7 @@ impl Mandate {
         }
     }
 
-    fn granted(record: &MandateGranted, at: &At<'_>) -> Self {
+    fn from_grant(record: &MandateGranted, at: &BlockContext<'_>) -> Self {
         Self {
             holder: Some(record.holder),
             kinds: record.kinds.clone(),
@@ -84,98 +84,98 @@ impl Mandate {
         }
     }
 
-    /// Whether a grant in a block of this time only lets it end at another time. What was said under it until now stays said in time: it ends in
-    /// the future.
+    /// Whether a grant at this block time only changes the expiry. Earlier records stay valid, because the new expiry
+    /// is in the future.
     pub(crate) fn is_renewed_by(&self, record: &MandateGranted, time: Time) -> bool {
         let same = self.key == record.key && self.holder == Some(record.holder);
-        let says_same = self.kinds == record.kinds && self.label == record.label;
-        same && says_same && self.stands(time) && self.until != record.until
+        let same_scope = self.kinds == record.kinds && self.label == record.label;
+        same && same_scope && self.is_active(time) && self.until != record.until
     }
 
-    /// Whether a theft since then is news of it.
-    pub(crate) fn is_suspected_anew(&self, since: Option<Time>) -> bool {
+    /// Whether `since` is the first or an earlier theft date for this mandate.
+    pub(crate) fn is_earlier_theft(&self, since: Option<Time>) -> bool {
         since.is_some_and(|since| self.suspected_since.is_none_or(|known| since < known))
     }
 
-    /// Whether it is a clerk's or a device's: those of root keys and kits come by records of their own.
+    /// Whether it belongs to a clerk or device; root keys and kits have their own record kinds.
     pub(crate) fn is_granted(&self) -> bool {
         matches!(self.holder, Some(Holder::Clerk | Holder::Device))
     }
 
-    /// Whether it is neither revoked nor past its time.
+    /// Whether it is neither revoked nor expired.
     #[must_use]
-    pub fn stands(&self, time: Time) -> bool {
+    pub fn is_active(&self, time: Time) -> bool {
         self.revoked.is_none() && self.until.is_none_or(|until| time <= until)
     }
 
-    /// At least as many bytes as its canonical form has, also when it is revoked.
-    pub(crate) fn bytes(&self) -> usize {
+    /// An upper bound on its canonical size, including after revocation.
+    pub(crate) fn max_size(&self) -> usize {
         let kinds: usize = self.kinds.iter().map(|kind| kind.len() + 3).sum();
         310 + kinds + 2 * self.label.len()
     }
 }
 
-/// A firm somebody named that has no key here, or had none then: `partner:…`.
+/// A firm that had no key when it was named: `partner:…`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PartnerState {
-    /// Seat.
+    /// Country of establishment.
     pub country: String,
-    /// The party it is, once it has come.
+    /// The party it is linked to, once it has a key.
     pub linked: Option<Party>,
-    /// That party's subject, once it has come.
+    /// That party's subject, once linked.
     pub links: Vec<Subject>,
     /// Name.
     pub name: LocalText,
-    /// The record that holds its current details; none while that is a founding record as rule set 1 knows it.
+    /// The record that holds its current details; none while that is the original record in the form of rule set 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<Version>,
 }
 
 impl PartyState {
-    /// Founded by its root key.
-    pub(crate) fn founded(profile: &Profile, said: &Said<'_>, at: &At<'_>) -> Self {
+    /// Creates the initial state with the signing key as root.
+    pub(crate) fn from_registration(profile: &Profile, meta: &RecordMeta<'_>, at: &BlockContext<'_>) -> Self {
         let mut founded = Self {
             country: String::new(),
-            keys: vec![Mandate::root(*said.key, at)],
+            keys: vec![Mandate::root(*meta.key, at)],
             links: Vec::new(),
             name: LocalText::default(),
             roles: Vec::new(),
         };
-        founded.describe(profile);
+        founded.set_profile(profile);
         founded
     }
 
-    /// Takes over a profile.
-    pub(crate) fn describe(&mut self, profile: &Profile) {
+    /// Copies name, country and roles from a profile.
+    pub(crate) fn set_profile(&mut self, profile: &Profile) {
         self.name = profile.name.clone();
         self.country = profile.country.clone();
         self.roles = profile.roles.clone();
     }
 
-    /// The root key that stands. The party is named after the first it had, and stays so when another takes its place.
+    /// The current root key. The party's name derives from its first root key and never changes.
     #[must_use]
     pub fn root_key(&self) -> Option<&PublicKey> {
-        self.standing(None)
+        self.active_key(None)
     }
 
     /// The key of the recovery kit, if one was named.
     #[must_use]
     pub fn kit_key(&self) -> Option<&PublicKey> {
-        self.standing(Some(Holder::Kit))
+        self.active_key(Some(Holder::Kit))
     }
 
-    fn standing(&self, holder: Option<Holder>) -> Option<&PublicKey> {
-        let mut standing = self.keys.iter().filter(|mandate| mandate.revoked.is_none());
-        standing
+    fn active_key(&self, holder: Option<Holder>) -> Option<&PublicKey> {
+        let mut active = self.keys.iter().filter(|mandate| mandate.revoked.is_none());
+        active
             .find(|mandate| mandate.holder == holder)
             .map(|mandate| &mandate.key)
     }
 
-    /// Whether a record signed by `key` in the block of `height` and witnessed `time` is suspect: somebody else had the key by
-    /// then. It is marked for people to look at; it stays valid (protocol section 3).
+    /// Whether a record signed by `key` at this block height and witnessed time is suspect because the key was stolen
+    /// by then. It is flagged for review but stays valid (protocol section 3).
     #[must_use]
-    pub fn suspected(&self, key: &PublicKey, height: u64, time: Time) -> bool {
+    pub fn is_suspect(&self, key: &PublicKey, height: u64, time: Time) -> bool {
         let signed_by = |mandate: &&Mandate| {
             mandate.key == *key && mandate.from <= height && mandate.revoked.is_none_or(|revoked| height <= revoked)
         };
@@ -183,49 +183,55 @@ impl PartyState {
         mandates.any(|mandate| mandate.suspected_since.is_some_and(|since| since <= time))
     }
 
-    /// Mandates that stand at this witnessed time and end within so many days, the first to end first. Root keys and recovery
-    /// kits never end by time, so nobody is locked out.
+    /// Active mandates that expire within `days`, earliest first. Root keys and recovery kits never expire, so a party
+    /// cannot be locked out.
     #[must_use]
     pub fn expiring(&self, time: Time, days: u32) -> Vec<&Mandate> {
         let limit = time.plus_millis(i64::from(days).saturating_mul(DAY_MILLIS));
-        let ends = |mandate: &&Mandate| mandate.stands(time) && mandate.until.is_some_and(|until| until <= limit);
+        let ends = |mandate: &&Mandate| mandate.is_active(time) && mandate.until.is_some_and(|until| until <= limit);
         let mut ending: Vec<_> = self.keys.iter().filter(ends).collect();
         ending.sort_by_key(|mandate| mandate.until);
         ending
     }
 
     /// From the next block on another key is root.
-    fn replace_root(&mut self, record: &RootReplaced, at: &At<'_>) {
-        self.end(record.suspected_since, at, |mandate| mandate.holder.is_none());
+    fn replace_root(&mut self, record: &RootReplaced, at: &BlockContext<'_>) {
+        self.revoke_matching(record.suspected_since, at, |mandate| mandate.holder.is_none());
         self.keys.push(Mandate::root(record.key, at));
     }
 
-    /// Revokes the mandates meant that are not revoked yet. The date of a theft counts for all of them: it may be noticed after the key was
-    /// replaced, even by the thief.
-    fn end(&mut self, suspected_since: Option<Time>, at: &At<'_>, meant: impl Fn(&Mandate) -> bool) {
-        for mandate in self.keys.iter_mut().filter(|mandate| meant(mandate)) {
+    /// Revokes the matching mandates that are still active. The theft date applies to all matches, since a theft may be
+    /// noticed after the key was replaced, even by the thief.
+    fn revoke_matching(
+        &mut self,
+        suspected_since: Option<Time>,
+        at: &BlockContext<'_>,
+        selects: impl Fn(&Mandate) -> bool,
+    ) {
+        for mandate in self.keys.iter_mut().filter(|mandate| selects(mandate)) {
             mandate.revoked.get_or_insert(at.height);
-            if mandate.is_suspected_anew(suspected_since) {
+            if mandate.is_earlier_theft(suspected_since) {
                 mandate.suspected_since = suspected_since;
             }
         }
     }
 
-    /// A clerk's or a device's mandate; one that stands for the same goes on, so that those who stay do not fill the state.
-    fn grant(&mut self, record: &MandateGranted, at: &At<'_>) {
+    /// Adds a clerk's or device's mandate. An equal active mandate is renewed in place, so renewals do not fill the
+    /// state.
+    fn grant(&mut self, record: &MandateGranted, at: &BlockContext<'_>) {
         match self
             .keys
             .iter_mut()
             .find(|mandate| mandate.is_renewed_by(record, at.time))
         {
             Some(mandate) => mandate.until = record.until,
-            None => self.keys.push(Mandate::granted(record, at)),
+            None => self.keys.push(Mandate::from_grant(record, at)),
         }
     }
 
     /// Whether `key` may sign records of `kind` in a block of this height and time (protocol section 3, *Mandate*).
     #[must_use]
-    pub fn mandates(&self, party: &Party, key: &PublicKey, kind: &Kind, height: u64, time: Time) -> bool {
+    pub fn may_sign(&self, party: &Party, key: &PublicKey, kind: &Kind, height: u64, time: Time) -> bool {
         self.keys.iter().any(|mandate| {
             mandate.key == *key
                 && (mandate.from < height || (mandate.from == height && key == party.root_key()))
@@ -237,8 +243,8 @@ impl PartyState {
 }
 
 impl PartnerState {
-    /// As it was named.
-    pub(crate) fn named(profile: &Profile) -> Self {
+    /// Creates the initial state from a profile.
+    pub(crate) fn from_profile(profile: &Profile) -> Self {
         Self {
             country: profile.country.clone(),
             linked: None,
@@ -249,19 +255,19 @@ impl PartnerState {
     }
 }
 
-/// The party after a record of this room; what does not concern it changes nothing.
-pub(crate) fn party(before: &PartyState, payload: &crate::Payload, at: &At<'_>) -> PartyState {
+/// The party's state after a record; unrelated records change nothing.
+pub(crate) fn next_party_state(before: &PartyState, payload: &crate::Payload, at: &BlockContext<'_>) -> PartyState {
     use crate::Payload;
     let mut next = before.clone();
     match payload {
-        Payload::Updated(record) => next.describe(&record.profile),
+        Payload::Updated(record) => next.set_profile(&record.profile),
         Payload::MandateGranted(record) => next.grant(record, at),
         Payload::MandateRevoked(record) => {
-            next.end(record.suspected_since, at, |mandate| mandate.key == record.key);
+            next.revoke_matching(record.suspected_since, at, |mandate| mandate.key == record.key);
         }
         Payload::RootReplaced(record) => next.replace_root(record, at),
         Payload::RecoveryNamed(record) => {
-            next.end(None, at, |mandate| mandate.holder == Some(Holder::Kit));
+            next.revoke_matching(None, at, |mandate| mandate.holder == Some(Holder::Kit));
             next.keys.push(Mandate::kit(record, at));
         }
         _ => {}
@@ -269,8 +275,12 @@ pub(crate) fn party(before: &PartyState, payload: &crate::Payload, at: &At<'_>) 
     next
 }
 
-/// The partner after a record of this room.
-pub(crate) fn partner(before: &PartnerState, meta: &Said<'_>, payload: &crate::Payload) -> PartnerState {
+/// The partner's state after a record.
+pub(crate) fn next_partner_state(
+    before: &PartnerState,
+    meta: &RecordMeta<'_>,
+    payload: &crate::Payload,
+) -> PartnerState {
     let mut next = before.clone();
     if let crate::Payload::PartnerAmended(record) = payload {
         next.country.clone_from(&record.details.profile.country);

@@ -1,11 +1,11 @@
-//! What is promised of parties.
+//! Scenario tests for profiles, mandates and partners.
 
 mod keys;
 
-use crate::testing::{Step, Story, party, profile, tell};
+use crate::testing::{Scenario, Step, party, profile, run_scenario};
 use serde_json::{Value, json};
 
-fn with(name: &str, value: Value) -> Value {
+fn profile_with(name: &str, value: Value) -> Value {
     let mut body = json!({"profile": profile("M")});
     body["profile"][name] = value;
     body
@@ -15,10 +15,10 @@ fn grant(key: &str, kinds: Value) -> Value {
     json!({"key": format!("@{key}"), "label": "Clerk 2", "holder": "clerk", "kinds": kinds})
 }
 
-fn forms() -> Story {
-    let updated = |name: &str, value: Value, rule| Step("", "M", "parties.updated", with(name, value), rule);
+fn malformed_profiles() -> Scenario {
+    let updated = |name: &str, value: Value, rule| Step("", "M", "parties.updated", profile_with(name, value), rule);
     let identifier = |scheme: &str, value: &str| json!([{"scheme": scheme, "value": value}]);
-    Story(
+    Scenario(
         "a profile has the form its registers demand",
         vec![
             updated("name", json!({}), "shared.name-missing"),
@@ -45,39 +45,39 @@ fn forms() -> Story {
                 "",
                 "S",
                 "parties.updated",
-                with("country", json!("CN")),
+                profile_with("country", json!("CN")),
                 "shared.not-registered",
             ),
             Step(
                 "",
                 "S/K",
                 "parties.registered",
-                with("country", json!("CN")),
+                profile_with("country", json!("CN")),
                 "shared.mandate",
             ),
             Step(
                 "",
                 "M",
                 "parties.registered",
-                with("country", json!("CN")),
+                profile_with("country", json!("CN")),
                 "shared.already-exists",
             ),
         ],
     )
 }
 
-fn mandates() -> Story {
+fn mandates() -> Scenario {
     let revoke = |key: &str| json!({"key": format!("@{key}"), "reason": "left"});
     let mut past = grant("K", json!(["*"]));
     past["until"] = json!("2026-01-01T00:00:00.000Z");
-    Story(
+    Scenario(
         "a key speaks within its mandate and no longer than that",
         vec![
             Step(
                 "",
                 "M/K",
                 "parties.updated",
-                with("country", json!("CN")),
+                profile_with("country", json!("CN")),
                 "shared.mandate",
             ),
             Step(
@@ -103,7 +103,7 @@ fn mandates() -> Story {
                 grant("S", json!(["*"])),
                 "parties.root-only",
             ),
-            Step("", "M/K", "parties.updated", with("country", json!("CN")), ""),
+            Step("", "M/K", "parties.updated", profile_with("country", json!("CN")), ""),
             Step("", "M/K", "supply-chain.product-defined", product(), "shared.mandate"),
             Step("", "M", "parties.mandate-revoked", revoke("M"), "parties.root-stays"),
             Step("", "M", "parties.mandate-revoked", revoke("S"), "parties.key-unknown"),
@@ -112,7 +112,7 @@ fn mandates() -> Story {
                 "",
                 "M/K",
                 "parties.updated",
-                with("country", json!("DE")),
+                profile_with("country", json!("DE")),
                 "shared.mandate",
             ),
             Step(
@@ -131,10 +131,10 @@ fn product() -> Value {
     json!({"number": "P", "name": {"en": "Cover"}, "unit": "H87"})
 }
 
-fn partners() -> Story {
+fn partners() -> Scenario {
     let named = |number: &str| json!({"number": number, "profile": profile("Yarn Ltd")});
     let linked = |partner: &str, party: &str| json!({"partner": partner, "party": party});
-    Story(
+    Scenario(
         "a partner is named, and linked once it has come",
         vec![
             Step("", "M", "parties.partner-named", named("Y"), ""),
@@ -186,8 +186,8 @@ fn partners() -> Story {
     )
 }
 
-/// Mandates fill the state, and then no more fit; a revocation always does.
-fn full() -> Story {
+/// Grants fail once mandates fill the state, but a revocation always fits.
+fn mandate_size_limit() -> Scenario {
     let mut steps = Vec::new();
     let kinds: Vec<&str> = crate::KINDS[..20]
         .iter()
@@ -220,24 +220,24 @@ fn full() -> Story {
         "",
         "M",
         "parties.updated",
-        with("name", json!({"en": long, "zh": long, "de": long})),
+        profile_with("name", json!({"en": long, "zh": long, "de": long})),
         "",
     ));
-    Story("mandates end at the limit of the state", steps)
+    Scenario("mandates end at the limit of the state", steps)
 }
 
-pub(crate) fn stories() -> Vec<Story> {
-    let mut stories = vec![forms(), mandates(), partners(), full()];
-    stories.extend(keys::stories());
-    stories
-}
-
-#[test]
-fn stories_end_as_they_should() {
-    stories().into_iter().for_each(|story| drop(tell(story)));
+pub(crate) fn scenarios() -> Vec<Scenario> {
+    let mut all = vec![malformed_profiles(), mandates(), partners(), mandate_size_limit()];
+    all.extend(keys::scenarios());
+    all
 }
 
 #[test]
-fn the_root_key_is_the_party() {
+fn scenarios_produce_expected_verdicts() {
+    scenarios().into_iter().for_each(|case| drop(run_scenario(case)));
+}
+
+#[test]
+fn party_id_is_its_first_root_key() {
     assert_eq!(party("M").root_key(), &crate::testing::key("M").public());
 }

@@ -1,19 +1,19 @@
-//! The form each record on parties must have, and what it touches.
+//! Stateless validation and access sets of party records.
 
 use super::records::{
     Holder, IdentifierScheme, MandateGranted, MandateRevoked, PartnerLinked, PartnerNamed, Profile, RecoveryNamed,
     Registered, RootReplaced, Updated,
 };
 use crate::shared::amendment::{Amendable, Lifecycle};
-use crate::shared::brought::Brought;
+use crate::shared::brought::Provenance;
 use crate::shared::check;
 use crate::shared::codes::{EuVat, Gln, Lei, Uscc};
-use crate::shared::context::{Touches, Violation, demand};
-use crate::shared::statement::{Statement, own};
+use crate::shared::context::{AccessSet, Violation, require};
+use crate::shared::statement::{RecordBody, own_subject};
 use ledger::{Party, Subject};
 
-/// Most kinds one mandate may name.
-const KINDS: usize = 20;
+/// Kinds per mandate.
+const MAX_MANDATE_KINDS: usize = 20;
 
 impl Profile {
     fn validate(&self) -> Result<(), Violation> {
@@ -21,7 +21,7 @@ impl Profile {
     }
 
     fn validate_with(&self, has_country: bool) -> Result<(), Violation> {
-        check::local(&self.name, 200, "profile.name")?;
+        check::local_text(&self.name, 200, "profile.name")?;
         if has_country {
             check::country(&self.country, "profile.country")?;
         }
@@ -31,16 +31,16 @@ impl Profile {
         check::list(&self.identifiers, 0, 10, "profile.identifiers")?;
         check::sorted(&self.identifiers, "profile.identifiers")?;
         for (i, identifier) in self.identifiers.iter().enumerate() {
-            let good = identifier_is_good(identifier.scheme, &identifier.value);
-            demand(good, "parties.identifier", &format!("profile.identifiers.{i}.value"))?;
+            let good = is_valid_identifier(identifier.scheme, &identifier.value);
+            require(good, "parties.identifier", &format!("profile.identifiers.{i}.value"))?;
         }
         check::list(&self.roles, 1, 9, "profile.roles")?;
         check::sorted(&self.roles, "profile.roles")
     }
 }
 
-/// Whether a value is right by the rules of its register, written as the register writes it.
-fn identifier_is_good(scheme: IdentifierScheme, value: &str) -> bool {
+/// Whether a value is valid for its register and in canonical form.
+fn is_valid_identifier(scheme: IdentifierScheme, value: &str) -> bool {
     match scheme {
         IdentifierScheme::Uscc => Uscc::parse(value).is_ok_and(|code| code.as_str() == value),
         IdentifierScheme::Lei => Lei::parse(value).is_ok_and(|code| code.as_str() == value),
@@ -65,36 +65,36 @@ fn identifier_is_good(scheme: IdentifierScheme, value: &str) -> bool {
     }
 }
 
-impl Statement for Registered {
+impl RecordBody for Registered {
     fn validate(&self) -> Result<(), Violation> {
         self.profile.validate()
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(Subject::party(author));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(Subject::party(author));
         Ok(())
     }
 }
 
-impl Statement for Updated {
+impl RecordBody for Updated {
     fn validate(&self) -> Result<(), Violation> {
         self.profile.validate()
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&Subject::party(author));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&Subject::party(author));
         Ok(())
     }
 }
 
-impl Statement for MandateGranted {
+impl RecordBody for MandateGranted {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.label, 1, 60, "label")?;
-        demand(self.holder != Holder::Kit, "parties.kit-apart", "holder")?;
-        check::list(&self.kinds, 1, KINDS, "kinds")?;
+        require(self.holder != Holder::Kit, "parties.kit-apart", "holder")?;
+        check::list(&self.kinds, 1, MAX_MANDATE_KINDS, "kinds")?;
         check::sorted(&self.kinds, "kinds")?;
         for (i, pattern) in self.kinds.iter().enumerate() {
-            demand(
+            require(
                 crate::covers_a_kind(pattern),
                 "parties.kinds-pattern",
                 &format!("kinds.{i}"),
@@ -103,59 +103,59 @@ impl Statement for MandateGranted {
         Ok(())
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&Subject::party(author));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&Subject::party(author));
         Ok(())
     }
 }
 
-impl Statement for MandateRevoked {
+impl RecordBody for MandateRevoked {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.reason, 1, 200, "reason")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
         // Commuting: a lost key must be stopped at once, whatever else has changed the profile meanwhile.
-        touches.commuting(&Subject::party(author));
+        access.commuting(&Subject::party(author));
         Ok(())
     }
 }
 
-impl Statement for RootReplaced {
+impl RecordBody for RootReplaced {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.reason, 1, 200, "reason")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        // Commuting, as a revocation is: whoever has the old key must not hold this up by changing the profile.
-        touches.commuting(&Subject::party(author));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting, like a revocation: a thief with the old key must not block it by changing the profile.
+        access.commuting(&Subject::party(author));
         Ok(())
     }
 }
 
-impl Statement for RecoveryNamed {
+impl RecordBody for RecoveryNamed {
     fn validate(&self) -> Result<(), Violation> {
         Ok(())
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&Subject::party(author));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&Subject::party(author));
         Ok(())
     }
 }
 
-impl Statement for PartnerNamed {
+impl RecordBody for PartnerNamed {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
         self.profile.validate_with(!self.profile.country.is_empty())
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(own("partner", author, &self.number)?);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("partner", author, &self.number)?);
         Ok(())
     }
 
-    fn brought(&self) -> Option<&Brought> {
+    fn provenance(&self) -> Option<&Provenance> {
         self.brought.as_ref()
     }
 }
@@ -169,15 +169,15 @@ impl Amendable for PartnerNamed {
     }
 }
 
-impl Statement for PartnerLinked {
+impl RecordBody for PartnerLinked {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.partner, &["partner"], "partner")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.partner);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.partner);
         // The author may be the party linked: its subject is read all the same, because the partner's state links to it.
-        touches.reads(&Subject::party(&self.party));
+        access.reads(&Subject::party(&self.party));
         Ok(())
     }
 }

@@ -1,8 +1,8 @@
-//! What people see of parties.
+//! Builds the view of a party or partner with its mandates.
 
 use super::records::{Holder, Profile};
 use super::state::Mandate;
-use crate::shared::context::{Entry, Told};
+use crate::shared::context::{CommittedRecord, Entry};
 use crate::{Payload, State};
 use ledger::Subject;
 use serde::Serialize;
@@ -17,7 +17,7 @@ pub struct PartyView {
     pub party: Option<String>,
     /// Profile.
     pub profile: Profile,
-    /// Keys that may speak for it, oldest first; empty for a partner.
+    /// Its mandates, oldest first; empty for a partner.
     pub mandates: Vec<MandateView>,
 }
 
@@ -26,7 +26,7 @@ pub struct PartyView {
 pub struct MandateView {
     /// did:key.
     pub key: String,
-    /// What people call it; empty for root keys and recovery kits.
+    /// Display label; empty for root keys and recovery kits.
     pub label: String,
     /// Clerk, device or recovery kit; none for a root key.
     pub holder: Option<Holder>,
@@ -35,7 +35,7 @@ pub struct MandateView {
     /// Height of the record that granted it.
     #[ts(type = "number")]
     pub from: u64,
-    /// Witnessed time until which it is good.
+    /// Witnessed time until which it is valid.
     pub until: Option<String>,
     /// Height from which on it is revoked.
     #[ts(type = "number | null")]
@@ -44,10 +44,10 @@ pub struct MandateView {
     pub suspected_since: Option<String>,
 }
 
-/// The view of a party or partner from its state and its records, oldest first; `None` when neither says who it is.
+/// Builds the view of a party or partner from its state and its records, oldest first; `None` if they hold no profile.
 #[must_use]
-pub fn party(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<PartyView> {
-    let profile = told.iter().rev().find_map(|told| match told.payload {
+pub fn party(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<PartyView> {
+    let profile = committed.iter().rev().find_map(|committed| match committed.payload {
         Payload::Registered(record) => Some(&record.profile),
         Payload::Updated(record) => Some(&record.profile),
         other => other.partner().map(|record| &record.profile),

@@ -1,12 +1,12 @@
-//! How products, partners and shipments are edited: their owner signs the founding record's body again, corrected (rule set 2).
+//! Amendments of products, partners and shipments: the owner signs a corrected copy of the original body (rule set 2).
 //!
-//! Every version stays in the history. Amendments move no turn, so they do not invalidate what a carrier has signed offline; their own
-//! `revision` keeps two edits from overwriting each other.
+//! Every version stays in the history. Amendments do not advance the turn, so they do not invalidate records that a
+//! carrier signed offline; `revision` keeps two edits from overwriting each other.
 
 use super::check;
-use super::context::{Context, Rule, Said, Touches, Violation, demand, type_of};
+use super::context::{AccessSet, Context, RecordMeta, Rule, Violation, require, type_of};
 use super::rules::rule;
-use super::statement::{Statement, own};
+use super::statement::{RecordBody, own_subject};
 use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -23,7 +23,7 @@ pub enum Lifecycle {
     Active,
     /// A product or partner that is no longer offered for new records.
     Archived,
-    /// A shipment that does not take place.
+    /// A cancelled shipment.
     Cancelled,
 }
 
@@ -39,11 +39,11 @@ impl Lifecycle {
 pub struct Amendment<T> {
     /// 1 for the first amendment, then one more each time.
     pub revision: u32,
-    /// All details as they are now; `number` says which subject is meant.
+    /// The complete new details; `number` identifies the subject.
     pub details: T,
     /// Whether it is in use.
     pub lifecycle: Lifecycle,
-    /// Public codes of the version before, sorted: the claim on those that `details` no longer has ends.
+    /// Public codes of the previous version, sorted. Claims on those missing from `details` are released.
     #[ts(type = "Array<string>")]
     pub former_codes: Vec<Subject>,
     /// Why, 1–500 code points.
@@ -52,24 +52,24 @@ pub struct Amendment<T> {
     pub reason: Option<String>,
 }
 
-/// In a state: the record that holds the current details.
+/// A state's pointer to the record that holds its current details.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Version {
-    /// Whether it is in use. Left out while it is: the fullest shipment has few bytes to spare.
+    /// Whether it is in use. Omitted while active, because the largest shipment state has few bytes to spare.
     #[serde(default, skip_serializing_if = "Lifecycle::is_active")]
     pub lifecycle: Lifecycle,
     /// RecordId.
     pub record: Hash,
-    /// Of that amendment; 0 for the founding record.
+    /// The amendment's revision; 0 for the original record.
     pub revision: u32,
 }
 
-/// The body of a founding record that can be amended.
+/// The body of a creating record that can be amended.
 pub trait Amendable {
     /// Type of the subject.
     const TYPE: &'static str;
-    /// What it is when it is not in use.
+    /// Its lifecycle when not in use.
     const INACTIVE: Lifecycle;
 
     /// The owner's number for it.
@@ -82,8 +82,8 @@ pub trait Amendable {
 }
 
 impl<T: Amendable> Amendment<T> {
-    /// The amendment that follows `version` and changes nothing yet.
-    pub fn after(version: Option<Version>, details: T) -> Self {
+    /// A no-op amendment that follows `version`, for the caller to edit.
+    pub fn following(version: Option<Version>, details: T) -> Self {
         Self {
             revision: next_revision(version),
             lifecycle: version.map_or(Lifecycle::Active, |version| version.lifecycle),
@@ -98,11 +98,11 @@ impl<T: Amendable> Amendment<T> {
     /// # Errors
     /// `shared.subject-long`.
     pub fn subject(&self, author: &Party) -> Result<Subject, Violation> {
-        own(T::TYPE, author, self.details.number())
+        own_subject(T::TYPE, author, self.details.number())
     }
 
-    /// What a state keeps of it.
-    pub(crate) const fn version(&self, meta: &Said<'_>) -> Version {
+    /// The version that the amended state stores.
+    pub(crate) const fn version(&self, meta: &RecordMeta<'_>) -> Version {
         Version {
             lifecycle: self.lifecycle,
             record: meta.id,
@@ -110,10 +110,10 @@ impl<T: Amendable> Amendment<T> {
         }
     }
 
-    /// The state that it amends, if it follows that state's version.
-    pub(crate) fn target<'a>(&self, meta: &Said<'_>, ctx: &Context<'a>) -> Result<&'a crate::State, Violation> {
+    /// Looks up the amended state and requires that `revision` is its next one.
+    pub(crate) fn target<'a>(&self, meta: &RecordMeta<'_>, ctx: &Context<'a>) -> Result<&'a crate::State, Violation> {
         let state = ctx.existing(&self.subject(meta.party)?, "details.number")?;
-        demand(
+        require(
             self.revision == next_revision(state.version()),
             "shared.stale",
             "revision",
@@ -126,41 +126,41 @@ fn next_revision(version: Option<Version>) -> u32 {
     version.map_or(1, |version| version.revision.saturating_add(1))
 }
 
-impl<T: Amendable + Statement> Statement for Amendment<T> {
+impl<T: Amendable + RecordBody> RecordBody for Amendment<T> {
     fn validate(&self) -> Result<(), Violation> {
         self.details
             .validate()
-            .map_err(|violation| violation.inside("details"))?;
-        unchanged(self.details.brought().is_none(), "brought")?;
+            .map_err(|violation| violation.with_prefix("details"))?;
+        require_unchanged(self.details.provenance().is_none(), "brought")?;
         let fits = [Lifecycle::Active, T::INACTIVE].contains(&self.lifecycle);
-        demand(fits, "shared.body", "lifecycle")?;
+        require(fits, "shared.body", "lifecycle")?;
         check::list(&self.former_codes, 0, MAX_CODES, "former_codes")?;
         check::sorted(&self.former_codes, "former_codes")?;
         let is_code = |code: &Subject| matches!(type_of(code), "gs1" | "container" | "tracking");
-        demand(
+        require(
             self.former_codes.iter().all(is_code),
             "shared.subject-type",
             "former_codes",
         )?;
-        check::optional(self.reason.as_ref(), 1, 500, "reason")
+        check::optional_text(self.reason.as_ref(), 1, 500, "reason")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        // It reads what the founding record reads, but writes only the subject and its codes.
-        let mut founding = Touches::default();
-        self.details.touch(author, &mut founding)?;
-        touches.reads = founding.reads;
-        touches.commuting(&self.subject(author)?);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // It reads what the original record reads, but writes only the subject and its codes.
+        let mut original = AccessSet::default();
+        self.details.declare_access(author, &mut original)?;
+        access.reads = original.reads;
+        access.commuting(&self.subject(author)?);
         for code in self.details.codes().iter().chain(&self.former_codes) {
-            touches.commuting(code);
+            access.commuting(code);
         }
         Ok(())
     }
 }
 
-/// Refuses the change of a detail that other records rest on.
-pub(crate) fn unchanged(is_so: bool, field: &str) -> Result<(), Violation> {
-    demand(is_so, "shared.amendment-fixed", &format!("details.{field}"))
+/// Rejects a change to a detail that other records depend on.
+pub(crate) fn require_unchanged(is_unchanged: bool, field: &str) -> Result<(), Violation> {
+    require(is_unchanged, "shared.amendment-fixed", &format!("details.{field}"))
 }
 
 /// The rules of every amendment.

@@ -1,20 +1,20 @@
-//! Where a record comes from that was first made on another ledger.
+//! Provenance of records migrated from another ledger.
 
-use super::context::{Violation, demand};
+use super::context::{Violation, require};
 use crate::Payload;
 use ledger::{Hash, Record, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// The record with which the same party said the same on another ledger before it came to this one. It is the author's own word; who wants
-/// more asks it for the evidence file and checks that.
+/// A reference to the same party's original record on another ledger. It is self-declared; to verify it, ask the author
+/// for the evidence file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub struct Brought {
+pub struct Provenance {
     /// SHA-256 of the evidence file about it, which its author keeps.
     #[ts(type = "string")]
     pub evidence: Hash,
-    /// The other ledger's network.
+    /// The other ledger's network id.
     #[ts(type = "string")]
     pub network: Hash,
     /// RecordId there.
@@ -25,15 +25,19 @@ pub struct Brought {
     pub time: Time,
 }
 
-/// What is brought comes from elsewhere, and was there before it was signed here.
+/// Requires that the provenance names another network and does not postdate the record.
 pub(crate) fn check(record: &Record, payload: &Payload) -> Result<(), Violation> {
-    let Some(brought) = payload.brought() else {
+    let Some(provenance) = payload.provenance() else {
         return Ok(());
     };
-    demand(
-        brought.network != record.network(),
+    require(
+        provenance.network != record.network(),
         "shared.brought-from-here",
         "brought.network",
     )?;
-    demand(brought.time <= record.claimed(), "shared.brought-later", "brought.time")
+    require(
+        provenance.time <= record.claimed(),
+        "shared.brought-later",
+        "brought.time",
+    )
 }

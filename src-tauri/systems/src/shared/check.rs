@@ -1,17 +1,17 @@
-//! Checks of plain values, alike in every room. Each names the rule it applies.
+//! Stateless checks of primitive values, shared by all systems. Each failure names its rule.
 
 use super::codes::{Gln, UnLocode, is_country};
-use super::context::{Violation, demand, type_of};
-use super::goods::{LocalText, Place, Quantity, Unit, When, Who};
+use super::context::{Violation, require, type_of};
+use super::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
 use ledger::Subject;
 
-/// Millionths in one unit: the finest amount a [`Quantity`] can say.
+/// Millionths per unit: the resolution of a [`Quantity`].
 pub(crate) const MILLION: i64 = 1_000_000;
 /// The greatest amount in millionths: 2^53 − 1, about nine billion units, the greatest integer of the protocol (section 1).
-pub(crate) const MOST: i64 = 9_007_199_254_740_991;
+pub(crate) const MAX_MILLIONTHS: i64 = 9_007_199_254_740_991;
 
-/// `text` has `least` to `most` code points and nothing that canonical bytes may not hold.
-pub(crate) fn text(text: &str, least: usize, most: usize, field: &str) -> Result<(), Violation> {
+/// Checks that `text` has `min` to `max` code points and only characters allowed in canonical JSON.
+pub(crate) fn text(text: &str, min: usize, max: usize, field: &str) -> Result<(), Violation> {
     let plain =
         |c: char| matches!(c, ' '..='~' | '\u{A0}'..='\u{2FF}' | '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}');
     let mut count = 0;
@@ -20,51 +20,51 @@ pub(crate) fn text(text: &str, least: usize, most: usize, field: &str) -> Result
         count += 1;
         simple = simple && plain(c);
     }
-    if count < least || count > most {
+    if count < min || count > max {
         return Err(Violation::new("shared.text-length", field)
-            .with("least", least)
-            .with("most", most));
+            .with("least", min)
+            .with("most", max));
     }
-    demand(!text.trim().is_empty() || least == 0, "shared.text-length", field)?;
+    require(!text.trim().is_empty() || min == 0, "shared.text-length", field)?;
     // Only text with characters outside the wholly allowed ranges is examined closely.
-    demand(
+    require(
         simple || ledger::canonical::to_bytes(&text).is_ok(),
         "shared.text-characters",
         field,
     )
 }
 
-/// As [`text`], if there is one.
-pub(crate) fn optional(value: Option<&String>, least: usize, most: usize, field: &str) -> Result<(), Violation> {
-    value.map_or(Ok(()), |value| text(value, least, most, field))
+/// Like [`text`], for an optional value.
+pub(crate) fn optional_text(value: Option<&String>, min: usize, max: usize, field: &str) -> Result<(), Violation> {
+    value.map_or(Ok(()), |value| text(value, min, max, field))
 }
 
-/// A list has `least` to `most` members.
-pub(crate) fn list<T>(list: &[T], least: usize, most: usize, field: &str) -> Result<(), Violation> {
-    if (least..=most).contains(&list.len()) {
+/// Checks that a list has `min` to `max` members.
+pub(crate) fn list<T>(list: &[T], min: usize, max: usize, field: &str) -> Result<(), Violation> {
+    if (min..=max).contains(&list.len()) {
         return Ok(());
     }
     Err(Violation::new("shared.list-length", field)
-        .with("least", least)
-        .with("most", most))
+        .with("least", min)
+        .with("most", max))
 }
 
-/// A list ascends and has nothing twice.
+/// Checks that a list is strictly ascending.
 pub(crate) fn sorted<T: Ord>(list: &[T], field: &str) -> Result<(), Violation> {
-    demand(list.windows(2).all(|pair| pair[0] < pair[1]), "shared.sorted", field)
+    require(list.windows(2).all(|pair| pair[0] < pair[1]), "shared.sorted", field)
 }
 
-/// An integer lies between two others.
-pub(crate) fn range(value: i64, least: i64, most: i64, field: &str) -> Result<(), Violation> {
-    if (least..=most).contains(&value) {
+/// Checks that an integer is in `min..=max`.
+pub(crate) fn range(value: i64, min: i64, max: i64, field: &str) -> Result<(), Violation> {
+    if (min..=max).contains(&value) {
         return Ok(());
     }
     Err(Violation::new("shared.range", field)
-        .with("least", least)
-        .with("most", most))
+        .with("least", min)
+        .with("most", max))
 }
 
-/// A subject is of one of these types.
+/// Checks that a subject has one of these types.
 pub(crate) fn subject(subject: &Subject, types: &[&str], field: &str) -> Result<(), Violation> {
     if types.contains(&type_of(subject)) {
         return Ok(());
@@ -72,25 +72,25 @@ pub(crate) fn subject(subject: &Subject, types: &[&str], field: &str) -> Result<
     Err(Violation::new("shared.subject-type", field).with("types", types.join(", ")))
 }
 
-/// A partner is named by a subject of type `partner`.
-pub(crate) fn who(who: &Who, field: &str) -> Result<(), Violation> {
+/// Checks that a partner reference names a `partner` subject.
+pub(crate) fn party_ref(who: &PartyRef, field: &str) -> Result<(), Violation> {
     match who {
-        Who::Party(_) => Ok(()),
-        Who::Partner(partner) => subject(partner, &["partner"], field),
+        PartyRef::Party(_) => Ok(()),
+        PartyRef::Partner(partner) => subject(partner, &["partner"], field),
     }
 }
 
-/// At least one language, each text of good form.
-pub(crate) fn local(value: &LocalText, most: usize, field: &str) -> Result<(), Violation> {
+/// Checks that at least one language is given and that each text is valid.
+pub(crate) fn local_text(value: &LocalText, max: usize, field: &str) -> Result<(), Violation> {
     let texts = [("en", &value.en), ("zh", &value.zh), ("de", &value.de)];
-    demand(
+    require(
         texts.iter().any(|(_, text)| text.is_some()),
         "shared.name-missing",
         field,
     )?;
     for (language, value) in texts {
         if let Some(value) = value {
-            text(value, 1, most, field).map_err(|v| v.with("language", language))?;
+            text(value, 1, max, field).map_err(|v| v.with("language", language))?;
         }
     }
     Ok(())
@@ -98,26 +98,27 @@ pub(crate) fn local(value: &LocalText, most: usize, field: &str) -> Result<(), V
 
 /// ISO 3166-1 alpha-2, in capital letters.
 pub(crate) fn country(code: &str, field: &str) -> Result<(), Violation> {
-    demand(is_country(code), "shared.country", field)
+    require(is_country(code), "shared.country", field)
 }
 
-/// An amount that can be reckoned with: scale 0–6, not below zero, at most 2^53 − 1 millionths. Gives the millionths.
+/// Checks that a quantity is representable (scale 0–6, not negative, at most 2^53 − 1 millionths) and returns its
+/// millionths.
 pub(crate) fn quantity(quantity: &Quantity, field: &str) -> Result<i64, Violation> {
     quantity
         .millionths()
         .ok_or_else(|| Violation::new("shared.quantity-range", field))
 }
 
-/// As [`quantity`], and more than nothing; whole for units that are counted.
-pub(crate) fn some(amount: &Quantity, field: &str) -> Result<i64, Violation> {
+/// Like [`quantity`], and requires a positive amount, whole for countable units.
+pub(crate) fn positive_quantity(amount: &Quantity, field: &str) -> Result<i64, Violation> {
     let millionths = quantity(amount, field)?;
-    demand(millionths > 0, "shared.quantity-zero", field)?;
+    require(millionths > 0, "shared.quantity-zero", field)?;
     let counted = matches!(amount.unit, Unit::H87 | Unit::PR | Unit::SET);
-    demand(!counted || millionths % MILLION == 0, "shared.quantity-whole", field)?;
+    require(!counted || millionths % MILLION == 0, "shared.quantity-whole", field)?;
     Ok(millionths)
 }
 
-/// Name and codes of a place.
+/// Checks the name and codes of a place.
 pub(crate) fn place(place: &Place, field: &str) -> Result<(), Violation> {
     let check = || {
         text(&place.name, 1, 100, "name")?;
@@ -126,11 +127,11 @@ pub(crate) fn place(place: &Place, field: &str) -> Result<(), Violation> {
         }
         if let Some(code) = &place.locode {
             let good = UnLocode::parse(code).is_ok_and(|parsed| parsed.as_str() == code);
-            demand(good, "shared.locode", "locode")?;
+            require(good, "shared.locode", "locode")?;
         }
         if let Some(code) = &place.gln {
             let good = Gln::parse(code).is_ok_and(|parsed| parsed.as_str() == code);
-            demand(good, "shared.gln", "gln")?;
+            require(good, "shared.gln", "gln")?;
         }
         if let Some(point) = &place.point {
             range(point.lat_e6, -90_000_000, 90_000_000, "point.lat_e6")?;
@@ -138,12 +139,12 @@ pub(crate) fn place(place: &Place, field: &str) -> Result<(), Violation> {
         }
         Ok(())
     };
-    check().map_err(|violation: Violation| violation.inside(field))
+    check().map_err(|violation: Violation| violation.with_prefix(field))
 }
 
-/// `±hh:mm` between −12:00 and +14:00.
-pub(crate) fn when(when: &When, field: &str) -> Result<(), Violation> {
-    demand(zone_minutes(&when.zone).is_some(), "shared.zone", field)
+/// Checks that the offset is `±hh:mm` between −12:00 and +14:00.
+pub(crate) fn event_time(when: &EventTime, field: &str) -> Result<(), Violation> {
+    require(zone_minutes(&when.zone).is_some(), "shared.zone", field)
 }
 
 fn zone_minutes(zone: &str) -> Option<i32> {
@@ -153,10 +154,10 @@ fn zone_minutes(zone: &str) -> Option<i32> {
     let digit = |byte: &u8| byte.is_ascii_digit().then(|| i32::from(byte - b'0'));
     let (hours, minutes) = (digit(h1)? * 10 + digit(h2)?, digit(m1)? * 10 + digit(m2)?);
     let total = hours * 60 + minutes;
-    let most = match sign {
+    let max = match sign {
         b'+' => 14 * 60,
         b'-' => 12 * 60,
         _ => return None,
     };
-    (minutes < 60 && total <= most).then_some(total)
+    (minutes < 60 && total <= max).then_some(total)
 }

@@ -1,59 +1,61 @@
-//! Public codes (`gs1:`, `container:`, `tracking:`): owned by nobody, so anybody may claim one, and a second claim shows.
+//! Claims on public codes (`gs1:`, `container:`, `tracking:`). Codes have no owner, so any party may claim one and
+//! duplicate claims are visible.
 
 use super::amendment::{Amendable, Amendment};
-use super::context::{At, Said, type_of};
-use super::stand::Stand;
-use super::statement::own;
+use super::context::{BlockContext, RecordMeta, type_of};
+use super::stand::SubjectState;
+use super::statement::own_subject;
 use crate::{Payload, RuleSet};
 use ledger::{Party, Subject, SubjectParts};
 use serde::{Deserialize, Serialize};
 
-/// Claims a state keeps: the first ones, because a copied label comes later than the true one. Further ones are counted.
-const KEPT: usize = 24;
+/// Claims stored per code. The earliest are retained, because a copied label comes later than the genuine one; further
+/// claims are only counted.
+const MAX_STORED_CLAIMS: usize = 24;
 
-/// What is known of a public code.
+/// The state of a public code.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CodeState {
-    /// Who says the code is on what, in order, the first 24.
-    pub claims: Vec<Claim>,
-    /// A code depends on nothing: it may not be made to drag strangers' goods into evidence.
+    /// The first 24 claims, in order.
+    pub claims: Vec<CodeClaim>,
+    /// Always empty, so a claim cannot pull third parties' goods into evidence.
     pub links: Vec<Subject>,
-    /// How many claims came after those; from rule set 2 on only those of parties that have no place.
+    /// The number of further claims; from rule set 2 on, only those by parties not in `claims`.
     pub more: u64,
 }
 
-/// A party says that a code is on one of its subjects.
+/// A party's claim that a code identifies one of its subjects.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Claim {
-    /// Who.
+pub struct CodeClaim {
+    /// The claimant.
     pub party: Party,
-    /// On what.
+    /// The identified subject.
     pub subject: Subject,
 }
 
 impl CodeState {
-    /// With one more claim.
+    /// The state with one more claim.
     #[must_use]
-    pub(crate) fn claimed(&self, party: &Party, subject: Subject, rules: RuleSet) -> Self {
+    pub(crate) fn with_claim(&self, party: &Party, subject: Subject, rules: RuleSet) -> Self {
         let mut next = self.clone();
-        let claim = Claim { party: *party, subject };
+        let claim = CodeClaim { party: *party, subject };
         if next.claims.contains(&claim) {
             return next;
         }
-        // A party that uses a code again and again is one party, and keeps no other out.
-        if rules >= RuleSet::Two && next.claims.len() >= KEPT {
-            let among = |claims: &[Claim], party: &Party| claims.iter().any(|known| known.party == *party);
+        // A party that reuses a code counts once and cannot crowd out others.
+        if rules >= RuleSet::Two && next.claims.len() >= MAX_STORED_CLAIMS {
+            let among = |claims: &[CodeClaim], party: &Party| claims.iter().any(|known| known.party == *party);
             if among(&self.claims, party) {
                 return next;
             }
-            let repeated = |place: &usize| among(&self.claims[..*place], &self.claims[*place].party);
-            if let Some(place) = (0..self.claims.len()).rfind(repeated) {
-                next.claims.remove(place);
+            let repeated = |index: &usize| among(&self.claims[..*index], &self.claims[*index].party);
+            if let Some(index) = (0..self.claims.len()).rfind(repeated) {
+                next.claims.remove(index);
             }
         }
-        if next.claims.len() < KEPT {
+        if next.claims.len() < MAX_STORED_CLAIMS {
             next.claims.push(claim);
         } else {
             next.more = next.more.saturating_add(1);
@@ -61,9 +63,9 @@ impl CodeState {
         next
     }
 
-    /// How many parties claim it; with more than 24 claims at least so many.
+    /// The number of claiming parties; a lower bound beyond 24 claims.
     #[must_use]
-    pub fn parties(&self) -> u64 {
+    pub fn claimant_count(&self) -> u64 {
         let mut parties: Vec<&Party> = self.claims.iter().map(|claim| &claim.party).collect();
         parties.sort();
         parties.dedup();
@@ -73,21 +75,27 @@ impl CodeState {
     }
 }
 
-/// What a record puts under a public code: the subject it founds.
-fn claimed(code: &CodeState, name: &Subject, said: &Said<'_>, payload: &Payload, rules: RuleSet) -> CodeState {
+/// Applies a record to a public code: it claims the code for the subject it creates.
+fn apply_record(
+    code: &CodeState,
+    name: &Subject,
+    meta: &RecordMeta<'_>,
+    payload: &Payload,
+    rules: RuleSet,
+) -> CodeState {
     let subject = match payload {
-        Payload::ProductAmended(record) => return amended(code, name, said.party, record, rules),
-        Payload::ShipmentAmended(record) => return amended(code, name, said.party, record, rules),
-        Payload::ProductDefined(record) => own("product", said.party, &record.number),
-        Payload::SerialMade(record) => record.subject(said.party),
-        Payload::ShipmentPlanned(record) => own("shipment", said.party, &record.number),
+        Payload::ProductAmended(record) => return apply_amendment(code, name, meta.party, record, rules),
+        Payload::ShipmentAmended(record) => return apply_amendment(code, name, meta.party, record, rules),
+        Payload::ProductDefined(record) => own_subject("product", meta.party, &record.number),
+        Payload::SerialMade(record) => record.subject(meta.party),
+        Payload::ShipmentPlanned(record) => own_subject("shipment", meta.party, &record.number),
         _ => return code.clone(),
     };
-    subject.map_or_else(|_| code.clone(), |subject| code.claimed(said.party, subject, rules))
+    subject.map_or_else(|_| code.clone(), |subject| code.with_claim(meta.party, subject, rules))
 }
 
 /// An amendment claims the codes of its details, and gives up the others that it writes.
-fn amended<T: Amendable>(
+fn apply_amendment<T: Amendable>(
     code: &CodeState,
     name: &Subject,
     author: &Party,
@@ -98,21 +106,21 @@ fn amended<T: Amendable>(
         return code.clone();
     };
     if record.details.codes().contains(name) {
-        return code.claimed(author, subject, rules);
+        return code.with_claim(author, subject, rules);
     }
     let mut next = code.clone();
     next.claims.retain(|claim| claim.subject != subject);
     next
 }
 
-impl Stand for CodeState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self> {
+impl SubjectState for CodeState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
         let is_code = matches!(subject.parts(), SubjectParts::Code { .. }) && type_of(subject) != "alliance";
-        is_code.then(|| claimed(&Self::default(), subject, said, payload, at.alliance.rules))
+        is_code.then(|| apply_record(&Self::default(), subject, meta, payload, at.alliance.rules))
     }
 
-    fn hear(&self, subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-        claimed(self, subject, said, payload, at.alliance.rules)
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        apply_record(self, subject, meta, payload, at.alliance.rules)
     }
 
     fn links(&self) -> &[Subject] {

@@ -1,4 +1,5 @@
-//! What the rules see and what they answer: data, never a handle, so a validator and a light node run the same rule.
+//! Inputs and outputs of validation: context, access sets and violations. They are plain data, never handles, so
+//! validators and light nodes run the same rules.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -6,23 +7,23 @@ use std::sync::Arc;
 use ledger::{Commitment, Hash, Party, Profile, Record, Subject, Time, ValidatorSet};
 use serde::Serialize;
 
-use super::goods::Who;
+use super::goods::PartyRef;
 use crate::{RuleSet, State};
 
-/// A rule that is not kept.
+/// A violated rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{rule} at {field}")]
 pub struct Violation {
     /// Code of the rule; [`crate::rules`] lists them all with reason and source.
     pub rule: &'static str,
-    /// Path into the body (`packages.0.mark`), or the member of the record (`reads`); empty if none is to blame.
+    /// Path into the body (`packages.0.mark`), or a member of the record (`reads`); empty if no field is at fault.
     pub field: String,
-    /// What the wording of the rule fills in: `left`, `asked`, `unit` …
+    /// Arguments of the rule's message: `left`, `asked`, `unit` …
     pub values: BTreeMap<String, String>,
 }
 
 impl Violation {
-    /// `rule` is not kept by `field`.
+    /// A violation of `rule` by `field`.
     pub(crate) fn new(rule: &'static str, field: impl Into<String>) -> Self {
         Self {
             rule,
@@ -31,14 +32,14 @@ impl Violation {
         }
     }
 
-    /// With a value for the wording.
+    /// Adds a message argument.
     pub(crate) fn with(mut self, name: &str, value: impl ToString) -> Self {
         self.values.insert(name.to_owned(), value.to_string());
         self
     }
 
-    /// Seen from the object that holds this one under `prefix`.
-    pub(crate) fn inside(mut self, prefix: &str) -> Self {
+    /// Prefixes the field path with that of the enclosing object.
+    pub(crate) fn with_prefix(mut self, prefix: &str) -> Self {
         self.field = if self.field.is_empty() {
             prefix.to_owned()
         } else {
@@ -48,50 +49,56 @@ impl Violation {
     }
 }
 
-/// Nothing if `kept`, else the violation.
-pub(crate) fn demand(kept: bool, rule: &'static str, field: &str) -> Result<(), Violation> {
-    if kept { Ok(()) } else { Err(Violation::new(rule, field)) }
+/// Fails with a violation unless `condition` is true.
+pub(crate) fn require(condition: bool, rule: &'static str, field: &str) -> Result<(), Violation> {
+    if condition {
+        Ok(())
+    } else {
+        Err(Violation::new(rule, field))
+    }
 }
 
-/// A rule: its code, why there is one, and where it comes from.
+/// A rule with its code, rationale and source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Rule {
-    /// `system.what`.
+    /// The stable code, `system.name`.
     pub code: &'static str,
-    /// Why.
+    /// The rationale.
     pub reason: &'static str,
-    /// Standard, law, requirement (R-number of the founding papers) or protocol section.
+    /// Standard, law, requirement (R-number) or protocol section.
     pub source: &'static str,
 }
 
 /// How a record writes a subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Access {
-    /// Nothing is said of it: it hears of what happens to another, and changes by that as its own room sees fit.
-    Hears,
-    /// The order does not matter, or the subject's own rules decide it: nobody can block another by it. Moves no turn. A
-    /// subject owned by nobody (`gs1:`, `container:`, `tracking:`, `alliance:`) may come into being so.
+    /// The subject is a subscriber: it is notified of a record about another subject, and its own system decides the
+    /// effect.
+    Notify,
+    /// Order does not matter, or the subject's own rules decide it, so no party can block another. Does not advance the
+    /// turn. May create an unowned subject (`gs1:`, `container:`, `tracking:`, `alliance:`).
     Commuting,
-    /// As commuting; a subject that every party has, which comes into being with the first such record. Another's party is read with it.
-    Opens,
-    /// Decides the subject's course: its author must have seen the subject's newest turn.
+    /// Like commuting, for a per-party subject that the first such record creates. For another party's subject, that
+    /// party is read too.
+    Upsert,
+    /// Advances the subject's turn; the author must have seen the newest one.
     Exclusive,
-    /// The subject comes into being.
-    Founds,
+    /// Creates the subject.
+    Create,
 }
 
-/// A subject written.
+/// One write of an access set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// Which.
+    /// The written subject.
     pub subject: Subject,
-    /// How.
+    /// The access mode.
     pub access: Access,
 }
 
-/// What a record writes, reads and refers to; each list sorted, nothing twice.
+/// The subjects that a record writes and reads and the records it refers to. Each list is sorted and deduplicated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Touches {
+pub struct AccessSet {
     /// Written, 1–64.
     pub writes: Vec<Write>,
     /// Read, 0–64, none of them written.
@@ -100,17 +107,17 @@ pub struct Touches {
     pub refers: Vec<Hash>,
 }
 
-impl Touches {
-    /// The subjects written, sorted: what `subjects` of the record must say.
+impl AccessSet {
+    /// The written subjects, sorted; the record's `subjects` must equal this.
     #[must_use]
     pub fn subjects(&self) -> Vec<Subject> {
         self.writes.iter().map(|write| write.subject.clone()).collect()
     }
 
-    pub(crate) fn founds(&mut self, subject: Subject) {
+    pub(crate) fn creates(&mut self, subject: Subject) {
         self.writes.push(Write {
             subject,
-            access: Access::Founds,
+            access: Access::Create,
         });
     }
 
@@ -128,44 +135,45 @@ impl Touches {
         });
     }
 
-    pub(crate) fn opens(&mut self, subject: Subject) {
+    pub(crate) fn upserts(&mut self, subject: Subject) {
         self.writes.push(Write {
             subject,
-            access: Access::Opens,
+            access: Access::Upsert,
         });
     }
 
-    /// With those who hear of it, see [`hearers`](crate::shared::hearing::hearers).
+    /// Adds the subscribers as writes; see
+    /// [`transitive_subscribers`](crate::shared::propagation::transitive_subscribers).
     ///
     /// # Errors
     /// `shared.subjects-many`.
-    pub(crate) fn heard_by(mut self, hearers: impl Iterator<Item = Subject>) -> Result<Self, Violation> {
-        let access = Access::Hears;
-        self.writes.extend(hearers.map(|subject| Write { subject, access }));
-        self.finish()
+    pub(crate) fn with_subscribers(mut self, subscribers: impl Iterator<Item = Subject>) -> Result<Self, Violation> {
+        let access = Access::Notify;
+        self.writes.extend(subscribers.map(|subject| Write { subject, access }));
+        self.normalise()
     }
 
     pub(crate) fn reads(&mut self, subject: &Subject) {
         self.reads.push(subject.clone());
     }
 
-    /// Who is meant must be known here, so its subject is read; the author itself is at hand anyway.
-    pub(crate) fn who(&mut self, who: &Who, author: &Party) {
+    /// Reads the subject of a referenced party or partner, which must exist. The author's own is always in the context.
+    pub(crate) fn reads_party(&mut self, who: &PartyRef, author: &Party) {
         match who {
-            Who::Party(party) if party == author => {}
-            Who::Party(party) => self.reads.push(Subject::party(party)),
-            Who::Partner(partner) => self.reads.push(partner.clone()),
+            PartyRef::Party(party) if party == author => {}
+            PartyRef::Party(party) => self.reads.push(Subject::party(party)),
+            PartyRef::Partner(partner) => self.reads.push(partner.clone()),
         }
     }
 
-    /// Sorts the lists and makes them lists without repeats; of two ways to write a subject the stronger stands.
+    /// Sorts and deduplicates the lists. Of two access modes for one subject the stronger wins.
     ///
     /// # Errors
     /// `shared.subjects-many` above 64 subjects (protocol section 3).
-    pub(crate) fn finish(mut self) -> Result<Self, Violation> {
+    pub(crate) fn normalise(mut self) -> Result<Self, Violation> {
         self.writes
             .sort_by(|a, b| a.subject.cmp(&b.subject).then(b.access.cmp(&a.access)));
-        self.writes.dedup_by(|next, kept| next.subject == kept.subject);
+        self.writes.dedup_by(|next, previous| next.subject == previous.subject);
         self.reads.sort();
         self.reads.dedup();
         if !self.reads.is_empty() {
@@ -175,31 +183,31 @@ impl Touches {
         }
         self.refers.sort();
         self.refers.dedup();
-        let most = ledger::limits::SUBJECTS;
-        if self.writes.len() > most || self.reads.len() > ledger::limits::READS {
-            return Err(Violation::new("shared.subjects-many", "").with("most", most));
+        let max = ledger::limits::SUBJECTS;
+        if self.writes.len() > max || self.reads.len() > ledger::limits::READS {
+            return Err(Violation::new("shared.subjects-many", "").with("most", max));
         }
         Ok(self)
     }
 }
 
-/// A subject as it stands.
+/// A subject's current state with its counters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// What rules and strangers read.
+    /// The state that rules and third parties read.
     pub state: Arc<State>,
     /// How many records have written it, ≥ 1.
     pub count: u64,
-    /// How often an exclusive record has moved it; its founding is not counted.
+    /// The number of exclusive writes, not counting its creation.
     pub turn: u64,
     /// Height of its last change.
     pub changed: u64,
 }
 
-/// Who governs the network at a height: what is fixed by the headers and not by any subject.
+/// The network's governance at a height, as fixed by the headers rather than by any subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alliance {
-    /// What the genesis document says.
+    /// The profile from the genesis document.
     pub profile: Profile,
     /// The validators in force at the block's height.
     pub validators: ValidatorSet,
@@ -207,15 +215,15 @@ pub struct Alliance {
     pub rules: RuleSet,
 }
 
-/// All that rules may look at: exactly the subjects written, those read, and those that decide whether the author may speak
-/// ([`standing`](crate::standing)).
+/// Everything that rules may read: the subjects written, those read, and those that authorise the author
+/// ([`authority_subjects`](crate::authority_subjects)).
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
-    /// Height of the block the record is to stand in.
+    /// Height of the block that will contain the record.
     pub height: u64,
     /// Witnessed time of that block.
     pub time: Time,
-    /// Who governs the network.
+    /// The network's governance.
     pub alliance: &'a Alliance,
     /// The subjects that exist.
     pub entries: &'a BTreeMap<Subject, Entry>,
@@ -227,35 +235,35 @@ impl<'a> Context<'a> {
         self.entries.get(subject).map(|entry| entry.state.as_ref())
     }
 
-    /// As [`Context::state`], and the subject must exist.
+    /// Like [`Context::state`], but the subject must exist.
     pub(crate) fn existing(&self, subject: &Subject, field: &str) -> Result<&'a State, Violation> {
         self.state(subject)
             .ok_or_else(|| Violation::new("shared.no-such-subject", field).with("subject", subject))
     }
 
-    /// Whether `author` is who is meant: that party itself, or the party the partner has been linked to.
-    pub(crate) fn is(&self, author: &Party, who: &Who) -> bool {
+    /// Whether `who` is `author`, directly or as a linked partner.
+    pub(crate) fn is_same_party(&self, author: &Party, who: &PartyRef) -> bool {
         match who {
-            Who::Party(party) => party == author,
-            Who::Partner(partner) => self.state(partner).and_then(State::linked) == Some(*author),
+            PartyRef::Party(party) => party == author,
+            PartyRef::Partner(partner) => self.state(partner).and_then(State::linked_party) == Some(*author),
         }
     }
 }
 
-/// Where a record stands when it is applied.
+/// The block in which a record is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct At<'a> {
+pub struct BlockContext<'a> {
     /// Height of its block.
     pub height: u64,
     /// Witnessed time of its block.
     pub time: Time,
-    /// Who governs the network.
+    /// The network's governance.
     pub alliance: &'a Alliance,
 }
 
 /// A committed record as views read it.
 #[derive(Clone, Copy, Debug)]
-pub struct Told<'a> {
+pub struct CommittedRecord<'a> {
     /// The record.
     pub record: &'a Record,
     /// Its body.
@@ -266,26 +274,26 @@ pub struct Told<'a> {
     pub time: Time,
 }
 
-/// How views ask for the state of another subject.
+/// A callback with which views read other subjects' states.
 pub type Lookup<'a> = dyn Fn(&Subject) -> Option<Arc<State>> + 'a;
 
-/// What the rooms need of a signed record besides its body.
+/// The metadata of a signed record that the systems need in addition to its body.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Said<'a> {
-    /// What it commits to beside what it says.
+pub(crate) struct RecordMeta<'a> {
+    /// Its commitments to private fields.
     pub(crate) commits: &'a [Commitment],
     /// RecordId.
     pub(crate) id: Hash,
-    /// Who speaks.
+    /// The author.
     pub(crate) party: &'a Party,
-    /// With which key.
+    /// The signing key.
     pub(crate) key: &'a ledger::PublicKey,
-    /// On which ledger.
+    /// The network id.
     pub(crate) network: Hash,
 }
 
-impl<'a> Said<'a> {
-    pub(crate) fn of(record: &'a Record) -> Self {
+impl<'a> RecordMeta<'a> {
+    pub(crate) fn from_record(record: &'a Record) -> Self {
         Self {
             commits: record.commits(),
             id: record.id(),
@@ -295,19 +303,19 @@ impl<'a> Said<'a> {
         }
     }
 
-    /// What the private field of this name is committed to with, if there is one.
-    pub(crate) fn committed(&self, name: &str) -> Option<Hash> {
+    /// The commitment to the private field of this name, if there is one.
+    pub(crate) fn commitment(&self, name: &str) -> Option<Hash> {
         let found = self.commits.iter().find(|commitment| commitment.name == name);
         found.map(|commitment| commitment.hash)
     }
 }
 
-/// `lot` of `lot:did:key:…:L-1`; the scheme of a public code.
+/// The subject's type, such as `lot` in `lot:did:key:…:L-1`, or the scheme of a public code.
 pub(crate) fn type_of(subject: &Subject) -> &str {
     subject.as_str().split(':').next().unwrap_or_default()
 }
 
-/// Whether `subject` is `type:party:…` of this party. Compares text: a subject's party is written in its one form.
+/// Whether this party owns `subject`.
 pub(crate) fn owned_by(subject: &Subject, party: &Party) -> bool {
     subject.owner() == Some(*party)
 }

@@ -1,12 +1,12 @@
-//! What subjects publish to the other rooms. Rooms never read each other's states.
+//! Read-only facts that subjects expose to other systems. Systems never read each other's states directly.
 
-use super::goods::{LocalText, Unit, Who};
+use super::goods::{LocalText, PartyRef, Unit};
 use super::money::Bps;
-use super::standing::{Inspection, Spot};
+use super::standing::{Inspection, StoredPlace};
 use crate::marketplace::records::{Incoterm, Line};
 use ledger::{Hash, Party, Subject, Time};
 
-/// What a product publishes.
+/// The facts of a product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProductFacts<'a> {
     /// GTIN-14.
@@ -17,63 +17,64 @@ pub struct ProductFacts<'a> {
     pub name: &'a LocalText,
     /// Net mass of one unit in grams, when the unit is not a mass.
     pub net_grams: Option<i64>,
-    /// A recall of it stands.
+    /// It is under recall.
     pub recalled: bool,
     /// Unit it is counted in.
     pub unit: Unit,
 }
 
-/// What a lot or item publishes.
+/// The facts of a lot or item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GoodsFacts<'a> {
     /// A lot.
     Lot {
         /// The product it is of.
         product: Option<&'a Subject>,
-        /// Country of origin as its maker said it; of processed goods the one they were processed in, where its place has a UN/LOCODE.
+        /// Country of origin as declared by the maker. For processed goods, the country of processing if its place has
+        /// a UN/LOCODE.
         origin: Option<&'a str>,
         /// The last inspections, oldest first.
         inspections: &'a [Inspection],
         /// Unit it is counted in.
         unit: Unit,
-        /// Millionths of the unit that are neither used, packed nor singled out.
-        left: i64,
+        /// Millionths of the unit that are not used, packed or serialised.
+        remaining: i64,
         /// When it was made.
-        made: Time,
-        /// It was found never to have been made.
+        made_at: Time,
+        /// A correction voided it: it was never made.
         void: bool,
     },
-    /// A piece with its own number.
+    /// A serialised item.
     Serial {
         /// The shipment it was last packed in.
         shipment: Option<&'a Subject>,
         /// When it was made.
-        made: Time,
-        /// It was found never to have been made.
+        made_at: Time,
+        /// A correction voided it: it was never made.
         void: bool,
     },
 }
 
-/// What a shipment publishes.
+/// The facts of a shipment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ShipmentFacts<'a> {
-    /// Its goods are at the consignee's.
+    /// It has been delivered.
     pub delivered: bool,
-    /// A return was closed with what it brought back.
+    /// It was used to close a return.
     pub refunded: bool,
-    /// Who receives.
-    pub consignee: &'a Who,
-    /// Who sends.
-    pub consignor: &'a Who,
-    /// Who holds the goods.
-    pub holder: &'a Who,
-    /// Where it was last.
-    pub place: Option<&'a Spot>,
-    /// The orders whose goods it carries, and the filings about it.
-    pub tells: &'a [Subject],
+    /// The consignee.
+    pub consignee: &'a PartyRef,
+    /// The consignor (shipper).
+    pub consignor: &'a PartyRef,
+    /// The current holder of custody.
+    pub holder: &'a PartyRef,
+    /// The last known place.
+    pub place: Option<&'a StoredPlace>,
+    /// Its subscribers: the orders whose goods it carries, and its customs filings.
+    pub subscribers: &'a [Subject],
 }
 
-/// What a certificate publishes.
+/// The facts of a certificate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CertificateFacts<'a> {
     /// Standard or scheme.
@@ -84,7 +85,7 @@ pub struct CertificateFacts<'a> {
     pub valid_from: Time,
     /// Last moment of validity.
     pub valid_until: Time,
-    /// It covers nothing any more.
+    /// The issuer has revoked it.
     pub revoked: bool,
 }
 
@@ -96,39 +97,39 @@ impl CertificateFacts<'_> {
     }
 }
 
-/// What an order publishes.
+/// The facts of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OrderFacts<'a> {
-    /// Who buys.
-    pub buyer: &'a Who,
-    /// Who sells.
-    pub seller: &'a Who,
+    /// The buyer.
+    pub buyer: &'a PartyRef,
+    /// The seller.
+    pub seller: &'a PartyRef,
     /// Both are bound, and it is not cancelled.
     pub binding: bool,
-    /// What was ordered.
+    /// The ordered lines.
     pub lines: &'a [Line],
-    /// On which terms.
+    /// The Incoterm.
     pub incoterm: Incoterm,
-    /// Where it is to be.
-    pub place: &'a Spot,
-    /// Until when.
-    pub by: Time,
+    /// The delivery place.
+    pub place: &'a StoredPlace,
+    /// The delivery deadline.
+    pub deadline: Time,
     /// Its contract.
     pub contract: Option<&'a Subject>,
     /// A shipment of its goods has been planned.
     pub planned: bool,
     /// The buyer has signed a goods receipt.
     pub received: bool,
-    /// For each line how much came by the buyer's goods receipts, in millionths of its unit.
-    pub came: &'a [i64],
+    /// Received quantity per line, in millionths of its unit.
+    pub received_amounts: &'a [i64],
 }
 
 impl OrderFacts<'_> {
     /// The other side of `party`, if that is one of the two.
     #[must_use]
-    pub fn other(&self, party: &Party) -> Option<&Who> {
-        let us = Who::Party(*party);
-        match (*self.buyer == us, *self.seller == us) {
+    pub fn counterparty(&self, party: &Party) -> Option<&PartyRef> {
+        let own_ref = PartyRef::Party(*party);
+        match (*self.buyer == own_ref, *self.seller == own_ref) {
             (true, _) => Some(self.seller),
             (_, true) => Some(self.buyer),
             _ => None,
@@ -136,18 +137,18 @@ impl OrderFacts<'_> {
     }
 }
 
-/// What an invoice publishes.
+/// The facts of an invoice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvoiceFacts<'a> {
     /// For which order.
     pub order: &'a Subject,
-    /// Who owes.
-    pub payer: &'a Who,
-    /// The payer has said that it owes it.
+    /// The debtor.
+    pub payer: &'a PartyRef,
+    /// The payer has acknowledged it.
     pub owed: bool,
-    /// Last moment to pay.
+    /// Payment deadline.
     pub due: Time,
-    /// Some of it was paid, by anybody's word.
+    /// A payment has been reported or confirmed.
     pub paid: bool,
     /// Nothing is left to pay.
     pub settled: bool,
@@ -156,36 +157,39 @@ pub struct InvoiceFacts<'a> {
 }
 
 impl InvoiceFacts<'_> {
-    /// The rule of the credit room that keeps a lender from advancing money on it now.
+    /// The credit rule, if any, that prevents financing the invoice at `now`.
     #[must_use]
-    pub fn obstacle(&self, now: Time) -> Option<&'static str> {
+    pub fn financing_obstacle(&self, now: Time) -> Option<&'static str> {
         let over = self.paid || self.settled || now > self.due;
         let obstacles = [
             (!self.owed, "credit.invoice-not-owed"),
             (self.pledged.is_some(), "credit.invoice-pledged"),
             (over, "credit.invoice-over"),
         ];
-        obstacles.into_iter().find(|(stands, _)| *stands).map(|(_, rule)| rule)
+        obstacles
+            .into_iter()
+            .find(|(applies, _)| *applies)
+            .map(|(_, rule)| rule)
     }
 }
 
-/// What a contract publishes.
+/// The facts of a contract.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ContractFacts<'a> {
     /// Its order.
     pub order: &'a Subject,
-    /// Who buys.
+    /// The buyer.
     pub buyer: Party,
-    /// Who sells.
+    /// The seller.
     pub seller: Party,
     /// Both are bound.
     pub binding: bool,
-    /// For each clause what is undisputed and not met: what was due before its newest claim, and all that is claimed.
+    /// For each clause, the undisputed and unmet amounts: that due before its newest claim, and the total claimed.
     pub due: Vec<[Option<Due>; 2]>,
 }
 
 impl ContractFacts<'_> {
-    /// What is due on a clause at this time.
+    /// The amount due on a clause at this time.
     #[must_use]
     pub fn due(&self, clause: u8, time: Time) -> Option<Due> {
         let due = self.due.get(usize::from(clause))?.iter().flatten();
@@ -193,28 +197,28 @@ impl ContractFacts<'_> {
     }
 }
 
-/// What one side of a contract owes the other.
+/// An amount that one side of a contract owes the other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Due {
-    /// Who owes.
+    /// The debtor.
     pub debtor: Party,
-    /// Of the contract's value.
+    /// The share of the contract's value.
     pub share: Bps,
-    /// What was met of the same clause before.
+    /// The share already met under the same clause.
     pub met: Bps,
     /// Witnessed time from which it can no longer be disputed.
     pub from: Time,
 }
 
-/// What a customs filing publishes.
+/// The facts of a customs filing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FilingFacts<'a> {
     /// The shipment.
     pub shipment: &'a Subject,
     /// The authority that decides.
     pub authority: Option<Party>,
-    /// The goods may go on.
+    /// The goods are released.
     pub released: bool,
-    /// The goods are held, inspected or detained; the record that says so.
+    /// The decision that holds, inspects or detains the goods, if any.
     pub held: Option<Hash>,
 }

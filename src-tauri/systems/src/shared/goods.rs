@@ -1,4 +1,4 @@
-//! Plain values that the rooms share: names in three languages, places, amounts of goods, who is meant.
+//! Value types shared by all systems: localised text, quantities, places, event times and party references.
 
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub struct LocalText {
 impl LocalText {
     /// A name that is the same in every language.
     #[must_use]
-    pub fn everywhere(name: &str) -> Self {
+    pub fn in_all_languages(name: &str) -> Self {
         let same = || Some(name.to_owned());
         Self {
             en: same(),
@@ -36,7 +36,7 @@ impl LocalText {
         }
     }
 
-    /// Each different text of it, in the order English, Chinese, German.
+    /// Its distinct texts, in the order English, Chinese, German.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
         let (en, zh, de) = (self.en.as_deref(), self.zh.as_deref(), self.de.as_deref());
         let zh = zh.filter(|zh| en != Some(zh));
@@ -77,23 +77,26 @@ pub struct Quantity {
     /// The digits, without the point.
     #[ts(type = "number")]
     pub value: i64,
-    /// How many of the digits stand behind the point.
+    /// The number of decimal places.
     pub scale: u8,
     /// Unit of measure.
     pub unit: Unit,
 }
 
 impl Quantity {
-    /// The amount in millionths of the unit; `None` below zero, with a scale above 6, or above 2^53 − 1 millionths (about
-    /// nine billion units): what cannot be reckoned exactly is refused (rule `shared.quantity-range`).
+    /// The amount in millionths of the unit. `None` if it is negative, has a scale above 6, or exceeds 2^53 − 1
+    /// millionths (about nine billion units); rule `shared.quantity-range` rejects such values.
     #[must_use]
     pub fn millionths(&self) -> Option<i64> {
         let missing = 6_u8.checked_sub(self.scale)?;
         let amount = self.value.checked_mul(10_i64.pow(u32::from(missing)))?;
-        (0..=crate::shared::check::MOST).contains(&amount).then_some(amount)
+        (0..=crate::shared::check::MAX_MILLIONTHS)
+            .contains(&amount)
+            .then_some(amount)
     }
 
-    /// The amount in millionths of this unit, where both are of mass; else of its own, which rules see to be the same one.
+    /// The amount in millionths of `unit` if both are units of mass; otherwise in its own unit, which the rules require
+    /// to be the same.
     #[must_use]
     pub fn millionths_in(&self, unit: Unit) -> i64 {
         let millionths = self.millionths().unwrap_or_default();
@@ -106,9 +109,9 @@ impl Quantity {
         }
     }
 
-    /// An amount of millionths, written with as few digits behind the point as it needs.
+    /// A quantity from millionths, with the fewest decimal places.
     #[must_use]
-    pub fn of_millionths(millionths: i64, unit: Unit) -> Self {
+    pub fn from_millionths(millionths: i64, unit: Unit) -> Self {
         let (mut value, mut scale) = (millionths, 6);
         while scale > 0 && value % 10 == 0 {
             value /= 10;
@@ -146,7 +149,7 @@ impl fmt::Display for Quantity {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Place {
-    /// Name as people say it, 1–100 code points.
+    /// Common name, 1–100 code points.
     pub name: String,
     /// ISO 3166-1 alpha-2.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -160,7 +163,7 @@ pub struct Place {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub gln: Option<String>,
-    /// Where on Earth.
+    /// Coordinates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub point: Option<Point>,
@@ -181,7 +184,7 @@ pub struct Point {
 /// When something happened, by the author's clock, with the local offset that people there used.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
-pub struct When {
+pub struct EventTime {
     /// UTC.
     #[ts(type = "string")]
     pub time: Time,
@@ -189,17 +192,17 @@ pub struct When {
     pub zone: String,
 }
 
-/// Who is meant: a party with a key of its own, or a partner somebody has named (`partner:…`).
+/// A reference to a party with its own key, or to a partner that another party has named (`partner:…`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum Who {
+pub enum PartyRef {
     /// A party of this ledger.
     Party(#[ts(type = "string")] Party),
     /// The subject under which a party without a key was named.
     Partner(#[ts(type = "string")] Subject),
 }
 
-/// How goods move (UN/ECE Recommendation 19 modes in the words of DCSA Track & Trace 3.0).
+/// The mode of transport (UN/ECE Recommendation 19, named as in DCSA Track & Trace 3.0).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Mode {

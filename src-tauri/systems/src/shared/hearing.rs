@@ -1,74 +1,88 @@
-//! Who hears of what happens to a subject.
+//! Propagates a record to the subjects that subscribe to the ones it writes.
 //!
-//! A shipment tells its orders and filings, an order its contract and the credit files of both sides, and so on: each state names those who
-//! hear of it ([`State::tells`]). A record about one of them is written to all that can be reached so. Nothing here knows a room: that a
-//! scan at a terminal moves a contract is decided by the contract alone, which reads the record that it hears.
+//! Each state lists its subscribers ([`State::subscribers`]): a shipment its orders and filings, an order its contract
+//! and both sides' credit files, and so on. A record is written to all transitive subscribers. This module knows no
+//! system: each subscriber alone decides how a record affects it.
 //!
-//! Records are signed out of reach, and who hears must be known for that. So nobody needs to know how a credit file stands, and a customs
-//! filing, which others make and take back while goods are on their way, hears of them if their holder knows of it.
+//! Records are signed offline and must list their subscribers. The author therefore need not know a credit file's
+//! state. A customs filing, which others make and withdraw while goods are in transit, is notified only if the author
+//! knows of it.
 
 use super::context::{Access, Context, Violation, type_of};
 use crate::State;
 use ledger::{Record, Subject};
 
-/// All who hear of what happens to `about`, these themselves not among them; sorted. `tells` gives whom a subject tells.
-pub(crate) fn hearers<T: AsRef<[Subject]>>(about: &[Subject], tells: impl Fn(&Subject) -> Option<T>) -> Vec<Subject> {
-    let (mut heard, mut asked) = (about.to_vec(), 0);
-    // A record names at most 64 subjects: what is told to more is refused, and need not be looked for.
-    while let Some(next) = heard.get(asked).filter(|_| heard.len() <= ledger::limits::SUBJECTS) {
-        for hearer in tells(next).iter().flat_map(T::as_ref) {
-            if !heard.contains(hearer) {
-                heard.push(hearer.clone());
+/// The transitive subscribers of `about`, excluding `about` itself; sorted. `subscribers_of` returns a subject's direct
+/// subscribers.
+pub(crate) fn transitive_subscribers<T: AsRef<[Subject]>>(
+    about: &[Subject],
+    subscribers_of: impl Fn(&Subject) -> Option<T>,
+) -> Vec<Subject> {
+    let (mut subscribers, mut cursor) = (about.to_vec(), 0);
+    // A record names at most 64 subjects and is rejected beyond that, so stop searching.
+    while let Some(next) = subscribers
+        .get(cursor)
+        .filter(|_| subscribers.len() <= ledger::limits::SUBJECTS)
+    {
+        for subscriber in subscribers_of(next).iter().flat_map(T::as_ref) {
+            if !subscribers.contains(subscriber) {
+                subscribers.push(subscriber.clone());
             }
         }
-        asked += 1;
+        cursor += 1;
     }
-    heard.drain(..about.len());
-    heard.sort_unstable();
-    heard
+    subscribers.drain(..about.len());
+    subscribers.sort_unstable();
+    subscribers
 }
 
-/// Whether a subject hears and tells nobody: a credit file, which hears of all that its party does. Who writes to it need not know how it
-/// stands, and so gets no look into its party's other trade.
+/// Whether a subject has no subscribers of its own: a credit file, which is notified of all its party's trade. Authors
+/// need not know its state, and so learn nothing about that party's other trade.
 #[must_use]
-pub fn only_hears(subject: &Subject) -> bool {
+pub fn is_sink(subject: &Subject) -> bool {
     type_of(subject) == "credit"
 }
 
-/// Whether a subject hears only of what is done by who knows of it: a customs filing. What it does not hear of changes nothing but how long
-/// its authority seems to have waited.
+/// Whether a subscriber may be omitted: a customs filing. A missed record only affects how long its authority appears
+/// to have waited.
 #[must_use]
-pub fn may_miss(subject: &Subject) -> bool {
+pub fn is_optional_subscriber(subject: &Subject) -> bool {
     type_of(subject) == "filing"
 }
 
-/// The record is written to those who hear of what it is about, and to nobody else. A filing may be missing, and one that was taken back
-/// may still be among them.
-pub(crate) fn check(record: &Record, accesses: &[Access], is_heard: bool, ctx: &Context<'_>) -> Result<(), Violation> {
-    let of = |hears: bool| {
+/// Requires that the record notifies exactly its subscribers. A filing may be omitted, and a withdrawn one may still be
+/// listed.
+pub(crate) fn check(
+    record: &Record,
+    accesses: &[Access],
+    propagates: bool,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let subjects_where = |notified: bool| {
         let written = record.subjects().iter().zip(accesses);
-        let found = written.filter(move |(_, access)| (**access == Access::Hears) == hears);
+        let found = written.filter(move |(_, access)| (**access == Access::Notify) == notified);
         found.map(|(subject, _)| subject.clone()).collect::<Vec<_>>()
     };
-    let named = of(true);
-    if !is_heard && named.is_empty() {
+    let named = subjects_where(true);
+    if !propagates && named.is_empty() {
         return Ok(());
     }
-    let about = of(false);
-    let heard = hearers(&about, |subject| ctx.state(subject).map(State::tells));
-    if heard == named {
+    let about = subjects_where(false);
+    let subscribers = transitive_subscribers(&about, |subject| ctx.state(subject).map(State::subscribers));
+    if subscribers == named {
         return Ok(());
     }
     let concerned = |subject: &Subject| {
         let filing = ctx.state(subject).and_then(State::filing);
-        filing.is_some_and(|filing| heard.contains(filing.shipment) || about.contains(filing.shipment))
+        filing.is_some_and(|filing| subscribers.contains(filing.shipment) || about.contains(filing.shipment))
     };
-    let good = |subject: &&Subject| may_miss(subject) && (!named.contains(*subject) || concerned(subject));
-    let differing = heard
+    let tolerated =
+        |subject: &&Subject| is_optional_subscriber(subject) && (!named.contains(*subject) || concerned(subject));
+    let differing = subscribers
         .iter()
         .chain(&named)
-        .filter(|subject| heard.contains(subject) != named.contains(subject));
-    match differing.filter(|subject| !good(subject)).min() {
+        .filter(|subject| subscribers.contains(subject) != named.contains(subject));
+    match differing.filter(|subject| !tolerated(subject)).min() {
         Some(subject) => Err(Violation::new("shared.hearers", "subjects").with("subject", subject)),
         None => Ok(()),
     }
@@ -76,26 +90,26 @@ pub(crate) fn check(record: &Record, accesses: &[Access], is_heard: bool, ctx: &
 
 #[cfg(test)]
 mod tests {
-    use super::only_hears;
-    use crate::testing::{Step, Story, World, party, tell_in, trade};
+    use super::is_sink;
+    use crate::testing::{Scenario, Step, World, party, run_scenario_in, trade};
 
-    /// A carrier out of reach knows its goods and their order, and nobody's credit file.
+    /// An offline carrier knows its goods and their order, but no credit files.
     #[test]
-    fn who_writes_to_a_credit_file_need_not_know_it() {
-        let mut world = tell_in(
-            World::with(&["M", "C", "B"]),
-            Story("goods are packed", trade::packed()),
+    fn notifying_credit_file_needs_no_state() {
+        let mut world = run_scenario_in(
+            World::with_parties(&["M", "C", "B"]),
+            Scenario("goods are packed", trade::packed()),
         );
         for file in ["credit:@M:self", "credit:@B:self"] {
             let file = world.subject(file);
             assert!(world.entries.remove(&file).is_some());
         }
-        let Step(_, who, kind, body, _) = trade::moved("", "logistics.departed", "CNXIA", 10);
+        let Step(_, who, kind, body, _) = trade::movement("", "logistics.departed", "CNXIA", 10);
         let payload = world.payload(kind, &body).unwrap();
-        let touches = world.touches(&payload, &party(who)).unwrap();
-        let files = touches.writes.iter().filter(|write| only_hears(&write.subject));
+        let access = world.access_set(&payload, &party(who)).unwrap();
+        let files = access.writes.iter().filter(|write| is_sink(&write.subject));
         assert_eq!(files.count(), 2);
-        let record = world.sign(who, &payload, &touches);
-        assert_eq!(world.judge(&record, &payload, &touches), Ok(()));
+        let record = world.sign(who, &payload, &access);
+        assert_eq!(world.validate(&record, &payload, &access), Ok(()));
     }
 }

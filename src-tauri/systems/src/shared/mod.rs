@@ -1,4 +1,4 @@
-//! What every system speaks with.
+//! Types, traits and checks shared by all business systems.
 
 pub mod amendment;
 pub mod brought;

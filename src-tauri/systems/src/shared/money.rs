@@ -1,6 +1,7 @@
-//! Money and shares of it. Amounts never stand on the ledger in clear: records commit to them, and the parties open them to each other.
+//! Money, prices and shares in basis points. Amounts are never public: records commit to them, and the parties disclose
+//! them to each other.
 
-use super::context::{Violation, demand};
+use super::context::{Violation, require};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -13,7 +14,7 @@ impl Bps {
     /// All of it.
     pub const WHOLE: Self = Self(10_000);
 
-    /// So much of an amount in minor units, rounded half to even (protocol section 19).
+    /// This share of an amount in minor units, rounded half to even (protocol section 19).
     #[must_use]
     pub fn of(self, amount: i64) -> i64 {
         let (product, whole) = (i128::from(amount) * i128::from(self.0), 10_000);
@@ -23,26 +24,26 @@ impl Bps {
     }
 }
 
-/// A share lies between two others.
-pub(crate) fn share(share: Bps, least: u32, most: u32, field: &str) -> Result<(), Violation> {
-    demand((least..=most).contains(&share.0), "shared.share", field)
-        .map_err(|violation| violation.with("least", least).with("most", most))
+/// Checks that a share is in `min..=max`.
+pub(crate) fn check_share(share: Bps, min: u32, max: u32, field: &str) -> Result<(), Violation> {
+    require((min..=max).contains(&share.0), "shared.share", field)
+        .map_err(|violation| violation.with("least", min).with("most", max))
 }
 
-/// Of lines either each says its part of the value, together all of it, or none does.
-pub(crate) fn parts(parts: impl Iterator<Item = Option<Bps>>, field: &str) -> Result<(), Violation> {
+/// Checks that either all lines have a share, totalling 10,000, or none does.
+pub(crate) fn check_line_shares(parts: impl Iterator<Item = Option<Bps>>, field: &str) -> Result<(), Violation> {
     let (mut sum, mut each) = (0, true);
     for (i, part) in parts.enumerate() {
         each &= part.is_some();
         if let Some(part) = part {
-            share(part, 1, 10_000, &format!("{field}.{i}.share"))?;
+            check_share(part, 1, 10_000, &format!("{field}.{i}.share"))?;
             sum += part.0;
         }
     }
-    demand(sum == 0 || (each && sum == 10_000), "marketplace.shares", field)
+    require(sum == 0 || (each && sum == 10_000), "marketplace.shares", field)
 }
 
-/// How many digits of an amount are minor units (ISO 4217:2015); two where nothing else is said.
+/// The number of minor-unit digits of a currency (ISO 4217:2015); two by default.
 #[must_use]
 pub fn minor_digits(currency: &str) -> u8 {
     match currency {
@@ -65,13 +66,13 @@ pub struct Money {
     pub currency: String,
 }
 
-/// What the lines of an order cost: the private field `prices`.
+/// The prices of an order's lines: the private field `prices`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Prices {
     /// ISO 4217 code.
     pub currency: String,
-    /// Freight and insurance that the buyer pays beside the goods, in minor units.
+    /// Freight and insurance that the buyer pays in addition to the goods, in minor units.
     #[ts(type = "number")]
     pub freight: i64,
     /// For each line of the record the price of the whole line, in minor units.
@@ -80,13 +81,13 @@ pub struct Prices {
 }
 
 impl Prices {
-    /// What the goods cost.
+    /// The total price of the goods.
     #[must_use]
     pub fn goods(&self) -> i64 {
         self.lines.iter().fold(0, |sum: i64, line| sum.saturating_add(*line))
     }
 
-    /// What the buyer pays: the contract's value.
+    /// The total that the buyer pays: the contract's value.
     #[must_use]
     pub fn total(&self) -> i64 {
         self.goods().saturating_add(self.freight)

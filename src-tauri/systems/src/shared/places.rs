@@ -1,11 +1,11 @@
-//! What towns and countries are called in the three languages.
+//! Names of trade places and countries in the three languages.
 //!
-//! A place is said by one name, in whatever language its author speaks. Where it bears a UN/LOCODE that we know, screens
-//! name it in the reader's language; the record keeps what was said. Only views and wording read this, never a rule. The UI reads
-//! the same list (`assets/reference/SOURCES.md`).
+//! A record names a place in its author's language. If it has a known UN/LOCODE, views show the name in the reader's
+//! language; the record is unchanged. Only views and messages use this list, never rules. The UI reads the same list
+//! (`assets/reference/SOURCES.md`).
 
 use super::goods::LocalText;
-use super::standing::Spot;
+use super::standing::StoredPlace;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -45,13 +45,13 @@ static BY_CODE: LazyLock<BTreeMap<&str, &TradePlace>> = LazyLock::new(|| {
     trade_places().iter().flat_map(codes).collect()
 });
 
-/// All places of the trade.
+/// All known trade places.
 #[must_use]
 pub fn trade_places() -> &'static [TradePlace] {
     &TRADE_PLACES
 }
 
-/// The place of the trade that has this among its codes.
+/// Looks up a trade place by any of its codes.
 #[must_use]
 pub fn trade_place(code: &str) -> Option<&'static TradePlace> {
     BY_CODE.get(code).copied()
@@ -74,10 +74,10 @@ pub fn country(code: &str) -> Option<LocalText> {
     Some(LocalText { en, zh, de })
 }
 
-/// The name of a place in every language: by its code if we know it, else as it was said.
-pub(crate) fn named(spot: &Spot) -> LocalText {
+/// The name of a place in every language: from the list if its code is known, otherwise as recorded.
+pub(crate) fn localised_name(spot: &StoredPlace) -> LocalText {
     let Some(known) = spot.locode.as_deref().and_then(trade_place) else {
-        return LocalText::everywhere(&spot.name);
+        return LocalText::in_all_languages(&spot.name);
     };
     let [en, zh, de] = known.names.map(|name| Some(name.to_owned()));
     LocalText { en, zh, de }
@@ -87,8 +87,8 @@ pub(crate) fn named(spot: &Spot) -> LocalText {
 mod tests {
     use super::*;
 
-    fn spot(name: &str, locode: Option<&str>) -> Spot {
-        Spot {
+    fn spot(name: &str, locode: Option<&str>) -> StoredPlace {
+        StoredPlace {
             gln: None,
             locode: locode.map(str::to_owned),
             name: name.to_owned(),
@@ -104,12 +104,12 @@ mod tests {
     }
 
     #[test]
-    fn a_known_code_is_named_in_each_language_and_any_other_place_as_it_was_said() {
-        let duisburg = named(&spot("Duisburg Intermodal Terminal", Some("DEDUI")));
+    fn localises_known_codes_and_keeps_other_names() {
+        let duisburg = localised_name(&spot("Duisburg Intermodal Terminal", Some("DEDUI")));
         assert_eq!(duisburg.texts().collect::<Vec<_>>(), ["Duisburg", "杜伊斯堡"]);
         let (mill, unknown) = (spot("吉林 mill", None), spot("Somewhere", Some("XXXXX")));
-        assert_eq!(named(&mill).texts().collect::<Vec<_>>(), ["吉林 mill"]);
-        assert_eq!(named(&unknown).texts().collect::<Vec<_>>(), ["Somewhere"]);
+        assert_eq!(localised_name(&mill).texts().collect::<Vec<_>>(), ["吉林 mill"]);
+        assert_eq!(localised_name(&unknown).texts().collect::<Vec<_>>(), ["Somewhere"]);
         let vietnam = country("VN").unwrap();
         assert_eq!(vietnam.texts().collect::<Vec<_>>(), ["Vietnam", "越南"]);
         assert_eq!(country("XX"), None);

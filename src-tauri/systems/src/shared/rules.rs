@@ -1,49 +1,53 @@
-//! Rules that every record keeps, whatever it says.
+//! Validation rules that apply to every record, regardless of its kind.
 
-use super::context::{Access, Context, Rule, Touches, Violation, demand, owned_by};
-use super::hearing::only_hears;
+use super::context::{Access, AccessSet, Context, Rule, Violation, owned_by, require};
+use super::hearing::is_sink;
 use crate::Payload;
 use ledger::{Record, Subject};
 
 /// How far ahead of the witnessed time an event may claim to be: 24 hours, since clocks of devices on the way are set to
 /// local times and drift (EPCIS 2.0 keeps event time and record time apart).
-const AHEAD_MILLIS: i64 = 24 * 60 * 60 * 1000;
+const MAX_FUTURE_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
-/// `subjects`, `reads` and `refers` say exactly what the body touches; beside it `subjects` may name those who hear of it. Gives how each of the
-/// record's subjects is written.
-pub(crate) fn lists(record: &Record, touches: &Touches, is_heard: bool) -> Result<Box<[Access]>, Violation> {
-    let mut writes = touches.writes.iter().peekable();
+/// Checks that `subjects`, `reads` and `refers` match the body's access set; `subjects` may also name subscribers.
+/// Returns the access mode of each subject.
+pub(crate) fn check_access_lists(
+    record: &Record,
+    access_set: &AccessSet,
+    propagates: bool,
+) -> Result<Box<[Access]>, Violation> {
+    let mut writes = access_set.writes.iter().peekable();
     let access = |subject: &Subject| {
-        let said = writes.next_if(|write| write.subject == *subject);
-        said.map_or(Access::Hears, |write| write.access)
+        let declared = writes.next_if(|write| write.subject == *subject);
+        declared.map_or(Access::Notify, |write| write.access)
     };
     let accesses: Box<[Access]> = record.subjects().iter().map(access).collect();
-    let hears = accesses.contains(&Access::Hears);
-    let all = writes.next().is_none() && (is_heard || !hears);
-    demand(all, "shared.subjects-differ", "subjects")?;
-    // What is written is not listed as read.
-    let unwritten = |read: &&Subject| !hears || record.subjects().binary_search(read).is_err();
-    let reads = touches.reads.iter().filter(unwritten);
-    demand(reads.eq(record.reads()), "shared.subjects-differ", "reads")?;
-    demand(touches.refers == record.refers(), "shared.subjects-differ", "refers")?;
+    let has_subscribers = accesses.contains(&Access::Notify);
+    let all = writes.next().is_none() && (propagates || !has_subscribers);
+    require(all, "shared.subjects-differ", "subjects")?;
+    // Written subjects are not listed as read.
+    let unwritten = |read: &&Subject| !has_subscribers || record.subjects().binary_search(read).is_err();
+    let reads = access_set.reads.iter().filter(unwritten);
+    require(reads.eq(record.reads()), "shared.subjects-differ", "reads")?;
+    require(access_set.refers == record.refers(), "shared.subjects-differ", "refers")?;
     Ok(accesses)
 }
 
-/// What is founded is new and the author's own; what is written or read exists.
-pub(crate) fn existence(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<(), Violation> {
+/// Checks that created subjects are new and the author's own, and that written and read subjects exist.
+pub(crate) fn check_existence(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<(), Violation> {
     for (subject, access) in record.subjects().iter().zip(accesses) {
         let exists = ctx.entries.contains_key(subject);
         match access {
-            Access::Founds if exists => {
+            Access::Create if exists => {
                 return Err(Violation::new("shared.already-exists", "").with("subject", subject));
             }
-            Access::Founds => demand(owned_by(subject, record.party()), "shared.not-yours", "")?,
-            Access::Exclusive | Access::Commuting | Access::Opens | Access::Hears if exists => {}
+            Access::Create => require(owned_by(subject, record.party()), "shared.not-yours", "")?,
+            Access::Exclusive | Access::Commuting | Access::Upsert | Access::Notify if exists => {}
             Access::Commuting if subject.owner().is_none() => {}
-            Access::Opens if registered(subject, ctx) => {}
-            // On the ledger it exists since its party trades; a desktop that signs out of reach does not have it.
-            Access::Hears if only_hears(subject) => {}
-            Access::Exclusive | Access::Commuting | Access::Opens | Access::Hears => {
+            Access::Upsert if is_owner_registered(subject, ctx) => {}
+            // On the ledger it exists once its party trades, but an offline signer does not have it.
+            Access::Notify if is_sink(subject) => {}
+            Access::Exclusive | Access::Commuting | Access::Upsert | Access::Notify => {
                 return Err(Violation::new("shared.no-such-subject", "").with("subject", subject));
             }
         }
@@ -54,14 +58,14 @@ pub(crate) fn existence(record: &Record, accesses: &[Access], ctx: &Context<'_>)
         .try_for_each(|subject| ctx.existing(subject, "").map(|_| ()))
 }
 
-/// Whether the owner of a subject is here: then others may speak of it first.
-fn registered(subject: &Subject, ctx: &Context<'_>) -> bool {
+/// Whether the subject's owner is registered, so that other parties may create it.
+fn is_owner_registered(subject: &Subject, ctx: &Context<'_>) -> bool {
     let owner = subject.owner().map(|party| Subject::party(&party));
     owner.is_some_and(|owner| ctx.entries.contains_key(&owner))
 }
 
-/// Of every exclusive subject the author has seen the newest turn.
-pub(crate) fn fresh(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<(), Violation> {
+/// Checks that the author has seen the newest turn of every exclusively written subject.
+pub(crate) fn check_turns(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> Result<(), Violation> {
     let written = record.subjects().iter().zip(accesses);
     for (subject, _) in written.filter(|(_, access)| **access == Access::Exclusive) {
         let turn = ctx.entries.get(subject).map_or(0, |entry| entry.turn);
@@ -74,10 +78,10 @@ pub(crate) fn fresh(record: &Record, accesses: &[Access], ctx: &Context<'_>) -> 
     Ok(())
 }
 
-/// No event lies in the future.
-pub(crate) fn time(payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
-    let latest = ctx.time.plus_millis(AHEAD_MILLIS);
-    match payload.at() {
+/// Checks that the event time is not in the future.
+pub(crate) fn check_event_time(payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+    let latest = ctx.time.plus_millis(MAX_FUTURE_MILLIS);
+    match payload.event_time() {
         Some(at) if at.time > latest => Err(Violation::new("shared.time-future", "at").with("latest", latest)),
         _ => Ok(()),
     }

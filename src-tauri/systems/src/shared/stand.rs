@@ -1,42 +1,42 @@
-//! What the state of a subject answers, whatever room it is of. Each room's own state reads the records that it hears of: nobody else knows
-//! which rooms there are.
+//! The `SubjectState` trait, which the state of every subject type implements. Each state interprets the records
+//! written to it, so shared code needs no knowledge of the systems.
 
 use super::amendment::Version;
-use super::context::{At, Said};
+use super::context::{BlockContext, RecordMeta};
 use super::facts::{
     CertificateFacts, ContractFacts, FilingFacts, GoodsFacts, InvoiceFacts, OrderFacts, ProductFacts, ShipmentFacts,
 };
-use super::standing::Awaiting;
+use super::standing::PendingConfirmation;
 use crate::Payload;
 use ledger::{Party, Subject, Time};
 
-/// Where a subject stands.
-pub(crate) trait Stand {
-    /// As `subject` comes into being with this record; none if it is of another type or is not founded by it.
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self>
+/// The state of a subject and its transitions.
+pub(crate) trait SubjectState {
+    /// The initial state of `subject`; none if it has another type or the record does not create it.
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self>
     where
         Self: Sized;
 
-    /// After a record that writes the subject. Total: what does not concern it changes nothing.
-    fn hear(&self, subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self
+    /// The state after a record that writes the subject. Total: unrelated records change nothing.
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self
     where
         Self: Sized;
 
-    /// The subjects its truth depends on; sorted, at most 128.
+    /// The subjects that evidence for this one must include; sorted, at most 128.
     fn links(&self) -> &[Subject];
 
-    /// What was entered on behalf of others, who have not confirmed it.
-    fn awaiting(&self) -> &[Awaiting] {
+    /// Records entered on behalf of others that they have not confirmed.
+    fn awaiting(&self) -> &[PendingConfirmation] {
         &[]
     }
 
-    /// The subjects that hear of what happens to this one: a record that it is told of is written to them too; sorted.
-    fn tells(&self) -> &[Subject] {
+    /// The subjects to which this one's records propagate; sorted.
+    fn subscribers(&self) -> &[Subject] {
         &[]
     }
 
-    /// How it stands in a phrase, where its line in tables does not say it: code for words, and the number that stands in it.
-    fn gist(&self, _now: Time) -> Option<(&'static str, i64)> {
+    /// A short status beyond that of its row: a message key and its numeric argument.
+    fn summary(&self, _now: Time) -> Option<(&'static str, i64)> {
         None
     }
 
@@ -46,56 +46,56 @@ pub(crate) trait Stand {
     }
 
     /// The party a named partner has been linked to.
-    fn linked(&self) -> Option<Party> {
+    fn linked_party(&self) -> Option<Party> {
         None
     }
 
-    /// Of a member of the alliance: what it decides on goods at a border counts for others.
+    /// Whether this alliance member is an authority whose customs decisions bind others.
     fn is_authority(&self) -> bool {
         false
     }
 
-    /// Of a product.
+    /// Its facts, if it is a product.
     fn product(&self) -> Option<ProductFacts<'_>> {
         None
     }
 
-    /// Of a lot or item.
+    /// Its facts, if it is a lot or item.
     fn goods(&self) -> Option<GoodsFacts<'_>> {
         None
     }
 
-    /// Of a shipment.
+    /// Its facts, if it is a shipment.
     fn shipment(&self) -> Option<ShipmentFacts<'_>> {
         None
     }
 
     /// How much of a lot or item a shipment still holds, in millionths of the unit.
-    fn holds(&self, _goods: &Subject) -> Option<i64> {
+    fn amount_held(&self, _goods: &Subject) -> Option<i64> {
         None
     }
 
-    /// Of a certificate.
+    /// Its facts, if it is a certificate.
     fn certificate(&self) -> Option<CertificateFacts<'_>> {
         None
     }
 
-    /// Of an order.
+    /// Its facts, if it is an order.
     fn order(&self) -> Option<OrderFacts<'_>> {
         None
     }
 
-    /// Of an invoice.
+    /// Its facts, if it is an invoice.
     fn invoice(&self) -> Option<InvoiceFacts<'_>> {
         None
     }
 
-    /// Of a contract.
+    /// Its facts, if it is a contract.
     fn contract(&self) -> Option<ContractFacts<'_>> {
         None
     }
 
-    /// Of a customs filing.
+    /// Its facts, if it is a customs filing.
     fn filing(&self) -> Option<FilingFacts<'_>> {
         None
     }

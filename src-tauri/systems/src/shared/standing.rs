@@ -1,14 +1,14 @@
-//! Small pieces that several states hold.
+//! Small types and helpers shared by several subject states.
 
-use super::goods::{Place, Who};
+use super::goods::{PartyRef, Place};
 use crate::supply_chain::records::Outcome;
 use ledger::{Hash, Party, Subject, SubjectParts};
 use serde::{Deserialize, Serialize};
 
-/// A place as states keep it: enough to compare and to recognise.
+/// A place in the compact form stored in states: enough to compare and display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Spot {
+pub struct StoredPlace {
     /// GLN, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gln: Option<String>,
@@ -19,9 +19,9 @@ pub struct Spot {
     pub name: String,
 }
 
-impl Spot {
-    /// What states keep of a place.
-    pub(crate) fn of(place: &Place) -> Self {
+impl StoredPlace {
+    /// Reduces a place to its stored form.
+    pub(crate) fn from_place(place: &Place) -> Self {
         Self {
             gln: place.gln.clone(),
             locode: place.locode.clone(),
@@ -29,16 +29,16 @@ impl Spot {
         }
     }
 
-    /// Whether both may be one place: a code both have decides; without one nobody can say that they differ.
-    pub(crate) fn may_be(&self, place: &Place) -> bool {
+    /// Whether both could be the same place: a shared kind of code decides, and without one they are assumed to match.
+    pub(crate) fn may_match(&self, place: &Place) -> bool {
         match ((&self.gln, &place.gln), (&self.locode, &place.locode)) {
             ((Some(a), Some(b)), _) | (_, (Some(a), Some(b))) => a == b,
             _ => true,
         }
     }
 
-    /// Whether both are one place: a code both have decides, else the name.
-    pub(crate) fn is(&self, other: &Self) -> bool {
+    /// Whether both are the same place: a shared kind of code decides, otherwise the name.
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
         match ((&self.gln, &other.gln), (&self.locode, &other.locode)) {
             ((Some(a), Some(b)), _) | (_, (Some(a), Some(b))) => a == b,
             _ => self.name == other.name,
@@ -46,17 +46,17 @@ impl Spot {
     }
 }
 
-/// Something entered on behalf of another, which that one has not confirmed: single-sourced.
+/// A record entered on behalf of another party that has not confirmed it, and so single-sourced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Awaiting {
+pub struct PendingConfirmation {
     /// The record.
     pub record: Hash,
-    /// Who could confirm it.
-    pub who: Who,
+    /// The party or partner that can confirm it.
+    pub who: PartyRef,
 }
 
-/// An inspection as a state remembers it.
+/// An inspection as stored in a state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Inspection {
@@ -68,23 +68,23 @@ pub struct Inspection {
     pub record: Hash,
 }
 
-/// The subject under which somebody is found.
-pub(crate) fn subject_of(who: &Who) -> Subject {
+/// The subject of a party or partner.
+pub(crate) fn subject_of(who: &PartyRef) -> Subject {
     match who {
-        Who::Party(party) => Subject::party(party),
-        Who::Partner(partner) => partner.clone(),
+        PartyRef::Party(party) => Subject::party(party),
+        PartyRef::Partner(partner) => partner.clone(),
     }
 }
 
-/// Whether who is meant is this very party by its own key.
-pub(crate) fn is_party(who: &Who, party: &Party) -> bool {
-    matches!(who, Who::Party(meant) if meant == party)
+/// Whether `who` names this party directly rather than through a partner.
+pub(crate) fn is_party(who: &PartyRef, party: &Party) -> bool {
+    matches!(who, PartyRef::Party(named) if named == party)
 }
 
-/// Adds a link, keeping the list sorted and without repeats.
-pub(crate) fn link(links: &mut Vec<Subject>, subject: Subject) {
-    if let Err(place) = links.binary_search(&subject) {
-        links.insert(place, subject);
+/// Inserts a subject into a sorted list unless it is present.
+pub(crate) fn insert_link(links: &mut Vec<Subject>, subject: Subject) {
+    if let Err(index) = links.binary_search(&subject) {
+        links.insert(index, subject);
     }
 }
 

@@ -1,49 +1,49 @@
-//! What every kind of record answers about itself.
+//! The `RecordBody` trait, which every record kind implements, and helpers that build subjects.
 
-use super::brought::Brought;
-use super::context::{Lookup, Touches, Violation};
-use super::goods::{When, Who};
+use super::brought::Provenance;
+use super::context::{AccessSet, Lookup, Violation};
+use super::goods::{EventTime, PartyRef};
 use ledger::{Party, Subject};
 
 /// The body of a record.
-pub(crate) trait Statement {
-    /// Checks that need nothing but the body: lengths, codes, ranges, sorted lists.
+pub(crate) trait RecordBody {
+    /// Stateless checks of the body: lengths, codes, ranges and sorted lists.
     fn validate(&self) -> Result<(), Violation>;
 
-    /// What it writes, reads and refers to, said by `author`.
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation>;
+    /// Adds what the record writes, reads and refers to when `author` signs it.
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation>;
 
-    /// When it happened, for events.
-    fn at(&self) -> Option<&When> {
+    /// The event time, if the record is an event.
+    fn event_time(&self) -> Option<&EventTime> {
         None
     }
 
-    /// Whether those hear of it whom the subjects it writes tell of what happens to them.
-    fn is_heard(&self) -> bool {
+    /// Whether the record propagates to the subscribers of the subjects it writes.
+    fn propagates(&self) -> bool {
         false
     }
 
-    /// Whom its private fields are for, beside its author. `look` gives the state of a subject.
-    fn confides_in(&self, _author: &Party, _look: &Lookup<'_>) -> Vec<Who> {
+    /// The readers of its private fields other than the author. `lookup` returns a subject's state.
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
         Vec::new()
     }
 
-    /// Where it was said first, if that was on another ledger.
-    fn brought(&self) -> Option<&Brought> {
+    /// Provenance, if the record was migrated from another ledger.
+    fn provenance(&self) -> Option<&Provenance> {
         None
     }
 }
 
-/// `type:author:number`.
+/// Builds the subject `type:author:number`.
 ///
 /// # Errors
 /// `shared.subject-long` when the number, percent-encoded, makes the subject longer than 200 characters.
-pub(crate) fn own(type_name: &str, author: &Party, number: &str) -> Result<Subject, Violation> {
+pub(crate) fn own_subject(type_name: &str, author: &Party, number: &str) -> Result<Subject, Violation> {
     Subject::owned(type_name, author, number).map_err(|_| Violation::new("shared.subject-long", "number"))
 }
 
-/// A subject from its whole text.
-pub(crate) fn whole(text: &str, field: &str) -> Result<Subject, Violation> {
+/// Parses a subject from its full text.
+pub(crate) fn parse_subject(text: &str, field: &str) -> Result<Subject, Violation> {
     text.parse().map_err(|_| Violation::new("shared.subject-long", field))
 }
 

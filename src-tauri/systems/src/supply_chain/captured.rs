@@ -1,7 +1,7 @@
-//! Events of other systems, kept whole.
+//! Stores EPCIS events from external systems verbatim: validation, state and view.
 //!
-//! Such an event speaks of identifiers of its own; it is not bent into our kinds. What the record says beside the event's text
-//! is read from that text again by every validator, so nobody can file one event under the name, time or goods of another.
+//! Such an event uses its own identifiers and is not mapped to native record kinds. Every validator derives the
+//! record's index fields from the event text again, so an event cannot be filed under another's hash, time or goods.
 //!
 //! Sources: EPCIS 2.0 and CBV 2.0 (GS1, June 2022), event hash in CBV 2.0, section 8.9.
 
@@ -9,20 +9,20 @@ use super::formats::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summa
 use super::records::EventCaptured;
 use crate::Payload;
 use crate::State;
-use crate::shared::context::{Context, Entry, Said, Told, Violation, demand};
-use crate::shared::goods::{LocalText, When};
+use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Violation, require};
+use crate::shared::goods::{EventTime, LocalText};
 use crate::shared::standing::owner;
-use crate::shared::statement::own;
+use crate::shared::statement::own_subject;
 use crate::view::Row;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use ts_rs::TS;
 
-/// Most bytes of an event's text.
-pub(crate) const EVENT_BYTES: usize = 30_000;
-/// Most goods listed beside an event's text.
-pub(crate) const EPCS: usize = 50;
+/// Maximum size of an event's text.
+pub(crate) const MAX_EVENT_BYTES: usize = 30_000;
+/// Identifiers indexed per event.
+pub(crate) const MAX_EPCS: usize = 50;
 
 /// The 64 hex digits of `ni:///sha-256;…?ver=CBV2.0`.
 pub(crate) fn digest(event_hash: &str) -> Result<&str, Violation> {
@@ -35,36 +35,36 @@ pub(crate) fn digest(event_hash: &str) -> Result<&str, Violation> {
         .ok_or_else(|| Violation::new("supply-chain.event-hash", "event_hash"))
 }
 
-/// What a record says of one event by itself, given as text; nothing if the text is not one valid event with a `@context`, or
-/// its time has no place in our calendar. White space goes, the numbers keep their digits.
+/// Builds the record body for a single event given as text. `None` unless the text is one valid event with a `@context`
+/// and a representable time. White space is removed; numbers retain their digits.
 #[must_use]
-pub fn read(text: &str) -> Option<EventCaptured> {
+pub fn record_from_text(text: &str) -> Option<EventCaptured> {
     let document = parse(text.as_bytes(), text.len()).ok()?;
     let event = match document.events() {
-        // An event by itself is a document without a frame.
+        // A single event parses as a document without an envelope.
         [event] if document.kind() == super::formats::epcis::DocumentKind::SingleEvent => event,
         _ => return None,
     };
     let summary = summary(event, document.context());
-    let alone = summary.epcs.iter().chain(&summary.inputs).chain(&summary.outputs);
+    let instances = summary.epcs.iter().chain(&summary.inputs).chain(&summary.outputs);
     let classes = summary
         .quantities
         .iter()
         .chain(&summary.input_quantities)
         .chain(&summary.output_quantities);
-    let goods = alone
+    let goods = instances
         .chain(&summary.parent)
         .chain(classes.map(|quantity| &quantity.class));
     let goods: BTreeSet<String> = goods.map(|reference| reference.canonical.clone()).collect();
     Some(EventCaptured {
         event_hash: event_hash(event, document.context()),
         event_type: event.event_type().name().to_owned(),
-        at: When {
+        at: EventTime {
             time: summary.time.parse().ok()?,
             zone: summary.time_zone,
         },
-        epcs: goods.into_iter().take(EPCS).collect(),
-        event: written(event.json()),
+        epcs: goods.into_iter().take(MAX_EPCS).collect(),
+        event: compact_json(event.json()),
         retracts: None,
     })
 }
@@ -77,31 +77,31 @@ pub fn declares_error(record: &EventCaptured) -> bool {
     events.any(|event| event.json().get("errorDeclaration").is_some())
 }
 
-fn written(json: &Json) -> String {
+fn compact_json(json: &Json) -> String {
     let mut text = String::new();
     json.write(&mut text);
     text
 }
 
-/// The record says of its event what the event says.
-pub(crate) fn check(meta: &Said<'_>, record: &EventCaptured, ctx: &Context<'_>) -> Result<(), Violation> {
-    let read = read(&record.event).filter(|read| read.event == record.event);
+/// Checks that the record's index fields match its event text.
+pub(crate) fn check(meta: &RecordMeta<'_>, record: &EventCaptured, ctx: &Context<'_>) -> Result<(), Violation> {
+    let read = record_from_text(&record.event).filter(|read| read.event == record.event);
     let read = read.ok_or_else(|| Violation::new("supply-chain.event-form", "event"))?;
-    let same = |same, field| demand(same, "supply-chain.event-differs", field);
+    let same = |same, field| require(same, "supply-chain.event-differs", field);
     same(read.event_hash == record.event_hash, "event_hash")?;
     same(read.event_type == record.event_type, "event_type")?;
     same(read.at == record.at, "at")?;
     same(read.epcs == record.epcs, "epcs")?;
     let Some(retracts) = record.retracts else { return Ok(()) };
     same(retracts && declares_error(record), "retracts")?;
-    let subject = own("event", meta.party, digest(&record.event_hash)?)?;
+    let subject = own_subject("event", meta.party, digest(&record.event_hash)?)?;
     match ctx.existing(&subject, "event_hash")? {
         State::Event(event) if !event.retracted => Ok(()),
         _ => Err(Violation::new("shared.already-exists", "").with("subject", subject)),
     }
 }
 
-/// A foreign event: `event:…`.
+/// An external event: `event:…`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EventState {
@@ -109,16 +109,16 @@ pub struct EventState {
     pub at: Time,
     /// Its EPCIS type.
     pub event_type: String,
-    /// None: its truth depends on nothing of this ledger.
+    /// Always empty: it depends on no subject of this ledger.
     pub links: Vec<Subject>,
-    /// A later error declaration took it back.
+    /// A later error declaration retracted it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub retracted: bool,
 }
 
 impl EventState {
-    /// As it was captured.
-    pub(crate) fn captured(record: &EventCaptured) -> Self {
+    /// Creates the initial state.
+    pub(crate) fn from_record(record: &EventCaptured) -> Self {
         Self {
             at: record.at.time,
             event_type: record.event_type.clone(),
@@ -127,16 +127,16 @@ impl EventState {
         }
     }
 
-    /// Its line in tables.
+    /// Fills in the event's row.
     pub(crate) fn row(&self, row: &mut Row) {
-        row.name = LocalText::everywhere(&self.event_type);
+        row.name = LocalText::in_all_languages(&self.event_type);
         if self.retracted {
             "withdrawn".clone_into(&mut row.status);
         }
     }
 }
 
-/// A foreign event.
+/// The view of an external event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct EventView {
     /// Subject.
@@ -146,70 +146,71 @@ pub struct EventView {
     /// EPCIS type.
     pub event_type: String,
     /// When.
-    pub at: When,
-    /// The goods it speaks of, at most 50.
+    pub at: EventTime,
+    /// The goods it names, at most 50.
     pub epcs: Vec<String>,
     /// The event as JSON text.
     pub event: String,
-    /// Who captured it.
+    /// The party that captured it.
     pub owner: String,
     /// The identifier its own system gave it.
     pub event_id: Option<String>,
     /// `ADD`, `OBSERVE`, `DELETE`; none for transformations.
     pub action: Option<String>,
-    /// Why: the business step, a word of CBV 2.0 (`shipping`) or a URI.
+    /// The business step: a CBV 2.0 term (`shipping`) or a URI.
     pub biz_step: Option<String>,
-    /// How the goods stand afterwards, a word of CBV 2.0 (`in_transit`) or a URI.
+    /// The goods' disposition afterwards: a CBV 2.0 term (`in_transit`) or a URI.
     pub disposition: Option<String>,
     /// Where it was seen: canonical GS1 Digital Link, or another URI.
     pub read_point: Option<String>,
     /// Where the goods are afterwards, likewise.
     pub biz_location: Option<String>,
-    /// What: every thing and class it names.
+    /// Every instance and class it names.
     pub goods: Vec<EventGoodsView>,
-    /// Business documents; the kind is a word of CBV 2.0 (`po`) or a URI, empty if none is given.
+    /// Business documents; the kind is a CBV 2.0 term (`po`) or a URI, empty if none is given.
     pub documents: Vec<EventNamedView>,
-    /// Whom or where the goods come from; the kind is `owning_party`, `possessing_party`, `location`, or a URI.
+    /// Source parties and places; the kind is `owning_party`, `possessing_party`, `location`, or a URI.
     pub sources: Vec<EventNamedView>,
-    /// Whom or where they go to, likewise.
+    /// Destination parties and places, with the same kinds.
     pub destinations: Vec<EventNamedView>,
-    /// It was declared erroneous, and is taken back.
+    /// It was declared erroneous and is retracted.
     pub declares_error: bool,
-    /// Whatever else it says, as a JSON object: extensions, `ilmd`, sensor elements; empty text when there is nothing.
+    /// All other members as a JSON object: extensions, `ilmd`, sensor elements. Empty if there are none.
     pub extensions: String,
 }
 
-/// Goods a foreign event names.
+/// Goods named by an external event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct EventGoodsView {
-    /// `parent` (what the others were put into), `seen`, `input`, `output`.
+    /// `parent` (the container of the others), `seen`, `input` or `output`.
     pub role: String,
     /// Canonical GS1 Digital Link, or another URI.
     pub id: String,
     /// The GS1 key behind it: pairs of application identifier and value; empty for other identifiers.
     pub key: Vec<(String, String)>,
-    /// How much, as decimal text; none for single pieces and where the event does not say.
+    /// The amount as decimal text; none for instances or if the event gives none.
     pub amount: Option<String>,
     /// Unit of UN/ECE Recommendation 20; none: pieces.
     pub unit: Option<String>,
 }
 
-/// A document, party or place a foreign event names.
+/// A document, party or place named by an external event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct EventNamedView {
-    /// What it is to the event.
+    /// Its role in the event.
     pub kind: String,
     /// Canonical GS1 Digital Link, or another URI.
     pub id: String,
 }
 
-/// The view of a foreign event from its state and its record.
+/// Builds the view of an external event from its state and its record.
 #[must_use]
-pub fn event(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<EventView> {
-    let (State::Event(state), Payload::EventCaptured(record)) = (entry.state.as_ref(), told.first()?.payload) else {
+pub fn event(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<EventView> {
+    let (State::Event(state), Payload::EventCaptured(record)) = (entry.state.as_ref(), committed.first()?.payload)
+    else {
         return None;
     };
-    // The rules let no record in whose text is not one event.
+    // Validation guarantees that the text is one event.
     let document = parse(record.event.as_bytes(), record.event.len()).ok()?;
     let summary = summary(document.events().first()?, document.context());
     let goods = goods(&summary);
@@ -244,7 +245,7 @@ pub fn event(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<Even
     })
 }
 
-/// All goods of an event, each with its part in it.
+/// All goods of an event with their roles.
 fn goods(summary: &EventSummary) -> Vec<EventGoodsView> {
     let one = |role: &str, thing: &EpcRef| EventGoodsView {
         role: role.to_owned(),
@@ -273,11 +274,11 @@ fn goods(summary: &EventSummary) -> Vec<EventGoodsView> {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::supply_chain::tests::but;
-    use crate::testing::{Step, Story, World, day};
+    use crate::supply_chain::tests::with_field;
+    use crate::testing::{Scenario, Step, World, day};
     use serde_json::{Value, json};
 
-    /// An event that saw piece `number` and an amount with a fraction.
+    /// An event that observes item `number` and a fractional amount.
     pub(crate) fn observed(number: usize, amount: i64) -> Value {
         json!({
             "@context": ["https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld", { "x": "https://x.example/" }],
@@ -290,10 +291,10 @@ pub(crate) mod tests {
     }
 
     fn captured(event: &Value) -> Value {
-        json!(read(&event.to_string()).unwrap())
+        json!(record_from_text(&event.to_string()).unwrap())
     }
 
-    pub(crate) fn story() -> Story {
+    pub(crate) fn scenario() -> Scenario {
         let good = captured(&observed(1, 2));
         let step = |who, body: &Value, rule| Step("", who, "supply-chain.event-captured", body.clone(), rule);
         let other = captured(&observed(2, 2));
@@ -316,7 +317,7 @@ pub(crate) mod tests {
         ];
         let mut steps: Vec<Step> = cases
             .into_iter()
-            .map(|(path, value, rule)| step("M", &but(good.clone(), path, value), rule))
+            .map(|(path, value, rule)| step("M", &with_field(good.clone(), path, value), rule))
             .collect();
         steps.extend([
             step(
@@ -329,19 +330,19 @@ pub(crate) mod tests {
             step("C", &good, ""),
             step("M", &other, ""),
         ]);
-        Story(
+        Scenario(
             "an event of another system is kept as it came, once by each party",
             steps,
         )
     }
 
     #[test]
-    fn an_error_declaration_takes_its_event_back_once_and_only_under_rule_set_2() {
+    fn error_declaration_retracts_once_under_set_2_only() {
         let mut declared = observed(1, 2);
         declared["errorDeclaration"] =
             json!({ "declarationTime": "2026-01-06T08:00:00+08:00", "reason": "did_not_occur" });
         let (original, declared) = (captured(&observed(1, 2)), captured(&declared));
-        let retracting = |body: &Value, retracts: bool| but(body.clone(), "retracts", json!(retracts));
+        let retracting = |body: &Value, retracts: bool| with_field(body.clone(), "retracts", json!(retracts));
         let subject = format!("event:@M:{}", digest(original["event_hash"].as_str().unwrap()).unwrap());
         for set in crate::RuleSet::ALL {
             let is_2 = set == crate::RuleSet::Two;
@@ -356,39 +357,41 @@ pub(crate) mod tests {
                 step(retracting(&declared, true), gated("")),
                 step(retracting(&declared, true), gated("shared.already-exists")),
             ];
-            let mut world = World::with(&["M"]);
+            let mut world = World::with_parties(&["M"]);
             world.alliance.rules = set;
-            let world = crate::testing::tell_in(world, Story("an error declaration", steps));
+            let world = crate::testing::run_scenario_in(world, Scenario("an error declaration", steps));
             let state: Value = serde_json::from_slice(&world.state(&subject).to_canonical()).unwrap();
             assert_eq!(state.get("retracted"), is_2.then_some(&json!(true)));
         }
     }
 
     #[test]
-    fn an_event_is_filed_under_its_hash_and_shown_whole() {
-        let mut world = World::with(&["M"]);
+    fn event_is_keyed_by_hash_and_shown_whole() {
+        let mut world = World::with_parties(&["M"]);
         let body = captured(&observed(1, 2));
-        world.say("", "M", "supply-chain.event-captured", body.clone()).unwrap();
+        world
+            .submit("", "M", "supply-chain.event-captured", body.clone())
+            .unwrap();
         let digest = digest(body["event_hash"].as_str().unwrap()).unwrap();
         let subject = world.subject(&format!("event:@M:{digest}"));
         let entry = &world.entries[&subject];
-        let (record, payload, height) = &world.told[1];
+        let (record, payload, height) = &world.history[1];
         assert_eq!(record.subjects(), std::slice::from_ref(&subject));
         assert!(record.reads().is_empty() && entry.state.links().is_empty());
-        let told = Told {
+        let actual = CommittedRecord {
             record,
             payload,
             height: *height,
             time: World::now(),
         };
-        let view = event(&subject, entry, &[told]).unwrap();
+        let view = event(&subject, entry, &[actual]).unwrap();
         assert_eq!(view.event.matches("2.5").count(), 1);
-        let told = [
+        let actual = [
             view.action.as_deref(),
             view.biz_step.as_deref(),
             view.disposition.as_deref(),
         ];
-        assert_eq!(told, [Some("OBSERVE"), Some("inspecting"), None]);
+        assert_eq!(actual, [Some("OBSERVE"), Some("inspecting"), None]);
         let goods: Vec<_> = view
             .goods
             .iter()

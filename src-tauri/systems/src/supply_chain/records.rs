@@ -1,8 +1,8 @@
-//! What can be said about goods: what they are, where they come from, what was made of what.
+//! Record bodies of the supply-chain system: products, lots, items, processing, inspections and recalls.
 
-use crate::rule_set::later_member;
-use crate::shared::brought::Brought;
-use crate::shared::goods::{LocalText, Place, Quantity, Unit, When, Who};
+use crate::rule_set::deserialize_later_member;
+use crate::shared::brought::Provenance;
+use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -17,7 +17,7 @@ pub struct ProductDefined {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub gtin: Option<String>,
-    /// What people call it.
+    /// Product name.
     pub name: LocalText,
     /// Material, use and form, for customs and buyers.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -34,16 +34,20 @@ pub struct ProductDefined {
     #[ts(optional)]
     pub hs: Option<String>,
     /// National tariff number, 8 to 13 digits that begin with `hs`. From rule set 2 on.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub tariff: Option<String>,
-    /// Where it comes from, if it was first said on another ledger.
+    /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub brought: Option<Brought>,
+    pub brought: Option<Provenance>,
 }
 
-/// `supply-chain.lot-made.1`: a lot comes into being: harvested, produced, bought in. Subject `lot:<us>:<number>`.
+/// `supply-chain.lot-made.1`: creates a lot that was harvested, produced or bought in. Subject `lot:<us>:<number>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct LotMade {
@@ -61,21 +65,21 @@ pub struct LotMade {
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// Country of origin, ISO 3166-1 alpha-2 (not the country of dispatch).
     pub origin: String,
-    /// Who made it, when it was not us: then this is entered on its behalf.
+    /// The maker, if not the author; the record is then entered on its behalf.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub maker: Option<Who>,
+    pub maker: Option<PartyRef>,
     /// The lot commits to the serial numbers of its pieces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub serials: Option<Serials>,
-    /// Where it comes from, if it was first said on another ledger.
+    /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub brought: Option<Brought>,
+    pub brought: Option<Provenance>,
 }
 
 /// A commitment to serial numbers: the RFC 6962 root over them (UTF-8, sorted).
@@ -109,11 +113,12 @@ pub struct SerialMade {
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
 }
 
-/// `supply-chain.event-captured.1`: an EPCIS 2.0 event of another system, kept whole. Subject `event:<us>:<64 hex digits of its
-/// hash>`, so nobody captures one event twice. Everything beside `event` is what that text says, for whoever only wants to find it.
+/// `supply-chain.event-captured.1`: an EPCIS 2.0 event from an external system, stored verbatim. Subject
+/// `event:<us>:<64 hex digits of its hash>`, so a party cannot capture an event twice. The other members are derived
+/// from `event`, for search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct EventCaptured {
@@ -122,15 +127,19 @@ pub struct EventCaptured {
     /// `ObjectEvent`, `AggregationEvent`, `TransactionEvent`, `TransformationEvent` or `AssociationEvent`.
     pub event_type: String,
     /// When it happened.
-    pub at: When,
-    /// The goods it speaks of, single ones and classes, as canonical GS1 Digital Links where they are GS1 keys; sorted, the
-    /// first 50, each 1–500 code points.
+    pub at: EventTime,
+    /// The instances and classes it names, as canonical GS1 Digital Links where they are GS1 keys; sorted, the first
+    /// 50, each 1–500 code points.
     pub epcs: Vec<String>,
     /// The event as JSON text without white space, at most 30,000 bytes, with the `@context` it needs. Text, because its
     /// numbers may be fractions, which no record holds; they keep the digits they came with.
     pub event: String,
     /// `true`: the event is captured already, and this is its error declaration (EPCIS 2.0, section 7.4.1.2). From rule set 2 on.
-    #[serde(default, deserialize_with = "later_member", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[ts(optional)]
     pub retracts: Option<bool>,
 }
@@ -144,7 +153,8 @@ pub struct LotUse {
     pub lot: Subject,
     /// How much of it.
     pub quantity: Quantity,
-    /// For goods of another owner: the shipment that brought them to us; the amount is taken from what arrived with it.
+    /// For goods of another owner: the shipment that delivered them to the author. The amount is deducted from that
+    /// shipment's contents.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub received_in: Option<Subject>,
@@ -171,22 +181,22 @@ pub struct LotOutput {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Processed {
-    /// What went in, 1–30.
+    /// Inputs, 1–30.
     pub inputs: Vec<LotUse>,
-    /// What came out, 1–30.
+    /// Outputs, 1–30.
     pub outputs: Vec<LotOutput>,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// Explains why the mass out is more than the mass in (water taken up, packaging); without it that is refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub difference: Option<String>,
-    /// Where it comes from, if it was first said on another ledger.
+    /// Provenance, if it was migrated from another ledger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub brought: Option<Brought>,
+    pub brought: Option<Provenance>,
 }
 
 /// The outcome of an inspection.
@@ -201,7 +211,7 @@ pub enum Outcome {
     Conditional,
 }
 
-/// A certificate somebody issued, by reference.
+/// A reference to an external certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct CertificateReference {
@@ -209,7 +219,7 @@ pub struct CertificateReference {
     pub standard: String,
     /// Its number, 1–60 code points.
     pub number: String,
-    /// Who issued it, 1–100 code points.
+    /// The issuer, 1–100 code points.
     pub issuer: String,
     /// First day of validity.
     #[ts(type = "string")]
@@ -223,7 +233,7 @@ pub struct CertificateReference {
     pub document: Option<Hash>,
 }
 
-/// `supply-chain.inspected.1`: goods were looked at, tested or certified. Commuting: it blocks nobody.
+/// `supply-chain.inspected.1`: goods were inspected, tested or certified. Commuting, so it blocks no other record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Inspected {
@@ -232,15 +242,15 @@ pub struct Inspected {
     pub about: Subject,
     /// Outcome.
     pub outcome: Outcome,
-    /// Who inspected, when it was not us.
+    /// The inspector, if not the author.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub inspector: Option<Who>,
+    pub inspector: Option<PartyRef>,
     /// The certificate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub certificate: Option<CertificateReference>,
-    /// The contract for which it was made, which hears the outcome.
+    /// The contract for which it was made, which is notified of the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub contract: Option<Subject>,
@@ -249,7 +259,7 @@ pub struct Inspected {
     #[ts(optional)]
     pub place: Option<Place>,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// 1–1,000 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
@@ -281,23 +291,24 @@ pub struct Corrected {
     pub record: Hash,
     /// Why.
     pub reason: CorrectionReason,
-    /// The right quantity made, for a lot.
+    /// The corrected quantity, for a lot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub quantity: Option<Quantity>,
-    /// The right place.
+    /// The corrected place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub place: Option<Place>,
-    /// The right time.
+    /// The corrected time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub at: Option<When>,
-    /// What a reader must know, 1–1,000 code points.
+    pub at: Option<EventTime>,
+    /// Explanation, 1–1,000 code points.
     pub note: String,
 }
 
-/// How bad it is (after Regulation (EU) 2023/988, General Product Safety: recalls, and products of serious risk).
+/// The severity of a recall (based on Regulation (EU) 2023/988, General Product Safety: recalls, and products of
+/// serious risk).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Hazard {
@@ -309,36 +320,36 @@ pub enum Hazard {
     Quality,
 }
 
-/// `supply-chain.recalled.1`: goods are called back. Commuting; only who made the goods.
+/// `supply-chain.recalled.1`: recalls goods. Commuting; only their owner may sign it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Recalled {
     /// Products, lots and items; sorted, 1–32.
     #[ts(type = "Array<string>")]
     pub about: Vec<Subject>,
-    /// How bad.
+    /// Severity.
     pub hazard: Hazard,
     /// Why, 1–1,000 code points.
     pub reason: LocalText,
-    /// What holders must do.
+    /// Instructions for holders of the goods.
     pub instruction: LocalText,
 }
 
-/// `supply-chain.recall-ended.1`: a recall no longer stands for these goods.
+/// `supply-chain.recall-ended.1`: ends a recall for these goods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct RecallEnded {
     /// The recall.
     #[ts(type = "string")]
     pub recall: Hash,
-    /// The goods it no longer stands for; sorted, 1–32.
+    /// The goods released from the recall; sorted, 1–32.
     #[ts(type = "Array<string>")]
     pub about: Vec<Subject>,
     /// Why, 1–1,000 code points.
     pub reason: String,
 }
 
-/// `supply-chain.confirmed.1`: the party on whose behalf something was entered says that it is so.
+/// `supply-chain.confirmed.1`: a party confirms a record that was entered on its behalf.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "GoodsConfirmed")]
@@ -349,7 +360,7 @@ pub struct Confirmed {
     /// The record entered on our behalf.
     #[ts(type = "string")]
     pub record: Hash,
-    /// The partner as which we were named, when the record does not name us by our own did:key.
+    /// The partner entry that represents the author, if the record does not name the author's did:key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub partner: Option<Subject>,

@@ -1,51 +1,51 @@
-//! What is allowed next with goods.
+//! Stateful validation rules of supply-chain records.
 
 use super::records::{
     Confirmed, Corrected, CorrectionReason, Inspected, LotMade, LotOutput, LotUse, Processed, RecallEnded, Recalled,
     SerialMade,
 };
-use super::state::{AWAITING, LotState, Net, ProductState, RECALLS, SerialState, Standing};
-use crate::shared::amendment::unchanged;
+use super::state::{GoodsStatus, LotState, MAX_AWAITING, MAX_OPEN_RECALLS, NetMass, ProductState, SerialState};
+use crate::shared::amendment::require_unchanged;
 use crate::shared::check::MILLION;
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
-use crate::shared::goods::{Quantity, Unit, Who};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::goods::{PartyRef, Quantity, Unit};
 use crate::shared::rules::rule;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 
-/// The rules of this room.
-pub(crate) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Validates a supply-chain record against the current state.
+pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
         Payload::ProductAmended(record) => {
-            let State::Product(product) = record.target(said, ctx)? else {
+            let State::Product(product) = record.target(meta, ctx)? else {
                 return Err(Violation::new("shared.subject-type", "details.number"));
             };
             // Prices on its listing are per unit.
-            unchanged(product.listing.is_none() || product.unit == record.details.unit, "unit")
+            require_unchanged(product.listing.is_none() || product.unit == record.details.unit, "unit")
         }
-        Payload::LotMade(record) => lot_made(record, ctx),
-        Payload::SerialMade(record) => serial_made(said, record, ctx),
-        Payload::Processed(record) => processed(said, record, ctx),
-        Payload::EventCaptured(record) => super::captured::check(said, record, ctx),
-        Payload::Inspected(record) => inspected(said, record, ctx),
-        Payload::GoodsCorrected(record) => corrected(said, record, ctx),
-        Payload::Recalled(record) => recalled(said, record, ctx),
-        Payload::RecallEnded(record) => recall_ended(said, record, ctx),
-        Payload::GoodsConfirmed(record) => confirmed(said, record, ctx),
+        Payload::LotMade(record) => check_lot_made(record, ctx),
+        Payload::SerialMade(record) => check_serial_made(meta, record, ctx),
+        Payload::Processed(record) => check_processed(meta, record, ctx),
+        Payload::EventCaptured(record) => super::captured::check(meta, record, ctx),
+        Payload::Inspected(record) => check_inspected(meta, record, ctx),
+        Payload::GoodsCorrected(record) => check_corrected(meta, record, ctx),
+        Payload::Recalled(record) => check_recalled(meta, record, ctx),
+        Payload::RecallEnded(record) => check_recall_ended(meta, record, ctx),
+        Payload::GoodsConfirmed(record) => check_confirmed(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-fn product<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a ProductState, Violation> {
+fn product_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a ProductState, Violation> {
     match ctx.existing(subject, field)? {
         State::Product(product) => Ok(product),
         _ => Err(Violation::new("shared.subject-type", field)),
     }
 }
 
-fn lot<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a LotState, Violation> {
+fn lot_state<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<&'a LotState, Violation> {
     match ctx.existing(subject, field)? {
-        State::Lot(lot) => demand(!lot.void, "supply-chain.never-made", field).map(|()| lot),
+        State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| lot),
         _ => Err(Violation::new("shared.subject-type", field)),
     }
 }
@@ -55,7 +55,7 @@ fn comparable(a: Unit, b: Unit) -> bool {
     a == b || (a.grams().is_some() && b.grams().is_some())
 }
 
-fn not_before(at: Time, made: Time, field: &str) -> Result<(), Violation> {
+fn require_not_before(at: Time, made: Time, field: &str) -> Result<(), Violation> {
     if at >= made {
         Ok(())
     } else {
@@ -63,54 +63,54 @@ fn not_before(at: Time, made: Time, field: &str) -> Result<(), Violation> {
     }
 }
 
-fn lot_made(record: &LotMade, ctx: &Context<'_>) -> Result<(), Violation> {
-    let product = product(&record.product, ctx, "product")?;
-    demand(
+fn check_lot_made(record: &LotMade, ctx: &Context<'_>) -> Result<(), Violation> {
+    let product = product_state(&record.product, ctx, "product")?;
+    require(
         comparable(record.quantity.unit, product.unit),
         "supply-chain.unit-differs",
         "quantity.unit",
     )
 }
 
-fn serial_made(said: &Said<'_>, record: &SerialMade, ctx: &Context<'_>) -> Result<(), Violation> {
-    let product = product(&record.product, ctx, "product")?;
+fn check_serial_made(meta: &RecordMeta<'_>, record: &SerialMade, ctx: &Context<'_>) -> Result<(), Violation> {
+    let product = product_state(&record.product, ctx, "product")?;
     let gtin = record
         .gtin
         .as_ref()
-        .map(|text| super::touches::gtin(text, "gtin"))
+        .map(|text| super::touches::parse_gtin(text, "gtin"))
         .transpose()?;
     let same = gtin.as_ref().map(|gtin| gtin.as_str()) == product.gtin.as_deref();
-    demand(same, "supply-chain.gtin-differs", "gtin")?;
-    demand(owned_by(&record.lot, said.party), "shared.not-yours", "lot")?;
-    let lot = lot(&record.lot, ctx, "lot")?;
-    demand(
+    require(same, "supply-chain.gtin-differs", "gtin")?;
+    require(owned_by(&record.lot, meta.party), "shared.not-yours", "lot")?;
+    let lot = lot_state(&record.lot, ctx, "lot")?;
+    require(
         lot.links.contains(&record.product),
         "supply-chain.product-differs",
         "product",
     )?;
-    demand(
+    require(
         matches!(lot.unit, Unit::H87 | Unit::PR | Unit::SET),
         "supply-chain.piece-unit",
         "lot",
     )?;
-    demand(lot.left >= MILLION, "supply-chain.left", "lot").map_err(|violation| violation.with("left", 0))?;
-    not_before(record.at.time, lot.at, "at")
+    require(lot.left >= MILLION, "supply-chain.left", "lot").map_err(|violation| violation.with("left", 0))?;
+    require_not_before(record.at.time, lot.at, "at")
 }
 
-fn processed(said: &Said<'_>, record: &Processed, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_processed(meta: &RecordMeta<'_>, record: &Processed, ctx: &Context<'_>) -> Result<(), Violation> {
     let mut mass_in = Some(0_i128);
     for (i, input) in record.inputs.iter().enumerate() {
-        let lot =
-            used(said, input, record.at.time, ctx).map_err(|violation| violation.inside(&format!("inputs.{i}")))?;
+        let lot = check_input(meta, input, record.at.time, ctx)
+            .map_err(|violation| violation.with_prefix(&format!("inputs.{i}")))?;
         mass_in = mass_in
-            .zip(mass(&input.quantity, lot.net, true))
+            .zip(mass_micrograms(&input.quantity, lot.net, true))
             .and_then(|(sum, more)| sum.checked_add(more));
     }
     let mut mass_out = Some(0_i128);
     for (i, output) in record.outputs.iter().enumerate() {
-        let net = came_out(output, ctx).map_err(|violation| violation.inside(&format!("outputs.{i}")))?;
+        let net = check_output(output, ctx).map_err(|violation| violation.with_prefix(&format!("outputs.{i}")))?;
         mass_out = mass_out
-            .zip(mass(&output.quantity, net, false))
+            .zip(mass_micrograms(&output.quantity, net, false))
             .and_then(|(sum, more)| sum.checked_add(more));
     }
     match (mass_in, mass_out) {
@@ -125,47 +125,52 @@ fn processed(said: &Said<'_>, record: &Processed, ctx: &Context<'_>) -> Result<(
     }
 }
 
-/// An input is there, ours or come to us, and enough.
-fn used<'a>(said: &Said<'_>, input: &LotUse, at: Time, ctx: &Context<'a>) -> Result<&'a LotState, Violation> {
-    let lot = lot(&input.lot, ctx, "lot")?;
-    demand(
+/// Checks that an input exists, is owned or was received by the author, and is available in that quantity.
+fn check_input<'a>(
+    meta: &RecordMeta<'_>,
+    input: &LotUse,
+    at: Time,
+    ctx: &Context<'a>,
+) -> Result<&'a LotState, Violation> {
+    let lot = lot_state(&input.lot, ctx, "lot")?;
+    require(
         input.quantity.unit == lot.unit,
         "supply-chain.unit-differs",
         "quantity.unit",
     )?;
-    not_before(at, lot.at, "lot")?;
-    let asked = input.quantity.millionths().unwrap_or(i64::MAX);
+    require_not_before(at, lot.at, "lot")?;
+    let requested = input.quantity.millionths().unwrap_or(i64::MAX);
     let left = match &input.received_in {
         None => {
-            demand(owned_by(&input.lot, said.party), "shared.not-yours", "lot")?;
+            require(owned_by(&input.lot, meta.party), "shared.not-yours", "lot")?;
             lot.left
         }
         Some(shipment) => {
             let state = ctx.existing(shipment, "received_in")?;
-            let ours = |facts: crate::shared::facts::ShipmentFacts<'_>| {
-                facts.delivered && *facts.consignee == Who::Party(*said.party)
+            let delivered_to_author = |facts: crate::shared::facts::ShipmentFacts<'_>| {
+                facts.delivered && *facts.consignee == PartyRef::Party(*meta.party)
             };
-            demand(
-                state.shipment().is_some_and(ours),
+            require(
+                state.shipment().is_some_and(delivered_to_author),
                 "supply-chain.not-received",
                 "received_in",
             )?;
-            state.holds(&input.lot).unwrap_or_default()
+            state.amount_held(&input.lot).unwrap_or_default()
         }
     };
-    if asked <= left {
+    if requested <= left {
         return Ok(lot);
     }
     let violation = Violation::new("supply-chain.left", "quantity");
     Err(violation
-        .with("left", Quantity::of_millionths(left, lot.unit))
+        .with("left", Quantity::from_millionths(left, lot.unit))
         .with("asked", &input.quantity))
 }
 
-/// An output is of a product that is counted so; gives its mass for an amount, as it is stated or as the product says.
-fn came_out(output: &LotOutput, ctx: &Context<'_>) -> Result<Option<Net>, Violation> {
-    let product = product(&output.product, ctx, "product")?;
-    demand(
+/// Checks an output's unit against its product and returns its net mass, as stated or else from the product.
+fn check_output(output: &LotOutput, ctx: &Context<'_>) -> Result<Option<NetMass>, Violation> {
+    let product = product_state(&output.product, ctx, "product")?;
+    require(
         comparable(output.quantity.unit, product.unit),
         "supply-chain.unit-differs",
         "quantity.unit",
@@ -173,12 +178,12 @@ fn came_out(output: &LotOutput, ctx: &Context<'_>) -> Result<Option<Net>, Violat
     let stated = output
         .net_grams
         .zip(output.quantity.millionths())
-        .map(|(grams, of)| Net { grams, of });
-    Ok(stated.or(product.net_grams.map(|grams| Net { grams, of: MILLION })))
+        .map(|(grams, of)| NetMass { grams, of });
+    Ok(stated.or(product.net_grams.map(|grams| NetMass { grams, of: MILLION })))
 }
 
-/// Mass in micrograms; `None` if nobody said. Rounding never makes a balance fail: inputs are rounded up, outputs down.
-fn mass(quantity: &Quantity, net: Option<Net>, up: bool) -> Option<i128> {
+/// Mass in micrograms; `None` if unknown. Inputs round up and outputs down, so rounding never fails a balance.
+fn mass_micrograms(quantity: &Quantity, net: Option<NetMass>, up: bool) -> Option<i128> {
     let amount = i128::from(quantity.millionths()?);
     if let Some(grams) = quantity.unit.grams() {
         return amount.checked_mul(i128::from(grams));
@@ -194,32 +199,36 @@ fn mass(quantity: &Quantity, net: Option<Net>, up: bool) -> Option<i128> {
     product.checked_add(rounding)?.checked_div(of)
 }
 
-/// What inspections, recalls and confirmations look at, with the time it was made.
-fn standing<'a>(subject: &Subject, ctx: &Context<'a>, field: &str) -> Result<(&'a Standing, Option<Time>), Violation> {
+/// Looks up the status of a product, lot or item, and when it was made.
+fn goods_status<'a>(
+    subject: &Subject,
+    ctx: &Context<'a>,
+    field: &str,
+) -> Result<(&'a GoodsStatus, Option<Time>), Violation> {
     match ctx.existing(subject, field)? {
         State::Product(product) => Ok((&product.standing, None)),
-        State::Lot(lot) => demand(!lot.void, "supply-chain.never-made", field).map(|()| (&lot.standing, Some(lot.at))),
+        State::Lot(lot) => require(!lot.void, "supply-chain.never-made", field).map(|()| (&lot.standing, Some(lot.at))),
         State::Serial(serial) => {
-            demand(!serial.void, "supply-chain.never-made", field).map(|()| (&serial.standing, Some(serial.at)))
+            require(!serial.void, "supply-chain.never-made", field).map(|()| (&serial.standing, Some(serial.at)))
         }
         _ => Err(Violation::new("shared.subject-type", field)),
     }
 }
 
-fn inspected(said: &Said<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(), Violation> {
-    let (standing, made) = standing(&record.about, ctx, "about")?;
+fn check_inspected(meta: &RecordMeta<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(), Violation> {
+    let (status, made) = goods_status(&record.about, ctx, "about")?;
     if let Some(made) = made {
-        not_before(record.at.time, made, "at")?;
+        require_not_before(record.at.time, made, "at")?;
     }
     match &record.inspector {
-        Some(inspector) if *inspector != Who::Party(*said.party) => {
-            demand(
-                owned_by(&record.about, said.party),
+        Some(inspector) if *inspector != PartyRef::Party(*meta.party) => {
+            require(
+                owned_by(&record.about, meta.party),
                 "supply-chain.inspector-on-behalf",
                 "inspector",
             )?;
-            demand(
-                standing.awaiting.len() < AWAITING,
+            require(
+                status.awaiting.len() < MAX_AWAITING,
                 "supply-chain.statements-full",
                 "inspector",
             )
@@ -228,95 +237,103 @@ fn inspected(said: &Said<'_>, record: &Inspected, ctx: &Context<'_>) -> Result<(
     }
 }
 
-fn corrected(said: &Said<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>) -> Result<(), Violation> {
     let undone = record.reason == CorrectionReason::DidNotOccur;
-    let says = record.quantity.is_some() || record.place.is_some() || record.at.is_some();
-    demand(says != undone, "supply-chain.correction-empty", "reason")?;
-    let (standing, _) = standing(&record.about, ctx, "about")?;
-    if let Some(known) = standing
+    let has_values = record.quantity.is_some() || record.place.is_some() || record.at.is_some();
+    require(has_values != undone, "supply-chain.correction-empty", "reason")?;
+    let (status, _) = goods_status(&record.about, ctx, "about")?;
+    if let Some(known) = status
         .inspections
         .last
         .iter()
         .find(|known| known.record == record.record)
     {
-        demand(known.party == *said.party, "supply-chain.correct-not-yours", "record")?;
-        return demand(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity");
+        require(known.party == *meta.party, "supply-chain.correct-not-yours", "record")?;
+        return require(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity");
     }
     let founded = match ctx.existing(&record.about, "about")? {
         State::Lot(lot) => lot.founded,
         State::Serial(serial) => serial.founded,
         _ => return Err(Violation::new("shared.subject-type", "about")),
     };
-    demand(founded == record.record, "supply-chain.correct-unknown", "record")?;
-    demand(
-        owned_by(&record.about, said.party),
+    require(founded == record.record, "supply-chain.correct-unknown", "record")?;
+    require(
+        owned_by(&record.about, meta.party),
         "supply-chain.correct-not-yours",
         "record",
     )?;
     match ctx.existing(&record.about, "about")? {
-        State::Lot(lot) => corrects_lot(lot, record, undone),
-        State::Serial(serial) => corrects_serial(serial, record, undone),
+        State::Lot(lot) => check_lot_correction(lot, record, undone),
+        State::Serial(serial) => check_serial_correction(serial, record, undone),
         _ => Ok(()),
     }
 }
 
-fn corrects_lot(lot: &LotState, record: &Corrected, undone: bool) -> Result<(), Violation> {
-    let gone = lot.made - lot.left;
-    demand(!undone || gone == 0, "supply-chain.correct-used", "reason")?;
+fn check_lot_correction(lot: &LotState, record: &Corrected, undone: bool) -> Result<(), Violation> {
+    let consumed = lot.made - lot.left;
+    require(!undone || consumed == 0, "supply-chain.correct-used", "reason")?;
     let Some(quantity) = &record.quantity else {
         return Ok(());
     };
-    demand(quantity.unit == lot.unit, "supply-chain.unit-differs", "quantity.unit")?;
+    require(quantity.unit == lot.unit, "supply-chain.unit-differs", "quantity.unit")?;
     let made = quantity.millionths().unwrap_or_default();
-    if made < gone {
-        let gone = Quantity::of_millionths(gone, lot.unit);
-        return Err(Violation::new("supply-chain.correct-left", "quantity").with("gone", gone));
+    if made < consumed {
+        let consumed = Quantity::from_millionths(consumed, lot.unit);
+        return Err(Violation::new("supply-chain.correct-left", "quantity").with("gone", consumed));
     }
-    demand(
+    require(
         !lot.processed || made <= lot.made,
         "supply-chain.correct-upwards",
         "quantity",
     )
 }
 
-fn corrects_serial(serial: &SerialState, record: &Corrected, undone: bool) -> Result<(), Violation> {
-    demand(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity")?;
-    demand(
+fn check_serial_correction(serial: &SerialState, record: &Corrected, undone: bool) -> Result<(), Violation> {
+    require(record.quantity.is_none(), "supply-chain.correct-quantity", "quantity")?;
+    require(
         !undone || serial.shipment().is_none(),
         "supply-chain.correct-used",
         "reason",
     )
 }
 
-fn recalled(said: &Said<'_>, record: &Recalled, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_recalled(meta: &RecordMeta<'_>, record: &Recalled, ctx: &Context<'_>) -> Result<(), Violation> {
     for (i, goods) in record.about.iter().enumerate() {
         let field = format!("about.{i}");
-        demand(owned_by(goods, said.party), "shared.not-yours", &field)?;
-        let (standing, _) = standing(goods, ctx, &field)?;
-        demand(standing.recalls.len() < RECALLS, "supply-chain.recalls-full", &field)?;
+        require(owned_by(goods, meta.party), "shared.not-yours", &field)?;
+        let (status, _) = goods_status(goods, ctx, &field)?;
+        require(
+            status.recalls.len() < MAX_OPEN_RECALLS,
+            "supply-chain.recalls-full",
+            &field,
+        )?;
     }
     Ok(())
 }
 
-fn recall_ended(said: &Said<'_>, record: &RecallEnded, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_recall_ended(meta: &RecordMeta<'_>, record: &RecallEnded, ctx: &Context<'_>) -> Result<(), Violation> {
     for (i, goods) in record.about.iter().enumerate() {
         let field = format!("about.{i}");
-        demand(owned_by(goods, said.party), "shared.not-yours", &field)?;
-        let (standing, _) = standing(goods, ctx, &field)?;
-        let open = standing.recalls.iter().any(|open| open.record == record.recall);
-        demand(open, "supply-chain.recall-unknown", &field)?;
+        require(owned_by(goods, meta.party), "shared.not-yours", &field)?;
+        let (status, _) = goods_status(goods, ctx, &field)?;
+        let open = status.recalls.iter().any(|open| open.record == record.recall);
+        require(open, "supply-chain.recall-unknown", &field)?;
     }
     Ok(())
 }
 
-fn confirmed(said: &Said<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let (standing, _) = standing(&record.about, ctx, "about")?;
-    let open = standing.awaiting.iter().find(|open| open.record == record.record);
+fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let (status, _) = goods_status(&record.about, ctx, "about")?;
+    let open = status.awaiting.iter().find(|open| open.record == record.record);
     let open = open.ok_or_else(|| Violation::new("supply-chain.confirm-unknown", "record"))?;
-    demand(ctx.is(said.party, &open.who), "supply-chain.confirm-not-you", "record")
+    require(
+        ctx.is_same_party(meta.party, &open.who),
+        "supply-chain.confirm-not-you",
+        "record",
+    )
 }
 
-/// The rules of this room.
+/// The catalogue of supply-chain rules.
 pub const RULES: &[Rule] = &[
     rule!(
         "supply-chain.gtin",

@@ -1,36 +1,36 @@
-//! Goods, as subjects among others.
+//! Implements `SubjectState` for products, lots, items and captured events.
 
 use super::captured::EventState;
-use super::state::{LotState, ProductState, SerialState, linked};
+use super::state::{LotState, ProductState, SerialState, first_link};
 use crate::Payload;
 use crate::shared::amendment::Version;
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::{GoodsFacts, ProductFacts};
-use crate::shared::stand::Stand;
-use crate::shared::standing::Awaiting;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::PendingConfirmation;
 use ledger::Subject;
 
-impl Stand for ProductState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for ProductState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::ProductDefined(record) if type_of(subject) == "product" => Some(Self::defined(record)),
+            Payload::ProductDefined(record) if type_of(subject) == "product" => Some(Self::from_record(record)),
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-        self.after(said, payload, at.alliance.rules)
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        self.next_state(meta, payload, at.alliance.rules)
     }
 
     fn links(&self) -> &[Subject] {
         &self.links
     }
 
-    fn awaiting(&self) -> &[Awaiting] {
+    fn awaiting(&self) -> &[PendingConfirmation] {
         &self.standing.awaiting
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         self.listing.as_slice()
     }
 
@@ -50,79 +50,79 @@ impl Stand for ProductState {
     }
 }
 
-impl Stand for LotState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for LotState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::LotMade(record) if type_of(subject) == "lot" => Some(Self::made(said, record)),
-            Payload::Processed(record) if type_of(subject) == "lot" => Self::processed(said, subject, record),
+            Payload::LotMade(record) if type_of(subject) == "lot" => Some(Self::from_record(meta, record)),
+            Payload::Processed(record) if type_of(subject) == "lot" => Self::from_processing(meta, subject, record),
             _ => None,
         }
     }
 
-    fn hear(&self, subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-        self.after(said, subject, payload, at.alliance.rules)
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        self.next_state(meta, subject, payload, at.alliance.rules)
     }
 
     fn links(&self) -> &[Subject] {
         &self.links
     }
 
-    fn awaiting(&self) -> &[Awaiting] {
+    fn awaiting(&self) -> &[PendingConfirmation] {
         &self.standing.awaiting
     }
 
     fn goods(&self) -> Option<GoodsFacts<'_>> {
         let made_in = self.place.locode.as_deref().and_then(|code| code.get(..2));
         Some(GoodsFacts::Lot {
-            product: linked(&self.links, "product"),
+            product: first_link(&self.links, "product"),
             origin: self.origin.as_deref().or(made_in),
             inspections: &self.standing.inspections.last,
             unit: self.unit,
-            left: self.left,
-            made: self.at,
+            remaining: self.left,
+            made_at: self.at,
             void: self.void,
         })
     }
 }
 
-impl Stand for SerialState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for SerialState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::SerialMade(record) if type_of(subject) == "item" => Some(Self::made(said, record)),
+            Payload::SerialMade(record) if type_of(subject) == "item" => Some(Self::from_record(meta, record)),
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-        self.after(said, payload, at.alliance.rules)
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        self.next_state(meta, payload, at.alliance.rules)
     }
 
     fn links(&self) -> &[Subject] {
         &self.links
     }
 
-    fn awaiting(&self) -> &[Awaiting] {
+    fn awaiting(&self) -> &[PendingConfirmation] {
         &self.standing.awaiting
     }
 
     fn goods(&self) -> Option<GoodsFacts<'_>> {
         Some(GoodsFacts::Serial {
             shipment: self.shipment(),
-            made: self.at,
+            made_at: self.at,
             void: self.void,
         })
     }
 }
 
-impl Stand for EventState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for EventState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::EventCaptured(record) if type_of(subject) == "event" => Some(Self::captured(record)),
+            Payload::EventCaptured(record) if type_of(subject) == "event" => Some(Self::from_record(record)),
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         next.retracted |= matches!(payload, Payload::EventCaptured(record) if record.retracts.is_some());
         next

@@ -1,31 +1,31 @@
-//! Where products, lots and items stand. Amounts are integers in millionths of the lot's unit.
+//! States and transitions of products, lots and items. Amounts are integers in millionths of the lot's unit.
 
 use super::records::{CorrectionReason, Hazard, LotMade, Outcome, Processed, ProductDefined, SerialMade};
 use crate::shared::amendment::Version;
-use crate::shared::context::{Said, type_of};
-use crate::shared::goods::{LocalText, Quantity, Unit, Who};
-use crate::shared::standing::{Awaiting, Inspection, Spot, link, subject_of};
+use crate::shared::context::{RecordMeta, type_of};
+use crate::shared::goods::{LocalText, PartyRef, Quantity, Unit};
+use crate::shared::standing::{Inspection, PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::{Payload, RuleSet};
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
-/// Recalls that may stand at once.
-pub(crate) const RECALLS: usize = 16;
-/// Statements on behalf of others that may stand unconfirmed at once.
-pub(crate) const AWAITING: usize = 8;
-/// Inspections remembered one by one; older ones are only counted.
-const REMEMBERED: usize = 8;
+/// Open recalls per subject.
+pub(crate) const MAX_OPEN_RECALLS: usize = 16;
+/// Unconfirmed records entered on behalf of others, per subject.
+pub(crate) const MAX_AWAITING: usize = 8;
+/// Inspections stored individually; older ones are only counted.
+const MAX_STORED_INSPECTIONS: usize = 8;
 
-/// What all goods have.
+/// The confirmations, inspections and recalls of a product, lot or item.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Standing {
+pub struct GoodsStatus {
     /// Entered on behalf of others and not confirmed by them; at most 8.
-    pub awaiting: Vec<Awaiting>,
+    pub awaiting: Vec<PendingConfirmation>,
     /// Inspections.
     pub inspections: Inspections,
-    /// Recalls that stand; at most 16.
+    /// Open recalls; at most 16.
     pub recalls: Vec<OpenRecall>,
 }
 
@@ -43,11 +43,11 @@ pub struct Inspections {
     pub passed: u64,
 }
 
-/// A recall that stands.
+/// An open recall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenRecall {
-    /// How bad.
+    /// Severity.
     pub hazard: Hazard,
     /// RecordId.
     pub record: Hash,
@@ -63,7 +63,7 @@ pub struct ProductState {
     pub hs: Option<String>,
     /// Its public code.
     pub links: Vec<Subject>,
-    /// The page on which it is offered, which hears of recalls.
+    /// Its listing, which is notified of recalls.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub listing: Option<Subject>,
     /// Name.
@@ -71,10 +71,10 @@ pub struct ProductState {
     /// Net mass of one unit in grams.
     pub net_grams: Option<i64>,
     /// Recalls and inspections.
-    pub standing: Standing,
+    pub standing: GoodsStatus,
     /// Unit.
     pub unit: Unit,
-    /// The record that holds its current details; none while that is a founding record as rule set 1 knows it.
+    /// The record that holds its current details; none while that is the original record in the form of rule set 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<Version>,
 }
@@ -87,47 +87,47 @@ pub struct LotState {
     pub at: Time,
     /// The record that made it.
     pub founded: Hash,
-    /// Pieces singled out.
+    /// The number of serialised items.
     pub items: u64,
-    /// Not yet used, packed or singled out.
+    /// The amount not yet used, packed or serialised.
     pub left: i64,
-    /// Product, input lots, maker, inspectors: only what this lot rests on, never what was made of it.
+    /// Product, input lots, maker and inspectors: upstream subjects only.
     pub links: Vec<Subject>,
     /// How much was made, after corrections.
     pub made: i64,
-    /// Net grams of `of` millionths of the unit, when the unit is not a mass and somebody said it.
-    pub net: Option<Net>,
+    /// Net mass, if the unit is not a mass and one was declared.
+    pub net: Option<NetMass>,
     /// Country of origin.
     pub origin: Option<String>,
     /// Packed into shipments.
     pub packed: i64,
     /// Where it was made.
-    pub place: Spot,
-    /// It came out of processing, and no difference in mass was explained: corrections may not make it more.
+    pub place: StoredPlace,
+    /// It is a processing output without an explained mass difference, so corrections may not increase it.
     pub processed: bool,
-    /// Became items.
+    /// The amount serialised into items.
     pub singled: i64,
     /// Recalls and inspections.
-    pub standing: Standing,
+    pub standing: GoodsStatus,
     /// Unit.
     pub unit: Unit,
-    /// Went into processing.
+    /// The amount consumed by processing.
     pub used: i64,
-    /// It was found never to have been made.
+    /// A correction voided it: it was never made.
     pub void: bool,
 }
 
-/// A mass for an amount.
+/// The net mass of a reference amount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Net {
+pub struct NetMass {
     /// Grams.
     pub grams: i64,
-    /// Of so many millionths of the unit, > 0.
+    /// The reference amount in millionths of the unit, > 0.
     pub of: i64,
 }
 
-/// A piece with its own number: `item:…`.
+/// A serialised item: `item:…`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SerialState {
@@ -138,36 +138,36 @@ pub struct SerialState {
     /// Product, lot, public code, the shipment it was last packed in.
     pub links: Vec<Subject>,
     /// Where it was made.
-    pub place: Spot,
+    pub place: StoredPlace,
     /// Recalls and inspections.
-    pub standing: Standing,
-    /// It was found never to have been made.
+    pub standing: GoodsStatus,
+    /// A correction voided it: it was never made.
     pub void: bool,
 }
 
 /// The first link of a type.
-pub(crate) fn linked<'a>(links: &'a [Subject], type_name: &str) -> Option<&'a Subject> {
+pub(crate) fn first_link<'a>(links: &'a [Subject], type_name: &str) -> Option<&'a Subject> {
     links.iter().find(|subject| type_of(subject) == type_name)
 }
 
-impl Standing {
-    /// Takes in what any goods can hear, and keeps the links to whoever must still confirm something.
-    fn hears(&mut self, links: &mut Vec<Subject>, said: &Said<'_>, payload: &Payload, rules: RuleSet) {
+impl GoodsStatus {
+    /// Applies inspections, recalls and confirmations, and updates the links to parties that must still confirm.
+    fn apply(&mut self, links: &mut Vec<Subject>, meta: &RecordMeta<'_>, payload: &Payload, rules: RuleSet) {
         match payload {
             Payload::Inspected(record) => {
                 let inspection = Inspection {
                     outcome: record.outcome,
-                    party: *said.party,
-                    record: said.id,
+                    party: *meta.party,
+                    record: meta.id,
                 };
                 self.inspections.add(inspection, rules);
                 if let Some(inspector) = &record.inspector {
-                    self.await_word(said, inspector);
+                    self.await_confirmation(meta, inspector);
                 }
             }
             Payload::Recalled(record) => self.recalls.push(OpenRecall {
                 hazard: record.hazard,
-                record: said.id,
+                record: meta.id,
             }),
             Payload::RecallEnded(record) => self.recalls.retain(|open| open.record != record.recall),
             Payload::GoodsConfirmed(record) => self.awaiting.retain(|open| open.record != record.record),
@@ -180,21 +180,22 @@ impl Standing {
         self.relink(links);
     }
 
-    /// Notes that `who` has not confirmed this record, unless it is who speaks.
-    fn await_word(&mut self, said: &Said<'_>, who: &Who) {
-        if *who != Who::Party(*said.party) {
-            self.awaiting.push(Awaiting {
-                record: said.id,
+    /// Awaits confirmation of this record by `who`, unless that is the author.
+    fn await_confirmation(&mut self, meta: &RecordMeta<'_>, who: &PartyRef) {
+        if *who != PartyRef::Party(*meta.party) {
+            self.awaiting.push(PendingConfirmation {
+                record: meta.id,
                 who: who.clone(),
             });
         }
     }
 
-    /// Of parties and partners, exactly those whose word is awaited are linked: who has spoken is found as an author.
+    /// Links exactly the parties and partners whose confirmation is awaited; those that have signed are found as
+    /// authors.
     fn relink(&self, links: &mut Vec<Subject>) {
         links.retain(|subject| !matches!(type_of(subject), "party" | "partner"));
         for open in &self.awaiting {
-            link(links, subject_of(&open.who));
+            insert_link(links, subject_of(&open.who));
         }
     }
 }
@@ -212,43 +213,44 @@ impl Inspections {
         let count = self.count(inspection.outcome);
         *count = count.saturating_add(1);
         self.last.push(inspection);
-        if self.last.len() > REMEMBERED {
-            let place = match rules {
+        if self.last.len() > MAX_STORED_INSPECTIONS {
+            let index = match rules {
                 RuleSet::One => 0,
-                RuleSet::Two => self.dispensable(),
+                RuleSet::Two => self.eviction_index(),
             };
-            self.last.remove(place);
+            self.last.remove(index);
         }
     }
 
-    /// The oldest inspection of the party that has the most: each inspector's newest result decides a listing's claim, so nobody pushes out
-    /// another's by repeating its own. Among nine different inspectors a failure goes last.
-    fn dispensable(&self) -> usize {
-        let rank = |place: &usize| {
-            let known = &self.last[*place];
+    /// The inspection to evict: the oldest of the party that has the most. Each inspector's newest result decides a
+    /// listing's claim, so one cannot push out another's by repetition. Among nine different inspectors a failure is
+    /// evicted last.
+    fn eviction_index(&self) -> usize {
+        let rank = |index: &usize| {
+            let known = &self.last[*index];
             let same_party = self.last.iter().filter(|other| other.party == known.party).count();
             (Reverse(same_party), same_party == 1 && known.outcome == Outcome::Failed)
         };
-        (0..REMEMBERED).min_by_key(rank).unwrap_or_default()
+        (0..MAX_STORED_INSPECTIONS).min_by_key(rank).unwrap_or_default()
     }
 
     fn remove(&mut self, record: &Hash) {
-        let Some(place) = self.last.iter().position(|known| known.record == *record) else {
+        let Some(index) = self.last.iter().position(|known| known.record == *record) else {
             return;
         };
-        let count = self.count(self.last[place].outcome);
+        let count = self.count(self.last[index].outcome);
         *count = count.saturating_sub(1);
-        self.last.remove(place);
+        self.last.remove(index);
     }
 }
 
 impl ProductState {
-    /// As it was defined.
-    pub(crate) fn defined(record: &ProductDefined) -> Self {
+    /// Creates the initial state.
+    pub(crate) fn from_record(record: &ProductDefined) -> Self {
         let gtin = record
             .gtin
             .as_ref()
-            .and_then(|text| super::touches::gtin(text, "").ok());
+            .and_then(|text| super::touches::parse_gtin(text, "").ok());
         let gtin = gtin.map(|gtin| gtin.as_str().to_owned());
         let code = gtin.as_ref().and_then(|gtin| format!("gs1:01/{gtin}").parse().ok());
         Self {
@@ -258,38 +260,38 @@ impl ProductState {
             listing: None,
             name: record.name.clone(),
             net_grams: record.net_grams,
-            standing: Standing::default(),
+            standing: GoodsStatus::default(),
             unit: record.unit,
             version: None,
         }
     }
 
-    /// After a record of this room.
-    pub(crate) fn after(&self, said: &Said<'_>, payload: &Payload, rules: RuleSet) -> Self {
+    /// The state after a record that writes the product.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, rules: RuleSet) -> Self {
         let mut next = self.clone();
         if let Payload::ProductAmended(record) = payload {
             next = Self {
                 listing: next.listing,
                 standing: next.standing,
-                version: Some(record.version(said)),
-                ..Self::defined(&record.details)
+                version: Some(record.version(meta)),
+                ..Self::from_record(&record.details)
             };
             next.standing.relink(&mut next.links);
         }
         if let Payload::Listed(record) = payload {
-            next.listing = record.subject(said.party).ok();
+            next.listing = record.subject(meta.party).ok();
         }
-        next.standing.hears(&mut next.links, said, payload, rules);
+        next.standing.apply(&mut next.links, meta, payload, rules);
         next
     }
 }
 
 impl LotState {
-    fn new(said: &Said<'_>, product: &Subject, quantity: &Quantity, at: Time, place: Spot) -> Self {
+    fn new(meta: &RecordMeta<'_>, product: &Subject, quantity: &Quantity, at: Time, place: StoredPlace) -> Self {
         let made = quantity.millionths().unwrap_or_default();
         Self {
             at,
-            founded: said.id,
+            founded: meta.id,
             items: 0,
             left: made,
             links: vec![product.clone()],
@@ -300,55 +302,61 @@ impl LotState {
             place,
             processed: false,
             singled: 0,
-            standing: Standing::default(),
+            standing: GoodsStatus::default(),
             unit: quantity.unit,
             used: 0,
             void: false,
         }
     }
 
-    /// Made, harvested, bought in.
-    pub(crate) fn made(said: &Said<'_>, record: &LotMade) -> Self {
+    /// Creates a lot that was made, harvested or bought in.
+    pub(crate) fn from_record(meta: &RecordMeta<'_>, record: &LotMade) -> Self {
         let mut lot = Self::new(
-            said,
+            meta,
             &record.product,
             &record.quantity,
             record.at.time,
-            Spot::of(&record.place),
+            StoredPlace::from_place(&record.place),
         );
-        lot.net = record.net_grams.map(|grams| Net { grams, of: lot.made });
+        lot.net = record.net_grams.map(|grams| NetMass { grams, of: lot.made });
         lot.origin = Some(record.origin.clone());
         if let Some(maker) = &record.maker {
-            lot.standing.await_word(said, maker);
+            lot.standing.await_confirmation(meta, maker);
             lot.standing.relink(&mut lot.links);
         }
         lot
     }
 
-    /// Came out of processing.
-    pub(crate) fn processed(said: &Said<'_>, subject: &Subject, record: &Processed) -> Option<Self> {
-        let own = |number: &str| Subject::owned("lot", said.party, number).ok();
+    /// Creates an output lot of processing.
+    pub(crate) fn from_processing(meta: &RecordMeta<'_>, subject: &Subject, record: &Processed) -> Option<Self> {
+        let own = |number: &str| Subject::owned("lot", meta.party, number).ok();
         let output = record
             .outputs
             .iter()
             .find(|output| own(&output.number).as_ref() == Some(subject))?;
         let mut lot = Self::new(
-            said,
+            meta,
             &output.product,
             &output.quantity,
             record.at.time,
-            Spot::of(&record.place),
+            StoredPlace::from_place(&record.place),
         );
-        lot.net = output.net_grams.map(|grams| Net { grams, of: lot.made });
+        lot.net = output.net_grams.map(|grams| NetMass { grams, of: lot.made });
         lot.processed = record.difference.is_none();
         for input in &record.inputs {
-            link(&mut lot.links, input.lot.clone());
+            insert_link(&mut lot.links, input.lot.clone());
         }
         Some(lot)
     }
 
-    /// After a record of this room or of logistics.
-    pub(crate) fn after(&self, said: &Said<'_>, subject: &Subject, payload: &Payload, rules: RuleSet) -> Self {
+    /// The state after a supply-chain or logistics record.
+    pub(crate) fn next_state(
+        &self,
+        meta: &RecordMeta<'_>,
+        subject: &Subject,
+        payload: &Payload,
+        rules: RuleSet,
+    ) -> Self {
         let mut next = self.clone();
         match payload {
             Payload::Processed(record) => {
@@ -371,25 +379,25 @@ impl LotState {
                 next.singled = next.singled.saturating_add(one);
                 next.items = next.items.saturating_add(1);
             }
-            Payload::GoodsCorrected(record) if record.record == self.founded => next.correct(record),
+            Payload::GoodsCorrected(record) if record.record == self.founded => next.apply_correction(record),
             _ => {}
         }
-        next.standing.hears(&mut next.links, said, payload, rules);
+        next.standing.apply(&mut next.links, meta, payload, rules);
         next
     }
 
-    /// Takes amounts from what is left, never more than that; gives how much was taken.
+    /// Deducts amounts, capped at the remainder, and returns the amount deducted.
     fn take<'a>(&mut self, amounts: impl Iterator<Item = &'a Quantity>) -> i64 {
-        let asked = amounts.fold(0_i64, |sum, amount| {
+        let requested = amounts.fold(0_i64, |sum, amount| {
             sum.saturating_add(amount.millionths().unwrap_or_default())
         });
-        let taken = asked.min(self.left);
+        let taken = requested.min(self.left);
         self.left -= taken;
         taken
     }
 
-    fn correct(&mut self, record: &super::records::Corrected) {
-        let gone = self.made - self.left;
+    fn apply_correction(&mut self, record: &super::records::Corrected) {
+        let consumed = self.made - self.left;
         if record.reason == CorrectionReason::DidNotOccur {
             self.void = true;
         }
@@ -399,11 +407,11 @@ impl LotState {
             record.quantity.as_ref().and_then(Quantity::millionths)
         };
         if let Some(made) = amount {
-            self.made = made.max(gone);
-            self.left = self.made - gone;
+            self.made = made.max(consumed);
+            self.left = self.made - consumed;
         }
         if let Some(place) = &record.place {
-            self.place = Spot::of(place);
+            self.place = StoredPlace::from_place(place);
         }
         if let Some(at) = &record.at {
             self.at = at.time;
@@ -412,20 +420,20 @@ impl LotState {
 }
 
 impl SerialState {
-    /// Singled out of a lot.
-    pub(crate) fn made(said: &Said<'_>, record: &SerialMade) -> Self {
+    /// Creates the initial state.
+    pub(crate) fn from_record(meta: &RecordMeta<'_>, record: &SerialMade) -> Self {
         let mut links = vec![record.product.clone()];
-        link(&mut links, record.lot.clone());
+        insert_link(&mut links, record.lot.clone());
         if let Ok(Some(code)) = record.code() {
-            link(&mut links, code);
+            insert_link(&mut links, code);
         }
-        let (at, place) = (record.at.time, Spot::of(&record.place));
+        let (at, place) = (record.at.time, StoredPlace::from_place(&record.place));
         Self {
             at,
-            founded: said.id,
+            founded: meta.id,
             links,
             place,
-            standing: Standing::default(),
+            standing: GoodsStatus::default(),
             void: false,
         }
     }
@@ -433,21 +441,21 @@ impl SerialState {
     /// The shipment it was last packed in.
     #[must_use]
     pub fn shipment(&self) -> Option<&Subject> {
-        linked(&self.links, "shipment")
+        first_link(&self.links, "shipment")
     }
 
-    /// After a record of this room or of logistics.
-    pub(crate) fn after(&self, said: &Said<'_>, payload: &Payload, rules: RuleSet) -> Self {
+    /// The state after a supply-chain or logistics record.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, rules: RuleSet) -> Self {
         let mut next = self.clone();
         match payload {
             Payload::Packed(record) => {
                 next.links.retain(|subject| type_of(subject) != "shipment");
-                link(&mut next.links, record.shipment.clone());
+                insert_link(&mut next.links, record.shipment.clone());
             }
             Payload::GoodsCorrected(record) if record.record == self.founded => {
                 next.void = record.reason == CorrectionReason::DidNotOccur;
                 if let Some(place) = &record.place {
-                    next.place = Spot::of(place);
+                    next.place = StoredPlace::from_place(place);
                 }
                 if let Some(at) = &record.at {
                     next.at = at.time;
@@ -455,7 +463,7 @@ impl SerialState {
             }
             _ => {}
         }
-        next.standing.hears(&mut next.links, said, payload, rules);
+        next.standing.apply(&mut next.links, meta, payload, rules);
         next
     }
 }

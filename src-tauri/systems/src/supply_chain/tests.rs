@@ -1,11 +1,11 @@
-//! What is promised of goods.
+//! Scenario tests for the supply-chain rules, and fixtures that other tests share.
 
 use crate::State;
-use crate::testing::{Step, Story, World, amount, day, place, profile, tell};
+use crate::testing::{Scenario, Step, World, amount, day, place, profile, run_scenario};
 use serde_json::{Value, json};
 
-/// `body` with one member changed; a path of members and indices separated by points.
-pub(crate) fn but(mut body: Value, path: &str, value: Value) -> Value {
+/// Returns `body` with one member set; `path` is a dot-separated list of members and indices.
+pub(crate) fn with_field(mut body: Value, path: &str, value: Value) -> Value {
     let pointer = format!("/{}", path.replace('.', "/"));
     if let Some(member) = body.pointer_mut(&pointer) {
         *member = value;
@@ -44,9 +44,9 @@ fn recalled(about: &[&str]) -> Value {
     json!({"about": about, "hazard": "serious", "reason": {"en": "Cord"}, "instruction": {"en": "Stop selling"}})
 }
 
-/// Steps every story on goods begins with.
-pub(crate) fn goods() -> Vec<Step> {
-    let cover = but(product("COVER", "H87"), "gtin", json!("4006381333931"));
+/// The setup steps of every supply-chain scenario.
+pub(crate) fn goods_setup() -> Vec<Step> {
+    let cover = with_field(product("COVER", "H87"), "gtin", json!("4006381333931"));
     vec![
         Step(
             "",
@@ -60,7 +60,7 @@ pub(crate) fn goods() -> Vec<Step> {
             "",
             "M",
             "supply-chain.product-defined",
-            but(cover, "net_grams", json!(500)),
+            with_field(cover, "net_grams", json!(500)),
             "",
         ),
         Step(
@@ -80,19 +80,19 @@ pub(crate) fn goods() -> Vec<Step> {
     ]
 }
 
-fn story(promise: &'static str, more: Vec<Step>) -> Story {
-    let mut steps = goods();
+fn scenario(title: &'static str, more: Vec<Step>) -> Scenario {
+    let mut steps = goods_setup();
     steps.extend(more);
-    Story(promise, steps)
+    Scenario(title, steps)
 }
 
-fn forms() -> Story {
+fn malformed_records() -> Scenario {
     let made = |path: &str, value: Value, rule| {
         Step(
             "",
             "M",
             "supply-chain.lot-made",
-            but(lot("L", "YARN", amount(1, "KGM")), path, value),
+            with_field(lot("L", "YARN", amount(1, "KGM")), path, value),
             rule,
         )
     };
@@ -101,7 +101,7 @@ fn forms() -> Story {
             "",
             "M",
             "supply-chain.product-defined",
-            but(product("P", "KGM"), path, value),
+            with_field(product("P", "KGM"), path, value),
             rule,
         )
     };
@@ -110,11 +110,11 @@ fn forms() -> Story {
             "",
             "M",
             "supply-chain.serial-made",
-            but(serial("1", "COVERS"), path, value),
+            with_field(serial("1", "COVERS"), path, value),
             rule,
         )
     };
-    story(
+    scenario(
         "goods have the form the standards demand",
         vec![
             defined("gtin", json!("4006381333932"), "supply-chain.gtin"),
@@ -151,10 +151,10 @@ fn forms() -> Story {
     )
 }
 
-fn pieces() -> Story {
-    let unpriced = |n: &str| but(serial(n, "FEW"), "product", json!("product:@M:COVER"));
+fn serialised_items() -> Scenario {
+    let unpriced = |n: &str| with_field(serial(n, "FEW"), "product", json!("product:@M:COVER"));
     let bulk = json!({"serial": "1", "product": "product:@M:YARN", "lot": "lot:@M:YARN", "place": place("CNXIA"), "at": day(6)});
-    story(
+    scenario(
         "pieces come out of their lot, one unit each",
         vec![
             Step(
@@ -192,20 +192,20 @@ fn pieces() -> Story {
     )
 }
 
-fn processing() -> Story {
+fn processing() -> Scenario {
     let input = |value: i64| json!([{"lot": "lot:@M:YARN", "quantity": amount(value, "KGM")}]);
     let output = |number: &str, value: i64| json!([{"number": number, "product": "product:@M:COVER", "quantity": amount(value, "H87")}]);
     let step = |who, inputs: Value, outputs: Value, rule| {
         Step("", who, "supply-chain.processed", processed(inputs, outputs), rule)
     };
     let twice = |list: Value| json!([list[0], list[0]]);
-    let explained = but(
+    let explained = with_field(
         processed(input(10), output("C3", 21)),
         "difference",
         json!("water taken up"),
     );
-    let foreign = but(input(10), "0.received_in", json!("shipment:@M:S"));
-    story(
+    let foreign = with_field(input(10), "0.received_in", json!("shipment:@M:S"));
+    scenario(
         "no more comes out than went in, and no more goes in than is left",
         vec![
             step("M", twice(input(1)), output("C1", 1), "supply-chain.input-twice"),
@@ -229,7 +229,7 @@ fn processing() -> Story {
                 "",
                 "M",
                 "supply-chain.corrected",
-                but(
+                with_field(
                     corrected("lot:@M:C1", "c1", "remeasured"),
                     "quantity",
                     amount(21, "H87"),
@@ -240,7 +240,7 @@ fn processing() -> Story {
                 "",
                 "M",
                 "supply-chain.corrected",
-                but(
+                with_field(
                     corrected("lot:@M:C1", "c1", "remeasured"),
                     "quantity",
                     amount(19, "H87"),
@@ -251,15 +251,15 @@ fn processing() -> Story {
     )
 }
 
-fn corrections() -> Story {
+fn corrections() -> Scenario {
     let yarn = |reason: &str| corrected("lot:@M:YARN", "yarn", reason);
-    let to = |value: i64| but(yarn("remeasured"), "quantity", amount(value, "KGM"));
+    let to = |value: i64| with_field(yarn("remeasured"), "quantity", amount(value, "KGM"));
     let step = |who, body: Value, rule| Step("", who, "supply-chain.corrected", body, rule);
     let used = processed(
         json!([{"lot": "lot:@M:YARN", "quantity": amount(40, "KGM")}]),
         json!([{"number": "C1", "product": "product:@M:COVER", "quantity": amount(1, "H87")}]),
     );
-    story(
+    scenario(
         "what was wrong is corrected by who said it, and never below what is gone",
         vec![
             step("M", yarn("incorrect-entry"), "supply-chain.correction-empty"),
@@ -276,7 +276,7 @@ fn corrections() -> Story {
             Step("one", "M", "supply-chain.serial-made", serial("1", "COVERS"), ""),
             step(
                 "M",
-                but(
+                with_field(
                     corrected("item:@M:COVER.1", "one", "remeasured"),
                     "quantity",
                     amount(1, "H87"),
@@ -285,7 +285,7 @@ fn corrections() -> Story {
             ),
             step(
                 "M",
-                but(
+                with_field(
                     corrected("item:@M:COVER.1", "one", "incorrect-entry"),
                     "place",
                     place("CNCQI"),
@@ -303,15 +303,15 @@ fn corrections() -> Story {
     )
 }
 
-fn inspections() -> Story {
+fn inspections() -> Scenario {
     let about = || inspected("lot:@M:YARN");
-    let by = |who: Value| but(about(), "inspector", who);
+    let by = |who: Value| with_field(about(), "inspector", who);
     let certificate = json!({"standard": "EN 71-3:2019", "number": "1", "issuer": "TÜV", "valid_from": "2026-01-01T00:00:00.000Z", "valid_until": "2026-01-01T00:00:00.000Z"});
     let step = |who, body: Value, rule| Step("", who, "supply-chain.inspected", body, rule);
     let confirmed = |record: &str, partner: bool| {
         let body = json!({"about": "lot:@M:YARN", "record": format!("#{record}")});
         if partner {
-            but(body, "partner", json!("partner:@M:Y"))
+            with_field(body, "partner", json!("partner:@M:Y"))
         } else {
             body
         }
@@ -320,15 +320,15 @@ fn inspections() -> Story {
     let mut steps = vec![
         step(
             "B",
-            but(about(), "outcome", json!("conditional")),
+            with_field(about(), "outcome", json!("conditional")),
             "supply-chain.condition-missing",
         ),
         step(
             "B",
-            but(about(), "certificate", certificate),
+            with_field(about(), "certificate", certificate),
             "supply-chain.certificate-dates",
         ),
-        step("B", but(about(), "at", day(4)), "shared.before-made"),
+        step("B", with_field(about(), "at", day(4)), "shared.before-made"),
         step("B", by(json!({"party": "@C"})), "supply-chain.inspector-on-behalf"),
         step("B", by(json!({"party": "@B"})), ""),
         Step(
@@ -367,10 +367,10 @@ fn inspections() -> Story {
         steps.push(step("M", by(json!({"partner": "partner:@M:Y"})), rule));
     }
     steps.push(step("B", about(), ""));
-    story("everybody may say what it saw, and the owner what others saw", steps)
+    scenario("everybody may say what it saw, and the owner what others saw", steps)
 }
 
-fn recalls() -> Story {
+fn recalls() -> Scenario {
     let ended = |record: &str| json!({"recall": format!("#{record}"), "about": ["lot:@M:YARN"], "reason": "repaired"});
     let step = |who, about: &[&str], rule| Step("", who, "supply-chain.recalled", recalled(about), rule);
     let mut steps = vec![
@@ -407,15 +407,15 @@ fn recalls() -> Story {
             if i < 16 { "" } else { "supply-chain.recalls-full" },
         ));
     }
-    story("who made the goods calls them back", steps)
+    scenario("who made the goods calls them back", steps)
 }
 
-pub(crate) fn stories() -> Vec<Story> {
+pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
-        forms(),
-        pieces(),
+        malformed_records(),
+        serialised_items(),
         processing(),
-        super::captured::tests::story(),
+        super::captured::tests::scenario(),
         corrections(),
         inspections(),
         recalls(),
@@ -423,25 +423,25 @@ pub(crate) fn stories() -> Vec<Story> {
 }
 
 #[test]
-fn stories_end_as_they_should() {
-    stories().into_iter().for_each(|story| drop(tell(story)));
+fn scenarios_produce_expected_verdicts() {
+    scenarios().into_iter().for_each(|case| drop(run_scenario(case)));
 }
 
 #[test]
-fn a_statement_on_behalf_is_single_sourced_until_confirmed() {
-    let mut world = World::with(&["M", "C", "B"]);
-    for Step(label, who, kind, body, _) in goods() {
-        world.say(label, who, kind, body).unwrap();
+fn record_on_behalf_is_single_sourced_until_confirmed() {
+    let mut world = World::with_parties(&["M", "C", "B"]);
+    for Step(label, who, kind, body, _) in goods_setup() {
+        world.submit(label, who, kind, body).unwrap();
     }
-    let made = but(lot("BY-C", "YARN", amount(5, "KGM")), "maker", json!({"party": "@C"}));
-    world.say("made", "M", "supply-chain.lot-made", made).unwrap();
+    let made = with_field(lot("BY-C", "YARN", amount(5, "KGM")), "maker", json!({"party": "@C"}));
+    world.submit("made", "M", "supply-chain.lot-made", made).unwrap();
     let awaiting = |world: &World| match world.state("lot:@M:BY-C") {
         State::Lot(lot) => (lot.standing.awaiting.len(), lot.links.len()),
         _ => panic!("not a lot"),
     };
     assert_eq!(awaiting(&world), (1, 2));
     world
-        .say(
+        .submit(
             "",
             "C",
             "supply-chain.confirmed",
@@ -452,22 +452,22 @@ fn a_statement_on_behalf_is_single_sourced_until_confirmed() {
 }
 
 #[test]
-fn a_second_claim_to_one_label_shows() {
-    let mut world = World::with(&["M", "B"]);
-    let product = |number: &str| but(product(number, "H87"), "gtin", json!("4006381333931"));
+fn second_claimant_of_a_code_is_counted() {
+    let mut world = World::with_parties(&["M", "B"]);
+    let product = |number: &str| with_field(product(number, "H87"), "gtin", json!("4006381333931"));
     world
-        .say("", "M", "supply-chain.product-defined", product("A"))
+        .submit("", "M", "supply-chain.product-defined", product("A"))
         .unwrap();
     world
-        .say("", "M", "supply-chain.product-defined", product("A2"))
+        .submit("", "M", "supply-chain.product-defined", product("A2"))
         .unwrap();
     let parties = |world: &World| match world.state("gs1:01/04006381333931") {
-        State::Code(code) => code.parties(),
+        State::Code(code) => code.claimant_count(),
         _ => panic!("not a code"),
     };
     assert_eq!(parties(&world), 1);
     world
-        .say("", "B", "supply-chain.product-defined", product("A"))
+        .submit("", "B", "supply-chain.product-defined", product("A"))
         .unwrap();
     assert_eq!(parties(&world), 2);
 }

@@ -1,9 +1,9 @@
-//! What people see of goods.
+//! Builds the views of products, lots and items from their states and records.
 
 use super::records::{CertificateReference, CorrectionReason, Hazard, Outcome};
-use super::state::{Standing, linked};
-use crate::shared::context::{Entry, Lookup, Told};
-use crate::shared::goods::{LocalText, Place, Quantity, Unit, When, Who};
+use super::state::{GoodsStatus, first_link};
+use crate::shared::context::{CommittedRecord, Entry, Lookup};
+use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
 use crate::shared::standing::{number, owner};
 use crate::{Payload, State};
 use ledger::Subject;
@@ -34,11 +34,11 @@ pub struct ProductView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub tariff: Option<String>,
-    /// Who defined it.
+    /// The party that defined it.
     pub owner: String,
-    /// The page on which it is offered.
+    /// Its listing.
     pub listing: Option<String>,
-    /// Recalls that stand.
+    /// Open recalls.
     pub recalls: Vec<RecallView>,
     /// Inspections and certificates, newest first.
     pub inspections: Vec<InspectionView>,
@@ -55,19 +55,19 @@ pub struct LotView {
     pub product: String,
     /// How much was made (after corrections).
     pub made: Quantity,
-    /// How much is left: made less used, packed and singled out.
+    /// The remaining amount: made less used, packed and serialised.
     pub left: Quantity,
     /// Where it was made.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// Country of origin, when stated (processing outputs inherit nothing).
     pub origin: Option<String>,
-    /// Who made it.
+    /// The party that created it.
     pub owner: String,
-    /// Who is said to have made it, if not the owner.
-    pub maker: Option<Who>,
-    /// Only one party says so (nobody confirmed what was entered on behalf).
+    /// The declared maker, if not the owner.
+    pub maker: Option<PartyRef>,
+    /// A record entered on behalf of another party is still unconfirmed.
     pub single_sourced: bool,
     /// Lots it was made of, with amounts.
     pub inputs: Vec<AmountView>,
@@ -75,10 +75,10 @@ pub struct LotView {
     pub outputs: Vec<AmountView>,
     /// Shipments it was packed into, with amounts.
     pub shipments: Vec<AmountView>,
-    /// Items singled out of it.
+    /// The number of items serialised from it.
     #[ts(type = "number")]
     pub items: u64,
-    /// Recalls that stand, its own (those of product and inputs are found through the trace).
+    /// Its own open recalls; those of its product and inputs are found through the trace.
     pub recalls: Vec<RecallView>,
     /// Inspections and certificates, newest first.
     pub inspections: Vec<InspectionView>,
@@ -86,7 +86,7 @@ pub struct LotView {
     pub difference: Option<String>,
 }
 
-/// A piece with its own number.
+/// A serialised item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct SerialView {
     /// Subject.
@@ -99,15 +99,15 @@ pub struct SerialView {
     pub lot: String,
     /// Public code, if any: `gs1:01/…/21/…`.
     pub code: Option<String>,
-    /// Who made it.
+    /// The party that created it.
     pub owner: String,
     /// Where.
     pub place: Place,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// Shipment it is packed in, the latest.
     pub shipment: Option<String>,
-    /// Recalls that stand, its own.
+    /// Its own open recalls.
     pub recalls: Vec<RecallView>,
     /// Inspections, newest first.
     pub inspections: Vec<InspectionView>,
@@ -123,24 +123,24 @@ pub struct AmountView {
     pub subject: String,
     /// How much.
     pub quantity: Quantity,
-    /// The quantity went into this many lots together; the record does not say how much into each.
+    /// The number of output lots that share this quantity; the record does not state the split.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub shared_by: Option<u32>,
-    /// The record that says so.
+    /// The record of the transfer.
     pub record: String,
 }
 
-/// A recall that stands.
+/// An open recall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct RecallView {
     /// RecordId.
     pub record: String,
-    /// How bad.
+    /// Severity.
     pub hazard: Hazard,
     /// Why.
     pub reason: LocalText,
-    /// What to do.
+    /// Instructions for holders of the goods.
     pub instruction: LocalText,
     /// Witnessed time.
     pub since: String,
@@ -153,29 +153,32 @@ pub struct InspectionView {
     pub record: String,
     /// Outcome.
     pub outcome: Outcome,
-    /// Who inspected, if not the author.
-    pub inspector: Option<Who>,
+    /// The inspector, if not the author.
+    pub inspector: Option<PartyRef>,
     /// Author.
     pub author: String,
     /// Certificate.
     pub certificate: Option<CertificateReference>,
     /// When.
-    pub at: When,
+    pub at: EventTime,
     /// Note.
     pub note: Option<String>,
 }
 
 /// The view of a product from its state and its records, oldest first.
 #[must_use]
-pub fn product(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<ProductView> {
+pub fn product(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<ProductView> {
     let State::Product(state) = entry.state.as_ref() else {
         return None;
     };
-    let record = told.iter().rev().find_map(|told| told.payload.product())?;
+    let record = committed
+        .iter()
+        .rev()
+        .find_map(|committed| committed.payload.product())?;
     let gtin = record
         .gtin
         .as_ref()
-        .and_then(|text| super::touches::gtin(text, "").ok());
+        .and_then(|text| super::touches::parse_gtin(text, "").ok());
     Some(ProductView {
         subject: subject.to_string(),
         number: record.number.clone(),
@@ -188,18 +191,18 @@ pub fn product(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<Pr
         hs: record.hs.clone(),
         owner: owner(subject),
         listing: state.listing.as_ref().map(ToString::to_string),
-        recalls: recalls(&state.standing, told),
-        inspections: inspections(told),
+        recalls: recalls(&state.standing, committed),
+        inspections: inspections(committed),
     })
 }
 
 /// The view of a lot from its state and its records, oldest first.
 #[must_use]
-pub fn lot(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<LotView> {
+pub fn lot(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>]) -> Option<LotView> {
     let State::Lot(state) = entry.state.as_ref() else {
         return None;
     };
-    let founding = told.first()?;
+    let founding = committed.first()?;
     let (place, at, maker, inputs, difference) = match founding.payload {
         Payload::LotMade(record) => (&record.place, &record.at, record.maker.clone(), Vec::new(), None),
         Payload::Processed(record) => {
@@ -212,15 +215,15 @@ pub fn lot(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<LotVie
         }
         _ => return None,
     };
-    let (place, at) = corrected(told, &state.founded, place, at);
+    let (place, at) = corrected_place_and_time(committed, &state.founded, place, at);
     Some(LotView {
         subject: subject.to_string(),
         number: number(subject),
-        product: linked(&state.links, "product")
+        product: first_link(&state.links, "product")
             .map(ToString::to_string)
             .unwrap_or_default(),
-        made: Quantity::of_millionths(state.made, state.unit),
-        left: Quantity::of_millionths(state.left, state.unit),
+        made: Quantity::from_millionths(state.made, state.unit),
+        left: Quantity::from_millionths(state.left, state.unit),
         place,
         at,
         origin: state.origin.clone(),
@@ -228,28 +231,33 @@ pub fn lot(subject: &Subject, entry: &Entry, told: &[Told<'_>]) -> Option<LotVie
         maker,
         single_sourced: !state.standing.awaiting.is_empty(),
         inputs,
-        outputs: outputs(subject, told),
-        shipments: shipments(subject, told),
+        outputs: outputs(subject, committed),
+        shipments: shipments(subject, committed),
         items: state.items,
-        recalls: recalls(&state.standing, told),
-        inspections: inspections(told),
+        recalls: recalls(&state.standing, committed),
+        inspections: inspections(committed),
         difference,
     })
 }
 
 /// The view of an item from its state and its records, oldest first.
 #[must_use]
-pub fn serial(subject: &Subject, entry: &Entry, told: &[Told<'_>], lookup: &Lookup<'_>) -> Option<SerialView> {
+pub fn serial(
+    subject: &Subject,
+    entry: &Entry,
+    committed: &[CommittedRecord<'_>],
+    lookup: &Lookup<'_>,
+) -> Option<SerialView> {
     let State::Serial(state) = entry.state.as_ref() else {
         return None;
     };
-    let Payload::SerialMade(record) = told.first()?.payload else {
+    let Payload::SerialMade(record) = committed.first()?.payload else {
         return None;
     };
-    let (place, at) = corrected(told, &state.founded, &record.place, &record.at);
-    let code = linked(&state.links, "gs1");
+    let (place, at) = corrected_place_and_time(committed, &state.founded, &record.place, &record.at);
+    let code = first_link(&state.links, "gs1");
     let claims = match code.and_then(lookup).as_deref() {
-        Some(State::Code(code)) => code.parties(),
+        Some(State::Code(code)) => code.claimant_count(),
         _ => 0,
     };
     Some(SerialView {
@@ -262,14 +270,14 @@ pub fn serial(subject: &Subject, entry: &Entry, told: &[Told<'_>], lookup: &Look
         place,
         at,
         shipment: state.shipment().map(ToString::to_string),
-        recalls: recalls(&state.standing, told),
-        inspections: inspections(told),
+        recalls: recalls(&state.standing, committed),
+        inspections: inspections(committed),
         claims,
     })
 }
 
-fn amount(subject: &Subject, quantity: &Quantity, told: &Told<'_>) -> AmountView {
-    let lots = match told.payload {
+fn amount(subject: &Subject, quantity: &Quantity, committed: &CommittedRecord<'_>) -> AmountView {
+    let lots = match committed.payload {
         Payload::Processed(record) => record.outputs.len(),
         _ => 1,
     };
@@ -277,15 +285,20 @@ fn amount(subject: &Subject, quantity: &Quantity, told: &Told<'_>) -> AmountView
         subject: subject.to_string(),
         shared_by: u32::try_from(lots).ok().filter(|lots| *lots > 1),
         quantity: quantity.clone(),
-        record: told.record.id().to_string(),
+        record: committed.record.id().to_string(),
     }
 }
 
-/// Place and time of the record that made it, as later corrections say.
-fn corrected(told: &[Told<'_>], founded: &ledger::Hash, place: &Place, at: &When) -> (Place, When) {
+/// The place and time of creation, with corrections applied.
+fn corrected_place_and_time(
+    committed: &[CommittedRecord<'_>],
+    founded: &ledger::Hash,
+    place: &Place,
+    at: &EventTime,
+) -> (Place, EventTime) {
     let mut now = (place.clone(), at.clone());
-    for told in told {
-        match told.payload {
+    for committed in committed {
+        match committed.payload {
             Payload::GoodsCorrected(record) if record.record == *founded => {
                 now.0 = record.place.clone().unwrap_or(now.0);
                 now.1 = record.at.clone().unwrap_or(now.1);
@@ -297,16 +310,16 @@ fn corrected(told: &[Told<'_>], founded: &ledger::Hash, place: &Place, at: &When
 }
 
 /// Lots made of this one, each with the amount that went into the processing it came out of.
-fn outputs(subject: &Subject, told: &[Told<'_>]) -> Vec<AmountView> {
+fn outputs(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountView> {
     let mut found = Vec::new();
-    for told in told {
-        let Payload::Processed(record) = told.payload else {
+    for committed in committed {
+        let Payload::Processed(record) = committed.payload else {
             continue;
         };
         for input in record.inputs.iter().filter(|input| input.lot == *subject) {
             for output in &record.outputs {
-                let made = Subject::owned("lot", told.record.party(), &output.number);
-                found.extend(made.map(|made| amount(&made, &input.quantity, told)));
+                let made = Subject::owned("lot", committed.record.party(), &output.number);
+                found.extend(made.map(|made| amount(&made, &input.quantity, committed)));
             }
         }
     }
@@ -314,10 +327,10 @@ fn outputs(subject: &Subject, told: &[Told<'_>]) -> Vec<AmountView> {
 }
 
 /// Shipments it was packed into, the amounts of one packing added up.
-fn shipments(subject: &Subject, told: &[Told<'_>]) -> Vec<AmountView> {
+fn shipments(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<AmountView> {
     let mut found = Vec::new();
-    for told in told {
-        let Payload::Packed(record) = told.payload else {
+    for committed in committed {
+        let Payload::Packed(record) = committed.payload else {
             continue;
         };
         let contents = record.packages.iter().flat_map(|package| &package.contents);
@@ -332,42 +345,43 @@ fn shipments(subject: &Subject, told: &[Told<'_>]) -> Vec<AmountView> {
             .fold(0_i64, i64::saturating_add);
         found.push(amount(
             &record.shipment,
-            &Quantity::of_millionths(sum, first.unit),
-            told,
+            &Quantity::from_millionths(sum, first.unit),
+            committed,
         ));
     }
     found
 }
 
-fn recalls(standing: &Standing, told: &[Told<'_>]) -> Vec<RecallView> {
-    let open = |told: &&Told<'_>| standing.recalls.iter().any(|open| open.record == told.record.id());
-    let view = |told: &Told<'_>| match told.payload {
+fn recalls(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<RecallView> {
+    let open =
+        |committed: &&CommittedRecord<'_>| status.recalls.iter().any(|open| open.record == committed.record.id());
+    let view = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::Recalled(record) => Some(RecallView {
-            record: told.record.id().to_string(),
+            record: committed.record.id().to_string(),
             hazard: record.hazard,
             reason: record.reason.clone(),
             instruction: record.instruction.clone(),
-            since: told.time.to_string(),
+            since: committed.time.to_string(),
         }),
         _ => None,
     };
-    told.iter().filter(open).filter_map(view).collect()
+    committed.iter().filter(open).filter_map(view).collect()
 }
 
-/// Inspections newest first, without those their author took back, with place and time as corrected.
-fn inspections(told: &[Told<'_>]) -> Vec<InspectionView> {
+/// Inspections, newest first, with corrections applied and retracted ones omitted.
+fn inspections(committed: &[CommittedRecord<'_>]) -> Vec<InspectionView> {
     let corrections = || {
-        told.iter().filter_map(|told| match told.payload {
+        committed.iter().filter_map(|committed| match committed.payload {
             Payload::GoodsCorrected(record) => Some(record),
             _ => None,
         })
     };
     let mut found = Vec::new();
-    for told in told.iter().rev() {
-        let Payload::Inspected(record) = told.payload else {
+    for committed in committed.iter().rev() {
+        let Payload::Inspected(record) = committed.payload else {
             continue;
         };
-        let id = told.record.id();
+        let id = committed.record.id();
         let own = || corrections().filter(|correction| correction.record == id);
         if own().any(|correction| correction.reason == CorrectionReason::DidNotOccur) {
             continue;
@@ -377,7 +391,7 @@ fn inspections(told: &[Told<'_>]) -> Vec<InspectionView> {
             record: id.to_string(),
             outcome: record.outcome,
             inspector: record.inspector.clone(),
-            author: told.record.party().to_string(),
+            author: committed.record.party().to_string(),
             certificate: record.certificate.clone(),
             at: at.unwrap_or_else(|| record.at.clone()),
             note: record.note.clone(),

@@ -1,32 +1,33 @@
-//! One small trade that the stories of several rooms begin with: B in Germany orders 20 covers of M in China, to be in Duisburg by the end of
-//! 20 January. D is a customs authority, E lends money, T certifies goods, C carries them. Stories are told in March.
+//! A trade fixture shared by the scenarios of several systems: B in Germany orders 20 covers from M in China, due in
+//! Duisburg by the end of 20 January. D is a customs authority, E a lender, T a certifier and C a carrier. Scenarios
+//! run in March.
 
 use super::{Step, amount, day, place, profile};
-use crate::supply_chain::tests::{but, goods};
+use crate::supply_chain::tests::{goods_setup, with_field};
 use serde_json::{Value, json};
 
 /// The order.
 pub(crate) const ORDER: &str = "order:@B:A1";
 /// The shipment that carries its goods.
 pub(crate) const SHIPMENT: &str = "shipment:@M:S1";
-/// The last moment in time.
-pub(crate) const BY: &str = "2026-01-20T23:59:59.000Z";
+/// The delivery deadline.
+pub(crate) const DEADLINE: &str = "2026-01-20T23:59:59.000Z";
 
-/// So many covers.
-pub(crate) fn covers(many: i64) -> Value {
-    json!([{"product": "product:@M:COVER", "quantity": amount(many, "H87")}])
+/// An order line of `count` covers.
+pub(crate) fn covers(count: i64) -> Value {
+    json!([{"product": "product:@M:COVER", "quantity": amount(count, "H87")}])
 }
 
 /// To Duisburg by the 20th.
 pub(crate) fn delivery() -> Value {
-    json!({"incoterm": "DAP", "place": place("DEDUI"), "by": BY})
+    json!({"incoterm": "DAP", "place": place("DEDUI"), "by": DEADLINE})
 }
 
-/// Everybody is there, goods are made; nothing is ordered yet.
-pub(crate) fn before() -> Vec<Step> {
-    let mut steps = goods();
+/// All parties are registered and the goods are made; nothing is ordered yet.
+pub(crate) fn setup() -> Vec<Step> {
+    let mut steps = goods_setup();
     for (name, role) in [("D", "authority"), ("E", "lender"), ("T", "inspector")] {
-        let body = json!({ "profile": but(profile(name), "roles", json!([role])) });
+        let body = json!({ "profile": with_field(profile(name), "roles", json!([role])) });
         steps.push(Step("", name, "parties.registered", body, ""));
     }
     let known = json!({"party": "@D", "standing": "authority", "reason": "Customs of the port"});
@@ -40,7 +41,7 @@ pub(crate) fn agreed() -> Vec<Step> {
     let ordered =
         json!({"number": "A1", "seller": "@M", "lines": covers(20), "delivery": delivery(), "~": {"prices": prices}});
     let accepted = json!({"order": ORDER, "offer": "#ordered", "prices": "%ordered.prices"});
-    let mut steps = before();
+    let mut steps = setup();
     steps.push(Step("ordered", "B", "marketplace.ordered", ordered, ""));
     steps.push(Step("accepted", "M", "marketplace.accepted", accepted, ""));
     steps
@@ -53,7 +54,7 @@ pub(crate) fn packed() -> Vec<Step> {
     steps
 }
 
-/// The two steps by which goods of the order are packed.
+/// The two steps that plan and pack the order's shipment.
 pub(crate) fn plan_and_pack() -> Vec<Step> {
     let leg = |from: &str, to: &str| json!({"from": place(from), "to": place(to), "mode": "rail"});
     let plan = json!({"number": "S1", "consignor": {"party": "@M"}, "consignee": {"party": "@B"}, "orders": [ORDER],
@@ -68,20 +69,20 @@ pub(crate) fn plan_and_pack() -> Vec<Step> {
 }
 
 /// A movement of the shipment by M: `departed` or `arrived` at a place on a day of January.
-pub(crate) fn moved(label: &'static str, kind: &'static str, locode: &str, on: u32) -> Step {
+pub(crate) fn movement(label: &'static str, kind: &'static str, locode: &str, on: u32) -> Step {
     let body = json!({"shipment": SHIPMENT, "place": place(locode), "at": day(on), "mode": "rail"});
     Step(label, "M", kind, body, "")
 }
 
 /// From Xi'an on the 10th to Duisburg on this day (`arrived`).
-pub(crate) fn carried(on: u32) -> Vec<Step> {
+pub(crate) fn transported(on: u32) -> Vec<Step> {
     vec![
-        moved("departed", "logistics.departed", "CNXIA", 10),
-        moved("arrived", "logistics.arrived", "DEDUI", on),
+        movement("departed", "logistics.departed", "CNXIA", 10),
+        movement("arrived", "logistics.arrived", "DEDUI", on),
     ]
 }
 
-/// M hands the goods over at the destination, on the same day, and B counts them.
+/// M hands the goods over at the destination on this day, and B records the delivery.
 pub(crate) fn delivered(on: u32) -> Vec<Step> {
     let offered =
         json!({"shipment": SHIPMENT, "to": {"party": "@B"}, "place": place("DEDUI"), "at": day(on), "packages": 1});

@@ -1,14 +1,14 @@
 //! Matches column headers against `assets/import/headers.tsv`.
 
-use super::{Reading, Sheet};
+use super::{CellType, SheetKind};
 use crate::call::Mapping;
 use crate::import::vocabulary::{self, GRAM, is_han, key, tokens};
 use crate::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-/// Most bytes of a header; a longer text is not looked up.
-const LONGEST: usize = 200;
+/// Maximum header length in bytes; a longer text is ignored.
+const MAX_HEADER_BYTES: usize = 200;
 
 /// One meaning of a header.
 struct Meaning {
@@ -17,19 +17,19 @@ struct Meaning {
     sheet: &'static str,
     field: &'static str,
     language: &'static str,
-    /// Key of a header that the sheet must have too.
-    beside: Option<String>,
+    /// Key of another header that the sheet must also have.
+    requires_header: Option<String>,
 }
 
 #[derive(Default)]
-struct List {
+struct HeaderTable {
     headers: BTreeMap<String, Vec<Meaning>>,
     /// Values for fields that some systems do not export.
     defaults: Vec<(Meaning, &'static str)>,
 }
 
-static LIST: LazyLock<List> = LazyLock::new(|| {
-    let (mut list, mut rank) = (List::default(), 0);
+static HEADER_TABLE: LazyLock<HeaderTable> = LazyLock::new(|| {
+    let (mut list, mut rank) = (HeaderTable::default(), 0);
     for cells in vocabulary::lines(include_str!("../../../../../assets/import/headers.tsv")) {
         for word in cells[3].split('|') {
             rank += 1;
@@ -38,7 +38,7 @@ static LIST: LazyLock<List> = LazyLock::new(|| {
                 sheet: cells[0],
                 field: cells[1],
                 language: cells[2],
-                beside: cells.get(4).map(|header| key(header)),
+                requires_header: cells.get(4).map(|header| key(header)),
             };
             match word.strip_prefix('=') {
                 Some(value) => list.defaults.push((meaning, value)),
@@ -72,18 +72,18 @@ pub(crate) fn mass_unit(header: &str) -> Option<i128> {
     without_unit(header).1
 }
 
-/// What a header may mean: as it stands, else without its unit, else in one of its two languages.
-fn meanings(sheet: Sheet, header: &str) -> Vec<&'static Meaning> {
-    if header.len() > LONGEST {
+/// The possible meanings of a header: verbatim, else without its unit, else in one of its two languages.
+fn meanings(sheet: SheetKind, header: &str) -> Vec<&'static Meaning> {
+    if header.len() > MAX_HEADER_BYTES {
         return Vec::new();
     }
     let (words, unit) = without_unit(header);
     let fits = |meaning: &&Meaning| {
         let field = sheet.field(meaning.field).filter(|_| meaning.sheet == sheet.name());
-        field.is_some_and(|field| unit.is_none() || field.reading == Reading::Mass)
+        field.is_some_and(|field| unit.is_none() || field.cell_type == CellType::Mass)
     };
     let find = |key: &str| -> Vec<&'static Meaning> {
-        let listed = LIST.headers.get(key).into_iter().flatten();
+        let listed = HEADER_TABLE.headers.get(key).into_iter().flatten();
         listed.filter(fits).collect()
     };
     let by_script = |han: bool| {
@@ -102,11 +102,16 @@ fn meanings(sheet: Sheet, header: &str) -> Vec<&'static Meaning> {
     attempts.into_iter().find(|found| !found.is_empty()).unwrap_or_default()
 }
 
-/// Each field takes the column that names it best, and each column one field.
-pub(super) fn mapping(sheet: Sheet, headers: &[String]) -> Mapping {
-    let short = headers.iter().filter(|header| header.len() <= LONGEST);
+/// Gives each field its best matching column, and each column at most one field.
+pub(super) fn mapping(sheet: SheetKind, headers: &[String]) -> Mapping {
+    let short = headers.iter().filter(|header| header.len() <= MAX_HEADER_BYTES);
     let keys: BTreeSet<String> = short.map(|header| key(header)).collect();
-    let applies = |meaning: &Meaning| meaning.beside.as_ref().is_none_or(|header| keys.contains(header));
+    let applies = |meaning: &Meaning| {
+        meaning
+            .requires_header
+            .as_ref()
+            .is_none_or(|header| keys.contains(header))
+    };
     let mut candidates = Vec::new();
     for (column, header) in headers.iter().enumerate() {
         for meaning in meanings(sheet, header).into_iter().filter(|meaning| applies(meaning)) {
@@ -127,7 +132,7 @@ pub(super) fn mapping(sheet: Sheet, headers: &[String]) -> Mapping {
     {
         "name".clone_into(field);
     }
-    for (meaning, value) in &LIST.defaults {
+    for (meaning, value) in &HEADER_TABLE.defaults {
         if meaning.sheet == sheet.name() && applies(meaning) && !taken.contains(meaning.field) {
             mapping.defaults.insert(meaning.field.to_owned(), (*value).to_owned());
         }
@@ -135,8 +140,8 @@ pub(super) fn mapping(sheet: Sheet, headers: &[String]) -> Mapping {
     mapping
 }
 
-/// The language in which these headers are written; English where they do not tell.
-pub(crate) fn language(sheet: Sheet, headers: &[String]) -> Language {
+/// The language of these headers; English if it is unclear.
+pub(crate) fn language(sheet: SheetKind, headers: &[String]) -> Language {
     let meanings: Vec<_> = headers.iter().flat_map(|header| meanings(sheet, header)).collect();
     let count = |language: &str| meanings.iter().filter(|meaning| meaning.language == language).count();
     if count("zh") > count("de") {
@@ -154,22 +159,22 @@ mod tests {
 
     #[test]
     fn every_listed_field_exists() {
-        for meaning in LIST.headers.values().flatten() {
-            let field = Sheet::of_name(meaning.sheet).and_then(|sheet| sheet.field(meaning.field));
+        for meaning in HEADER_TABLE.headers.values().flatten() {
+            let field = SheetKind::from_name(meaning.sheet).and_then(|sheet| sheet.field(meaning.field));
             assert!(field.is_some(), "{}", meaning.field);
         }
     }
 
     #[test]
-    fn units_and_second_languages_do_not_hide_a_header() {
+    fn recognises_headers_with_units_or_two_languages() {
         for (sheet, header, field) in [
-            (Sheet::Products, "净重(g) N.W.(g)", Some("net_g")),
-            (Sheet::Products, "Gewicht in kg", Some("net_kg")),
-            (Sheet::Products, "Einheit / Unit", Some("unit")),
-            (Sheet::Products, "单价 Unit Price", None),
-            (Sheet::Products, "Gross weight (kg)", None),
-            (Sheet::Shipments, "毛重 G.W.(KGS)", Some("weight")),
-            (Sheet::Shipments, "Container #", Some("container")),
+            (SheetKind::Products, "净重(g) N.W.(g)", Some("net_g")),
+            (SheetKind::Products, "Gewicht in kg", Some("net_kg")),
+            (SheetKind::Products, "Einheit / Unit", Some("unit")),
+            (SheetKind::Products, "单价 Unit Price", None),
+            (SheetKind::Products, "Gross weight (kg)", None),
+            (SheetKind::Shipments, "毛重 G.W.(KGS)", Some("weight")),
+            (SheetKind::Shipments, "Container #", Some("container")),
         ] {
             let mapping = mapping(sheet, &[header.to_owned()]);
             assert_eq!(mapping.columns.get(header).map(String::as_str), field, "{header}");

@@ -1,17 +1,17 @@
-//! A cell of a file as the text that a person sees there, in characters that a record may hold.
+//! Converts spreadsheet cells to their displayed text, restricted to the characters that a record allows.
 
-use super::{Cell, LOST};
+use super::{Cell, REPLACEMENT};
 use calamine::Data;
 use unicode_normalization::UnicodeNormalization as _;
 
 /// Spreadsheets keep 15 significant digits.
-const EXACT: f64 = 1e15;
+const MAX_EXACT: f64 = 1e15;
 
-/// A cell of text: on one line, without invisible characters and without the marks that keep a spreadsheet from making a
-/// number of it. A character that no record may hold makes the cell unreadable now, and not the import fail later.
+/// A text cell: on one line, without invisible characters or the markers that force a spreadsheet to treat it as text.
+/// A character that records forbid marks the cell as unreadable now, instead of failing the import later.
 pub(super) fn text(raw: &str) -> Cell {
     if raw.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
-        return Cell::of(unguarded(raw.trim()));
+        return Cell::from_text(strip_text_marker(raw.trim()));
     }
     let visible = raw.chars().filter(|c| !is_invisible(*c));
     let visible: String = visible.map(|c| if c == '\u{a0}' { ' ' } else { c }).nfc().collect();
@@ -19,10 +19,10 @@ pub(super) fn text(raw: &str) -> Cell {
     let lines = visible.split(breaks).map(str::trim).filter(|line| !line.is_empty());
     let mut line = lines.collect::<Vec<_>>().join(" ");
     if ledger::canonical::to_bytes(&line).is_err() {
-        let allowed = |c: char| ledger::canonical::to_bytes(&c).map_or(LOST, |_| c);
+        let allowed = |c: char| ledger::canonical::to_bytes(&c).map_or(REPLACEMENT, |_| c);
         line = line.chars().map(allowed).collect();
     }
-    Cell::of(unguarded(&line))
+    Cell::from_text(strip_text_marker(&line))
 }
 
 /// Soft hyphen, zero-width space, direction marks, word joiners, byte order mark.
@@ -34,7 +34,7 @@ fn is_invisible(c: char) -> bool {
 }
 
 /// `'000417` and `="000417"` are the code `000417`; `'90s jeans` is a name.
-fn unguarded(text: &str) -> &str {
+fn strip_text_marker(text: &str) -> &str {
     let is_code = |rest: &&str| {
         rest.contains(|c: char| c.is_ascii_digit())
             && rest
@@ -50,10 +50,10 @@ fn unguarded(text: &str) -> &str {
 
 /// A number, without the binary noise that a formula leaves beyond the fifteenth digit.
 pub(super) fn number(value: f64) -> Cell {
-    let rounded = format!("{value:.14e}").parse().ok().filter(|_| value.abs() < EXACT);
+    let rounded = format!("{value:.14e}").parse().ok().filter(|_| value.abs() < MAX_EXACT);
     Cell {
         text: rounded.unwrap_or(value).to_string(),
-        number: true,
+        is_numeric: true,
         broken: false,
     }
 }
@@ -67,15 +67,15 @@ pub(super) fn date(iso: &str) -> Cell {
 pub(super) fn error(text: String) -> Cell {
     Cell {
         text,
-        number: false,
+        is_numeric: false,
         broken: true,
     }
 }
 
 /// A cell of an Excel workbook with the code of its number format.
-pub(super) fn of_data(data: &Data, format: Option<&str>) -> Cell {
+pub(super) fn from_excel(data: &Data, format: Option<&str>) -> Cell {
     let formatted = |plain: Cell| {
-        let shown = format.and_then(|format| padded(&plain.text, format));
+        let shown = format.and_then(|format| apply_code_format(&plain.text, format));
         shown.map_or(plain, |shown| text(&shown))
     };
     match data {
@@ -84,11 +84,11 @@ pub(super) fn of_data(data: &Data, format: Option<&str>) -> Cell {
         Data::String(raw) | Data::DurationIso(raw) => text(raw),
         Data::DateTimeIso(raw) => date(raw),
         Data::Int(value) => formatted(Cell {
-            number: true,
-            ..Cell::of(&value.to_string())
+            is_numeric: true,
+            ..Cell::from_text(&value.to_string())
         }),
         Data::Float(value) => formatted(number(*value)),
-        Data::Bool(value) => Cell::of(&value.to_string()),
+        Data::Bool(value) => Cell::from_text(&value.to_string()),
         Data::DateTime(value) => match value.as_datetime() {
             Some(time) => date(&time.format("%Y-%m-%dT%H:%M:%S").to_string()),
             None => number(value.as_f64()),
@@ -96,13 +96,13 @@ pub(super) fn of_data(data: &Data, format: Option<&str>) -> Cell {
     }
 }
 
-/// A whole number under a format that makes a code of it: `000000`, `00-000`, `"DV-"0000` (ECMA-376 part 1, 18.8.31).
-/// Other formats round or decorate an amount, and the amount is what counts.
-fn padded(digits: &str, format: &str) -> Option<String> {
+/// Formats an integer with a code format: `000000`, `00-000`, `"DV-"0000` (ECMA-376 part 1, 18.8.31). Other formats
+/// only round or decorate an amount and are ignored.
+fn apply_code_format(digits: &str, format: &str) -> Option<String> {
     if digits.len() > 15 || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    // `None` is the place of a digit.
+    // `None` is a digit position.
     let mut places: Vec<Option<char>> = Vec::new();
     let mut chars = format.split(';').next()?.chars();
     while let Some(c) = chars.next() {
@@ -145,7 +145,7 @@ mod tests {
             ("'90s jeans", "'90s jeans"),
             ("'s-Hertogenbosch", "'s-Hertogenbosch"),
         ] {
-            assert_eq!(text(raw), Cell::of(expected), "{raw:?}");
+            assert_eq!(text(raw), Cell::from_text(expected), "{raw:?}");
         }
         assert!(text("private \u{e000}").broken);
     }
@@ -161,7 +161,7 @@ mod tests {
             (1.25, "000", "1.25"),
             (0.1 + 0.2, "General", "0.3"),
         ] {
-            assert_eq!(of_data(&Data::Float(value), Some(format)).text, expected, "{format}");
+            assert_eq!(from_excel(&Data::Float(value), Some(format)).text, expected, "{format}");
         }
     }
 }

@@ -1,48 +1,48 @@
-//! CSV: what stands between two cells, and the cells with the line they stand on.
+//! Parses CSV: detects the separator and reads the cells with their line numbers.
 
 use super::cell;
-use super::lines::Lines;
+use super::lines::RawSheet;
 use crate::error::UserError;
 
-/// What may separate cells; of two that are equally likely the later is taken.
+/// Candidate separators; on a tie the later one wins.
 const SEPARATORS: [char; 4] = ['|', '\t', ';', ','];
-/// Records at the top in which separators are counted.
-const TOP: usize = 40;
+/// Leading records sampled to detect the separator.
+const SAMPLE_RECORDS: usize = 40;
 
-/// Reads a CSV file (RFC 4180; the separator may be a comma, semicolon, tab or bar, or stand in a first line `sep=;` as
-/// Excel reads it; lines may end with CR, LF or both).
+/// Reads a CSV file (RFC 4180). The separator may be a comma, semicolon, tab or bar, or be declared in a first line
+/// `sep=;` as in Excel. Lines may end with CR, LF or both.
 ///
 /// # Errors
 /// A quotation mark is not closed, the sheet is too large.
-pub(super) fn read(text: &str) -> Result<Lines, UserError> {
+pub(super) fn read(text: &str) -> Result<RawSheet, UserError> {
     let first = text.split(['\r', '\n']).next().unwrap_or_default();
     let declared = first.trim_start_matches('"').split_at_checked(4);
     let declared = declared.filter(|(word, _)| word.eq_ignore_ascii_case("sep="));
     let (separator, text) = match declared.and_then(|(_, rest)| rest.chars().next()) {
         Some(separator) => (separator, &text[first.len()..]),
-        None => (separator(text), text),
+        None => (detect_separator(text), text),
     };
-    let mut reading = Reading {
+    let mut parser = CsvParser {
         rest: text.chars().peekable(),
         line: 1,
-        lines: Lines::default(),
+        lines: RawSheet::default(),
     };
-    while reading.rest.peek().is_some() {
-        reading.record(separator)?;
+    while parser.rest.peek().is_some() {
+        parser.read_record(separator)?;
     }
-    reading.lines.separator = Some(separator);
-    Ok(reading.lines)
+    parser.lines.separator = Some(separator);
+    Ok(parser.lines)
 }
 
 /// The character that separates cells: the one that is in every record; under title lines, the one that
 /// makes the largest block of equally wide records.
-fn separator(text: &str) -> char {
+fn detect_separator(text: &str) -> char {
     let mut records = vec![[0_usize; SEPARATORS.len()]];
     let (mut quoted, mut previous) = (false, '\n');
     for c in text.trim_start_matches([' ', '\r', '\n']).chars() {
         let place = SEPARATORS.iter().position(|mark| *mark == c);
         match (c, place, records.last_mut()) {
-            // An inch mark inside a cell opens nothing.
+            // An inch mark inside a cell does not open a quote.
             ('"', ..) if quoted || "\"\r\n".contains(previous) || SEPARATORS.contains(&previous) => quoted = !quoted,
             _ if quoted => {}
             ('\n' | '\r', ..) if !matches!(previous, '\n' | '\r') => records.push([0; SEPARATORS.len()]),
@@ -50,7 +50,7 @@ fn separator(text: &str) -> char {
             _ => {}
         }
         previous = c;
-        if records.len() > TOP {
+        if records.len() > SAMPLE_RECORDS {
             break;
         }
     }
@@ -66,16 +66,16 @@ fn separator(text: &str) -> char {
         .map_or(',', |place| SEPARATORS[place])
 }
 
-struct Reading<'a> {
+struct CsvParser<'a> {
     rest: std::iter::Peekable<std::str::Chars<'a>>,
-    /// The line under way, from 1.
+    /// The current line, from 1.
     line: u32,
-    lines: Lines,
+    lines: RawSheet,
 }
 
-impl Reading<'_> {
-    /// Takes the next character; CR, LF and both are one end of a line.
-    fn take(&mut self) -> Option<char> {
+impl CsvParser<'_> {
+    /// Consumes the next character, normalising CR, LF and CRLF to one newline.
+    fn next_char(&mut self) -> Option<char> {
         let c = self.rest.next()?;
         if c == '\r' {
             self.rest.next_if_eq(&'\n');
@@ -87,16 +87,16 @@ impl Reading<'_> {
         Some(c)
     }
 
-    /// Reads one record; it counts as standing on the line it starts on.
-    fn record(&mut self, separator: char) -> Result<(), UserError> {
+    /// Reads one record, numbered by the line it starts on.
+    fn read_record(&mut self, separator: char) -> Result<(), UserError> {
         let (row, mut column) = (self.line, 0);
         loop {
             let mut text = String::new();
             if self.rest.next_if_eq(&'"').is_some() {
-                self.quoted(separator, &mut text)?;
+                self.read_quoted(separator, &mut text)?;
             }
             let end = loop {
-                match self.take() {
+                match self.next_char() {
                     Some(c) if c != '\n' && c != separator => text.push(c),
                     end => break end,
                 }
@@ -109,19 +109,19 @@ impl Reading<'_> {
         }
     }
 
-    /// Reads on behind a quotation mark up to the one that closes it.
-    fn quoted(&mut self, separator: char, text: &mut String) -> Result<(), UserError> {
+    /// Reads a quoted field up to its closing quote.
+    fn read_quoted(&mut self, separator: char, text: &mut String) -> Result<(), UserError> {
         let opened = self.line;
         let open = || UserError::new("import.quote-open").with("value", opened);
         loop {
-            match self.take() {
+            match self.next_char() {
                 None => return Err(open()),
                 Some('"') if self.rest.next_if_eq(&'"').is_some() => text.push('"'),
                 Some('"') => break,
                 Some(c) => text.push(c),
             }
         }
-        // What closed it lines further down, with text right behind, is the start of another cell.
+        // A quote on a later line that is directly followed by text opens another cell, so this one was never closed.
         let ends = |c: &char| *c == separator || c.is_whitespace();
         if self.line > opened && !self.rest.peek().is_none_or(ends) {
             return Err(open());

@@ -1,4 +1,4 @@
-//! Which characters the bytes of a text file are.
+//! Detects the character encoding of a text file and decodes it.
 
 use super::layout::is_header;
 use crate::error::UserError;
@@ -8,21 +8,21 @@ use encoding_rs::{
     WINDOWS_1257,
 };
 
-/// Bytes at the start of a file in which its headers are looked for.
-const START: usize = 2048;
+/// Leading bytes of a file that are searched for headers.
+const HEADER_BYTES: usize = 2048;
 /// Bytes that the detector is given, from the first line that is not ASCII.
-const SAMPLE: usize = 256 * 1024;
+const SAMPLE_BYTES: usize = 256 * 1024;
 
 /// A decoded file.
 pub(super) struct Decoded {
     pub(super) text: String,
     pub(super) encoding: &'static Encoding,
-    /// Nothing but statistics speaks for this encoding.
+    /// Whether the encoding is only a statistical guess.
     pub(super) guessed: bool,
 }
 
-/// Decodes by the byte order mark, else as chosen, else as detected. Bytes that are no character in UTF-8 or in a chosen
-/// encoding become U+FFFD, and a cell with that character is not taken.
+/// Decodes by the byte order mark, else the chosen encoding, else the detected one. Invalid bytes in UTF-8 or a chosen
+/// encoding become U+FFFD, which makes their cell unusable.
 ///
 /// # Errors
 /// The label names no encoding, or the file is not in the detected encoding throughout.
@@ -36,7 +36,9 @@ pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded, User
         Encoding::for_label_no_replacement(label.as_bytes()).ok_or_else(unknown)
     };
     let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
-    let stated = marked.or(chosen.map(named).transpose()?).or_else(|| utf16(bytes));
+    let stated = marked
+        .or(chosen.map(named).transpose()?)
+        .or_else(|| detect_utf16(bytes));
     let (encoding, guessed) = stated.map_or_else(|| detect(bytes), |encoding| (encoding, false));
     let (text, damaged) = encoding.decode_with_bom_removal(bytes);
     if damaged && stated.is_none() && encoding != UTF_8 {
@@ -51,12 +53,12 @@ pub(super) fn decode(bytes: &[u8], chosen: Option<&str>) -> Result<Decoded, User
 
 /// Whether the bytes are no text in any encoding.
 pub(in crate::import) fn is_binary(bytes: &[u8]) -> bool {
-    bytes.contains(&0) && Encoding::for_bom(bytes).is_none() && utf16(bytes).is_none()
+    bytes.contains(&0) && Encoding::for_bom(bytes).is_none() && detect_utf16(bytes).is_none()
 }
 
 /// UTF-16 without a mark: separators and digits have a zero byte, always on the same side.
-fn utf16(bytes: &[u8]) -> Option<&'static Encoding> {
-    let (pairs, _) = bytes[..bytes.len().min(START)].as_chunks::<2>();
+fn detect_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
+    let (pairs, _) = bytes[..bytes.len().min(HEADER_BYTES)].as_chunks::<2>();
     let zeros = |side: usize| pairs.iter().filter(|pair| pair[side] == 0).count();
     let mostly = |side: usize| zeros(side) * 5 > pairs.len() && zeros(side) > zeros(1 - side) * 8;
     [(1, UTF_16LE), (0, UTF_16BE)]
@@ -67,12 +69,12 @@ fn utf16(bytes: &[u8]) -> Option<&'static Encoding> {
 /// The encoding, and whether it is a guess.
 fn detect(bytes: &[u8]) -> (&'static Encoding, bool) {
     if let Ok(text) = std::str::from_utf8(bytes) {
-        let by_chance = is_gb2312(bytes) && text.split(|c: char| c.is_ascii()).any(is_no_word);
+        let by_chance = is_gb2312(bytes) && text.split(|c: char| c.is_ascii()).any(is_mojibake);
         return if by_chance { (GBK, true) } else { (UTF_8, false) };
     }
-    let (mut sound, mut wrong) = (0_usize, 0_usize);
+    let (mut valid, mut wrong) = (0_usize, 0_usize);
     for chunk in bytes.utf8_chunks() {
-        sound += chunk.valid().bytes().filter(|byte| !byte.is_ascii()).count();
+        valid += chunk.valid().bytes().filter(|byte| !byte.is_ascii()).count();
         wrong += chunk.invalid().len();
     }
     if let Some(encoding) = [GBK, BIG5]
@@ -82,15 +84,16 @@ fn detect(bytes: &[u8]) -> (&'static Encoding, bool) {
         return (encoding, false);
     }
     // Of Chinese in GBK, less than a third of the bytes happen to be UTF-8, too.
-    if sound > wrong.saturating_mul(2) && !is_gb2312(bytes) {
+    if valid > wrong.saturating_mul(2) && !is_gb2312(bytes) {
         return (UTF_8, true);
     }
-    let sample = &bytes[Encoding::ascii_valid_up_to(bytes).saturating_sub(START)..];
+    let sample = &bytes[Encoding::ascii_valid_up_to(bytes).saturating_sub(HEADER_BYTES)..];
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(&sample[..sample.len().min(SAMPLE)], sample.len() <= SAMPLE);
+    detector.feed(&sample[..sample.len().min(SAMPLE_BYTES)], sample.len() <= SAMPLE_BYTES);
     let guess = |country: Option<&[u8]>| detector.guess(country, Utf8Detection::Deny);
     let free = guess(None);
-    // A few short names are too little for the detector: it gets the region as a hint where it strays from ours.
+    // A few short names are too little for the detector, so it gets a region hint when its guess is outside our
+    // regions.
     let encoding = if [GBK, BIG5].contains(&free) {
         free
     } else if is_gb2312(bytes) {
@@ -104,7 +107,7 @@ fn detect(bytes: &[u8]) -> (&'static Encoding, bool) {
 }
 
 fn has_chinese_header(bytes: &[u8], encoding: &'static Encoding) -> bool {
-    let (start, _) = encoding.decode_without_bom_handling(&bytes[..bytes.len().min(START)]);
+    let (start, _) = encoding.decode_without_bom_handling(&bytes[..bytes.len().min(HEADER_BYTES)]);
     let words = start.split(|c| !matches!(c, '\u{4e00}'..='\u{9fff}'));
     words.filter(|word| word.chars().count() > 1).take(40).any(is_header)
 }
@@ -127,7 +130,7 @@ fn is_gb2312(bytes: &[u8]) -> bool {
 }
 
 /// A few Chinese words in GBK can be valid UTF-8 (`皮鞋` is `ƤЬ`): two-byte characters of several scripts side by side.
-fn is_no_word(run: &str) -> bool {
+fn is_mojibake(run: &str) -> bool {
     let script = |c: char| match c {
         '\u{a0}'..='\u{17f}' | '\u{218}'..='\u{21b}' | '\u{300}'..='\u{30c}' => Some("Latin"),
         '\u{386}'..='\u{3ce}' => Some("Greek"),

@@ -1,4 +1,4 @@
-//! Signature and remark lines under a table.
+//! Removes signature and remark lines below a table.
 
 use super::Cell;
 use crate::import::vocabulary::{self, is_han, key};
@@ -9,12 +9,12 @@ const LABELS: &str = "remark remarks note notes signature signed signedby prepar
     bemerkung bemerkungen anmerkung hinweis unterschrift erstelltvon gepruft datum ortdatum \
     备注 注 说明 制单 制单人 制表 制表人 审核 审核人 签字 签名 签章 盖章 经办人 日期";
 /// A row with this many cells is data, unless it starts with a label.
-const DATA_CELLS: usize = 3;
+const MIN_DATA_CELLS: usize = 3;
 
 /// Removes the lines under the last row of data that are prose or signatures, and returns their numbers. A row that may
 /// be incomplete data stays, to be refused for what it lacks.
 pub(super) fn remove(rows: &mut BTreeMap<u32, Vec<Cell>>) -> Vec<u32> {
-    let is_data = |cells: &[Cell]| texts(cells).len() >= DATA_CELLS && !is_labelled(&texts(cells));
+    let is_data = |cells: &[Cell]| texts(cells).len() >= MIN_DATA_CELLS && !is_labelled(&texts(cells));
     let Some((&last, _)) = rows.iter().rev().find(|(_, cells)| is_data(cells)) else {
         return Vec::new();
     };

@@ -1,7 +1,7 @@
-//! HTML tables, which web applications often export under the name `.xls`. Several tables are read one below the other.
+//! Reads HTML tables, which web applications often export as `.xls`. Several tables are concatenated.
 
-use super::lines::{Lines, Merge};
-use super::{COLUMNS, cell};
+use super::lines::{Merge, RawSheet};
+use super::{MAX_COLUMNS, cell};
 use crate::error::UserError;
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
@@ -9,11 +9,11 @@ use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 ///
 /// # Errors
 /// The markup has no table, or one that is too large.
-pub(super) fn read(text: &str) -> Result<Lines, UserError> {
+pub(super) fn read(text: &str) -> Result<RawSheet, UserError> {
     let mut emitter: DefaultEmitter = DefaultEmitter::default();
     emitter.naively_switch_states(true);
     let mut grid = Grid {
-        covered: vec![0; COLUMNS],
+        covered: vec![0; MAX_COLUMNS],
         ..Grid::default()
     };
     let mut is_code = false;
@@ -21,16 +21,16 @@ pub(super) fn read(text: &str) -> Result<Lines, UserError> {
         match token {
             Token::StartTag(tag) => match tag.name.as_slice() {
                 b"tr" => {
-                    grid.close()?;
+                    grid.close_cell()?;
                     (grid.row, grid.column) = (grid.row.saturating_add(1), 0);
                 }
-                b"td" | b"th" => grid.open(&tag)?,
+                b"td" | b"th" => grid.open_cell(&tag)?,
                 b"br" | b"p" | b"div" => grid.push(" "),
                 b"script" | b"style" => is_code = true,
                 _ => {}
             },
             Token::EndTag(tag) => match tag.name.as_slice() {
-                b"td" | b"th" | b"tr" | b"table" => grid.close()?,
+                b"td" | b"th" | b"tr" | b"table" => grid.close_cell()?,
                 b"script" | b"style" => is_code = false,
                 _ => {}
             },
@@ -38,7 +38,7 @@ pub(super) fn read(text: &str) -> Result<Lines, UserError> {
             _ => {}
         }
     }
-    grid.close()?;
+    grid.close_cell()?;
     if grid.lines.rows.is_empty() {
         return Err(UserError::new("import.is-xml").at("as"));
     }
@@ -47,9 +47,9 @@ pub(super) fn read(text: &str) -> Result<Lines, UserError> {
 
 #[derive(Default)]
 struct Grid {
-    lines: Lines,
+    lines: RawSheet,
     row: u32,
-    /// Where the next cell goes.
+    /// The column of the next cell.
     column: usize,
     /// The open cell: its column and its text so far.
     cell: Option<(usize, String)>,
@@ -58,8 +58,8 @@ struct Grid {
 }
 
 impl Grid {
-    fn open(&mut self, tag: &StartTag<()>) -> Result<(), UserError> {
-        self.close()?;
+    fn open_cell(&mut self, tag: &StartTag<()>) -> Result<(), UserError> {
+        self.close_cell()?;
         let span = |name: &[u8]| {
             let (_, value) = tag.attributes.iter().find(|(key, _)| key.as_slice() == name)?;
             let count: u16 = std::str::from_utf8(value.value.as_slice()).ok()?.trim().parse().ok()?;
@@ -88,7 +88,7 @@ impl Grid {
         }
     }
 
-    fn close(&mut self) -> Result<(), UserError> {
+    fn close_cell(&mut self) -> Result<(), UserError> {
         let Some((column, text)) = self.cell.take() else {
             return Ok(());
         };

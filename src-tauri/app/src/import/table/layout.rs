@@ -1,41 +1,42 @@
-//! Where the table is in a sheet: its header under any title rows, merged cells, and rows that are not data.
+//! Locates the table in a sheet: finds the header below any titles, fills merged cells and drops rows that are not
+//! data.
 
-use super::lines::{Lines, Merge};
-use super::{CELLS, Cell, Choices, Note, Source, Table, footer, listed, unique};
+use super::lines::{Merge, RawSheet};
+use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Table, TableSource, deduplicate, footer, join_names};
 use crate::error::UserError;
-use crate::import::fields::Sheet;
+use crate::import::fields::SheetKind;
 use crate::import::vocabulary;
 
-/// Rows at the top among which the header is looked for.
-const TOP: usize = 30;
-/// What a row of totals starts with, in lower case and without spaces.
-const TOTALS: &str = "total totals subtotal grandtotal sum summe gesamt gesamtsumme zwischensumme insgesamt \
+/// Leading rows searched for the header.
+const HEADER_SEARCH_ROWS: usize = 30;
+/// Labels that start a totals row, in lower case and without spaces.
+const TOTAL_LABELS: &str = "total totals subtotal grandtotal sum summe gesamt gesamtsumme zwischensumme insgesamt \
     合计 总计 小计 共计 合計 總計 小計";
 
 /// Finds the table in the lines of a sheet.
 ///
 /// # Errors
 /// There are no rows below the header, or the chosen header row is empty.
-pub(super) fn table(mut lines: Lines, choices: &Choices<'_>) -> Result<Table, UserError> {
+pub(super) fn table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Table, UserError> {
     let margin = lines.trim_margin();
     let found = header_row(&lines, choices)?;
     let (top, bottom) = header_rows(&lines, found, choices);
     let mut headers = if top == bottom {
         texts(lines.row(top))
     } else {
-        joined(&lines, top, bottom)
+        join_header_rows(&lines, top, bottom)
     };
     let repeated = [lines.row(top).to_vec(), lines.row(bottom).to_vec()];
-    let titles = listed(lines.rows.range(..top).map(|(row, _)| row.to_string()));
+    let titles = join_names(lines.rows.range(..top).map(|(row, _)| row.to_string()));
     lines.rows.retain(|row, _| *row > bottom);
     let mut skipped = Vec::new();
     lines.rows.retain(|row, cells| {
-        let skip = is_total(cells) || is_rule(cells) || repeated.contains(cells);
+        let skip = is_total(cells) || is_divider(cells) || repeated.contains(cells);
         skipped.extend(skip.then(|| row.to_string()));
         !skip
     });
-    let footer = listed(footer::remove(&mut lines.rows).iter().map(u32::to_string));
-    let merged = listed(fill_down(&mut lines)?.into_iter().map(|merge| {
+    let footer = join_names(footer::remove(&mut lines.rows).iter().map(u32::to_string));
+    let merged = join_names(fill_down(&mut lines)?.into_iter().map(|merge| {
         let column = merge.column + margin;
         format!(
             "{}:{}",
@@ -56,12 +57,12 @@ pub(super) fn table(mut lines: Lines, choices: &Choices<'_>) -> Result<Table, Us
                 String::new()
             },
         ),
-        ("import.total-rows", listed(skipped.into_iter())),
+        ("import.total-rows", join_names(skipped.into_iter())),
         ("import.footer-rows", footer),
         ("import.merged-cells", merged),
     ];
     let notes = notes.into_iter().filter(|(_, value)| !value.is_empty());
-    let source = Source {
+    let source = TableSource {
         header_row: top,
         separator: lines.separator,
         hidden: lines
@@ -70,14 +71,14 @@ pub(super) fn table(mut lines: Lines, choices: &Choices<'_>) -> Result<Table, Us
             .copied()
             .filter(|row| lines.rows.contains_key(row))
             .collect(),
-        notes: notes.map(|(code, value)| Note { code, value }).collect(),
+        notes: notes.map(|(code, value)| FileNote { code, value }).collect(),
         uncalculated: (lines.uncalculated.iter())
             .map(|(row, column)| (*row, *column, cell_name(*row, column + margin)))
             .collect(),
-        ..Source::default()
+        ..TableSource::default()
     };
     Ok(Table {
-        headers: unique(headers),
+        headers: deduplicate(headers),
         rows: lines.rows.into_iter().collect(),
         source,
     })
@@ -85,11 +86,11 @@ pub(super) fn table(mut lines: Lines, choices: &Choices<'_>) -> Result<Table, Us
 
 /// Whether this text is the header of a field.
 pub(super) fn is_header(text: &str) -> bool {
-    recognized(&[text.to_owned()]) > 0
+    count_known_headers(&[text.to_owned()]) > 0
 }
 
-fn recognized(headers: &[String]) -> usize {
-    let counts = [Sheet::Products, Sheet::Shipments].map(|sheet| sheet.mapping(headers).columns.len());
+fn count_known_headers(headers: &[String]) -> usize {
+    let counts = [SheetKind::Products, SheetKind::Shipments].map(|sheet| sheet.mapping(headers).columns.len());
     counts[0].max(counts[1])
 }
 
@@ -105,26 +106,27 @@ fn has_digit(cell: &Cell) -> bool {
     cell.text.contains(|c: char| c.is_ascii_digit())
 }
 
-/// The chosen row; else the first with all that is needed; else the one with most known headers; else the first wide one.
-fn header_row(lines: &Lines, choices: &Choices<'_>) -> Result<u32, UserError> {
+/// The chosen row; else the first with all required fields; else the one with the most known headers; else the first
+/// wide one.
+fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32, UserError> {
     if let Some(row) = choices.header_row {
         let empty = || UserError::new("import.no-such-row").at("header_row").with("value", row);
         return lines.rows.contains_key(&row).then_some(row).ok_or_else(empty);
     }
-    let top = || lines.rows.iter().take(TOP);
+    let top = || lines.rows.iter().take(HEADER_SEARCH_ROWS);
     let widest = top().map(|(_, cells)| filled(cells).count()).max().unwrap_or(0);
     let wide = top().find(|(_, cells)| filled(cells).count() * 2 > widest);
     let (wide, _) = wide.ok_or_else(|| UserError::new("import.empty"))?;
     // One known word may be chance, and so may a few among the codes and amounts of a row of data.
     let mut best = (1, *wide);
-    for (row, cells) in top().filter(|(row, cells)| *row <= wide || !cells.iter().any(|cell| cell.number)) {
+    for (row, cells) in top().filter(|(row, cells)| *row <= wide || !cells.iter().any(|cell| cell.is_numeric)) {
         let mut headers = texts(cells);
         headers.resize(top().map(|(_, cells)| cells.len()).max().unwrap_or(0), String::new());
-        let headers = unique(headers);
-        if choices.fit(&headers) {
+        let headers = deduplicate(headers);
+        if choices.accepts_headers(&headers) {
             return Ok(*row);
         }
-        let known = recognized(&headers);
+        let known = count_known_headers(&headers);
         let coded = filled(cells).filter(|cell| has_digit(cell)).count();
         let count = filled(cells).count();
         if known > best.0 && count * 3 > widest && (row <= wide || coded * 4 <= count) {
@@ -135,33 +137,34 @@ fn header_row(lines: &Lines, choices: &Choices<'_>) -> Result<u32, UserError> {
 }
 
 /// The first and last row of the header that `row` is part of.
-fn header_rows(lines: &Lines, row: u32, choices: &Choices<'_>) -> (u32, u32) {
+fn header_rows(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u32, u32) {
     let above = row.checked_sub(1).filter(|_| choices.header_row.is_none());
     let pairs = [
         above.map(|above| (above, row)),
         row.checked_add(1).map(|below| (row, below)),
     ];
     // A mapping that names the columns by one row alone keeps its meaning.
-    let keeps = |(top, bottom): &(u32, u32)| {
-        !choices.maps(&unique(texts(lines.row(row)))) || choices.maps(&unique(joined(lines, *top, *bottom)))
+    let preserves_mapping = |(top, bottom): &(u32, u32)| {
+        !choices.mapping_applies(&deduplicate(texts(lines.row(row))))
+            || choices.mapping_applies(&deduplicate(join_header_rows(lines, *top, *bottom)))
     };
     let mut pairs = pairs.into_iter().flatten();
     pairs
-        .find(|pair| is_pair(lines, pair.0, pair.1) && keeps(pair))
+        .find(|pair| is_two_row_header(lines, pair.0, pair.1) && preserves_mapping(pair))
         .unwrap_or((row, row))
 }
 
 /// Whether two rows are one header: in two languages, or with units or subheadings below.
-fn is_pair(lines: &Lines, top: u32, bottom: u32) -> bool {
+fn is_two_row_header(lines: &RawSheet, top: u32, bottom: u32) -> bool {
     let (upper, lower) = (lines.row(top), lines.row(bottom));
-    let is_label = |cell: &Cell| !cell.number && !cell.text.starts_with(|c: char| c.is_ascii_digit());
+    let is_label = |cell: &Cell| !cell.is_numeric && !cell.text.starts_with(|c: char| c.is_ascii_digit());
     if filled(upper).count() < 2 || lower.is_empty() || !filled(upper).chain(filled(lower)).all(is_label) {
         return false;
     }
     let is_empty = |cells: &[Cell], column: usize| cells.get(column).is_none_or(|cell| cell.text.is_empty());
     let no_digits = |cells: &[Cell]| !filled(cells).any(has_digit);
     let is_known = |cells: &[Cell]| {
-        let known = recognized(&texts(cells));
+        let known = count_known_headers(&texts(cells));
         known > 1 && known * 2 >= filled(cells).count()
     };
     let merged = lines.merges.iter().any(|merge| merge.rows == (top, bottom));
@@ -183,7 +186,7 @@ fn is_pair(lines: &Lines, top: u32, bottom: u32) -> bool {
 }
 
 /// One name for each column of a header of two rows: the first way to put them together that is known, else both.
-fn joined(lines: &Lines, top: u32, bottom: u32) -> Vec<String> {
+fn join_header_rows(lines: &RawSheet, top: u32, bottom: u32) -> Vec<String> {
     let text = |row: u32, column: usize| lines.row(row).get(column).map_or("", |cell| cell.text.as_str());
     let mut group = "";
     let name = |column: usize| {
@@ -219,7 +222,7 @@ fn is_unit(cell: &Cell) -> bool {
 }
 
 /// A line drawn with dashes or the like.
-fn is_rule(cells: &[Cell]) -> bool {
+fn is_divider(cells: &[Cell]) -> bool {
     filled(cells).all(|cell| cell.text.chars().all(|c| "-=_*~+:|`—─ ".contains(c)))
 }
 
@@ -228,12 +231,12 @@ fn is_total(cells: &[Cell]) -> bool {
     let is_amount = |cell: &&Cell| {
         let letters = cell.text.chars().filter(|c| c.is_alphabetic()).count();
         let digits = cell.text.trim_start_matches(|c: char| !c.is_alphanumeric());
-        cell.number || (digits.starts_with(|c: char| c.is_ascii_digit()) && letters <= 7)
+        cell.is_numeric || (digits.starts_with(|c: char| c.is_ascii_digit()) && letters <= 7)
     };
     let is_label = |cell: &Cell| {
         let letters: String = cell.text.chars().filter(|c| c.is_alphabetic()).collect();
         let letters = letters.to_lowercase();
-        let words = || TOTALS.split(' ');
+        let words = || TOTAL_LABELS.split(' ');
         let mut rest = words().filter_map(|word| letters.strip_prefix(word));
         !has_digit(cell) && rest.any(|rest| rest.is_empty() || words().any(|word| word == rest))
     };
@@ -247,7 +250,7 @@ fn is_total(cells: &[Cell]) -> bool {
 }
 
 /// Gives the value of a cell that is merged over several rows to each of them; returns those merges.
-fn fill_down(lines: &mut Lines) -> Result<Vec<Merge>, UserError> {
+fn fill_down(lines: &mut RawSheet) -> Result<Vec<Merge>, UserError> {
     let (mut used, mut count) = (Vec::new(), 0_usize);
     for merge in std::mem::take(&mut lines.merges) {
         let ((top, bottom), column) = (merge.rows, merge.column);
@@ -257,8 +260,8 @@ fn fill_down(lines: &mut Lines) -> Result<Vec<Merge>, UserError> {
         let below = lines.rows.range(top..=bottom).skip(1);
         let below: Vec<u32> = below.map(|(row, _)| *row).collect();
         count += below.len();
-        if count > CELLS {
-            return Err(UserError::new("import.too-many-cells").with("expected", CELLS));
+        if count > MAX_CELLS {
+            return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
         }
         used.extend((!below.is_empty()).then_some(merge));
         below
@@ -269,7 +272,7 @@ fn fill_down(lines: &mut Lines) -> Result<Vec<Merge>, UserError> {
     Ok(used)
 }
 
-/// `D2` for row 2 and the column at place 3.
+/// `D2` for row 2 and column index 3.
 fn cell_name(row: u32, column: usize) -> String {
     let (mut name, mut rest) = (row.to_string(), column + 1);
     while rest > 0 {

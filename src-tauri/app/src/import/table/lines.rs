@@ -1,12 +1,12 @@
-//! Lines of a sheet as they are read: nothing is put aside for cells that are not there, and there is an end to everything.
+//! Sparse storage for a sheet's raw rows, with size limits enforced while reading.
 
-use super::{CELLS, COLUMNS, Cell, ROWS, TEXT};
+use super::{Cell, MAX_CELLS, MAX_COLUMNS, MAX_ROWS, MAX_TEXT_BYTES};
 use crate::error::UserError;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What was read so far.
+/// The raw rows of a sheet.
 #[derive(Default)]
-pub(super) struct Lines {
+pub(super) struct RawSheet {
     /// Line or row of the sheet, from 1 → cells from the first column.
     pub(super) rows: BTreeMap<u32, Vec<Cell>>,
     /// Merged cells.
@@ -15,7 +15,7 @@ pub(super) struct Lines {
     pub(super) uncalculated: Vec<(u32, usize)>,
     /// Rows that are hidden or filtered out.
     pub(super) hidden: BTreeSet<u32>,
-    /// What separates the cells of a CSV file.
+    /// The separator of a CSV file.
     pub(super) separator: Option<char>,
     cells: usize,
     text: usize,
@@ -37,23 +37,23 @@ impl From<calamine::Dimensions> for Merge {
     }
 }
 
-impl Lines {
-    /// Takes a cell that says something; one that is empty is passed over. `column` counts from 0.
+impl RawSheet {
+    /// Stores a cell unless it is empty. `column` counts from 0.
     ///
     /// # Errors
-    /// The sheet is larger than one may be.
+    /// The sheet exceeds a size limit.
     pub(super) fn put(&mut self, row: u32, column: usize, cell: Cell) -> Result<(), UserError> {
         if cell.text.is_empty() {
             return Ok(());
         }
-        if column >= COLUMNS {
-            let error = UserError::new("import.too-wide").with("expected", COLUMNS);
+        if column >= MAX_COLUMNS {
+            let error = UserError::new("import.too-wide").with("expected", MAX_COLUMNS);
             return Err(error.with("value", column.saturating_add(1)));
         }
         let rows = self.rows.len();
         let line = self.rows.entry(row).or_default();
-        if line.is_empty() && rows > ROWS {
-            return Err(UserError::new("import.too-long").with("expected", ROWS));
+        if line.is_empty() && rows > MAX_ROWS {
+            return Err(UserError::new("import.too-long").with("expected", MAX_ROWS));
         }
         if line.len() <= column {
             self.cells = self.cells.saturating_add(column + 1 - line.len());
@@ -63,25 +63,25 @@ impl Lines {
         if let Some(place) = line.get_mut(column) {
             *place = cell;
         }
-        if self.cells > CELLS {
-            return Err(UserError::new("import.too-many-cells").with("expected", CELLS));
+        if self.cells > MAX_CELLS {
+            return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
         }
-        if self.text > TEXT {
-            return Err(UserError::new("import.too-much-text").with("expected", TEXT));
+        if self.text > MAX_TEXT_BYTES {
+            return Err(UserError::new("import.too-much-text").with("expected", MAX_TEXT_BYTES));
         }
         Ok(())
     }
 
-    /// Takes note of cells that are merged over several rows; across columns, the value stays in the first.
+    /// Records cells merged over several rows; across columns, the value stays in the first.
     ///
     /// # Errors
-    /// There are more than a sheet may have cells.
+    /// There are more merges than the cell limit.
     pub(super) fn merge(&mut self, merge: Merge) -> Result<(), UserError> {
         if merge.rows.0 < merge.rows.1 {
             self.merges.push(merge);
         }
-        if self.merges.len() > CELLS {
-            return Err(UserError::new("import.too-many-cells").with("expected", CELLS));
+        if self.merges.len() > MAX_CELLS {
+            return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
         }
         Ok(())
     }

@@ -1,7 +1,7 @@
-//! ODS (`OpenDocument` 1.3 part 3, chapter 9). Calamine gives neither merged cells nor the text that a number is shown
-//! as, and expands repeated cells before anybody can count them; so the content is read here, event by event.
+//! Reads ODS files (`OpenDocument` 1.3 part 3, chapter 9) with a streaming XML parser. Calamine exposes neither merged
+//! cells nor a number's displayed text, and expands repeated cells before they can be counted.
 
-use super::lines::{Lines, Merge};
+use super::lines::{Merge, RawSheet};
 use super::workbook::{Workbook, damaged};
 use super::{Cell, cell};
 use crate::call::Worksheet;
@@ -13,7 +13,7 @@ use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
 
 /// An open ODS file.
-pub(super) struct Book {
+pub(super) struct OdsWorkbook {
     content: String,
     /// Each sheet, and where its rows start in the content.
     sheets: Vec<(Worksheet, usize)>,
@@ -23,7 +23,7 @@ pub(super) struct Book {
 ///
 /// # Errors
 /// It is damaged.
-pub(super) fn open(bytes: &[u8]) -> Result<Option<Book>, UserError> {
+pub(super) fn open(bytes: &[u8]) -> Result<Option<OdsWorkbook>, UserError> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     let Ok(mut part) = zip.by_name("content.xml") else {
         return Ok(None);
@@ -56,7 +56,7 @@ pub(super) fn open(bytes: &[u8]) -> Result<Option<Book>, UserError> {
             _ => {}
         }
     }
-    Ok(Some(Book { content, sheets }))
+    Ok(Some(OdsWorkbook { content, sheets }))
 }
 
 pub(super) fn reader(content: &str) -> Reader<&[u8]> {
@@ -74,20 +74,20 @@ pub(super) fn attribute(element: &BytesStart<'_>, name: &str) -> Option<String> 
     Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())
 }
 
-fn count(element: &BytesStart<'_>, name: &str) -> u32 {
+fn count_attribute(element: &BytesStart<'_>, name: &str) -> u32 {
     let count = attribute(element, name).and_then(|text| text.parse().ok());
     count.unwrap_or(1).max(1)
 }
 
-impl Workbook for Book {
+impl Workbook for OdsWorkbook {
     fn sheets(&self) -> Vec<Worksheet> {
         self.sheets.iter().map(|(sheet, _)| sheet.clone()).collect()
     }
 
-    fn read(&mut self, name: &str, rows: usize) -> Result<Lines, UserError> {
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError> {
         let start = self.sheets.iter().find(|(sheet, _)| sheet.name == name);
         let mut xml = reader(start.and_then(|(_, at)| self.content.get(*at..)).unwrap_or_default());
-        let (mut lines, mut row, mut next, mut column) = (Lines::default(), 1_u32, 1_u32, 0_usize);
+        let (mut lines, mut row, mut next, mut column) = (RawSheet::default(), 1_u32, 1_u32, 0_usize);
         let mut hidden = false;
         loop {
             let element = match xml.read_event().map_err(damaged)? {
@@ -100,18 +100,24 @@ impl Workbook for Book {
                 "table-row" if lines.rows.len() > rows => return Ok(lines),
                 "table-row" => {
                     (row, column) = (next, 0);
-                    next = row.saturating_add(count(&element, "number-rows-repeated"));
+                    next = row.saturating_add(count_attribute(&element, "number-rows-repeated"));
                     hidden = attribute(&element, "visibility").is_some_and(|shown| shown != "visible");
                 }
                 kind @ ("table-cell" | "covered-table-cell") => {
-                    let shown = shown(&mut xml)?;
-                    let (first, last) = (column, column + count(&element, "number-columns-repeated") as usize);
+                    let shown = displayed_text(&mut xml)?;
+                    let (first, last) = (
+                        column,
+                        column + count_attribute(&element, "number-columns-repeated") as usize,
+                    );
                     column = last;
                     if kind == "covered-table-cell" {
                         continue;
                     }
                     lines.merge(Merge {
-                        rows: (row, row.saturating_add(count(&element, "number-rows-spanned") - 1)),
+                        rows: (
+                            row,
+                            row.saturating_add(count_attribute(&element, "number-rows-spanned") - 1),
+                        ),
                         column: first,
                     })?;
                     let cell = value(&element, &shown);
@@ -130,7 +136,7 @@ impl Workbook for Book {
 }
 
 /// The text of the cell that just started, without its comment; each paragraph starts a line.
-fn shown(xml: &mut Reader<&[u8]>) -> Result<String, UserError> {
+fn displayed_text(xml: &mut Reader<&[u8]>) -> Result<String, UserError> {
     let (mut text, mut depth) = (String::new(), 0_usize);
     loop {
         match xml.read_event().map_err(damaged)? {
@@ -168,7 +174,7 @@ fn value(element: &BytesStart<'_>, shown: &str) -> Cell {
     let Some(number) = attribute(element, "value").and_then(|text| text.parse().ok()) else {
         return shown;
     };
-    // Zeros in front make a code of a whole number.
+    // Leading zeros turn an integer into a code.
     let number = cell::number(number);
     let digits: String = shown.text.chars().filter(char::is_ascii_digit).collect();
     let is_code =

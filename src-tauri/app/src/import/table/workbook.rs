@@ -1,18 +1,18 @@
-//! Workbooks of any format: which of their sheets is read.
+//! Opens a workbook of any supported format and chooses the sheet to read.
 
-use super::lines::Lines;
-use super::{Choices, Note, Table, layout, ods, xls, xlsx};
+use super::lines::RawSheet;
+use super::{FileNote, ReadOptions, Table, layout, ods, xls, xlsx};
 use crate::call::Worksheet;
 use crate::error::UserError;
 use std::panic::catch_unwind;
 
-/// How a ZIP archive (XLSX, ODS) starts.
-const ZIP: &[u8] = b"PK\x03\x04";
-/// How a compound file (XLS) starts.
-const COMPOUND: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
-/// Sheets that are looked into to find the table; later ones are read only when chosen.
-const PROBED: usize = 32;
-/// Rows that are read of a sheet to see what it holds.
+/// Magic bytes of a ZIP archive (XLSX, ODS).
+const ZIP_MAGIC: &[u8] = b"PK\x03\x04";
+/// Magic bytes of a compound file (XLS).
+const COMPOUND_MAGIC: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
+/// Maximum sheets probed for the table; later ones are read only when chosen.
+const MAX_PROBED_SHEETS: usize = 32;
+/// Rows read when probing a sheet.
 const PROBE_ROWS: usize = 40;
 
 /// An open workbook.
@@ -20,12 +20,12 @@ pub(super) trait Workbook {
     /// Its worksheets in their order.
     fn sheets(&self) -> Vec<Worksheet>;
     /// Reads a sheet; it may stop once it has more than `rows` rows.
-    fn read(&mut self, name: &str, rows: usize) -> Result<Lines, UserError>;
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError>;
 }
 
 /// Whether the bytes start as an XLSX, ODS or XLS file does.
 pub(in crate::import) fn is_workbook(bytes: &[u8]) -> bool {
-    bytes.starts_with(ZIP) || bytes.starts_with(COMPOUND)
+    bytes.starts_with(ZIP_MAGIC) || bytes.starts_with(COMPOUND_MAGIC)
 }
 
 pub(super) fn damaged(what: impl ToString) -> UserError {
@@ -36,26 +36,26 @@ pub(super) fn damaged(what: impl ToString) -> UserError {
 ///
 /// # Errors
 /// The file is damaged, protected, empty or too large, or has no such sheet.
-pub(super) fn read(bytes: &[u8], choices: &Choices<'_>) -> Result<Table, UserError> {
+pub(super) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table, UserError> {
     let read = || {
-        if bytes.starts_with(COMPOUND) {
-            return table(&mut xls::open(bytes)?, choices);
+        if bytes.starts_with(COMPOUND_MAGIC) {
+            return read_table(&mut xls::open(bytes)?, choices);
         }
         let found = xlsx::inspect_archive(bytes)?;
         match ods::open(bytes)? {
-            Some(mut book) => table(&mut book, choices),
-            None => table(&mut xlsx::open(bytes, found)?, choices),
+            Some(mut book) => read_table(&mut book, choices),
+            None => read_table(&mut xlsx::open(bytes, found)?, choices),
         }
     };
-    // The readers are libraries and the bytes may be hostile: should one panic, the file is damaged, no more.
+    // The input is untrusted and the parsers are third-party libraries, so a panic is reported as a damaged file.
     catch_unwind(read).unwrap_or_else(|_| Err(damaged("XLSX, XLS, ODS")))
 }
 
-fn table(book: &mut dyn Workbook, choices: &Choices<'_>) -> Result<Table, UserError> {
+fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Table, UserError> {
     let all = book.sheets();
     let (mut sheets, mut fitting, mut tabular) = (Vec::new(), None, None);
     for (i, sheet) in all.iter().enumerate() {
-        let probe = (all.len() > 1 && i < PROBED).then(|| book.read(&sheet.name, PROBE_ROWS));
+        let probe = (all.len() > 1 && i < MAX_PROBED_SHEETS).then(|| book.read(&sheet.name, PROBE_ROWS));
         if let Some(Ok(lines)) = probe {
             if lines.rows.is_empty() {
                 continue;
@@ -65,7 +65,7 @@ fn table(book: &mut dyn Workbook, choices: &Choices<'_>) -> Result<Table, UserEr
                 && let Ok(table) = layout::table(lines, choices)
             {
                 tabular = tabular.or(Some(sheet));
-                fitting = choices.fit(&table.headers).then_some(sheet);
+                fitting = choices.accepts_headers(&table.headers).then_some(sheet);
             }
         }
         sheets.push(sheet.clone());
@@ -89,7 +89,7 @@ fn table(book: &mut dyn Workbook, choices: &Choices<'_>) -> Result<Table, UserEr
                 .filter(|sheet| sheet.hidden == hidden && sheet.name != name),
         );
         if !unread.is_empty() {
-            table.source.notes.push(Note { code, value: unread });
+            table.source.notes.push(FileNote { code, value: unread });
         }
     }
     table.source.sheet = Some(name);
@@ -98,7 +98,7 @@ fn table(book: &mut dyn Workbook, choices: &Choices<'_>) -> Result<Table, UserEr
 }
 
 fn names<'a>(sheets: impl Iterator<Item = &'a Worksheet>) -> String {
-    super::listed(sheets.map(|sheet| sheet.name.clone()))
+    super::join_names(sheets.map(|sheet| sheet.name.clone()))
 }
 
 /// The worksheets of an Excel workbook, without charts and macros.

@@ -1,9 +1,9 @@
-//! XLS (Excel 97 to 2003, \[MS-XLS\]). Calamine reads the values; a pass over the records before it checks the sizes that
-//! calamine would allocate unchecked, and finds the number formats, which it does not give out.
+//! Reads XLS files (Excel 97 to 2003, \[MS-XLS\]) with calamine. A prior pass over the records checks the sizes that
+//! calamine would allocate unchecked, and extracts the number formats, which it does not expose.
 
-use super::lines::Lines;
+use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged, excel_sheets};
-use super::{CELLS, cell};
+use super::{MAX_CELLS, cell};
 use crate::call::Worksheet;
 use crate::error::UserError;
 use calamine::{Reader as _, Xls};
@@ -26,16 +26,16 @@ const ROW: u16 = 0x0208;
 const RK: u16 = 0x027e;
 const FORMAT: u16 = 0x041e;
 const BOF: u16 = 0x0809;
-/// Most cells of all sheets together, empty ones between others counted: one full sheet of this format.
-const AREA: usize = 65_536 * 256;
-/// Most sheets.
-const SHEETS: usize = 1_024;
+/// Maximum cells of all sheets together, including empty ones in between: one full sheet of this format.
+const MAX_AREA: usize = 65_536 * 256;
+/// Maximum number of sheets.
+const MAX_SHEETS: usize = 1_024;
 
 /// Row and column of a cell, from 0 → its entry among the cell formats.
 type Styles = BTreeMap<(usize, usize), usize>;
 
 /// An open XLS file.
-pub(super) struct Book<'a> {
+pub(super) struct XlsWorkbook<'a> {
     book: Xls<Cursor<&'a [u8]>>,
     /// The code of the number format of each cell format, where it is a custom one.
     formats: Vec<Option<String>>,
@@ -48,8 +48,8 @@ pub(super) struct Book<'a> {
 /// Opens a compound file as a workbook.
 ///
 /// # Errors
-/// It is none, or damaged, protected by a password, or too large.
-pub(super) fn open(bytes: &[u8]) -> Result<Book<'_>, UserError> {
+/// It is not a workbook, or is damaged, password-protected or too large.
+pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>, UserError> {
     let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(damaged)?;
     if file.exists("EncryptedPackage") {
         return Err(UserError::new("import.password"));
@@ -62,14 +62,14 @@ pub(super) fn open(bytes: &[u8]) -> Result<Book<'_>, UserError> {
     for (kind, data) in records(&stream) {
         match kind {
             FILE_PASS => return Err(UserError::new("import.password")),
-            FORMAT => codes.extend(format_code(data).map(|code| (short(data, 0), code))),
-            XF => formats.push(codes.get(&short(data, 2)).cloned()),
-            BOUND_SHEET => starts.push(long(data, 0)),
+            FORMAT => codes.extend(format_code(data).map(|code| (read_u16(data, 0), code))),
+            XF => formats.push(codes.get(&read_u16(data, 2)).cloned()),
+            BOUND_SHEET => starts.push(read_u32(data, 0)),
             _ => {}
         }
     }
-    if starts.len() > SHEETS {
-        return Err(UserError::new("import.too-many-cells").with("expected", CELLS));
+    if starts.len() > MAX_SHEETS {
+        return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
     }
     let (mut styles, mut hidden, mut area) = (Vec::new(), Vec::new(), 0);
     for start in starts {
@@ -78,7 +78,7 @@ pub(super) fn open(bytes: &[u8]) -> Result<Book<'_>, UserError> {
         hidden.push(hidden_rows(sheet));
     }
     let book = Xls::new(Cursor::new(bytes)).map_err(damaged)?;
-    Ok(Book {
+    Ok(XlsWorkbook {
         book,
         formats,
         styles,
@@ -86,17 +86,17 @@ pub(super) fn open(bytes: &[u8]) -> Result<Book<'_>, UserError> {
     })
 }
 
-impl Workbook for Book<'_> {
+impl Workbook for XlsWorkbook<'_> {
     fn sheets(&self) -> Vec<Worksheet> {
         excel_sheets(self.book.sheets_metadata())
     }
 
-    fn read(&mut self, name: &str, rows: usize) -> Result<Lines, UserError> {
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError> {
         let range = self.book.worksheet_range(name).map_err(damaged)?;
         let place = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
         let styles = place.and_then(|place| self.styles.get(place));
         let (top, left) = range.start().unwrap_or_default();
-        let mut lines = Lines::default();
+        let mut lines = RawSheet::default();
         lines
             .hidden
             .extend(place.and_then(|place| self.hidden.get(place)).into_iter().flatten());
@@ -104,9 +104,9 @@ impl Workbook for Book<'_> {
             let at = (row + top as usize, column + left as usize);
             let format = styles.and_then(|styles| self.formats.get(*styles.get(&at)?)?.as_deref());
             lines.put(
-                crate::session::small(at.0 as u64 + 1),
+                crate::session::saturating_u32(at.0 as u64 + 1),
                 at.1,
-                cell::of_data(data, format),
+                cell::from_excel(data, format),
             )?;
             if lines.rows.len() > rows {
                 break;
@@ -124,7 +124,7 @@ fn records(mut rest: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
     let mut depth = 0_usize;
     std::iter::from_fn(move || {
         let (head, tail) = rest.split_first_chunk::<4>()?;
-        let (data, tail) = tail.split_at_checked(short(head, 2))?;
+        let (data, tail) = tail.split_at_checked(read_u16(head, 2))?;
         rest = tail;
         let kind = u16::from_le_bytes([head[0], head[1]]);
         match kind {
@@ -139,22 +139,22 @@ fn records(mut rest: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
 
 /// The rows, from 1, whose Row record has the flag `fDyZero`.
 fn hidden_rows(stream: &[u8]) -> BTreeSet<u32> {
-    let hidden = records(stream).filter(|(kind, data)| *kind == ROW && short(data, 12) & 0x20 != 0);
+    let hidden = records(stream).filter(|(kind, data)| *kind == ROW && read_u16(data, 12) & 0x20 != 0);
     hidden
-        .map(|(_, data)| crate::session::small(short(data, 0) as u64 + 1))
+        .map(|(_, data)| crate::session::saturating_u32(read_u16(data, 0) as u64 + 1))
         .collect()
 }
 
-fn short(data: &[u8], at: usize) -> usize {
+fn read_u16(data: &[u8], at: usize) -> usize {
     let byte = |at: usize| usize::from(data.get(at).copied().unwrap_or(0));
     byte(at) | byte(at + 1) << 8
 }
 
-fn long(data: &[u8], at: usize) -> usize {
-    short(data, at) | short(data, at + 2) << 16
+fn read_u32(data: &[u8], at: usize) -> usize {
+    read_u16(data, at) | read_u16(data, at + 2) << 16
 }
 
-/// The text of a Format record: Latin-1 or UTF-16, as its flag says.
+/// The text of a Format record: Latin-1 or UTF-16, depending on its flag.
 fn format_code(data: &[u8]) -> Option<String> {
     let (flags, text) = data.get(4..)?.split_first()?;
     let code = if flags & 1 == 0 {
@@ -162,7 +162,7 @@ fn format_code(data: &[u8]) -> Option<String> {
     } else {
         encoding_rs::UTF_16LE.decode_without_bom_handling(text).0
     };
-    (code.chars().count() == short(data, 2)).then(|| code.into_owned())
+    (code.chars().count() == read_u16(data, 2)).then(|| code.into_owned())
 }
 
 /// Goes through the records of a sheet and adds the cells it spans to `area`.
@@ -172,9 +172,9 @@ fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<S
         let count = match kind {
             DIMENSIONS => {
                 let (first, last, width) = if data.len() == 10 {
-                    (short(data, 0), short(data, 2), short(data, 6))
+                    (read_u16(data, 0), read_u16(data, 2), read_u16(data, 6))
                 } else {
-                    (long(data, 0), long(data, 4), short(data, 10))
+                    (read_u32(data, 0), read_u32(data, 4), read_u16(data, 10))
                 };
                 if first > last || last > 65_536 || width > 257 {
                     return Err(damaged("XLS"));
@@ -186,7 +186,7 @@ fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<S
             _ => 0,
         };
         for i in 0..count {
-            let (row, column, style) = (short(data, 0), short(data, 2) + i, short(data, 4 + 6 * i));
+            let (row, column, style) = (read_u16(data, 0), read_u16(data, 2) + i, read_u16(data, 4 + 6 * i));
             (rows, columns) = (rows.max(row + 1), columns.max(column + 1));
             if formats.get(style).is_some_and(Option::is_some) {
                 styles.insert((row, column), style);
@@ -194,8 +194,8 @@ fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<S
         }
     }
     *area = area.saturating_add(rows * columns);
-    if *area > AREA {
-        return Err(UserError::new("import.too-many-cells").with("expected", AREA));
+    if *area > MAX_AREA {
+        return Err(UserError::new("import.too-many-cells").with("expected", MAX_AREA));
     }
     Ok(styles)
 }

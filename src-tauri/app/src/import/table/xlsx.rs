@@ -1,6 +1,6 @@
-//! XLSX: what a file unpacks to is counted, and its references are checked, before its cells are read one by one.
+//! Reads XLSX files cell by cell, after checking their uncompressed size and cell references.
 
-use super::lines::Lines;
+use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged, excel_sheets};
 use super::{cell, xlsx_hidden};
 use crate::call::Worksheet;
@@ -11,21 +11,21 @@ use quick_xml::events::{BytesStart, Event};
 use std::io::{BufReader, Cursor, Read};
 use zip::ZipArchive;
 
-/// Most bytes a file may unpack to: 256 MiB.
-const UNPACKED: u64 = 256 * 1024 * 1024;
-/// Most bytes one part of it may unpack to: 192 MiB.
-const PART: u64 = 192 * 1024 * 1024;
-/// Most rows and columns of a sheet (ECMA-376 as Excel keeps it).
-const SHEET: (u64, u64) = (1_048_576, 16_384);
-/// Most texts that cells share.
-const SHARED: u64 = 4_000_000;
-/// Most formats, sheets and relations; Excel itself has an end at 65,490 formats.
-const FORMATS: u64 = 300_000;
+/// Maximum uncompressed size of a file: 256 MiB.
+const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;
+/// Maximum uncompressed size of one part: 192 MiB.
+const MAX_PART_BYTES: u64 = 192 * 1024 * 1024;
+/// Maximum rows and columns of a sheet (ECMA-376, as implemented by Excel).
+const MAX_DIMENSIONS: (u64, u64) = (1_048_576, 16_384);
+/// Maximum shared strings.
+const MAX_SHARED_STRINGS: u64 = 4_000_000;
+/// Maximum formats, sheets and relationships; Excel itself allows 65,490 formats.
+const MAX_FORMATS: u64 = 300_000;
 
 /// An open XLSX file.
-pub(super) struct Book<'a> {
+pub(super) struct XlsxWorkbook<'a> {
     book: Xlsx<Cursor<&'a [u8]>>,
-    found: Found,
+    summary: ArchiveSummary,
     bytes: &'a [u8],
 }
 
@@ -33,18 +33,18 @@ pub(super) struct Book<'a> {
 ///
 /// # Errors
 /// The file is damaged.
-pub(super) fn open(bytes: &[u8], found: Found) -> Result<Book<'_>, UserError> {
+pub(super) fn open(bytes: &[u8], summary: ArchiveSummary) -> Result<XlsxWorkbook<'_>, UserError> {
     let book = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
-    Ok(Book { book, found, bytes })
+    Ok(XlsxWorkbook { book, summary, bytes })
 }
 
-impl Workbook for Book<'_> {
+impl Workbook for XlsxWorkbook<'_> {
     fn sheets(&self) -> Vec<Worksheet> {
         excel_sheets(self.book.sheets_metadata())
     }
 
-    fn read(&mut self, name: &str, rows: usize) -> Result<Lines, UserError> {
-        let mut lines = Lines::default();
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet, UserError> {
+        let mut lines = RawSheet::default();
         let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged)?;
         while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
             let (row, column) = cell.get_position();
@@ -53,7 +53,7 @@ impl Workbook for Book<'_> {
                 .get(style)
                 .and_then(|style| style.number_format.as_ref());
             let data = Data::from(cell.get_value().clone());
-            let cell = cell::of_data(&data, format.map(|format| format.format_code.as_str()));
+            let cell = cell::from_excel(&data, format.map(|format| format.format_code.as_str()));
             lines.put(row.saturating_add(1), column as usize, cell)?;
             if lines.rows.len() > rows {
                 return Ok(lines);
@@ -61,7 +61,7 @@ impl Workbook for Book<'_> {
         }
         drop(reader);
         // Each of these is another pass over the sheet.
-        if self.found.formulas {
+        if self.summary.formulas {
             let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged)?;
             while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged)? {
                 if cell.formula.is_some() && cell.value == DataRef::Empty {
@@ -71,10 +71,10 @@ impl Workbook for Book<'_> {
                 }
             }
         }
-        if self.found.hidden_rows {
+        if self.summary.hidden_rows {
             lines.hidden = xlsx_hidden::rows(self.bytes, name)?;
         }
-        if self.found.merges {
+        if self.summary.merges {
             for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged)? {
                 lines.merge(area.into())?;
             }
@@ -87,60 +87,63 @@ impl Workbook for Book<'_> {
 ///
 /// # Errors
 /// It is damaged or unpacks to too much.
-pub(super) fn inspect_archive(bytes: &[u8]) -> Result<Found, UserError> {
-    inspect(bytes, UNPACKED, PART)
+pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary, UserError> {
+    inspect(bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
 }
 
-/// Unpacks every part, keeping nothing, and looks for what would make a reader ask for room that no sheet needs.
-fn inspect(bytes: &[u8], most: u64, most_part: u64) -> Result<Found, UserError> {
+/// Decompresses and discards every part, looking for anything that would make the parser allocate excessively.
+fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary, UserError> {
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
-    let mut left = most;
-    let mut found = Found::default();
+    let mut remaining = limit;
+    let mut summary = ArchiveSummary::default();
     for i in 0..zip.len() {
         let part = zip.by_index(i).map_err(damaged)?;
-        let allowed = left.min(most_part);
-        let mut part = Counted { part, left: allowed };
-        let scanned = found.scan(&mut part);
-        // What is no XML is counted all the same.
+        let allowed = remaining.min(part_limit);
+        let mut part = LimitedReader {
+            part,
+            remaining: allowed,
+        };
+        let scanned = summary.scan(&mut part);
+        // Parts that are not XML count too.
         let drained = std::io::copy(&mut part, &mut std::io::sink());
-        if part.left == 0 {
-            let most = if left > most_part { most_part } else { most };
-            return Err(UserError::new("import.unpacks").with("expected", most));
+        if part.remaining == 0 {
+            let limit = if remaining > part_limit { part_limit } else { limit };
+            return Err(UserError::new("import.unpacks").with("expected", limit));
         }
         scanned?;
         drained.map_err(damaged)?;
-        left -= allowed - part.left;
+        remaining -= allowed - part.remaining;
     }
-    Ok(found)
+    Ok(summary)
 }
 
-/// Ends after so many bytes.
-struct Counted<R> {
+/// A reader that ends after a byte limit.
+struct LimitedReader<R> {
     part: R,
-    left: u64,
+    remaining: u64,
 }
 
-impl<R: Read> Read for Counted<R> {
+impl<R: Read> Read for LimitedReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
-        let room = usize::try_from(self.left).unwrap_or(usize::MAX).min(buffer.len());
-        let count = self.part.read(buffer.get_mut(..room).unwrap_or_default())?;
-        self.left = self.left.saturating_sub(count as u64);
+        let capacity = usize::try_from(self.remaining).unwrap_or(usize::MAX).min(buffer.len());
+        let count = self.part.read(buffer.get_mut(..capacity).unwrap_or_default())?;
+        self.remaining = self.remaining.saturating_sub(count as u64);
         Ok(count)
     }
 }
 
-/// What the parts hold that asks for room.
+/// The features and counts found while inspecting an archive.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Found {
+pub(super) struct ArchiveSummary {
     formulas: bool,
     merges: bool,
     hidden_rows: bool,
-    shared: u64,
+    shared_strings: u64,
     formats: u64,
 }
 
-impl Found {
-    /// Looks at a part as the reader behind will; it stops where that will stop.
+impl ArchiveSummary {
+    /// Scans a part as the real parser will, stopping where it would stop.
     fn scan(&mut self, part: impl Read) -> Result<(), UserError> {
         let mut xml = Reader::from_reader(BufReader::new(part));
         let config = xml.config_mut();
@@ -172,39 +175,39 @@ impl Found {
         self.hidden_rows |= element.local_name().as_ref() == "row"
             && attribute("hidden").iter().any(|flag| flag == "1" || flag == "true");
         match element.local_name().as_ref() {
-            "row" | "c" => attribute("r").iter().try_for_each(|text| placed(text)),
+            "row" | "c" => attribute("r").iter().try_for_each(|text| check_reference(text)),
             "dimension" | "mergeCell" => attribute("ref")
                 .iter()
                 .flat_map(|text| text.split(':'))
-                .try_for_each(placed),
+                .try_for_each(check_reference),
             "sst" => {
-                let said = attribute("uniqueCount");
-                let most = said.iter().filter_map(|text| text.parse().ok()).max().unwrap_or(0);
-                within(most, SHARED)
+                let declared = attribute("uniqueCount");
+                let limit = declared.iter().filter_map(|text| text.parse().ok()).max().unwrap_or(0);
+                check_limit(limit, MAX_SHARED_STRINGS)
             }
             "si" => {
-                self.shared += 1;
-                within(self.shared, SHARED)
+                self.shared_strings += 1;
+                check_limit(self.shared_strings, MAX_SHARED_STRINGS)
             }
             "xf" | "font" | "fill" | "border" | "numFmt" | "dxf" | "sheet" | "Relationship" => {
                 self.formats += 1;
-                within(self.formats, FORMATS)
+                check_limit(self.formats, MAX_FORMATS)
             }
             _ => Ok(()),
         }
     }
 }
 
-fn within(count: u64, most: u64) -> Result<(), UserError> {
-    if count > most {
-        Err(UserError::new("import.too-many-cells").with("expected", most))
+fn check_limit(count: u64, limit: u64) -> Result<(), UserError> {
+    if count > limit {
+        Err(UserError::new("import.too-many-cells").with("expected", limit))
     } else {
         Ok(())
     }
 }
 
-/// Whether a reference, `B7` or a row's `7`, is a place of a sheet. What is no reference at all is left to the reader.
-fn placed(reference: &str) -> Result<(), UserError> {
+/// Checks that a reference, `B7` or a row's `7`, is within a sheet's bounds. A malformed one is left to the parser.
+fn check_reference(reference: &str) -> Result<(), UserError> {
     let at = reference.bytes().take_while(u8::is_ascii_alphabetic).count();
     let (letters, digits) = reference.split_at(at);
     let digits_only = digits.bytes().take_while(u8::is_ascii_digit).count();
@@ -214,7 +217,7 @@ fn placed(reference: &str) -> Result<(), UserError> {
         column.checked_mul(26)?.checked_add(digit)
     });
     let row = if row.is_empty() { Some(0) } else { row.parse().ok() };
-    if row.is_some_and(|row: u64| row <= SHEET.0) && column.is_some_and(|column| column <= SHEET.1) {
+    if row.is_some_and(|row: u64| row <= MAX_DIMENSIONS.0) && column.is_some_and(|column| column <= MAX_DIMENSIONS.1) {
         return Ok(());
     }
     let shown: String = reference.chars().take(40).collect();
@@ -226,16 +229,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_unpacks_to_more_than_it_may_is_refused_by_part_and_as_a_whole() {
+    fn rejects_oversized_part_or_archive() {
         let mut book = rust_xlsxwriter::Workbook::new();
         let sheet = book.add_worksheet();
         for row in 0..200 {
             sheet.write_string(row, 0, "x").unwrap();
         }
         let bytes = book.save_to_buffer().unwrap();
-        inspect(&bytes, UNPACKED, PART).unwrap();
-        for (most, part, expected) in [(2_000, PART, "2000"), (UNPACKED, 1_500, "1500")] {
-            let error = inspect(&bytes, most, part).unwrap_err();
+        inspect(&bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES).unwrap();
+        for (limit, part, expected) in [(2_000, MAX_PART_BYTES, "2000"), (MAX_UNPACKED_BYTES, 1_500, "1500")] {
+            let error = inspect(&bytes, limit, part).unwrap_err();
             assert_eq!(
                 (error.code.as_str(), error.values["expected"].as_str()),
                 ("import.unpacks", expected)
@@ -244,9 +247,9 @@ mod tests {
     }
 
     #[test]
-    fn references_are_places_of_a_sheet() {
+    fn references_must_be_within_sheet_bounds() {
         for good in ["A1", "XFD1048576", "7", "b2"] {
-            assert!(placed(good).is_ok(), "{good}");
+            assert!(check_reference(good).is_ok(), "{good}");
         }
         for bad in [
             "XFE1",
@@ -255,7 +258,7 @@ mod tests {
             "ZZZZZZZZZZZZZZZZZZZZ1",
             "A99999999999999999999999",
         ] {
-            assert_eq!(placed(bad).unwrap_err().code, "import.no-such-cell", "{bad}");
+            assert_eq!(check_reference(bad).unwrap_err().code, "import.no-such-cell", "{bad}");
         }
     }
 }

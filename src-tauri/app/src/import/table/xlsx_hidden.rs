@@ -1,4 +1,4 @@
-//! The hidden rows of an XLSX sheet (ECMA-376 part 1, 18.3.1.73), which calamine does not give out.
+//! Finds the hidden rows of an XLSX sheet (ECMA-376 part 1, 18.3.1.73), which calamine does not expose.
 
 use super::ods::{attribute, reader};
 use super::workbook::damaged;
@@ -13,7 +13,7 @@ pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>, UserError
     let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     let mut find = |part: &str, tag: &str, (name, value): (&str, &str), wanted: &str| {
         let mut found = None;
-        each(&mut zip, part, tag, |element| {
+        for_each_element(&mut zip, part, tag, |element| {
             if attribute(element, name).as_deref() == Some(value) {
                 found = attribute(element, wanted);
             }
@@ -26,7 +26,7 @@ pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>, UserError
         .strip_prefix('/')
         .map_or_else(|| format!("xl/{target}"), str::to_owned);
     let (mut hidden, mut row) = (BTreeSet::new(), 0_u32);
-    each(&mut zip, &part, "row", |element| {
+    for_each_element(&mut zip, &part, "row", |element| {
         let number = attribute(element, "r").and_then(|text| text.parse().ok());
         row = number.unwrap_or(row.saturating_add(1));
         if matches!(attribute(element, "hidden").as_deref(), Some("1" | "true")) {
@@ -36,7 +36,7 @@ pub(super) fn rows(bytes: &[u8], sheet: &str) -> Result<BTreeSet<u32>, UserError
     Ok(hidden)
 }
 
-fn each(
+fn for_each_element(
     zip: &mut ZipArchive<Cursor<&[u8]>>,
     part: &str,
     tag: &str,

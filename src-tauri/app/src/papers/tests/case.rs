@@ -1,6 +1,6 @@
-//! The customs case of the trade that the other papers tell of.
+//! Fixture: the customs case of the sample trade used in the PDF tests.
 
-use super::samples::{buyer, goods, pieces, place, record, seller, subject, time, words};
+use super::samples::{buyer, goods, local_text, pieces, place, record, seller, subject, time};
 use crate::papers::{CustomsCase, Letterhead, Origin};
 use systems::customs::papers::{Named, Persons};
 use systems::customs::records::{Decision, Declaration, FilingLine, Regime};
@@ -9,7 +9,7 @@ use systems::customs::view::{
     FilingView,
 };
 use systems::marketplace::records::Identifiers;
-use systems::shared::goods::When;
+use systems::shared::goods::EventTime;
 use systems::shared::money::Prices;
 
 fn declaration() -> Declaration {
@@ -52,14 +52,14 @@ fn filing() -> FilingView {
         decision,
         declaration: record(0).to_string(),
         basis: "Regulation (EU) No 952/2013, Article 188".to_owned(),
-        reason: words(
+        reason: local_text(
             "The gross mass differs from the waybill.",
             "毛重与运单不符。",
             "Die Bruttomasse weicht vom Frachtbrief ab.",
         ),
         at_fault: decision == Decision::Hold,
         place: None,
-        at: When {
+        at: EventTime {
             time: time("2026-12-17T10:00:00.000Z"),
             zone: "+01:00".to_owned(),
         },
@@ -69,13 +69,13 @@ fn filing() -> FilingView {
     let appeal = FilingAppealView {
         record: record(3).to_string(),
         at: "2026-12-17T12:00:00.000Z".to_owned(),
-        grounds: words(
+        grounds: local_text(
             "The scale was not calibrated.",
             "磅秤未经校准。",
             "Die Waage war nicht geeicht.",
         ),
         upheld: Some(true),
-        reason: Some(words("Weighed again.", "已重新称重。", "Neu gewogen.")),
+        reason: Some(local_text("Weighed again.", "已重新称重。", "Neu gewogen.")),
     };
     FilingView {
         subject: subject().to_string(),
@@ -87,7 +87,7 @@ fn filing() -> FilingView {
         versions: vec![version(0, None), version(1, Some("A digit was wrong."))],
         requests: vec![FilingRequestView {
             record: record(2).to_string(),
-            what: words("The weighing slip", "过磅单", "Den Wiegeschein"),
+            what: local_text("The weighing slip", "过磅单", "Den Wiegeschein"),
             until: "2026-12-20T10:00:00.000Z".to_owned(),
             open: false,
             answer: None,
@@ -107,7 +107,7 @@ fn filing() -> FilingView {
 
 pub(super) fn customs_case() -> CustomsCase {
     let authority = Letterhead {
-        name: words(
+        name: local_text(
             "Main Customs Office Duisburg",
             "杜伊斯堡海关总署",
             "Hauptzollamt Duisburg",
@@ -134,7 +134,7 @@ pub(super) fn customs_case() -> CustomsCase {
             }),
             ..Persons::default()
         }),
-        findings: vec![words(
+        findings: vec![local_text(
             "The waybill says 2,112 kg, the declaration 2,641 kg.",
             "运单为2,112千克，申报为2,641千克。",
             "Der Frachtbrief sagt 2 112 kg, die Anmeldung 2 641 kg.",

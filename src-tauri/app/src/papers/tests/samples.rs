@@ -1,11 +1,11 @@
-//! One trade, as all papers tell it: long names, two scripts in one line, and more lines than a page has.
+//! Fixtures for the PDF tests: one trade with long names, mixed scripts and more lines than fit a page.
 
 use super::case::customs_case;
 use crate::papers::*;
 use ledger::{Hash, Party, Subject, Time};
 use systems::contracts::records::Side;
 use systems::credit::records::Purpose;
-use systems::credit::score::Facts;
+use systems::credit::score::CreditFacts;
 use systems::marketplace::records::{Delivery, Incoterm, Periods};
 use systems::parties::records::{Identifier, IdentifierScheme};
 use systems::shared::goods::{LocalText, Mode, Place, Quantity, Unit};
@@ -19,7 +19,7 @@ pub(super) fn record(number: u8) -> Hash {
     Hash::of(&[number])
 }
 
-pub(super) fn words(en: &str, zh: &str, de: &str) -> LocalText {
+pub(super) fn local_text(en: &str, zh: &str, de: &str) -> LocalText {
     let some = |text: &str| Some(text.to_owned());
     LocalText {
         en: some(en),
@@ -38,7 +38,7 @@ pub(super) fn place(name: &str, locode: &str) -> Place {
     }
 }
 
-fn registered(scheme: IdentifierScheme, value: &str) -> Identifier {
+fn identifier(scheme: IdentifierScheme, value: &str) -> Identifier {
     Identifier {
         scheme,
         value: value.to_owned(),
@@ -48,26 +48,26 @@ fn registered(scheme: IdentifierScheme, value: &str) -> Identifier {
 pub(super) fn seller() -> Letterhead {
     let english = "Jilin Xuerong Home Textiles Import & Export Co., Ltd.";
     Letterhead {
-        name: words(english, "吉林雪绒家用纺织品进出口有限公司", english),
+        name: local_text(english, "吉林雪绒家用纺织品进出口有限公司", english),
         address: Some(
             "吉林省长春市净月高新技术产业开发区生态大街3688号 · 3688 Shengtai Street, Changchun 130117".to_owned(),
         ),
         country: "CN".to_owned(),
         identifiers: vec![
-            registered(IdentifierScheme::Uscc, "91220101MA0Y3KXH4T"),
-            registered(IdentifierScheme::CnCustoms, "2201961234"),
+            identifier(IdentifierScheme::Uscc, "91220101MA0Y3KXH4T"),
+            identifier(IdentifierScheme::CnCustoms, "2201961234"),
         ],
     }
 }
 
 pub(super) fn buyer() -> Letterhead {
     Letterhead {
-        name: LocalText::everywhere("Müller & Söhne Heimtextilien-Großhandelsgesellschaft mbH & Co. KG"),
+        name: LocalText::in_all_languages("Müller & Söhne Heimtextilien-Großhandelsgesellschaft mbH & Co. KG"),
         address: Some("Ruhrorter Straße 187, 47119 Duisburg".to_owned()),
         country: "DE".to_owned(),
         identifiers: vec![
-            registered(IdentifierScheme::EuVat, "DE136695976"),
-            registered(IdentifierScheme::Eori, "DE4711087"),
+            identifier(IdentifierScheme::EuVat, "DE136695976"),
+            identifier(IdentifierScheme::Eori, "DE4711087"),
         ],
     }
 }
@@ -83,7 +83,7 @@ pub(super) fn pieces(count: i64) -> Quantity {
 pub(super) fn goods(place: usize) -> Goods {
     let (name, hs) = match place % 3 {
         0 => (
-            words(
+            local_text(
                 "Duvet cover, cotton, 220 × 240 cm",
                 "纯棉被套 220×240厘米",
                 "Bettbezug, Baumwolle, 220 × 240 cm",
@@ -91,14 +91,14 @@ pub(super) fn goods(place: usize) -> Goods {
             "630231",
         ),
         1 => (
-            words(
+            local_text(
                 "Bath towel of organic cotton terry, 600 g/m², with woven border and hanging loop",
                 "有机棉毛巾布浴巾，600克/平方米，织边带挂环",
                 "Badetuch aus Bio-Baumwollfrottier, 600 g/m², mit gewebter Bordüre und Aufhänger",
             ),
             "630260",
         ),
-        _ => (words("Pillow, down", "羽绒枕", "Daunenkissen"), "940490"),
+        _ => (local_text("Pillow, down", "羽绒枕", "Daunenkissen"), "940490"),
     };
     Goods {
         name,
@@ -152,7 +152,7 @@ fn package(place: usize) -> Package {
         PackedGoods {
             name: goods.name,
             number: Some(goods.number),
-            marked: vec![format!("L-26-{line:03}")],
+            numbers: vec![format!("L-26-{line:03}")],
             is_lot: true,
             hs: goods.hs,
             quantity: pieces(20),
@@ -168,28 +168,28 @@ fn package(place: usize) -> Package {
 }
 
 pub(super) fn penalties() -> Penalties {
-    let late = words(
+    let late = local_text(
         "If the goods have not all arrived at Duisburg by 18 December 2026, 22:59 UTC, the seller owes 0.5% of the contract value for each started day of delay, at most 5% in all.",
         "如货物未于2026年12月18日22:59（UTC）前全部运抵杜伊斯堡，每逾期一日（不足一日按一日计），卖方应支付合同总价0.5%的违约金，累计不超过5%。",
         "Ist die Ware bis zum 18. Dezember 2026 um 22:59 Uhr (UTC) nicht vollständig in Duisburg eingetroffen, schuldet der Verkäufer für jeden angefangenen Tag 0,5 % des Vertragswerts, insgesamt höchstens 5 %.",
     );
-    let claim = |clause, standing, share, left| Claim {
+    let claim = |clause, status, share, outstanding| Claim {
         clause,
         text: late.clone(),
         debtor: Side::Seller,
         steps: vec![
-            words(
+            local_text(
                 "3 started days late, 1 of them free.",
                 "逾期3日（不足一日按一日计），其中1日为宽限期。",
                 "3 angefangene Tage Verspätung, davon 1 frei.",
             ),
-            words("2 × 0.5% = 1%", "2 × 0.5% = 1%", "2 × 0,5 % = 1 %"),
+            local_text("2 × 0.5% = 1%", "2 × 0.5% = 1%", "2 × 0,5 % = 1 %"),
         ],
-        before: Bps(if standing == Standing::Running { 50 } else { 0 }),
+        claimed_before: Bps(if status == ClaimStatus::Running { 50 } else { 0 }),
         share: Bps(share),
-        left: Bps(left),
-        standing,
-        until: (standing == Standing::Open).then(|| time("2027-01-08T12:00:00.000Z")),
+        outstanding: Bps(outstanding),
+        status,
+        until: (status == ClaimStatus::Open).then(|| time("2027-01-08T12:00:00.000Z")),
         records: vec![record(2), record(77)],
     };
     Penalties {
@@ -202,10 +202,10 @@ pub(super) fn penalties() -> Penalties {
             currency: "EUR".to_owned(),
         }),
         claims: vec![
-            claim(1, Standing::Due, 100, 100),
-            claim(2, Standing::Open, 250, 250),
-            claim(4, Standing::Met, 50, 0),
-            claim(4, Standing::Running, 75, 75),
+            claim(1, ClaimStatus::Due, 100, 100),
+            claim(2, ClaimStatus::Open, 250, 250),
+            claim(4, ClaimStatus::Met, 50, 0),
+            claim(4, ClaimStatus::Running, 75, 75),
         ],
     }
 }
@@ -237,12 +237,12 @@ fn credit_report() -> CreditReport {
         points,
         records: (0..records).map(record).collect(),
     };
-    let score = |scored| Score {
-        scored,
+    let score = |role| Score {
+        role,
         points: 612,
         model: "score-1".to_owned(),
         faults: 2,
-        facts: Facts {
+        facts: CreditFacts {
             orders: 34,
             open: 1,
             settled: 33,
@@ -255,7 +255,7 @@ fn credit_report() -> CreditReport {
         },
         reasons: vec![
             reason(
-                words(
+                local_text(
                     "Where every firm begins",
                     "每家企业的起始分",
                     "Damit beginnt jede Firma",
@@ -264,7 +264,7 @@ fn credit_report() -> CreditReport {
                 0,
             ),
             reason(
-                words(
+                local_text(
                     "Delivered in time, as others say: 31",
                     "经他方证实按时交付：31",
                     "Pünktlich geliefert, wie andere sagen: 31",
@@ -273,7 +273,7 @@ fn credit_report() -> CreditReport {
                 5,
             ),
             reason(
-                words(
+                local_text(
                     "Orders delivered late: 2",
                     "逾期交付的订单：2",
                     "Aufträge verspätet geliefert: 2",
@@ -286,9 +286,9 @@ fn credit_report() -> CreditReport {
     CreditReport {
         about: seller(),
         as_of: time("2026-12-20T14:02:31.000Z"),
-        asked: Some((buyer().name, Purpose::Trade)),
+        inquirer: Some((buyer().name, Purpose::Trade)),
         since: Some(time("2024-03-01T00:00:00.000Z")),
-        scores: vec![score(Scored::Merchant), score(Scored::Buyer)],
+        scores: vec![score(ScoredRole::Merchant), score(ScoredRole::Buyer)],
     }
 }
 
@@ -299,17 +299,17 @@ pub(super) fn subject() -> Subject {
     format!("order:{party}:PO-2026-0117").parse().unwrap()
 }
 
-pub(super) fn paper(content: Content) -> Paper {
+pub(super) fn document(content: PdfContent) -> PdfDocument {
     let kinds = ["filed", "amended", "requested", "appealed", "decided", "decided"];
-    let said = |(number, kind): (usize, &str)| Said {
+    let source_record = |(number, kind): (usize, &str)| SourceRecord {
         record: record(u8::try_from(number).unwrap()),
         kind: format!("customs.{kind}"),
         about: "JL0117-H1".to_owned(),
         by: if number % 2 == 0 { buyer().name } else { seller().name },
         at: time("2026-12-16T08:00:00.000Z"),
     };
-    Paper {
-        source: Source {
+    PdfDocument {
+        source: DocumentSource {
             by: seller().name,
             subject: subject(),
             record: Some(record(0)),
@@ -318,7 +318,7 @@ pub(super) fn paper(content: Content) -> Paper {
             height: 48_120,
             time: time("2026-12-20T14:02:31.000Z"),
             utc_offset: |_| 0,
-            records: kinds.into_iter().enumerate().map(said).collect(),
+            records: kinds.into_iter().enumerate().map(source_record).collect(),
         },
         content,
     }
@@ -334,7 +334,7 @@ pub(super) fn invoice(lines: usize) -> Invoice {
             amount: 5_000_000,
             currency: "EUR".to_owned(),
         }),
-        taken_off: Vec::new(),
+        deductions: Vec::new(),
         contract: Some("V-2026-08".to_owned()),
         payee: None,
         consignee: None,
@@ -360,14 +360,14 @@ fn packing_list(packages: usize) -> PackingList {
     }
 }
 
-/// Each paper by its name, with about so many lines.
-pub(super) fn papers(lines: usize) -> Vec<(&'static str, Paper)> {
+/// Every type of document by name, with about this many lines.
+pub(super) fn all_documents(lines: usize) -> Vec<(&'static str, PdfDocument)> {
     let (at, until) = (time("2026-10-20T08:00:00.000Z"), time("2026-11-20T22:59:00.000Z"));
     let deal = deal(lines);
     let contents = [
         (
             "quotation",
-            Content::Quotation(Quotation {
+            PdfContent::Quotation(Quotation {
                 deal: deal.clone(),
                 at,
                 until,
@@ -375,21 +375,21 @@ pub(super) fn papers(lines: usize) -> Vec<(&'static str, Paper)> {
         ),
         (
             "order",
-            Content::OrderConfirmation(OrderConfirmation {
+            PdfContent::OrderConfirmation(OrderConfirmation {
                 deal,
                 ordered: at,
                 accepted: Some(until),
             }),
         ),
-        ("invoice", Content::Invoice(invoice(lines))),
-        ("packing", Content::PackingList(packing_list(lines))),
-        ("contract", Content::Contract(contract(lines > 1))),
-        ("penalties", Content::Penalties(penalties())),
-        ("credit", Content::CreditReport(credit_report())),
-        ("customs", Content::CustomsCase(customs_case())),
+        ("invoice", PdfContent::Invoice(invoice(lines))),
+        ("packing", PdfContent::PackingList(packing_list(lines))),
+        ("contract", PdfContent::Contract(contract(lines > 1))),
+        ("penalties", PdfContent::Penalties(penalties())),
+        ("credit", PdfContent::CreditReport(credit_report())),
+        ("customs", PdfContent::CustomsCase(customs_case())),
     ];
     contents
         .into_iter()
-        .map(|(name, content)| (name, paper(content)))
+        .map(|(name, content)| (name, document(content)))
         .collect()
 }

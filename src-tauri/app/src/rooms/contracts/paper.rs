@@ -1,44 +1,44 @@
-//! Papers of a contract: its clauses in words, and what they have come to.
+//! Collects the data for a contract's PDFs: the contract itself and the statement of penalties.
 
 use crate::call::View;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::papers::{Claim, Content, Contract, Penalties, Standing};
+use crate::firm::Workspace;
+use crate::papers::{Claim, ClaimStatus, Contract, PdfContent, Penalties};
 use crate::private::{PRINTED_NOTES, printed_note};
 use crate::rooms::orders::paper as orders;
-use crate::rooms::paper::{Filled, too_early};
+use crate::rooms::paper::{PdfData, too_early_error};
 use crate::{detail, names, timeline};
 use ledger::{Hash, Time};
 use systems::Payload;
-use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, Reckoned};
+use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
 use systems::shared::money::{Bps, Money};
 use systems::view::{ContractView, OrderView};
 
-fn order(firm: &Firm, view: &ContractView) -> Result<OrderView, UserError> {
-    match detail::view(firm, &names::subject(&view.order)?)? {
+fn order(workspace: &Workspace, view: &ContractView) -> Result<OrderView, UserError> {
+    match detail::view(workspace, &names::parse_subject(&view.order)?)? {
         Some(View::Order(order)) => Ok(order),
-        _ => Err(too_early()),
+        _ => Err(too_early_error()),
     }
 }
 
 /// The contract with the order that it is on.
-pub(crate) fn contract(firm: &Firm, view: &ContractView) -> Result<Filled, UserError> {
-    let (mut deal, mut rests_on) = orders::agreed(firm, &order(firm, view)?)?;
+pub(crate) fn contract(workspace: &Workspace, view: &ContractView) -> Result<PdfData, UserError> {
+    let (mut deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
     let (mut offered, mut concluded) = (None, None);
-    for heard in timeline::history(firm, &names::subject(&view.subject)?)? {
-        let said = Some((heard.stored.record.id(), heard.stored.time));
-        match heard.payload {
-            Payload::ContractOffered(_) => offered = said,
-            Payload::ContractAccepted(_) => concluded = said,
+    for decoded in timeline::history(workspace, &names::parse_subject(&view.subject)?)? {
+        let signed = Some((decoded.stored.record.id(), decoded.stored.time));
+        match decoded.payload {
+            Payload::ContractOffered(_) => offered = signed,
+            Payload::ContractAccepted(_) => concluded = signed,
             _ => {}
         }
     }
-    let (offer, at): (Hash, Time) = offered.ok_or_else(too_early)?;
-    deal.note = printed_note(firm, &offer)?;
-    rests_on.push((offer, PRINTED_NOTES.to_vec()));
-    rests_on.extend(concluded.map(|(record, _)| (record, Vec::new())));
-    Ok(Filled {
-        content: Content::Contract(Contract {
+    let (offer, at): (Hash, Time) = offered.ok_or_else(too_early_error)?;
+    deal.note = printed_note(workspace, &offer)?;
+    sources.push((offer, PRINTED_NOTES.to_vec()));
+    sources.extend(concluded.map(|(record, _)| (record, Vec::new())));
+    Ok(PdfData {
+        content: PdfContent::Contract(Contract {
             number: view.number.clone(),
             deal,
             offered: at,
@@ -49,30 +49,34 @@ pub(crate) fn contract(firm: &Firm, view: &ContractView) -> Result<Filled, UserE
             forum: view.forum.clone(),
         }),
         record: None,
-        rests_on,
+        source_records: sources,
     })
 }
 
-/// What its clauses have come to by now.
-pub(crate) fn penalties(firm: &Firm, view: &ContractView) -> Result<Filled, UserError> {
+/// The statement of penalties as of now.
+pub(crate) fn penalties(workspace: &Workspace, view: &ContractView) -> Result<PdfData, UserError> {
     let bound = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
     let claims: Vec<Claim> = view.clauses.iter().enumerate().flat_map(claims).collect();
     if !bound || claims.is_empty() {
-        return Err(too_early());
+        return Err(too_early_error());
     }
-    let (deal, mut rests_on) = orders::agreed(firm, &order(firm, view)?)?;
-    // That both are bound, what was claimed, disputed, settled and met.
-    let heard = timeline::history(firm, &names::subject(&view.subject)?)?;
-    let said = heard.iter().map(|heard| &heard.stored.record);
-    let said = said.filter(|record| record.kind().without_form().starts_with("contracts."));
-    let said = said.map(|record| record.id());
-    for record in claims.iter().flat_map(|claim| claim.records.clone()).chain(said) {
-        if rests_on.iter().all(|(known, _)| *known != record) {
-            rests_on.push((record, Vec::new()));
+    let (deal, mut sources) = orders::agreed_deal_with_sources(workspace, &order(workspace, view)?)?;
+    // The records of conclusion, claims, disputes, settlements and payments.
+    let history = timeline::history(workspace, &names::parse_subject(&view.subject)?)?;
+    let contract_records = history.iter().map(|history| &history.stored.record);
+    let contract_records = contract_records.filter(|record| record.kind().without_form().starts_with("contracts."));
+    let contract_records = contract_records.map(|record| record.id());
+    for record in claims
+        .iter()
+        .flat_map(|claim| claim.records.clone())
+        .chain(contract_records)
+    {
+        if sources.iter().all(|(known, _)| *known != record) {
+            sources.push((record, Vec::new()));
         }
     }
-    Ok(Filled {
-        content: Content::Penalties(Penalties {
+    Ok(PdfData {
+        content: PdfContent::Penalties(Penalties {
             contract: view.number.clone(),
             order: deal.number,
             seller: deal.seller,
@@ -84,52 +88,52 @@ pub(crate) fn penalties(firm: &Firm, view: &ContractView) -> Result<Filled, User
             claims,
         }),
         record: None,
-        rests_on,
+        source_records: sources,
     })
 }
 
-/// What has become of a clause: what is claimed, and what has run up since or without a claim.
+/// The entries for a clause: its claim, and what has accrued since or without one.
 fn claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
-    let line = |reckoned: &Reckoned, share: Bps, standing| Claim {
+    let line = |evaluation: &ExplainedOutcome, share: Bps, status| Claim {
         clause: u8::try_from(place + 1).unwrap_or(u8::MAX),
         text: clause.text.clone(),
         debtor: clause.clause.debtor(),
-        steps: reckoned.lines.clone(),
-        before: Bps(0),
+        steps: evaluation.lines.clone(),
+        claimed_before: Bps(0),
         share,
-        left: Bps(share.0.saturating_sub(clause.met.0)),
-        standing,
+        outstanding: Bps(share.0.saturating_sub(clause.met.0)),
+        status,
         until: None,
-        records: reckoned.outcome.records.clone(),
+        records: evaluation.outcome.records.clone(),
     };
     let now = &clause.now;
     let mut lines = match &clause.claim {
-        None => vec![line(now, now.outcome.share, Standing::Running)],
-        Some(claim) => vec![claimed(claim, line)],
+        None => vec![line(now, now.outcome.share, ClaimStatus::Running)],
+        Some(claim) => vec![claim_entry(claim, line)],
     };
     if let (Some(claim), Some(_)) = (&clause.claim, &now.claim_as_of) {
         let before = claim.share.max(clause.met);
         let more = Bps(now.outcome.share.0.saturating_sub(before.0));
         lines.push(Claim {
-            before,
-            left: more,
-            ..line(now, more, Standing::Running)
+            claimed_before: before,
+            outstanding: more,
+            ..line(now, more, ClaimStatus::Running)
         });
     }
     lines.retain(|line| line.share > Bps(0));
     lines
 }
 
-fn claimed(claim: &ContractClaimView, line: impl Fn(&Reckoned, Bps, Standing) -> Claim) -> Claim {
-    let standing = match claim.stage {
-        ClaimStage::Open => Standing::Open,
-        ClaimStage::Due => Standing::Due,
-        ClaimStage::Disputed => Standing::Disputed,
-        ClaimStage::Met => Standing::Met,
+fn claim_entry(claim: &ContractClaimView, line: impl Fn(&ExplainedOutcome, Bps, ClaimStatus) -> Claim) -> Claim {
+    let status = match claim.stage {
+        ClaimStage::Open => ClaimStatus::Open,
+        ClaimStage::Due => ClaimStatus::Due,
+        ClaimStage::Disputed => ClaimStatus::Disputed,
+        ClaimStage::Met => ClaimStatus::Met,
     };
-    let until = (standing == Standing::Open).then_some(&claim.until);
+    let until = (status == ClaimStatus::Open).then_some(&claim.until);
     Claim {
         until: until.and_then(|until| until.parse().ok()),
-        ..line(&claim.reckoned, claim.share, standing)
+        ..line(&claim.reckoned, claim.share, status)
     }
 }

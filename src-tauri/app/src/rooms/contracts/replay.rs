@@ -1,36 +1,44 @@
-//! A contract reckoned again from its records alone: whoever doubts what it came to can follow it step by step.
+//! Replays a contract from its records alone, so that its result can be audited step by step.
 
 use crate::call::{ContractReplay, ReplayedRecord};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::session::small;
-use crate::timeline::{self, Heard};
+use crate::firm::Workspace;
+use crate::session::saturating_u32;
+use crate::timeline::{self, DecodedRecord};
 use crate::{App, names};
 use ledger::{Hash, Subject, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use systems::{Entry, State, Told, view};
+use systems::{CommittedRecord, Entry, State, view};
 
-/// Folds all records of a contract, and reckons its clauses as of a height; without one as of the newest.
+/// Folds all records of a contract and evaluates its clauses at a height, by default the newest.
 pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<ContractReplay, UserError> {
-    let firm = app.firm()?;
-    let subject = names::subject(contract)?;
+    let workspace = app.workspace()?;
+    let subject = names::parse_subject(contract)?;
     let unknown = || UserError::new("unknown-subject").at("contract").with("value", &subject);
-    let entry = firm.node.entry(&subject)?.ok_or_else(unknown)?;
-    // What is confirmed while we read is not in this entry.
-    let mut heard = timeline::history(&firm, &subject)?;
-    heard.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
-    let (height, time) = as_of(&firm, height, &heard)?;
-    let Folded { records, then, now } = fold(&firm, &subject, &heard, height)?;
+    let entry = workspace.node.entry(&subject)?.ok_or_else(unknown)?;
+    // Records confirmed since the entry was read are excluded.
+    let mut decoded = timeline::history(&workspace, &subject)?;
+    decoded.truncate(usize::try_from(entry.count).unwrap_or(usize::MAX));
+    let (height, time) = as_of(&workspace, height, &decoded)?;
+    let FoldResult {
+        records,
+        at_height: then,
+        latest: now,
+    } = fold(&workspace, &subject, &decoded, height)?;
     let (then, now) = then.zip(now).ok_or_else(unknown)?;
-    let told: Vec<Told<'_>> = heard.iter().take(records.len()).map(Heard::told).collect();
-    let lookup = |subject: &Subject| firm.state(subject);
+    let committed: Vec<CommittedRecord<'_>> = decoded
+        .iter()
+        .take(records.len())
+        .map(DecodedRecord::as_committed)
+        .collect();
+    let lookup = |subject: &Subject| workspace.state(subject);
     let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
-    let stood = Entry { state: then, ..entry };
+    let entry_at_height = Entry { state: then, ..entry };
     Ok(ContractReplay {
-        contract: view::contract(&subject, &stood, &told, time, &lookup).ok_or_else(unknown)?,
-        height: small(height),
+        contract: view::contract(&subject, &entry_at_height, &committed, time, &lookup).ok_or_else(unknown)?,
+        height: saturating_u32(height),
         time: time.to_string(),
         records,
         equal: state == ledger,
@@ -39,51 +47,57 @@ pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<C
     })
 }
 
-/// A height with its witnessed time. A member's desktop does not keep every header: there it is that of the contract's last record until then.
-fn as_of(firm: &Firm, height: Option<u32>, heard: &[Heard]) -> Result<(u64, Time), UserError> {
-    let newest = firm.node.head().map_or(0, |head| head.height);
+/// A height with its witnessed time. A light node lacks some headers and then uses the contract's last record up to
+/// that height.
+fn as_of(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time), UserError> {
+    let newest = workspace.node.head().map_or(0, |head| head.height);
     let height = height.map_or(newest, u64::from);
     let unknown = || UserError::new("unknown-block").at("height").with("value", height);
-    if let Some(block) = firm.node.block(height)? {
+    if let Some(block) = workspace.node.block(height)? {
         return Ok((height, block.header.time));
     }
-    let last = heard
+    let last = decoded
         .iter()
-        .rfind(|heard| heard.stored.height <= height && height <= newest);
+        .rfind(|decoded| decoded.stored.height <= height && height <= newest);
     last.map(|last| (last.stored.height, last.stored.time))
         .ok_or_else(unknown)
 }
 
-/// What records make of a contract.
-struct Folded {
-    /// Those up to the height asked for.
+/// The result of folding a contract's records.
+struct FoldResult {
+    /// The records up to the requested height.
     records: Vec<ReplayedRecord>,
-    /// The state there.
-    then: Option<Arc<State>>,
+    /// The state at that height.
+    at_height: Option<Arc<State>>,
     /// The state after all of them.
-    now: Option<Arc<State>>,
+    latest: Option<Arc<State>>,
 }
 
-fn fold(firm: &Firm, subject: &Subject, heard: &[Heard], height: u64) -> Result<Folded, UserError> {
-    let mut folded = Folded {
+fn fold(
+    workspace: &Workspace,
+    subject: &Subject,
+    decoded: &[DecodedRecord],
+    height: u64,
+) -> Result<FoldResult, UserError> {
+    let mut folded = FoldResult {
         records: Vec::new(),
-        then: None,
-        now: None,
+        at_height: None,
+        latest: None,
     };
-    for heard in heard {
-        let before = folded.now.as_deref();
-        let next = Arc::new(heard.after(firm, subject, before)?);
-        if heard.stored.height <= height {
-            folded.records.push(replayed(heard, before, &next));
-            folded.then = Some(Arc::clone(&next));
+    for decoded in decoded {
+        let before = folded.latest.as_deref();
+        let next = Arc::new(decoded.state_after(workspace, subject, before)?);
+        if decoded.stored.height <= height {
+            folded.records.push(replayed_record(decoded, before, &next));
+            folded.at_height = Some(Arc::clone(&next));
         }
-        folded.now = Some(next);
+        folded.latest = Some(next);
     }
     Ok(folded)
 }
 
-fn replayed(heard: &Heard, before: Option<&State>, after: &State) -> ReplayedRecord {
-    let (stored, mut changed) = (&heard.stored, BTreeMap::new());
+fn replayed_record(decoded: &DecodedRecord, before: Option<&State>, after: &State) -> ReplayedRecord {
+    let (stored, mut changed) = (&decoded.stored, BTreeMap::new());
     let json = |state: &State| {
         let mut members = serde_json::to_value(state).unwrap_or_default();
         if let State::Contract(contract) = state {
@@ -93,30 +107,30 @@ fn replayed(heard: &Heard, before: Option<&State>, after: &State) -> ReplayedRec
         }
         members
     };
-    changes("", &before.map_or_else(|| json!({}), json), &json(after), &mut changed);
+    collect_changes("", &before.map_or_else(|| json!({}), json), &json(after), &mut changed);
     ReplayedRecord {
         record: stored.record.id().to_string(),
         kind: stored.record.kind().to_string(),
         party: stored.record.party().to_string(),
-        height: small(stored.height),
+        height: saturating_u32(stored.height),
         time: stored.time.to_string(),
         changed,
     }
 }
 
-/// Collects what differs, as deep as it can be told apart: of lists that grew or shrank, all.
-fn changes(at: &str, before: &Value, after: &Value, changed: &mut BTreeMap<String, Value>) {
+/// Collects the differences as deep as possible; a list whose length changed is reported whole.
+fn collect_changes(at: &str, before: &Value, after: &Value, changed: &mut BTreeMap<String, Value>) {
     match (before, after) {
         _ if before == after => {}
         (Value::Object(old), Value::Object(new)) => {
             for name in old.keys().chain(new.keys()) {
                 let [old, new] = [old, new].map(|members| members.get(name).unwrap_or(&Value::Null));
-                changes(&format!("{at}/{name}"), old, new, changed);
+                collect_changes(&format!("{at}/{name}"), old, new, changed);
             }
         }
         (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
             for (place, (old, new)) in old.iter().zip(new).enumerate() {
-                changes(&format!("{at}/{place}"), old, new, changed);
+                collect_changes(&format!("{at}/{place}"), old, new, changed);
             }
         }
         _ => {

@@ -1,43 +1,44 @@
-//! What each line counts for where missing goods are reckoned. No validator knows the prices, so whoever signs is told whether both agree.
+//! Checks the line weights by which a shortage is valued against the prices. Validators cannot see the prices, so the
+//! signer is shown whether the two match.
 
-use crate::call::Consequence;
+use crate::call::SigningEffect;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::rooms::follows::{line, order};
-use crate::rooms::paper::confided;
+use crate::firm::Workspace;
+use crate::rooms::follows::{effect_message, load_order};
+use crate::rooms::paper::read_private_field;
 use ledger::{Hash, Subject};
-use systems::contracts::records::{Clause, Owes};
+use systems::contracts::records::{Clause, ClauseAmount};
 use systems::marketplace::records::Line;
 use systems::shared::money::Prices;
 
-/// What lines count for, as their contract will have it.
-pub(super) fn of(lines: &[Line]) -> Vec<u32> {
+/// The weights that the contract will use for these lines.
+pub(super) fn line_weights(lines: &[Line]) -> Vec<u32> {
     lines.iter().map(Line::weight).collect()
 }
 
-/// The prices of an order, where they are open to us.
-pub(super) fn priced(firm: &Firm, subject: &Subject) -> Result<Option<Prices>, UserError> {
-    let record = order(firm, subject)?.and_then(|order| order.prices?.parse::<Hash>().ok());
-    record.map_or(Ok(None), |record| confided(firm, &record, "prices"))
+/// The prices of an order, if they are disclosed to us.
+pub(super) fn order_prices(workspace: &Workspace, subject: &Subject) -> Result<Option<Prices>, UserError> {
+    let record = load_order(workspace, subject)?.and_then(|order| order.prices?.parse::<Hash>().ok());
+    record.map_or(Ok(None), |record| read_private_field(workspace, &record, "prices"))
 }
 
-/// What is to be said of these weights beside the prices; nothing where no clause reckons with them.
-pub(super) fn told<'a>(
+/// Reports whether the weights match the prices; `None` if no clause uses them.
+pub(super) fn weight_effect<'a>(
     mut clauses: impl Iterator<Item = &'a Clause>,
     weights: &[u32],
     prices: Option<Prices>,
-) -> Option<Consequence> {
-    if weights.len() < 2 || !clauses.any(|clause| matches!(clause.owes, Owes::InProportion { .. })) {
+) -> Option<SigningEffect> {
+    if weights.len() < 2 || !clauses.any(|clause| matches!(clause.owes, ClauseAmount::InProportion { .. })) {
         return None;
     }
-    Some(match prices.is_some_and(|prices| fit(weights, &prices)) {
-        true => line("consequence.lines-weighed", []),
-        false => line("consequence.lines-misweighed", []),
+    Some(match prices.is_some_and(|prices| match_prices(weights, &prices)) {
+        true => effect_message("consequence.lines-weighed", []),
+        false => effect_message("consequence.lines-misweighed", []),
     })
 }
 
-/// Whether each line counts as it costs, but for rounding: a basis point for each line there is.
-fn fit(weights: &[u32], prices: &Prices) -> bool {
+/// Whether each weight is proportional to its price, within one basis point per line.
+fn match_prices(weights: &[u32], prices: &Prices) -> bool {
     let whole: i128 = weights.iter().copied().map(i128::from).sum();
     let goods = i128::from(prices.goods());
     let near = |(weight, price): (&u32, &i64)| {
@@ -52,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_count_as_they_cost_or_whoever_signs_is_warned() {
+    fn weights_must_be_proportional_to_prices() {
         for (weights, lines, fits) in [
             (vec![6_991, 3_009], vec![406_120, 174_800], true),
             (vec![3_009, 6_991], vec![406_120, 174_800], false),
@@ -67,7 +68,7 @@ mod tests {
                 freight,
                 lines,
             };
-            assert_eq!(fit(&weights, &prices), fits, "{weights:?} {prices:?}");
+            assert_eq!(match_prices(&weights, &prices), fits, "{weights:?} {prices:?}");
         }
     }
 }

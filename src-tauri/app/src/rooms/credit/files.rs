@@ -1,10 +1,11 @@
-//! Credit files, folded record by record and kept beside the views: a page opens at once however long a file is.
+//! Caches credit files, folded incrementally and snapshotted with the views, so that a credit page opens quickly
+//! however long the file is.
 
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::timeline::{self, Heard};
+use crate::firm::Workspace;
+use crate::timeline::{self, DecodedRecord};
 use ledger::{Hash, Party, Subject};
-use node::{Committed, Node};
+use node::{CommitEvent, Node};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::cell::RefCell;
@@ -12,93 +13,98 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::{Arc, Mutex, PoisonError};
 use systems::Payload;
-use systems::credit::score::{Missing, Profile, code};
+use systems::credit::score::{MissingRecord, Profile, code_hash};
 
-/// Records asked for at once.
-const PAGE: u32 = 500;
-/// Records that are read again at the next start rather than that the whole file is kept anew.
-const FEW: u64 = 100;
-/// So many files are held in memory before anybody has looked at them: as many as a desktop follows. A validator hears of everybody's.
-const AHEAD: usize = 64;
+/// Records read per page.
+const PAGE_SIZE: u32 = 500;
+/// Minimum new records for writing a snapshot; fewer are replayed at the next start.
+const SNAPSHOT_INTERVAL: u64 = 100;
+/// Maximum files prefetched into memory, as many as a light node follows. A validator sees every firm's file.
+const MAX_PREFETCHED: usize = 64;
 
-/// The files that were read since the ledger was opened.
+/// The credit files loaded since the ledger was opened.
 #[derive(Default)]
-pub(crate) struct Files(Mutex<BTreeMap<Party, Arc<File>>>);
+pub(crate) struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
 
-impl Files {
-    /// Long files are read on as their records come, so that the first look at one takes no longer than the next.
-    pub(crate) fn following(node: &Arc<Node>) -> Arc<Self> {
+impl CreditFileCache {
+    /// Creates a cache that updates long files on every commit, so that the first access is as fast as later ones.
+    pub(crate) fn subscribed_to(node: &Arc<Node>) -> Arc<Self> {
         let files = Arc::new(Self::default());
-        let (following, weak) = (Arc::clone(&files), Arc::downgrade(node));
-        node.on_commit(Box::new(move |committed: &Committed| {
+        let (cache, weak) = (Arc::clone(&files), Arc::downgrade(node));
+        node.on_commit(Box::new(move |committed: &CommitEvent| {
             let Some(node) = weak.upgrade() else { return };
             for subject in committed
                 .subjects
                 .iter()
                 .filter(|one| one.as_str().starts_with("credit:"))
             {
-                // What cannot be read now is read, or said, when somebody looks.
-                let _later = following.read_ahead(&node, subject);
+                // On failure the file is read, or the error reported, on first access.
+                let _later = cache.prefetch(&node, subject);
             }
         }));
         files
     }
 
-    fn read_ahead(&self, node: &Node, subject: &Subject) -> Result<(), UserError> {
+    fn prefetch(&self, node: &Node, subject: &Subject) -> Result<(), UserError> {
         let (Some(party), Some(head)) = (subject.owner(), node.head()) else {
             return Ok(());
         };
-        let has_room = {
+        let has_capacity = {
             let files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            files.len() < AHEAD || files.contains_key(&party)
+            files.len() < MAX_PREFETCHED || files.contains_key(&party)
         };
-        if has_room && node.entry(subject)?.is_some_and(|entry| entry.count >= FEW) {
+        if has_capacity
+            && node
+                .entry(subject)?
+                .is_some_and(|entry| entry.count >= SNAPSHOT_INTERVAL)
+        {
             self.read(node, &party, head.height)?;
         }
         Ok(())
     }
 
     /// A party's file, read at least up to a height.
-    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<File>, UserError> {
+    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<CreditFile>, UserError> {
         let mut files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let kept = match files.entry(*party) {
+        let cached = match files.entry(*party) {
             Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(Arc::new(File::open(node, *party)?)),
+            Entry::Vacant(new) => new.insert(Arc::new(CreditFile::open(node, *party)?)),
         };
-        if kept.is_outdated(node)? {
-            *kept = Arc::new(File::new(*party));
+        if cached.is_outdated(node)? {
+            *cached = Arc::new(CreditFile::new(*party));
         }
-        if kept.height <= height {
-            let file = Arc::make_mut(kept);
-            file.read(node, height)?;
-            file.keep(node, &subject(party)?);
+        if cached.height <= height {
+            let file = Arc::make_mut(cached);
+            file.catch_up(node, height)?;
+            file.save_snapshot(node, &file_subject(party)?);
         }
-        Ok(Arc::clone(kept))
+        Ok(Arc::clone(cached))
     }
 }
 
-/// A file as far as it was read.
+/// A credit file folded up to some record.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct File {
+pub(super) struct CreditFile {
     pub(super) profile: Profile,
-    /// How many of its records were read …
+    /// The number of records folded.
     count: u64,
-    /// … and the height of the last of them.
+    /// The height of the last folded record.
     height: u64,
-    /// What its records answer and is not here, each with the subject that has it. Without them some deals are left out.
+    /// Referenced records that are not held locally, each with the subject that has it. Without them some deals are
+    /// omitted.
     missing: BTreeMap<Hash, Subject>,
-    /// How many of its records stand in what was kept.
+    /// The number of records in the stored snapshot.
     #[serde(skip)]
     kept: u64,
 }
 
 /// The subject of a party's credit file.
-pub(super) fn subject(party: &Party) -> Result<Subject, UserError> {
+pub(super) fn file_subject(party: &Party) -> Result<Subject, UserError> {
     Subject::owned("credit", party, "self").map_err(|_| UserError::new("bad-subject").with("value", party))
 }
 
-impl File {
+impl CreditFile {
     const fn new(party: Party) -> Self {
         Self {
             profile: Profile::new(party),
@@ -109,41 +115,41 @@ impl File {
         }
     }
 
-    /// As it was kept, or an empty one. What was kept of another ledger's records is not gone on with.
+    /// Loads the snapshot, or starts empty if there is none or it belongs to another ledger.
     fn open(node: &Node, party: Party) -> Result<Self, UserError> {
-        let subject = subject(&party)?;
-        let kept = node.folded(&subject, &code()).unwrap_or_default();
-        let Some(mut kept) = kept.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
+        let subject = file_subject(&party)?;
+        let cached = node.snapshot(&subject, &code_hash()).unwrap_or_default();
+        let Some(mut cached) = cached.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
         else {
             return Ok(Self::new(party));
         };
-        let last = node.history(&subject, kept.count.saturating_sub(1), 1)?;
-        kept.kept = kept.count;
-        let fits = last.first().is_some_and(|last| last.height == kept.height);
-        Ok(if fits { kept } else { Self::new(party) })
+        let last = node.history(&subject, cached.count.saturating_sub(1), 1)?;
+        cached.kept = cached.count;
+        let fits = last.first().is_some_and(|last| last.height == cached.height);
+        Ok(if fits { cached } else { Self::new(party) })
     }
 
-    /// Keeps it for the next start, if much is new. Where it cannot be kept it is read again.
-    fn keep(&mut self, node: &Node, subject: &Subject) {
-        if self.count >= self.kept + FEW
+    /// Stores a snapshot if enough records are new. If that fails, they are replayed at the next start.
+    fn save_snapshot(&mut self, node: &Node, subject: &Subject) {
+        if self.count >= self.kept + SNAPSHOT_INTERVAL
             && let Ok(body) = serde_json::to_vec(self)
-            && node.keep_folded(subject, &code(), &body).is_ok()
+            && node.save_snapshot(subject, &code_hash(), &body).is_ok()
         {
             self.kept = self.count;
         }
     }
 
-    /// Goes on to the last record up to a height.
-    fn read(&mut self, node: &Node, height: u64) -> Result<(), UserError> {
-        let subject = subject(self.profile.party())?;
+    /// Folds the remaining records up to a height.
+    fn catch_up(&mut self, node: &Node, height: u64) -> Result<(), UserError> {
+        let subject = file_subject(self.profile.party())?;
         loop {
-            let page = node.history(&subject, self.count, PAGE)?;
-            let last = page.len() < PAGE as usize;
+            let page = node.history(&subject, self.count, PAGE_SIZE)?;
+            let last = page.len() < PAGE_SIZE as usize;
             for stored in page {
                 if stored.height > height {
                     return Ok(());
                 }
-                self.add(node, &timeline::hear(stored)?);
+                self.add(node, &timeline::decode(stored)?);
             }
             if last {
                 return Ok(());
@@ -151,19 +157,19 @@ impl File {
         }
     }
 
-    fn add(&mut self, node: &Node, heard: &Heard) {
-        let look = |id: &Hash| {
+    fn add(&mut self, node: &Node, decoded: &DecodedRecord) {
+        let lookup = |id: &Hash| {
             let stored = node.record(id).ok().flatten()?;
             Payload::parse(stored.record.kind(), stored.record.body_json()).ok()
         };
-        if let Err(Missing(id)) = self.profile.add(&heard.told(), look) {
-            self.missing.extend(holder(heard).map(|holder| (id, holder)));
+        if let Err(MissingRecord(id)) = self.profile.add(&decoded.as_committed(), lookup) {
+            self.missing.extend(holding_subject(decoded).map(|holder| (id, holder)));
         }
         self.count += 1;
-        self.height = heard.stored.height;
+        self.height = decoded.stored.height;
     }
 
-    /// Whether something has come without which deals were left out.
+    /// Whether a missing record has arrived since.
     fn is_outdated(&self, node: &Node) -> Result<bool, UserError> {
         for id in self.missing.keys() {
             if node.record(id)?.is_some() {
@@ -174,108 +180,112 @@ impl File {
     }
 }
 
-/// What has the record that this one answers: the contract, or the credit file of who founded the order.
-fn holder(heard: &Heard) -> Option<Subject> {
-    let mut subjects = heard.stored.record.subjects().iter();
-    match heard.payload {
+/// The subject that has the record this one refers to: the contract, or the credit file of the order's creator.
+fn holding_subject(decoded: &DecodedRecord) -> Option<Subject> {
+    let mut subjects = decoded.stored.record.subjects().iter();
+    match decoded.payload {
         Payload::SettlementAccepted(_) => subjects
             .find(|subject| subject.as_str().starts_with("contract:"))
             .cloned(),
         _ => {
             let order = subjects.find(|subject| subject.as_str().starts_with("order:"))?;
-            subject(&order.owner()?).ok()
+            file_subject(&order.owner()?).ok()
         }
     }
 }
 
-/// All files as they stood after a block.
-pub(super) struct AsOfBlock<'a> {
-    firm: &'a Firm,
+/// A view of all credit files at a block height.
+pub(super) struct FilesAtHeight<'a> {
+    workspace: &'a Workspace,
     height: u64,
-    /// Only files that concern our firm are here.
+    /// On a light node only the files that concern our firm are held.
     light: bool,
-    /// What was needed and is not here, each with its place in the order in which it was.
+    /// Subjects that were needed and are not held, each with the order in which it was needed.
     missing: RefCell<BTreeMap<Subject, usize>>,
-    /// With whom parties have settled trade: it is asked for a firm as a seller and again as a buyer.
+    /// Cached trading partners per party, needed once for the seller's score and again for the buyer's.
     partners: RefCell<BTreeMap<Party, Vec<Party>>>,
-    /// Why a file could not be read while nobody could be told.
-    failed: RefCell<Option<UserError>>,
+    /// A read error from a callback that could not return it.
+    error: RefCell<Option<UserError>>,
 }
 
-impl<'a> AsOfBlock<'a> {
-    pub(super) fn new(firm: &'a Firm, height: u64) -> Result<Self, UserError> {
+impl<'a> FilesAtHeight<'a> {
+    pub(super) fn new(workspace: &'a Workspace, height: u64) -> Result<Self, UserError> {
         Ok(Self {
-            firm,
+            workspace,
             height,
-            light: firm.node.is_light()?,
+            light: workspace.node.is_light()?,
             missing: RefCell::default(),
             partners: RefCell::default(),
-            failed: RefCell::default(),
+            error: RefCell::default(),
         })
     }
 
     /// A party's file; an empty one if it has none.
-    pub(super) fn file(&self, party: &Party) -> Result<Arc<File>, UserError> {
-        let file = match self.firm.credit.read(&self.firm.node, party, self.height)? {
-            // It was read further than to here, and nothing can be taken out of it.
+    pub(super) fn file(&self, party: &Party) -> Result<Arc<CreditFile>, UserError> {
+        let file = match self.workspace.credit.read(&self.workspace.node, party, self.height)? {
+            // The cached file is past this height and cannot be rewound.
             further if further.height > self.height => {
-                let mut earlier = File::new(*party);
-                earlier.read(&self.firm.node, self.height)?;
+                let mut earlier = CreditFile::new(*party);
+                earlier.catch_up(&self.workspace.node, self.height)?;
                 Arc::new(earlier)
             }
             file => file,
         };
-        file.missing.values().cloned().for_each(|holder| self.miss(holder));
-        // What happens to our own firm is always here.
-        if self.light && file.count == 0 && *party != self.firm.party() {
-            self.miss(subject(party)?);
+        file.missing
+            .values()
+            .cloned()
+            .for_each(|holder| self.mark_missing(holder));
+        // Our own firm's file is always complete.
+        if self.light && file.count == 0 && *party != self.workspace.party() {
+            self.mark_missing(file_subject(party)?);
         }
         Ok(file)
     }
 
-    fn miss(&self, subject: Subject) {
+    fn mark_missing(&self, subject: Subject) {
         let mut missing = self.missing.borrow_mut();
         let next = missing.len();
         missing.entry(subject).or_insert(next);
     }
 
-    /// With whom a party has settled trade.
+    /// The parties with which a party has settled trades.
     pub(super) fn partners(&self, party: &Party) -> Vec<Party> {
         if let Some(known) = self.partners.borrow().get(party) {
             return known.clone();
         }
         let partners = self.settled_with(party).unwrap_or_else(|error| {
-            self.failed.borrow_mut().get_or_insert(error);
+            self.error.borrow_mut().get_or_insert(error);
             Vec::new()
         });
         self.partners.borrow_mut().insert(*party, partners.clone());
         partners
     }
 
-    /// Of others a score needs only this, so it is kept apart, under the party: a long file is not opened until it has grown.
+    /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is
+    /// reopened only when it has grown.
     fn settled_with(&self, party: &Party) -> Result<Vec<Party>, UserError> {
-        let (node, key) = (&self.firm.node, Subject::party(party));
-        let entry = node.entry(&subject(party)?)?;
-        let Some(entry) = entry.filter(|entry| entry.count >= FEW && entry.changed <= self.height) else {
+        let (node, key) = (&self.workspace.node, Subject::party(party));
+        let entry = node.entry(&file_subject(party)?)?;
+        let Some(entry) = entry.filter(|entry| entry.count >= SNAPSHOT_INTERVAL && entry.changed <= self.height) else {
             return Ok(self.file(party)?.profile.partners());
         };
-        let code = format!("{} {} {}", code(), entry.count, entry.changed);
-        let kept = node.folded(&key, &code).unwrap_or_default();
-        if let Some(partners) = kept.and_then(|body| serde_json::from_slice(&body).ok()) {
+        let code = format!("{} {} {}", code_hash(), entry.count, entry.changed);
+        let cached = node.snapshot(&key, &code).unwrap_or_default();
+        if let Some(partners) = cached.and_then(|body| serde_json::from_slice(&body).ok()) {
             return Ok(partners);
         }
         let file = self.file(party)?;
         let partners = file.profile.partners();
         if file.missing.is_empty() && file.count == entry.count {
-            // What cannot be kept is found again.
-            let _kept = node.keep_folded(&key, &code, json!(partners).to_string().as_bytes());
+            // If storing fails, it is recomputed.
+            let _saved = node.save_snapshot(&key, &code, json!(partners).to_string().as_bytes());
         }
         Ok(partners)
     }
 
-    /// What was needed and is not here; what was needed first comes first.
+    /// The missing subjects, in the order in which they were needed.
     pub(super) fn missing(self) -> Result<Vec<Subject>, UserError> {
-        if let Some(error) = self.failed.into_inner() {
+        if let Some(error) = self.error.into_inner() {
             return Err(error);
         }
         let mut missing: Vec<(Subject, usize)> = self.missing.into_inner().into_iter().collect();

@@ -1,54 +1,63 @@
-//! A credit report as a paper: the one that answered an inquiry, or our own.
+//! Collects the data for a credit report PDF: the answer to an inquiry, or our own report.
 
-use super::report::{complete, newest, of_inquiry, shortened, whole};
-use super::{files, who};
+use super::report::{complete_report, inquiry_page, latest_block, require_complete, truncate_citations};
+use super::{files, parse_party};
 use crate::call::{CreditReport, CreditRole, ReportCheck, View};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::papers::{self, Content, Reason, Score, Scored};
-use crate::rooms::paper::{Filled, Shown, letterhead, too_early};
+use crate::firm::Workspace;
+use crate::papers::{self, PdfContent, Reason, Score, ScoredRole};
+use crate::rooms::paper::{PdfData, ShownFields, letterhead, too_early_error};
 use crate::{detail, names};
 use ledger::{Hash, Time};
 use systems::credit::records::Purpose;
 use systems::shared::goods::LocalText;
 use systems::view::{CreditFileView, InquiryView};
 
-/// Records named behind each reason, most: what is named is listed at the end.
-const NAMED: usize = 8;
+/// Maximum records cited per reason; each is listed at the end.
+const MAX_CITED_RECORDS: usize = 8;
 
-/// The report that answered an inquiry, if our own records make the same: what a firm says of itself is no fact, and a paper is taken for one.
-pub(crate) fn answered(firm: &Firm, view: &InquiryView) -> Result<Filled, UserError> {
+/// The report that answered an inquiry, provided our own records give the same one. A firm's own claim is unverified,
+/// and a PDF would be taken as fact.
+pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Result<PdfData, UserError> {
     let answer: Option<Hash> = view.report.as_ref().and_then(|record| record.parse().ok());
-    let answer = answer.ok_or_else(too_early)?;
-    let page = of_inquiry(firm, view)?;
-    let report = match page.answer.ok_or_else(too_early)? {
+    let answer = answer.ok_or_else(too_early_error)?;
+    let page = inquiry_page(workspace, view)?;
+    let report = match page.answer.ok_or_else(too_early_error)? {
         ReportCheck::Same => page.report,
-        ReportCheck::Unsure => complete(page.report, page.missing)?,
+        ReportCheck::Unsure => require_complete(page.report, page.missing)?,
         ReportCheck::Differs | ReportCheck::OtherBlock => return Err(UserError::new("report-differs")),
     };
-    let by = who(&view.by).ok_or_else(too_early)?;
-    let asked = Some((names::who(firm, &by)?, view.purpose));
-    let mut filled = paper(firm, report, asked)?;
+    let by = parse_party(&view.by).ok_or_else(too_early_error)?;
+    let inquirer = Some((names::display_name(workspace, &by)?, view.purpose));
+    let mut filled = build(workspace, report, inquirer)?;
     filled.record = Some(answer);
-    filled.rests_on.insert(0, (answer, vec!["report"]));
+    filled.source_records.insert(0, (answer, vec!["report"]));
     Ok(filled)
 }
 
-/// Our own, as of the newest block. Of others there is one only where they consent.
-pub(crate) fn own(firm: &Firm, view: &CreditFileView) -> Result<Filled, UserError> {
-    let us = firm.party();
+/// Our own report at the newest block. Another firm's report needs its consent.
+pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result<PdfData, UserError> {
+    let us = workspace.party();
     if view.party != us.to_string() {
         return Err(UserError::new("paper-of-another").at("subject"));
     }
-    paper(firm, whole(firm, &us, newest(firm))?, None)
+    build(
+        workspace,
+        complete_report(workspace, &us, latest_block(workspace))?,
+        None,
+    )
 }
 
-fn paper(firm: &Firm, report: CreditReport, asked: Option<(LocalText, Purpose)>) -> Result<Filled, UserError> {
-    let report = shortened(report, NAMED);
-    let about = who(&report.party).ok_or_else(too_early)?;
+fn build(
+    workspace: &Workspace,
+    report: CreditReport,
+    inquirer: Option<(LocalText, Purpose)>,
+) -> Result<PdfData, UserError> {
+    let report = truncate_citations(report, MAX_CITED_RECORDS);
+    let about = parse_party(&report.party).ok_or_else(too_early_error)?;
     let as_of: Option<Time> = report.time.parse().ok();
     let file = match report.party.parse() {
-        Ok(party) => detail::view(firm, &files::subject(&party)?)?,
+        Ok(party) => detail::view(workspace, &files::file_subject(&party)?)?,
         Err(_) => None,
     };
     // The file is as of now, the report may be older.
@@ -56,37 +65,40 @@ fn paper(firm: &Firm, report: CreditReport, asked: Option<(LocalText, Purpose)>)
         Some(View::Credit(file)) => file.since.and_then(|since| since.parse().ok()),
         _ => None,
     };
-    let roles = [(Scored::Merchant, report.merchant), (Scored::Buyer, report.buyer)];
-    let scores = roles.map(|(scored, role)| score(scored, role));
+    let roles = [
+        (ScoredRole::Merchant, report.merchant),
+        (ScoredRole::Buyer, report.buyer),
+    ];
+    let scores = roles.map(|(scored_role, role)| score(scored_role, role));
     let named = scores.iter().flat_map(|score| &score.reasons);
-    let mut rests_on: Shown = named
+    let mut sources: ShownFields = named
         .flat_map(|reason| &reason.records)
         .map(|record| (*record, Vec::new()))
         .collect();
-    rests_on.sort();
-    rests_on.dedup();
-    let as_of = as_of.ok_or_else(too_early)?;
-    Ok(Filled {
-        content: Content::CreditReport(papers::CreditReport {
-            about: letterhead(firm, &about)?,
+    sources.sort();
+    sources.dedup();
+    let as_of = as_of.ok_or_else(too_early_error)?;
+    Ok(PdfData {
+        content: PdfContent::CreditReport(papers::CreditReport {
+            about: letterhead(workspace, &about)?,
             as_of,
-            asked,
+            inquirer,
             since: since.filter(|since| *since <= as_of),
             scores: scores.into(),
         }),
         record: None,
-        rests_on,
+        source_records: sources,
     })
 }
 
-fn score(scored: Scored, role: CreditRole) -> Score {
-    let reason = |part: systems::credit::score::Part| Reason {
+fn score(scored_role: ScoredRole, role: CreditRole) -> Score {
+    let reason = |part: systems::credit::score::ScoreComponent| Reason {
         text: part.reason,
         points: part.points,
         records: part.records,
     };
     Score {
-        scored,
+        role: scored_role,
         points: role.score.score,
         model: role.score.model,
         faults: role.score.faults,

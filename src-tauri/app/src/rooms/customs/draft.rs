@@ -1,15 +1,15 @@
-//! A declaration drawn from order, shipment and trace, so that nothing is typed twice. Each cell says where it comes from, and what nobody has
-//! said yet is named.
+//! Prefills a customs declaration from the order, shipment and trace. Each cell cites its source record, and missing
+//! values are listed.
 
-use super::enclosed::Enclosed;
-use super::filings::filings;
-use super::goods::{Goods, founding};
-use super::papers::{self, Carried, Side, named};
+use super::enclosed::EnclosedFields;
+use super::filings::newest_filings;
+use super::goods::{Goods, creating_record_id};
+use super::papers::{self, BorderSide, Cargo, party_details};
 use crate::App;
-use crate::call::{DrawnCell, ExportWays, FilingDraft};
+use crate::call::{ExportModes, FilingDraft, PrefilledCell};
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::rooms::paper::confided;
+use crate::firm::Workspace;
+use crate::rooms::paper::read_private_field;
 use crate::{detail, names, timeline};
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
@@ -23,59 +23,61 @@ use systems::customs::records::Regime;
 use systems::customs::valuation::Basis;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
-use systems::shared::goods::{LocalText, Quantity, Who};
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
 use systems::shared::money::{Prices, minor_digits};
 
-/// Most characters of a reference (LRN), and of a description.
-const REFERENCE: usize = 22;
-const DESCRIPTION: usize = 512;
-/// Certificates of one line.
-const CERTIFICATES: usize = 8;
-/// Authorities to choose from.
-const AUTHORITIES: u32 = 100;
+/// Maximum characters of a reference (LRN), and of a description.
+const MAX_REFERENCE_CHARS: usize = 22;
+const MAX_DESCRIPTION_CHARS: usize = 512;
+/// Maximum certificates per line.
+const MAX_CERTIFICATES: usize = 8;
+/// Maximum authorities to choose from.
+const MAX_AUTHORITIES: u32 = 100;
 
-/// A declaration that is being drawn.
-struct Drawing<'a> {
-    firm: &'a Firm,
-    carried: Carried,
+/// Builds a prefilled declaration.
+struct DraftBuilder<'a> {
+    workspace: &'a Workspace,
+    cargo: Cargo,
     regime: Regime,
-    side: Side,
+    side: BorderSide,
     /// The newest record that packed goods.
     packing: Option<Hash>,
-    cells: Vec<DrawnCell>,
+    cells: Vec<PrefilledCell>,
     missing: Vec<String>,
 }
 
-/// Draws a declaration about a shipment; without a regime under the one that fits who and where we are.
+/// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
 pub(crate) fn draft(app: &App, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft, UserError> {
-    let firm = app.firm()?;
-    let us = firm.acting().party;
+    let workspace = app.workspace()?;
+    let us = workspace.identity().party;
     let side = match regime {
-        Some(regime) => Side::of(regime),
-        None => home(&firm, &us)?,
+        Some(regime) => BorderSide::from_regime(regime),
+        None => home_side(&workspace, &us)?,
     };
-    let carried = Carried::find(&firm, shipment, side, &Enclosed::default())?;
+    let cargo = Cargo::find(&workspace, shipment, side, &EnclosedFields::default())?;
     let regime = match regime {
         Some(regime) => regime,
-        None => fitting(&carried, side, sold_to_consumers(&firm, &carried)?),
+        None => default_regime(&cargo, side, sold_to_consumers(&workspace, &cargo)?),
     };
-    let heard = timeline::history(&firm, &names::subject(shipment)?)?;
-    let packing = heard.iter().rfind(|heard| matches!(heard.payload, Payload::Packed(_)));
-    let mut drawing = Drawing {
-        packing: packing.map(|heard| heard.stored.record.id()),
-        firm: &firm,
-        carried,
+    let decoded = timeline::history(&workspace, &names::parse_subject(shipment)?)?;
+    let packing = decoded
+        .iter()
+        .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
+    let mut builder = DraftBuilder {
+        packing: packing.map(|decoded| decoded.stored.record.id()),
+        workspace: &workspace,
+        cargo,
         regime,
         side,
         cells: Vec::new(),
         missing: Vec::new(),
     };
-    let remembered = drawing.remembered(&us)?;
-    let persons = drawing.persons(&remembered)?;
-    let values = drawing.values();
-    let authorities = authorities(&firm, &us, side)?;
-    let body = drawing.body(&us, persons.ioss.is_some(), &authorities);
-    let incoterm = Basis::of(regime).and(drawing.carried.incoterm());
+    let previous = builder.previous_persons(&us)?;
+    let persons = builder.persons(&previous)?;
+    let values = builder.values();
+    let authorities = authorities(&workspace, &us, side)?;
+    let body = builder.body(&us, persons.ioss.is_some(), &authorities);
+    let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
     let private = [
         ("persons", Some(json!(persons))),
         ("valuation", incoterm.map(|incoterm| json!({ "incoterm": incoterm }))),
@@ -88,128 +90,134 @@ pub(crate) fn draft(app: &App, shipment: &str, regime: Option<Regime>) -> Result
         regime,
         body,
         private: private.collect(),
-        ways: ways(&drawing.carried, Day::of(firm.clock.now())),
-        cells: drawing.cells,
-        missing: drawing.missing,
+        ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now())),
+        cells: builder.cells,
+        missing: builder.missing,
     })
 }
 
-/// The border at which a party declares or decides: who has its seat in China does so there.
-fn home(firm: &Firm, party: &Party) -> Result<Side, UserError> {
-    let country = names::row(firm, &Subject::party(party))?.country;
+/// The border at which a party declares or decides: China's for a party based there, otherwise Europe's.
+fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide, UserError> {
+    let country = names::row(workspace, &Subject::party(party))?.country;
     Ok(match country.as_deref() {
-        Some("CN") => Side::China,
-        _ => Side::Europe,
+        Some("CN") => BorderSide::China,
+        _ => BorderSide::Europe,
     })
 }
 
 /// No record marks a consumer. A buyer is taken for one only if it has no business identifier and no other role, and its order grants
 /// a right of withdrawal. In doubt H1 is proposed, which fits any import.
-fn sold_to_consumers(firm: &Firm, carried: &Carried) -> Result<bool, UserError> {
-    for order in &carried.orders {
-        let buyer = detail::party_view(firm, &names::subject_of(&order.buyer))?;
+fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool, UserError> {
+    for order in &cargo.shipment_orders {
+        let buyer = detail::party_view(workspace, &names::subject_of(&order.buyer))?;
         let private =
             buyer.is_some_and(|buyer| buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
         if !private || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {
             return Ok(false);
         }
     }
-    Ok(!carried.orders.is_empty())
+    Ok(!cargo.shipment_orders.is_empty())
 }
 
-fn fitting(carried: &Carried, side: Side, consumers: bool) -> Regime {
-    let orders = &carried.papers.orders;
+fn default_regime(cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
+    let orders = &cargo.documents.orders;
     let euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
     let low = |worth: Decimal| {
-        let limits = Packs::shipped().eu.low_value.iter();
+        let limits = Packs::bundled().eu.low_value.iter();
         limits
-            .map(|limit| Decimal::of_minor(limit.cents, 2))
-            .any(|most| worth <= most)
+            .map(|limit| Decimal::from_minor(limit.cents, 2))
+            .any(|max| worth <= max)
     };
     match side {
-        Side::China => Regime::Cn9710,
-        Side::Europe if consumers && euros && worth.is_some_and(low) => Regime::EuH7,
-        Side::Europe => Regime::EuH1,
+        BorderSide::China => Regime::Cn9710,
+        BorderSide::Europe if consumers && euros && worth.is_some_and(low) => Regime::EuH7,
+        BorderSide::Europe => Regime::EuH1,
     }
 }
 
-/// What fits each kind of sale. Whoever files says which it was: no record does.
-fn ways(carried: &Carried, day: Day) -> Vec<ExportWays> {
-    let orders = &carried.papers.orders;
+/// The export modes that fit each kind of sale. The declarant chooses, since no record states the kind.
+fn export_modes(cargo: &Cargo, day: Day) -> Vec<ExportModes> {
+    let orders = &cargo.documents.orders;
     let yuan = orders.iter().all(|order| order.currency.as_deref() == Some("CNY"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
     let fen = worth
         .filter(|_| yuan && !orders.is_empty())
-        .and_then(|worth| worth.minor(2));
+        .and_then(|worth| worth.to_minor(2));
     let sales = [Buyer::Business, Buyer::Consumer, Buyer::Warehouse]
         .into_iter()
         .flat_map(|buyer| [true, false].map(|online| Sale { buyer, online, fen }));
-    let ways = |sale: Sale| ExportWays {
+    let ways = |sale: Sale| ExportModes {
         sale,
-        ways: choose(&sale, day, Packs::shipped()),
+        ways: choose(&sale, day, Packs::bundled()),
     };
     sales.map(ways).collect()
 }
 
 /// Members of the alliance that decide as authorities at that border.
-fn authorities(firm: &Firm, us: &Party, side: Side) -> Result<Vec<Party>, UserError> {
+fn authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>, UserError> {
     let query = RowQuery {
-        types: vec!["alliance".to_owned()],
+        type_filter: vec!["alliance".to_owned()],
         chip: "authority".to_owned(),
-        limit: AUTHORITIES,
-        now: firm.clock.now().to_string(),
+        limit: MAX_AUTHORITIES,
+        now: workspace.clock.now().to_string(),
         ..RowQuery::default()
     };
-    let members = firm.node.rows(&query)?.rows;
+    let members = workspace.node.rows(&query)?.rows;
     let mut found = Vec::new();
     for party in members.iter().filter_map(|member| member.number.parse::<Party>().ok()) {
-        if party != *us && home(firm, &party)? == side {
+        if party != *us && home_side(workspace, &party)? == side {
             found.push(party);
         }
     }
     Ok(found)
 }
 
-impl Drawing<'_> {
-    /// Notes where a cell comes from, or that nobody has said it.
-    fn cell(&mut self, cell: &str, record: Option<Hash>, known: bool) {
+impl DraftBuilder<'_> {
+    /// Records a cell's source, or that its value is missing.
+    fn track_cell(&mut self, cell: &str, record: Option<Hash>, known: bool) {
         let path = format!("declaration.{cell}");
         if !known {
             self.missing.push(path);
             return;
         }
-        self.cells.push(DrawnCell {
-            code: formats::element(self.regime, cell).map(str::to_owned),
+        self.cells.push(PrefilledCell {
+            code: formats::element_name(self.regime, cell).map(str::to_owned),
             cell: path,
             record: record.map(|record| record.to_string()),
         });
     }
 
-    /// The persons of our earlier filings, newest first: what was typed there once.
-    fn remembered(&self, us: &Party) -> Result<Vec<Persons>, UserError> {
-        let ours = filings(self.firm, &us.to_string())?;
-        let same = ours
+    /// The persons entered in our earlier filings, newest first.
+    fn previous_persons(&self, us: &Party) -> Result<Vec<Persons>, UserError> {
+        let own_filings = newest_filings(self.workspace, &us.to_string())?;
+        let same = own_filings
             .iter()
-            .filter(|filing| Side::of(filing.declaration.regime) == self.side);
+            .filter(|filing| BorderSide::from_regime(filing.declaration.regime) == self.side);
         let mut found = Vec::new();
         for filing in same {
-            let record = filing.versions.last().and_then(|version| papers::id(&version.record));
-            let persons = record.map(|record| confided::<Persons>(self.firm, &record, "persons"));
+            let record = filing
+                .versions
+                .last()
+                .and_then(|version| papers::parse_record_id(&version.record));
+            let persons = record.map(|record| read_private_field::<Persons>(self.workspace, &record, "persons"));
             found.extend(persons.transpose()?.flatten());
         }
         Ok(found)
     }
 
-    fn persons(&mut self, remembered: &[Persons]) -> Result<Persons, UserError> {
+    fn persons(&mut self, previous: &[Persons]) -> Result<Persons, UserError> {
         let (consignor, consignee) = (
-            self.carried.shipment.consignor.clone(),
-            self.carried.shipment.consignee.clone(),
+            self.cargo.shipment.consignor.clone(),
+            self.cargo.shipment.consignee.clone(),
         );
-        let mut person = |who: &Who, cell: &str, pick: fn(&Persons) -> Option<&Named>| {
-            let mut person = named(self.firm, who, self.side)?;
-            let (said, addressed) = (founding(self.firm, &names::subject_of(who))?, person.address.is_some());
-            let before = remembered
+        let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&Named>| {
+            let mut person = party_details(self.workspace, who, self.side)?;
+            let (source, addressed) = (
+                creating_record_id(self.workspace, &names::subject_of(who))?,
+                person.address.is_some(),
+            );
+            let before = previous
                 .iter()
                 .filter_map(pick)
                 .find(|before| before.name == person.name);
@@ -218,10 +226,10 @@ impl Drawing<'_> {
                 person.phone = person.phone.or(before.phone);
                 person.address = person.address.or(before.address);
             }
-            self.cell(&format!("{cell}.name"), said, person.name.is_some());
-            self.cell(
+            self.track_cell(&format!("{cell}.name"), source, person.name.is_some());
+            self.track_cell(
                 &format!("{cell}.address"),
-                said.filter(|_| addressed),
+                source.filter(|_| addressed),
                 person.address.is_some(),
             );
             Ok::<_, UserError>(person)
@@ -233,59 +241,59 @@ impl Drawing<'_> {
             consignee: Some(consignee),
             consumer: Some(matches!(self.regime, Regime::EuH7 | Regime::Cn9610)),
             euro: None,
-            ioss: remembered
+            ioss: previous
                 .iter()
                 .find_map(|persons| persons.ioss.clone())
                 .filter(|_| self.regime == Regime::EuH7),
         })
     }
 
-    /// What the lines are worth by the orders; none where their prices are not open to us.
+    /// The line values from the orders; `None` if their prices are not disclosed to us.
     fn values(&mut self) -> Option<Prices> {
-        let orders = &self.carried.papers.orders;
+        let orders = &self.cargo.documents.orders;
         let currency = orders.first().and_then(|order| order.currency.clone());
         let one = currency.filter(|currency| orders.iter().all(|order| order.currency.as_ref() == Some(currency)));
-        let prices = one.and_then(|currency| self.priced(currency));
-        let record = self.carried.papers.orders.first().and_then(|order| order.record);
-        for at in 0..self.carried.goods.len() {
-            self.cell(&format!("lines.{at}.total"), record, prices.is_some());
+        let prices = one.and_then(|currency| self.prices_in(currency));
+        let record = self.cargo.documents.orders.first().and_then(|order| order.record);
+        for at in 0..self.cargo.goods.len() {
+            self.track_cell(&format!("lines.{at}.total"), record, prices.is_some());
         }
         prices
     }
 
-    fn priced(&self, currency: String) -> Option<Prices> {
+    fn prices_in(&self, currency: String) -> Option<Prices> {
         let digits = u32::from(minor_digits(&currency));
-        let orders = &self.carried.papers.orders;
+        let orders = &self.cargo.documents.orders;
         let value = |line: &Goods| {
             let product = &line.product.view.subject;
             let priced = orders.iter().flat_map(|order| &order.lines);
             let priced = priced.filter(|other| other.item.as_ref() == Some(product));
             let total = priced.map(|other| other.total).sum::<Option<Decimal>>()?;
-            let ordered = self.carried.orders.iter().flat_map(|order| &order.lines);
+            let ordered = self.cargo.shipment_orders.iter().flat_map(|order| &order.lines);
             let ordered = ordered.filter(|other| other.product == *product);
-            worth(total, &line.quantity, ordered.map(|other| &other.ordered)).minor(digits)
+            prorated_value(total, &line.quantity, ordered.map(|other| &other.ordered)).to_minor(digits)
         };
-        let lines = self.carried.goods.iter().map(value).collect::<Option<Vec<i64>>>()?;
+        let lines = self.cargo.goods.iter().map(value).collect::<Option<Vec<i64>>>()?;
         let all = |pick: fn(&systems::customs::papers::Order) -> Option<Decimal>| {
             orders.iter().map(pick).sum::<Option<Decimal>>()
         };
-        let part = Decimal::of_minor(lines.iter().fold(0_i64, |sum, line| sum.saturating_add(*line)), digits);
+        let part = Decimal::from_minor(lines.iter().fold(0_i64, |sum, line| sum.saturating_add(*line)), digits);
         let freight = all(|order| order.freight)?.share(part, all(|order| order.goods)?);
         Some(Prices {
-            freight: freight.minor(digits)?,
+            freight: freight.to_minor(digits)?,
             currency,
             lines,
         })
     }
 
     fn body(&mut self, us: &Party, ioss: bool, authorities: &[Party]) -> Value {
-        let waybill = self.carried.papers.waybill.clone().unwrap_or_default();
-        let lines: Vec<Value> = (0..self.carried.goods.len()).map(|at| self.line(at, ioss)).collect();
-        let packed: Option<i64> = self.carried.goods.iter().map(|line| line.gross).sum();
-        let gross = waybill.gross.and_then(|gross| gross.minor(3)).or(packed);
-        self.cell("transport_document", waybill.record, waybill.number.is_some());
-        self.cell("packages", self.packing, waybill.packages.is_some());
-        self.cell("gross", self.packing, gross.is_some());
+        let waybill = self.cargo.documents.waybill.clone().unwrap_or_default();
+        let lines: Vec<Value> = (0..self.cargo.goods.len()).map(|at| self.line(at, ioss)).collect();
+        let packed: Option<i64> = self.cargo.goods.iter().map(|line| line.gross).sum();
+        let gross = waybill.gross.and_then(|gross| gross.to_minor(3)).or(packed);
+        self.track_cell("transport_document", waybill.record, waybill.number.is_some());
+        self.track_cell("packages", self.packing, waybill.packages.is_some());
+        self.track_cell("gross", self.packing, gross.is_some());
         // Where there is one authority there is no choice.
         let authority = match authorities {
             [only] => Some(only.to_string()),
@@ -293,7 +301,7 @@ impl Drawing<'_> {
         };
         json!({
             "number": self.reference(us),
-            "shipment": self.carried.shipment.subject,
+            "shipment": self.cargo.shipment.subject,
             "declaration": {
                 "regime": self.regime,
                 "authority": authority,
@@ -301,14 +309,14 @@ impl Drawing<'_> {
                 "packages": waybill.packages,
                 "gross_grams": gross,
                 "lines": lines,
-                "rules": Packs::shipped().edition(self.regime, Day::of(self.firm.clock.now())),
+                "rules": Packs::bundled().edition(self.regime, Day::from_time(self.workspace.clock.now())),
             },
         })
     }
 
     fn line(&mut self, at: usize, ioss: bool) -> Value {
-        let line = &self.carried.goods[at];
-        let (product, page) = (&line.product.view, line.product.page.as_ref());
+        let line = &self.cargo.goods[at];
+        let (product, page) = (&line.product.view, line.product.listing_page.as_ref());
         let own = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
         let identifiers = Identifiers {
             merchant: own.merchant.or_else(|| Some(product.number.clone())),
@@ -316,27 +324,24 @@ impl Drawing<'_> {
             standard: own.standard.or_else(|| product.gtin.clone()),
         };
         let description = description(&product.name, product.description.as_ref(), self.side);
-        let valid = self
-            .carried
-            .papers
-            .certificates
-            .iter()
-            .filter(|paper| paper.holds(Day::of(self.firm.clock.now())) && covers(paper, &product.subject));
-        let mut certificates: Vec<String> = valid.filter_map(|paper| paper.number.clone()).collect();
+        let valid = self.cargo.documents.certificates.iter().filter(|certificate| {
+            certificate.is_valid_on(Day::from_time(self.workspace.clock.now())) && covers(certificate, &product.subject)
+        });
+        let mut certificates: Vec<String> = valid.filter_map(|certificate| certificate.number.clone()).collect();
         certificates.sort_unstable();
-        certificates.truncate(CERTIFICATES);
-        let (defined, listed, made) = (line.product.record, page.map(|(record, _)| *record), line.record);
+        certificates.truncate(MAX_CERTIFICATES);
+        let (defined, listed, produced) = (line.product.record, page.map(|(record, _)| *record), line.record);
         let cells = [
             ("tariff", defined, product.hs.is_some()),
             ("description", defined, !description.is_empty()),
-            ("origin", made.or(listed), line.origin.is_some()),
-            ("quantity", self.packing.or(made), true),
+            ("origin", produced.or(listed), line.origin.is_some()),
+            ("quantity", self.packing.or(produced), true),
             ("net", defined, line.net.is_some()),
             ("gross", self.packing, line.gross.is_some()),
             ("merchant", listed.or(defined), true),
             ("manufacturer", listed, identifiers.manufacturer.is_some()),
         ];
-        let said = json!({
+        let body = json!({
             "product": product.subject,
             "tariff": product.hs,
             "description": description,
@@ -349,22 +354,25 @@ impl Drawing<'_> {
             "certificates": certificates,
         });
         for (name, record, known) in cells {
-            self.cell(&format!("lines.{at}.{name}"), record, known);
+            self.track_cell(&format!("lines.{at}.{name}"), record, known);
         }
-        said
+        body
     }
 
-    /// A reference of ours that is still free, after the number of the shipment.
+    /// An unused reference derived from the shipment's number.
     fn reference(&self, us: &Party) -> String {
         let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
-        let number: String = self.carried.shipment.number.chars().map(plain).collect();
-        for turn in 1..100 {
-            let end = match turn {
+        let number: String = self.cargo.shipment.number.chars().map(plain).collect();
+        for attempt in 1..100 {
+            let end = match attempt {
                 1 => format!("-{}", self.regime.code()),
-                _ => format!("-{}-{turn}", self.regime.code()),
+                _ => format!("-{}-{attempt}", self.regime.code()),
             };
-            let reference = format!("{}{end}", number.get(..REFERENCE - end.len()).unwrap_or(&number));
-            let taken = Subject::owned("filing", us, &reference).map(|subject| self.firm.node.entry(&subject));
+            let reference = format!(
+                "{}{end}",
+                number.get(..MAX_REFERENCE_CHARS - end.len()).unwrap_or(&number)
+            );
+            let taken = Subject::owned("filing", us, &reference).map(|subject| self.workspace.node.entry(&subject));
             if let Ok(Ok(None)) = taken {
                 return reference;
             }
@@ -373,30 +381,31 @@ impl Drawing<'_> {
     }
 }
 
-/// What a part of the goods is worth of which so much was ordered for a total: tonnes may be ordered, and lots counted in kilograms.
-fn worth<'a>(total: Decimal, part: &Quantity, ordered: impl Iterator<Item = &'a Quantity>) -> Decimal {
-    let in_its_unit = |amount: &Quantity| Decimal::of_minor(amount.millionths_in(part.unit), 6);
+/// The prorated value of part of the ordered goods. Units may differ: tonnes may be ordered and lots counted in
+/// kilograms.
+fn prorated_value<'a>(total: Decimal, part: &Quantity, ordered: impl Iterator<Item = &'a Quantity>) -> Decimal {
+    let in_its_unit = |amount: &Quantity| Decimal::from_minor(amount.millionths_in(part.unit), 6);
     total.share(in_its_unit(part), ordered.map(in_its_unit).sum())
 }
 
-/// What the goods are, in the language of that side: what they are called, and what their maker says of them.
-fn description(name: &LocalText, more: Option<&LocalText>, side: Side) -> String {
+/// The name and description of the goods, in the language of that side.
+fn description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
     let language = side.language();
     let more = more.map(|more| names::in_language(more, language)).unwrap_or_default();
-    let between = match side {
-        Side::China => "，",
-        Side::Europe => ", ",
+    let separator = match side {
+        BorderSide::China => "，",
+        BorderSide::Europe => ", ",
     };
     let parts = [names::in_language(name, language), more];
     let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-    parts.join(between).chars().take(DESCRIPTION).collect()
+    parts.join(separator).chars().take(MAX_DESCRIPTION_CHARS).collect()
 }
 
-/// A certificate of this ledger that the line can name.
-fn covers(paper: &Certificate, product: &str) -> bool {
-    let number = paper.number.as_deref().unwrap_or_default();
-    let ours = number.starts_with("certificate:");
-    ours && paper.covers.iter().any(|covered| covered == product)
+/// Whether a certificate is on this ledger and covers the product.
+fn covers(certificate: &Certificate, product: &str) -> bool {
+    let number = certificate.number.as_deref().unwrap_or_default();
+    let is_on_ledger = number.starts_with("certificate:");
+    is_on_ledger && certificate.covers.iter().any(|covered| covered == product)
 }
 
 #[cfg(test)]
@@ -405,11 +414,11 @@ mod tests {
     use systems::shared::goods::Unit;
 
     #[test]
-    fn what_was_ordered_in_tonnes_keeps_its_value_in_kilograms() {
+    fn value_is_prorated_across_mass_units() {
         let amount = |value, unit| Quantity { value, scale: 0, unit };
         let ordered = [amount(15, Unit::TNE), amount(5_000_000, Unit::GRM)];
         let total = Decimal::from(10_000_u32);
-        let worth = |part: Quantity| worth(total, &part, ordered.iter()).to_string();
+        let worth = |part: Quantity| prorated_value(total, &part, ordered.iter()).to_string();
         assert_eq!(worth(amount(10_000, Unit::KGM)), "5000");
         assert_eq!(worth(amount(5, Unit::TNE)), "2500");
     }

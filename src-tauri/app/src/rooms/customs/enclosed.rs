@@ -1,12 +1,13 @@
-//! What goods were sold for and what was paid goes with their declaration, as the invoice does on paper (Implementing Regulation (EU)
-//! 2015/2447, Article 145): else the authority could not see that too little is declared. Nobody types it, and nobody can change it.
+//! Forwards the prices and payments of goods with their declaration, as an enclosed invoice would (Implementing
+//! Regulation (EU) 2015/2447, Article 145), so that the authority can detect undervaluation. The field is derived and
+//! cannot be edited.
 
-use super::papers::{id, orders};
-use crate::compose::Private;
+use super::papers::{parse_record_id, shipment_orders};
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::private::{self, ENCLOSED};
-use crate::rooms::paper::confided;
+use crate::rooms::paper::read_private_field;
 use ledger::Hash;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -15,21 +16,21 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::view::FilingView;
 
-/// Openings in one field, most: so many have room in it.
-const MOST: usize = 48;
+/// Maximum openings that fit in one field.
+const MAX_OPENINGS: usize = 48;
 
-/// The private field of a declaration to an authority; none where the prices are not open to who declares.
-pub(crate) fn made(firm: &Firm, payload: &Payload) -> Result<Private, UserError> {
+/// Derives the private field of a declaration to an authority; empty if the prices are not disclosed to the declarant.
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
     let shipment = match payload {
         Payload::FilingMade(record) if record.declaration.authority.is_some() => Some(record.shipment.clone()),
         Payload::FilingAmended(record) if record.declaration.authority.is_some() => {
-            let entry = firm.node.expected(&record.filing)?;
+            let entry = workspace.node.pending_entry(&record.filing)?;
             entry.and_then(|entry| Some(entry.state.filing()?.shipment.clone()))
         }
         _ => None,
     };
     let orders = shipment
-        .map(|shipment| orders(firm, &shipment))
+        .map(|shipment| shipment_orders(workspace, &shipment))
         .transpose()?
         .unwrap_or_default();
     let payments = orders
@@ -41,40 +42,50 @@ pub(crate) fn made(firm: &Firm, payload: &Payload) -> Result<Private, UserError>
         .map(|order| &order.prices)
         .chain(payments.map(|payment| &payment.record));
     let mut openings = Vec::new();
-    for record in records.filter_map(|record| id(record.as_deref()?)).take(MOST) {
-        let own = private::openings(firm, &record)?.into_iter();
+    for record in records
+        .filter_map(|record| parse_record_id(record.as_deref()?))
+        .take(MAX_OPENINGS)
+    {
+        let own = private::openings(workspace, &record)?.into_iter();
         openings.extend(own.filter(|opening| matches!(opening.name.as_str(), "prices" | "amount")));
     }
-    Ok(Private::from_iter(
+    Ok(PrivateValues::from_iter(
         (!openings.is_empty()).then(|| (ENCLOSED.to_owned(), json!(openings))),
     ))
 }
 
 /// Private fields of other records that came with a declaration.
 #[derive(Default, Deserialize)]
-pub(super) struct Enclosed(BTreeMap<Hash, Private>);
+pub(super) struct EnclosedFields(BTreeMap<Hash, PrivateValues>);
 
-impl Enclosed {
-    /// With all versions of a filing: what was shown once is not taken back by an amendment.
-    pub(super) fn with(firm: &Firm, filing: &FilingView) -> Result<Self, UserError> {
+impl EnclosedFields {
+    /// Loads them from all versions of a filing, since an amendment does not revoke a disclosure.
+    pub(super) fn for_filing(workspace: &Workspace, filing: &FilingView) -> Result<Self, UserError> {
         let mut all = Self::default();
-        for record in filing.versions.iter().filter_map(|version| id(&version.record)) {
-            all.0
-                .extend(confided::<Self>(firm, &record, ENCLOSED)?.unwrap_or_default().0);
+        for record in filing
+            .versions
+            .iter()
+            .filter_map(|version| parse_record_id(&version.record))
+        {
+            all.0.extend(
+                read_private_field::<Self>(workspace, &record, ENCLOSED)?
+                    .unwrap_or_default()
+                    .0,
+            );
         }
         Ok(all)
     }
 
-    /// A private field that came so, or was confided to us.
+    /// Reads a private field that was forwarded this way or disclosed to us directly.
     pub(super) fn read<T: DeserializeOwned>(
         &self,
-        firm: &Firm,
+        workspace: &Workspace,
         record: &Hash,
         name: &str,
     ) -> Result<Option<T>, UserError> {
         match self.0.get(record).and_then(|fields| fields.get(name)) {
             Some(value) => Ok(T::deserialize(value).ok()),
-            None => confided(firm, record, name),
+            None => read_private_field(workspace, record, name),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Order and declaration at FOB values, as China's messages state them.
+//! Converts an order and declaration to FOB values, as China's customs messages require.
 
 use crate::error::UserError;
 use systems::customs::papers::{Decimal, Declared, DeclaredLine, Order, Papers};
@@ -6,13 +6,17 @@ use systems::customs::valuation::{Cost, Valuation};
 use systems::shared::money::minor_digits;
 
 /// Replaces the invoice prices; returns what is missing for that.
-pub(super) fn convert(papers: &mut Papers) -> Vec<UserError> {
+pub(super) fn convert(documents: &mut Papers) -> Vec<UserError> {
     // Absent prices are reported by the writer of the messages.
-    let Some(declared) = papers.declaration.as_mut().filter(|declared| declared.goods.is_some()) else {
+    let Some(declared) = documents
+        .declaration
+        .as_mut()
+        .filter(|declared| declared.goods.is_some())
+    else {
         return Vec::new();
     };
     let incomplete = |field: &str| UserError::new("fob-incomplete").at(field);
-    let Some(valuation) = Valuation::of(declared) else {
+    let Some(valuation) = Valuation::from_declared(declared) else {
         let unknown = declared.incoterm.is_none();
         return Vec::from_iter(unknown.then(|| incomplete("declaration.incoterm")));
     };
@@ -28,7 +32,7 @@ pub(super) fn convert(papers: &mut Papers) -> Vec<UserError> {
         }
         return fields.iter().map(|field| incomplete(field)).collect();
     }
-    for order in &mut papers.orders {
+    for order in &mut documents.orders {
         convert_order(order, declared);
     }
     declared.goods = valuation.value;
@@ -50,7 +54,7 @@ fn convert_order(order: &mut Order, declared: &Declared) {
         line.total = line.total.map(|total| total.share(fob, invoiced).rounded(digits));
     }
     order.goods = order.goods.and(order.lines.iter().map(|line| line.total).sum());
-    // What the buyer pays beyond the FOB value is the order's freight and charges.
+    // The amount paid beyond the FOB value is the order's freight and charges.
     let rest = order.total.zip(order.goods).map(|(total, goods)| total - goods);
     order.freight = rest.map(|rest| rest.max(Decimal::ZERO));
 }

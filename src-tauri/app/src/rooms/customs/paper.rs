@@ -1,89 +1,94 @@
-//! A customs case as a paper: with the evidence in it, it is all that an officer without a network needs.
+//! Builds the PDF of a customs case. With its evidence embedded, it is all an officer needs offline.
 
-use super::case::{findings, origins, papers_of};
-use super::filings::filings;
-use super::papers::id;
+use super::case::{findings, origins, trade_documents};
+use super::filings::newest_filings;
+use super::papers::parse_record_id;
 use crate::call::View;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::papers::{Content, CustomsCase, Origin};
-use crate::rooms::paper::{Filled, confided, letterhead, number};
+use crate::firm::Workspace;
+use crate::papers::{CustomsCase, Origin, PdfContent};
+use crate::rooms::paper::{PdfData, letterhead, read_private_field, subject_number};
 use crate::{detail, names, timeline};
 use systems::Payload;
 use systems::customs::view::FilingView;
-use systems::shared::goods::{LocalText, Who};
+use systems::shared::goods::{LocalText, PartyRef};
 
-/// A declaration and all that became of it.
-pub(crate) fn case(firm: &Firm, view: &FilingView) -> Result<Filled, UserError> {
-    let subject = names::subject(&view.subject)?;
+/// Builds the PDF content for a declaration and its processing history.
+pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData, UserError> {
+    let subject = names::parse_subject(&view.subject)?;
     let owner = subject.owner().ok_or_else(|| UserError::new("paper-of-another"))?;
-    let theirs = filings(firm, &view.owner)?;
-    let (carried, papers) = papers_of(firm, view, &theirs)?;
-    let newest = view.versions.last().and_then(|version| id(&version.record));
-    let values = newest.map(|record| confided(firm, &record, "values"));
-    let persons = newest.map(|record| confided(firm, &record, "persons"));
-    let (mut rests_on, mut made) = (Vec::new(), Vec::new());
-    for heard in timeline::history(firm, &subject)? {
-        // The shipment also tells it how the goods move, and what is decided on other filings.
-        let ours = heard
+    let owner_filings = newest_filings(workspace, &view.owner)?;
+    let (consignment, documents) = trade_documents(workspace, view, &owner_filings)?;
+    let newest = view
+        .versions
+        .last()
+        .and_then(|version| parse_record_id(&version.record));
+    let values = newest.map(|record| read_private_field(workspace, &record, "values"));
+    let persons = newest.map(|record| read_private_field(workspace, &record, "persons"));
+    let (mut source_records, mut lot_origins) = (Vec::new(), Vec::new());
+    for decoded in timeline::history(workspace, &subject)? {
+        // The filing's history also holds the shipment's movements and decisions on other filings.
+        let about_this_filing = decoded
             .payload
             .body()
             .get("filing")
             .is_some_and(|about| *about == view.subject);
-        let shown = match &heard.payload {
+        let shown = match &decoded.payload {
             Payload::FilingMade(_) | Payload::FilingAmended(_) => {
                 vec![crate::private::ENCLOSED, "persons", "valuation", "values"]
             }
             Payload::DocumentSupplied(_) => vec!["note"],
-            _ if ours => Vec::new(),
+            _ if about_this_filing => Vec::new(),
             _ => continue,
         };
-        rests_on.push((heard.stored.record.id(), shown));
+        source_records.push((decoded.stored.record.id(), shown));
     }
-    for origin in origins(firm, &carried)? {
-        let Some(record) = id(&origin.record) else { continue };
-        let lot = names::subject(&origin.lot)?;
-        made.push(Origin {
-            name: names::row(firm, &lot)?.name,
-            lot: number(&origin.lot)?,
-            maker: maker(firm, &origin.lot)?,
+    for origin in origins(workspace, &consignment)? {
+        let Some(record) = parse_record_id(&origin.record) else {
+            continue;
+        };
+        let lot = names::parse_subject(&origin.lot)?;
+        lot_origins.push(Origin {
+            name: names::row(workspace, &lot)?.name,
+            lot: subject_number(&origin.lot)?,
+            maker: manufacturer_name(workspace, &origin.lot)?,
             place: origin.place,
             at: origin.at.time,
             record,
         });
-        rests_on.push((record, Vec::new()));
+        source_records.push((record, Vec::new()));
     }
     let authority = view.declaration.authority;
-    Ok(Filled {
-        content: Content::CustomsCase(CustomsCase {
-            declarant: letterhead(firm, &Who::Party(owner))?,
+    Ok(PdfData {
+        content: PdfContent::CustomsCase(CustomsCase {
+            declarant: letterhead(workspace, &PartyRef::Party(owner))?,
             authority: authority
-                .map(|authority| letterhead(firm, &Who::Party(authority)))
+                .map(|authority| letterhead(workspace, &PartyRef::Party(authority)))
                 .transpose()?,
-            shipment: carried.shipment.number.clone(),
+            shipment: consignment.shipment.number.clone(),
             values: values.transpose()?.flatten(),
             persons: persons.transpose()?.flatten(),
-            findings: findings(&papers)
+            findings: findings(&documents)
                 .into_iter()
                 .map(|found| found.finding.reason)
                 .collect(),
-            origins: made,
+            origins: lot_origins,
             filing: view.clone(),
         }),
         record: None,
-        rests_on,
+        source_records,
     })
 }
 
-/// Who made a lot: its owner, unless that one says that it was another.
-fn maker(firm: &Firm, lot: &str) -> Result<LocalText, UserError> {
-    let lot = names::subject(lot)?;
-    let other = match detail::view(firm, &lot)? {
+/// The manufacturer of a lot: its owner, unless the lot names another.
+fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText, UserError> {
+    let lot = names::parse_subject(lot)?;
+    let other = match detail::view(workspace, &lot)? {
         Some(View::Lot(view)) => view.maker,
         _ => None,
     };
-    match other.or(lot.owner().map(Who::Party)) {
-        Some(who) => names::who(firm, &who),
+    match other.or(lot.owner().map(PartyRef::Party)) {
+        Some(who) => names::display_name(workspace, &who),
         None => Ok(LocalText::default()),
     }
 }

@@ -1,36 +1,40 @@
-//! The statutory units of products: asked once, then remembered on this computer.
+//! Saves the statutory units of products in the local store, so the user enters them only once.
 
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use serde_json::json;
 use systems::customs::formats::ceb::StatutoryUnits;
 use systems::customs::papers::{Declared, Papers};
 
-const SPACE: &str = "customs-units";
+const STORE_NAMESPACE: &str = "customs-units";
 
-/// A blank entry does not erase what is known.
-pub(super) fn remember(firm: &Firm, units: &[StatutoryUnits]) -> Result<(), UserError> {
+/// Saves the units. A blank entry does not overwrite a saved one.
+pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<(), UserError> {
     let named = units.iter().filter(|units| !units.first.code.is_empty());
-    Ok(firm
-        .desk
-        .put_all(SPACE, named.map(|units| (units.key(), json!(units))))?)
+    Ok(workspace
+        .local_store
+        .put_all(STORE_NAMESPACE, named.map(|units| (units.key(), json!(units))))?)
 }
 
-/// One entry for each product of a declaration; blank where nobody has named its units.
-pub(super) fn recall(firm: &Firm, papers: &Papers) -> Result<Vec<StatutoryUnits>, UserError> {
+/// Loads one entry per product of a declaration; blank if no units were saved.
+pub(super) fn load(workspace: &Workspace, documents: &Papers) -> Result<Vec<StatutoryUnits>, UserError> {
     let mut found: Vec<StatutoryUnits> = Vec::new();
-    for line in papers.declaration.iter().flat_map(|declared| &declared.lines) {
+    for line in documents.declaration.iter().flat_map(|declared| &declared.lines) {
         let blank = StatutoryUnits::blank(line);
         if found.iter().all(|units| units.key() != blank.key()) {
-            let kept = firm.desk.get(SPACE, &blank.key())?;
-            found.push(kept.and_then(|kept| serde_json::from_value(kept).ok()).unwrap_or(blank));
+            let stored = workspace.local_store.get(STORE_NAMESPACE, &blank.key())?;
+            found.push(
+                stored
+                    .and_then(|stored| serde_json::from_value(stored).ok())
+                    .unwrap_or(blank),
+            );
         }
     }
     Ok(found)
 }
 
-/// Gives each line its quantities in the statutory units; returns why a line has none.
-pub(super) fn measure(declared: &mut Declared, units: &[StatutoryUnits]) -> Vec<UserError> {
+/// Sets each line's quantities in statutory units and returns the errors of lines that cannot be converted.
+pub(super) fn fill_statutory_quantities(declared: &mut Declared, units: &[StatutoryUnits]) -> Vec<UserError> {
     let mut problems = Vec::new();
     for line in &mut declared.lines {
         let key = StatutoryUnits::blank(line).key();

@@ -1,8 +1,9 @@
-//! What lies in the packages of a shipment, by product. Shipments tell that themselves; an order hears only how they move.
+//! Resolves the contents of a shipment's packages to products. They are read from the shipment, because an order is
+//! notified only of movements.
 
 use crate::call::View;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::{detail, names};
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -11,23 +12,26 @@ use systems::shared::facts::GoodsFacts;
 use systems::shared::goods::Quantity;
 use systems::view::OrderView;
 
-/// What a lot or piece is.
+/// The product and origin of a lot or item.
 #[derive(Clone, Default)]
-pub(super) struct Kind {
+pub(super) struct GoodsKind {
     /// The product.
     pub(super) product: Option<Subject>,
-    /// Country of origin, as its maker said it.
+    /// Country of origin, as declared by the manufacturer.
     pub(super) origin: Option<String>,
 }
 
-/// What is in packages, each with what it is.
-pub(super) fn contents<'a>(firm: &Firm, packages: &'a [Package]) -> Result<Vec<(&'a Content, Kind)>, UserError> {
-    let mut known: BTreeMap<&Subject, Kind> = BTreeMap::new();
+/// The contents of the packages, each with its product and origin.
+pub(super) fn contents<'a>(
+    workspace: &Workspace,
+    packages: &'a [Package],
+) -> Result<Vec<(&'a Content, GoodsKind)>, UserError> {
+    let mut known: BTreeMap<&Subject, GoodsKind> = BTreeMap::new();
     let mut found = Vec::new();
     for content in packages.iter().flat_map(|package| &package.contents) {
         let kind = match known.get(&content.subject) {
             Some(kind) => kind.clone(),
-            None => kind_of(firm, &content.subject)?,
+            None => kind_of(workspace, &content.subject)?,
         };
         known.insert(&content.subject, kind.clone());
         found.push((content, kind));
@@ -35,40 +39,41 @@ pub(super) fn contents<'a>(firm: &Firm, packages: &'a [Package]) -> Result<Vec<(
     Ok(found)
 }
 
-fn kind_of(firm: &Firm, goods: &Subject) -> Result<Kind, UserError> {
-    let Some(entry) = firm.node.entry(goods)? else {
-        return Ok(Kind::default());
+fn kind_of(workspace: &Workspace, goods: &Subject) -> Result<GoodsKind, UserError> {
+    let Some(entry) = workspace.node.entry(goods)? else {
+        return Ok(GoodsKind::default());
     };
     let mut links = entry.state.links().into_iter();
     let origin = match entry.state.goods() {
         Some(GoodsFacts::Lot { origin, .. }) => origin.map(str::to_owned),
         _ => None,
     };
-    Ok(Kind {
+    Ok(GoodsKind {
         product: links.find(|link| link.as_str().starts_with("product:")),
         origin,
     })
 }
 
-/// Says of each shipment of an order how much of each line is packed in it.
-pub(crate) fn fill(firm: &Firm, order: &mut OrderView) -> Result<(), UserError> {
-    for carried in &mut order.shipments {
-        let Some(View::Shipment(shipment)) = detail::view(firm, &names::subject(&carried.subject)?)? else {
+/// Sets, for each shipment of an order, the packed quantity of each order line.
+pub(crate) fn fill_packed_quantities(workspace: &Workspace, order: &mut OrderView) -> Result<(), UserError> {
+    for order_shipment in &mut order.shipments {
+        let Some(View::Shipment(shipment)) = detail::view(workspace, &names::parse_subject(&order_shipment.subject)?)?
+        else {
             continue;
         };
-        let contents = contents(firm, &shipment.packages)?;
-        let held = order.lines.iter().map(|line| {
+        let contents = contents(workspace, &shipment.packages)?;
+        let packed = order.lines.iter().map(|line| {
             let unit = line.ordered.unit;
-            let of_it = contents.iter().filter(|(_, kind)| {
+            let line_contents = contents.iter().filter(|(_, kind)| {
                 let product = kind.product.as_ref();
                 product.is_some_and(|product| product.as_str() == line.product)
             });
-            let held = of_it.fold(0_i64, |sum, (content, _)| {
+            let packed = line_contents.fold(0_i64, |sum, (content, _)| {
                 sum.saturating_add(content.quantity.millionths_in(unit))
             });
-            Quantity::of_millionths(held, unit)
+            Quantity::from_millionths(packed, unit)
         });
-        carried.holds = held.collect();
+        order_shipment.holds = packed.collect();
     }
     Ok(())
 }

@@ -1,77 +1,87 @@
-//! To what an order binds, and the word that an invoice is owed.
+//! Previews the effects of placing or accepting an order and of acknowledging an invoice.
 
-use crate::call::{Consequence, View};
-use crate::compose::Private;
+use crate::call::{SigningEffect, View};
+use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Firm;
+use crate::firm::Workspace;
 use crate::papers::values;
-use crate::rooms::follows::{billed, line, order, price, total, typed, worth};
-use crate::rooms::who;
+use crate::rooms::follows::{
+    effect_message, entered_prices, invoice_amount, load_order, order_total, order_total_by_subject, prices_total,
+};
+use crate::rooms::parse_party;
 use crate::{detail, names};
 use ledger::{Party, Subject, Time};
 use systems::Payload;
 use systems::marketplace::records::{InvoiceAnswered, Ordered};
-use systems::shared::goods::Who;
+use systems::shared::goods::PartyRef;
 
-pub(crate) fn follows(
-    firm: &Firm,
+pub(crate) fn preview_effects(
+    workspace: &Workspace,
     us: &Party,
     payload: &Payload,
-    private: Option<&Private>,
-) -> Result<Vec<Consequence>, UserError> {
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>, UserError> {
     match payload {
-        Payload::Ordered(record) => ordered(firm, us, record, private),
-        Payload::OrderAccepted(record) => accepted(firm, &record.order),
-        Payload::InvoiceAnswered(record) if record.owed => owed(firm, record),
+        Payload::Ordered(record) => preview_order(workspace, us, record, private),
+        Payload::OrderAccepted(record) => preview_acceptance(workspace, &record.order),
+        Payload::InvoiceAnswered(record) if record.owed => preview_invoice_acknowledgement(workspace, record),
         _ => Ok(Vec::new()),
     }
 }
 
-/// The prices are our own, or those of the quotation that is taken.
-fn ordered(
-    firm: &Firm,
+/// Uses the prices being entered, or else those of the accepted quotation.
+fn preview_order(
+    workspace: &Workspace,
     us: &Party,
     record: &Ordered,
-    private: Option<&Private>,
-) -> Result<Vec<Consequence>, UserError> {
-    let amount = match (typed(private), Subject::owned("order", us, &record.number)) {
-        (Some(prices), _) => Some(total(prices)),
-        (None, Ok(subject)) => worth(firm, &subject)?,
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>, UserError> {
+    let amount = match (entered_prices(private), Subject::owned("order", us, &record.number)) {
+        (Some(prices), _) => Some(prices_total(prices)),
+        (None, Ok(subject)) => order_total_by_subject(workspace, &subject)?,
         _ => None,
     };
-    let party = names::who(firm, &Who::Party(record.seller))?;
+    let party = names::display_name(workspace, &PartyRef::Party(record.seller))?;
     let binds = amount.map(|amount| {
         let amount = values::money(&amount);
-        line("consequence.order-binds", [("party", party), ("amount", amount)])
+        effect_message("consequence.order-binds", [("party", party), ("amount", amount)])
     });
     Ok(binds.into_iter().collect())
 }
 
-fn accepted(firm: &Firm, subject: &Subject) -> Result<Vec<Consequence>, UserError> {
-    let Some(order) = order(firm, subject)? else {
+fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>, UserError> {
+    let Some(order) = load_order(workspace, subject)? else {
         return Ok(Vec::new());
     };
     let delivers = order.delivery.as_ref().map(|delivery| {
         let place = values::place(&delivery.place);
-        line("consequence.order-delivers", [("place", place)]).at("by", delivery.by)
+        effect_message("consequence.order-delivers", [("place", place)]).with_time("by", delivery.by)
     });
-    let party = names::who(firm, &order.buyer)?;
-    let earns = price(firm, &order)?.map(|amount| {
+    let party = names::display_name(workspace, &order.buyer)?;
+    let earns = order_total(workspace, &order)?.map(|amount| {
         let amount = values::money(&amount);
-        line("consequence.order-earns", [("party", party), ("amount", amount)])
+        effect_message("consequence.order-earns", [("party", party), ("amount", amount)])
     });
     Ok(delivers.into_iter().chain(earns).collect())
 }
 
-fn owed(firm: &Firm, record: &InvoiceAnswered) -> Result<Vec<Consequence>, UserError> {
-    let Some(View::Invoice(invoice)) = detail::view_ahead(firm, &record.invoice)? else {
+fn preview_invoice_acknowledgement(
+    workspace: &Workspace,
+    record: &InvoiceAnswered,
+) -> Result<Vec<SigningEffect>, UserError> {
+    let Some(View::Invoice(invoice)) = detail::view_with_pending(workspace, &record.invoice)? else {
         return Ok(Vec::new());
     };
-    let amount = billed(firm, &invoice)?;
-    let payee = who(invoice.lender.as_ref().unwrap_or(&invoice.seller));
+    let amount = invoice_amount(workspace, &invoice)?;
+    let payee = parse_party(invoice.lender.as_ref().unwrap_or(&invoice.seller));
     let (Some(amount), Some(payee), Ok(by)) = (amount, payee, invoice.due.parse::<Time>()) else {
         return Ok(Vec::new());
     };
-    let owed = [("party", names::who(firm, &payee)?), ("amount", values::money(&amount))];
-    Ok(vec![line("consequence.invoice-owed", owed).at("by", by)])
+    let arguments = [
+        ("party", names::display_name(workspace, &payee)?),
+        ("amount", values::money(&amount)),
+    ];
+    Ok(vec![
+        effect_message("consequence.invoice-owed", arguments).with_time("by", by),
+    ])
 }

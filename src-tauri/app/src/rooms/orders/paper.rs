@@ -1,15 +1,18 @@
-//! Papers of a trade, from its views and from what is open to us of its private fields.
+//! Builds the PDFs of a trade (quotation, order confirmation, invoice, packing list) from its views and readable
+//! private fields.
 
 mod goods;
 
 use crate::call::View;
 use crate::error::UserError;
-use crate::firm::Firm;
-use crate::papers::{Content, Deal, Invoice, Letterhead, OrderConfirmation, PackingList, Quotation, Transport};
+use crate::firm::Workspace;
+use crate::papers::{Deal, Invoice, Letterhead, OrderConfirmation, PackingList, PdfContent, Quotation, Transport};
 use crate::private::{PRINTED_NOTES, printed_note};
-use crate::rooms::paper::{Filled, Shown, confided, letterhead, letterhead_at, number, too_early};
-use crate::rooms::who;
-use crate::timeline::{self, Heard};
+use crate::rooms::paper::{
+    PdfData, ShownFields, letterhead, letterhead_at, read_private_field, subject_number, too_early_error,
+};
+use crate::rooms::parse_party;
+use crate::timeline::{self, DecodedRecord};
 use crate::{detail, names};
 use ledger::{Hash, Time};
 use std::sync::Arc;
@@ -17,29 +20,29 @@ use systems::contracts::records::{Condition, Side};
 use systems::logistics::view::ShipmentView;
 use systems::marketplace::records::Delivery;
 use systems::marketplace::state::OrderStage;
-use systems::marketplace::view::InvoiceStanding;
+use systems::marketplace::view::InvoiceStatus;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::shared::money::{Bps, Money, Prices};
 use systems::view::{self, InvoiceView, OrderView};
 use systems::{Entry, Payload, State};
 
-/// These private fields, and the note for the partner.
+/// The given private field names plus those of the printed note.
 fn with_notes(fields: &[&'static str]) -> Vec<&'static str> {
     [fields, &PRINTED_NOTES].concat()
 }
 
-/// The seller's newest price.
-pub(crate) fn quotation(firm: &Firm, order: &OrderView) -> Result<Filled, UserError> {
-    let heard = timeline::history(firm, &names::subject(&order.subject)?)?;
-    let quoted = heard.iter().rev().find_map(|heard| match &heard.payload {
-        Payload::Quoted(quoted) => Some((&heard.stored, quoted)),
+/// Builds the PDF content of the seller's latest quotation.
+pub(crate) fn quotation(workspace: &Workspace, order: &OrderView) -> Result<PdfData, UserError> {
+    let history = timeline::history(workspace, &names::parse_subject(&order.subject)?)?;
+    let quoted = history.iter().rev().find_map(|history| match &history.payload {
+        Payload::Quoted(quoted) => Some((&history.stored, quoted)),
         _ => None,
     });
-    let (stored, quoted) = quoted.ok_or_else(too_early)?;
+    let (stored, quoted) = quoted.ok_or_else(too_early_error)?;
     let record = stored.record.id();
     let lines = quoted.lines.iter().map(|line| (line.product.as_str(), &line.quantity));
-    let mut deal = deal(
-        firm,
+    let mut deal = build_deal(
+        workspace,
         order,
         lines.collect(),
         &quoted.delivery,
@@ -47,41 +50,41 @@ pub(crate) fn quotation(firm: &Firm, order: &OrderView) -> Result<Filled, UserEr
         stored.time,
     )?;
     deal.periods = quoted.periods;
-    deal.note = printed_note(firm, &record)?;
-    Ok(Filled {
-        content: Content::Quotation(Quotation {
+    deal.note = printed_note(workspace, &record)?;
+    Ok(PdfData {
+        content: PdfContent::Quotation(Quotation {
             deal,
             at: stored.time,
             until: quoted.until,
         }),
         record: Some(record),
-        rests_on: vec![(record, with_notes(&["prices"]))],
+        source_records: vec![(record, with_notes(&["prices"]))],
     })
 }
 
-/// How an order came to bind both.
+/// The records that made an order binding.
 struct Agreement {
-    /// The record that ordered, and when.
+    /// The id and time of the ordering record.
     ordered: (Hash, Time),
     /// When the other side signed it.
     accepted: Option<Time>,
-    /// All that it follows from, oldest first.
+    /// All records that make up the agreement, oldest first.
     records: Vec<Hash>,
-    /// The record that names the prices.
+    /// The record that contains the prices.
     prices: Option<Hash>,
-    /// When the newest of the records was witnessed: documents show products and parties as they were then.
+    /// Witnessed time of the newest record. Documents show products and parties as of this time.
     issued: Time,
 }
 
 impl Agreement {
-    /// By all that was said of an order.
-    fn of(order: &OrderView, heard: &[Heard]) -> Result<Self, UserError> {
+    /// Derives the agreement from an order's history.
+    fn from_history(order: &OrderView, history: &[DecodedRecord]) -> Result<Self, UserError> {
         let prices: Option<Hash> = order.prices.as_ref().and_then(|record| record.parse().ok());
         let (mut ordered, mut accepted, mut records) = (None, None, Vec::new());
         let mut issued = Time::MIN;
-        for heard in heard {
-            let (record, time) = (heard.stored.record.id(), heard.stored.time);
-            match &heard.payload {
+        for history in history {
+            let (record, time) = (history.stored.record.id(), history.stored.time);
+            match &history.payload {
                 Payload::Ordered(_) | Payload::OrderEntered(_) => ordered = Some((record, time)),
                 Payload::OrderAccepted(_) | Payload::OrderConfirmed(_) => accepted = Some(time),
                 Payload::ChangeAnswered(answer) if answer.agreed.is_some() => {}
@@ -92,7 +95,7 @@ impl Agreement {
             issued = time;
         }
         Ok(Self {
-            ordered: ordered.ok_or_else(too_early)?,
+            ordered: ordered.ok_or_else(too_early_error)?,
             accepted,
             records,
             prices,
@@ -100,8 +103,8 @@ impl Agreement {
         })
     }
 
-    /// What a paper shows of the private fields of each record.
-    fn shown(&self, with_note: bool) -> Shown {
+    /// The private fields of each record that the PDF shows.
+    fn shown_fields(&self, with_note: bool) -> ShownFields {
         let shown = |record: &Hash| {
             let note = (with_note && self.ordered.0 == *record).then_some(PRINTED_NOTES);
             let prices = (self.prices == Some(*record)).then_some("prices");
@@ -112,26 +115,30 @@ impl Agreement {
     }
 }
 
-fn history(firm: &Firm, order: &OrderView) -> Result<Vec<Heard>, UserError> {
-    timeline::history(firm, &names::subject(&order.subject)?)
+fn order_history(workspace: &Workspace, order: &OrderView) -> Result<Vec<DecodedRecord>, UserError> {
+    timeline::history(workspace, &names::parse_subject(&order.subject)?)
 }
 
-/// An order with what both had agreed on when a record was said, and all that was said up to it: an invoice that is printed again is the same
-/// one. How the goods travel is told as of now, since it goes with them.
-fn as_of(firm: &Firm, order: OrderView, last: &Hash) -> Result<(OrderView, Vec<Heard>), UserError> {
-    let (subject, mut heard) = (names::subject(&order.subject)?, history(firm, &order)?);
-    let place = heard.iter().position(|heard| heard.stored.record.id() == *last);
-    heard.truncate(place.ok_or_else(too_early)? + 1);
+/// An order's agreed terms and history as of record `last`, so that a reprinted invoice is identical. Transport data
+/// stays current, because the invoice travels with the goods.
+fn order_as_of(
+    workspace: &Workspace,
+    order: OrderView,
+    last: &Hash,
+) -> Result<(OrderView, Vec<DecodedRecord>), UserError> {
+    let (subject, mut history) = (names::parse_subject(&order.subject)?, order_history(workspace, &order)?);
+    let index = history.iter().position(|history| history.stored.record.id() == *last);
+    history.truncate(index.ok_or_else(too_early_error)? + 1);
     let mut state: Option<State> = None;
-    for heard in &heard {
-        state = Some(heard.after(firm, &subject, state.as_ref())?);
+    for history in &history {
+        state = Some(history.state_after(workspace, &subject, state.as_ref())?);
     }
     let then = Entry {
-        state: Arc::new(state.ok_or_else(too_early)?),
-        ..firm.node.entry(&subject)?.ok_or_else(too_early)?
+        state: Arc::new(state.ok_or_else(too_early_error)?),
+        ..workspace.node.entry(&subject)?.ok_or_else(too_early_error)?
     };
-    let told: Vec<_> = heard.iter().map(Heard::told).collect();
-    let then = view::order(&subject, &then, &told, firm.clock.now()).ok_or_else(too_early)?;
+    let committed: Vec<_> = history.iter().map(DecodedRecord::as_committed).collect();
+    let then = view::order(&subject, &then, &committed, workspace.clock.now()).ok_or_else(too_early_error)?;
     let order = OrderView {
         lines: then.lines,
         delivery: then.delivery,
@@ -139,15 +146,15 @@ fn as_of(firm: &Firm, order: OrderView, last: &Hash) -> Result<(OrderView, Vec<H
         prices: then.prices,
         ..order
     };
-    Ok((order, heard))
+    Ok((order, history))
 }
 
-/// What an order says by now, with every change that was agreed on.
-fn as_agreed(firm: &Firm, order: &OrderView, agreement: &Agreement) -> Result<Deal, UserError> {
-    let delivery = order.delivery.as_ref().ok_or_else(too_early)?;
+/// The terms of an order, with all agreed changes.
+fn agreed_deal(workspace: &Workspace, order: &OrderView, agreement: &Agreement) -> Result<Deal, UserError> {
+    let delivery = order.delivery.as_ref().ok_or_else(too_early_error)?;
     let lines = order.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
-    deal(
-        firm,
+    build_deal(
+        workspace,
         order,
         lines.collect(),
         delivery,
@@ -156,29 +163,35 @@ fn as_agreed(firm: &Firm, order: &OrderView, agreement: &Agreement) -> Result<De
     )
 }
 
-/// A trade as it was agreed on, and the records that say so: for papers of what stands on it.
-pub(crate) fn agreed(firm: &Firm, order: &OrderView) -> Result<(Deal, Shown), UserError> {
-    let agreement = Agreement::of(order, &history(firm, order)?)?;
-    Ok((as_agreed(firm, order, &agreement)?, agreement.shown(false)))
+/// The agreed terms and their source records, for PDFs of subjects that depend on the order.
+pub(crate) fn agreed_deal_with_sources(
+    workspace: &Workspace,
+    order: &OrderView,
+) -> Result<(Deal, ShownFields), UserError> {
+    let agreement = Agreement::from_history(order, &order_history(workspace, order)?)?;
+    Ok((
+        agreed_deal(workspace, order, &agreement)?,
+        agreement.shown_fields(false),
+    ))
 }
 
-fn deal(
-    firm: &Firm,
+fn build_deal(
+    workspace: &Workspace,
     order: &OrderView,
     lines: Vec<(&str, &Quantity)>,
     delivery: &Delivery,
     priced: Option<&Hash>,
     issued: Time,
 ) -> Result<Deal, UserError> {
-    let prices = priced.map(|record| confided::<Prices>(firm, record, "prices"));
-    // Who names more or fewer prices than goods has named none.
+    let prices = priced.map(|record| read_private_field::<Prices>(workspace, record, "prices"));
+    // Ignore prices whose count does not match the lines.
     let prices = prices.transpose()?.flatten();
     let prices = prices.filter(|prices| prices.lines.len() == lines.len());
     Ok(Deal {
         number: order.number.clone(),
-        seller: letterhead_at(firm, &order.seller, Some(issued))?,
-        buyer: letterhead_at(firm, &order.buyer, Some(issued))?,
-        goods: goods::ordered(firm, order, &lines, issued)?,
+        seller: letterhead_at(workspace, &order.seller, Some(issued))?,
+        buyer: letterhead_at(workspace, &order.buyer, Some(issued))?,
+        goods: goods::order_lines(workspace, order, &lines, issued)?,
         delivery: delivery.clone(),
         periods: order.periods,
         prices,
@@ -186,17 +199,17 @@ fn deal(
     })
 }
 
-/// What both have agreed on.
-pub(crate) fn confirmation(firm: &Firm, order: &OrderView) -> Result<Filled, UserError> {
+/// Builds the PDF content of an order confirmation.
+pub(crate) fn confirmation(workspace: &Workspace, order: &OrderView) -> Result<PdfData, UserError> {
     if order.stage != OrderStage::Agreed {
-        return Err(too_early());
+        return Err(too_early_error());
     }
-    let agreement = Agreement::of(order, &history(firm, order)?)?;
-    let mut deal = as_agreed(firm, order, &agreement)?;
-    deal.note = printed_note(firm, &agreement.ordered.0)?;
-    Ok(Filled {
-        rests_on: agreement.shown(true),
-        content: Content::OrderConfirmation(OrderConfirmation {
+    let agreement = Agreement::from_history(order, &order_history(workspace, order)?)?;
+    let mut deal = agreed_deal(workspace, order, &agreement)?;
+    deal.note = printed_note(workspace, &agreement.ordered.0)?;
+    Ok(PdfData {
+        source_records: agreement.shown_fields(true),
+        content: PdfContent::OrderConfirmation(OrderConfirmation {
             deal,
             ordered: agreement.ordered.1,
             accepted: agreement.accepted,
@@ -205,150 +218,162 @@ pub(crate) fn confirmation(firm: &Firm, order: &OrderView) -> Result<Filled, Use
     })
 }
 
-/// What is to be paid, as customs of both sides want to read it.
-pub(crate) fn invoice(firm: &Firm, invoice: &InvoiceView) -> Result<Filled, UserError> {
-    let Some(View::Order(order)) = detail::view(firm, &names::subject(&invoice.order)?)? else {
-        return Err(too_early());
+/// Builds the PDF content of a commercial invoice, with the details that both customs authorities require.
+pub(crate) fn invoice(workspace: &Workspace, invoice: &InvoiceView) -> Result<PdfData, UserError> {
+    let Some(View::Order(order)) = detail::view(workspace, &names::parse_subject(&invoice.order)?)? else {
+        return Err(too_early_error());
     };
     let (Ok(record), Ok(at), Ok(due)) = (
         invoice.record.parse::<Hash>(),
         invoice.made.parse::<Time>(),
         invoice.due.parse::<Time>(),
     ) else {
-        return Err(too_early());
+        return Err(too_early_error());
     };
-    let (order, heard) = as_of(firm, order, &record)?;
+    let (order, history) = order_as_of(workspace, order, &record)?;
     let agreement = Agreement {
         issued: at,
-        ..Agreement::of(&order, &heard)?
+        ..Agreement::from_history(&order, &history)?
     };
-    let mut rests_on = agreement.shown(false);
-    let mut deal = as_agreed(firm, &order, &agreement)?;
-    deal.note = printed_note(firm, &record)?;
-    let amount = amount(firm, invoice, &record, &mut rests_on)?;
-    let taken_off = match (&deal.prices, &amount) {
-        (Some(prices), Some(asked)) => taken_off(firm, &order, prices, (asked, at), &mut rests_on)?,
+    let mut source_records = agreement.shown_fields(false);
+    let mut deal = agreed_deal(workspace, &order, &agreement)?;
+    deal.note = printed_note(workspace, &record)?;
+    let amount = invoice_amount(workspace, invoice, &record, &mut source_records)?;
+    let deducted = match (&deal.prices, &amount) {
+        (Some(prices), Some(invoiced)) => deductions(workspace, &order, prices, (invoiced, at), &mut source_records)?,
         _ => Vec::new(),
     };
-    let payee = payee(firm, invoice, &mut rests_on)?;
-    let shipment = only_shipment(firm, &order)?;
+    let payee = pledge_payee(workspace, invoice, &mut source_records)?;
+    let shipment = only_shipment(workspace, &order)?;
     let packages = shipment.as_ref().map(|shipment| shipment.packages.as_slice());
     let packages = packages.filter(|packages| !packages.is_empty());
     let elsewhere = shipment.as_ref().filter(|shipment| shipment.consignee != order.buyer);
-    let consignee = elsewhere.map(|shipment| letterhead_at(firm, &shipment.consignee, Some(at)));
-    Ok(Filled {
-        content: Content::Invoice(Invoice {
+    let consignee = elsewhere.map(|shipment| letterhead_at(workspace, &shipment.consignee, Some(at)));
+    Ok(PdfData {
+        content: PdfContent::Invoice(Invoice {
             number: invoice.number.clone(),
             deal,
             at,
             due,
             amount,
-            taken_off,
-            contract: order.contract.as_deref().map(number).transpose()?,
+            deductions: deducted,
+            contract: order.contract.as_deref().map(subject_number).transpose()?,
             payee,
             consignee: consignee.transpose()?,
             transport: shipment
                 .as_ref()
-                .map(|shipment| transport(firm, shipment))
+                .map(|shipment| transport_details(workspace, shipment))
                 .transpose()?,
             packages: packages.and_then(|packages| u32::try_from(packages.len()).ok()),
             gross_grams: packages.and_then(|packages| packages.iter().map(|package| package.gross_grams).sum()),
             statement_of_origin: None,
         }),
         record: None,
-        rests_on,
+        source_records,
     })
 }
 
-/// What an invoice asks for. A lender does not read it there: the seller has passed it on with the request for money.
-fn amount(firm: &Firm, invoice: &InvoiceView, record: &Hash, rests_on: &mut Shown) -> Result<Option<Money>, UserError> {
-    rests_on.push((*record, with_notes(&["amount"])));
-    let amount = confided(firm, record, "amount")?;
+/// The invoice amount. A lender cannot read it on the invoice and takes it from the seller's financing request.
+fn invoice_amount(
+    workspace: &Workspace,
+    invoice: &InvoiceView,
+    record: &Hash,
+    source_records: &mut ShownFields,
+) -> Result<Option<Money>, UserError> {
+    source_records.push((*record, with_notes(&["amount"])));
+    let amount = read_private_field(workspace, record, "amount")?;
     let Some(finance) = invoice.pledged.as_ref().filter(|_| amount.is_none()) else {
         return Ok(amount);
     };
-    let heard = timeline::history(firm, &names::subject(finance)?)?;
-    let Some(asked) = heard.first().map(|heard| heard.stored.record.id()) else {
+    let history = timeline::history(workspace, &names::parse_subject(finance)?)?;
+    let Some(request_id) = history.first().map(|history| history.stored.record.id()) else {
         return Ok(None);
     };
-    let passed_on = confided(firm, &asked, "amount")?;
-    // The evidence of an invoice does not reach that far, so nothing of it is opened there.
-    rests_on.extend(passed_on.is_some().then(|| (asked, Vec::new())));
-    Ok(passed_on)
+    let forwarded = read_private_field(workspace, &request_id, "amount")?;
+    // The invoice's evidence does not include the request, so none of its fields is opened.
+    source_records.extend(forwarded.is_some().then(|| (request_id, Vec::new())));
+    Ok(forwarded)
 }
 
-/// What was paid or is owed under clauses of the contract, if that is what the invoice takes off the value of its order.
-fn taken_off(
-    firm: &Firm,
+/// The amounts paid or owed under contract clauses, if they explain the difference between the order total and the
+/// invoice amount.
+fn deductions(
+    workspace: &Workspace,
     order: &OrderView,
     prices: &Prices,
-    (asked, issued): (&Money, Time),
-    rests_on: &mut Shown,
+    (invoiced, issued): (&Money, Time),
+    source_records: &mut ShownFields,
 ) -> Result<Vec<(LocalText, i64)>, UserError> {
-    let contract = order.contract.as_deref().map(names::subject).transpose()?;
+    let contract = order.contract.as_deref().map(names::parse_subject).transpose()?;
     let Some(contract) = contract else {
         return Ok(Vec::new());
     };
-    let Some(View::Contract(view)) = detail::view(firm, &contract)? else {
+    let Some(View::Contract(view)) = detail::view(workspace, &contract)? else {
         return Ok(Vec::new());
     };
-    let heard = timeline::history(firm, &contract)?;
-    // A deposit that came after the invoice may be what the invoice asked for.
-    let came_later = |place: usize| {
-        let of_clause =
-            |one: &&Heard| matches!(&one.payload, Payload::ObligationMet(met) if usize::from(met.clause) == place);
-        heard.iter().find(of_clause).is_some_and(|one| one.stored.time > issued)
+    let history = timeline::history(workspace, &contract)?;
+    // A deposit paid after the invoice may be the payment of that invoice.
+    let came_later = |index: usize| {
+        let of_clause = |one: &&DecodedRecord| matches!(&one.payload, Payload::ObligationMet(met) if usize::from(met.clause) == index);
+        history
+            .iter()
+            .find(of_clause)
+            .is_some_and(|one| one.stored.time > issued)
     };
     // The buyer's deposits and the seller's penalties.
-    let met = view.clauses.into_iter().enumerate().filter(|(place, clause)| {
+    let met = view.clauses.into_iter().enumerate().filter(|(index, clause)| {
         let is_deposit = matches!(clause.clause.when, Condition::Due { .. });
-        let counts = is_deposit == (clause.clause.debtor() == Side::Buyer) && !(is_deposit && came_later(*place));
+        let counts = is_deposit == (clause.clause.debtor() == Side::Buyer) && !(is_deposit && came_later(*index));
         clause.met > Bps(0) && counts
     });
     let off: Vec<(LocalText, i64)> = met
         .map(|(_, clause)| (clause.title, clause.met.of(prices.total())))
         .collect();
     let sum: i64 = off.iter().map(|(_, amount)| amount).sum();
-    if off.is_empty() || asked.currency != prices.currency || prices.total() - sum != asked.amount {
+    if off.is_empty() || invoiced.currency != prices.currency || prices.total() - sum != invoiced.amount {
         return Ok(Vec::new());
     }
-    let said = heard
+    let settlements = history
         .iter()
-        .filter(|heard| matches!(heard.payload, Payload::ObligationMet(_)));
-    rests_on.extend(said.map(|heard| (heard.stored.record.id(), Vec::new())));
+        .filter(|history| matches!(history.payload, Payload::ObligationMet(_)));
+    source_records.extend(settlements.map(|history| (history.stored.record.id(), Vec::new())));
     Ok(off)
 }
 
-/// Who is paid instead of the seller, as long as something is left to pay: the lender to whom the invoice is pledged.
-fn payee(firm: &Firm, invoice: &InvoiceView, rests_on: &mut Shown) -> Result<Option<Letterhead>, UserError> {
-    let lender = invoice.lender.as_deref().and_then(who);
-    let Some(lender) = lender.filter(|_| invoice.standing != InvoiceStanding::Settled) else {
+/// The lender holding the pledged invoice, which is paid instead of the seller until the invoice is settled.
+fn pledge_payee(
+    workspace: &Workspace,
+    invoice: &InvoiceView,
+    source_records: &mut ShownFields,
+) -> Result<Option<Letterhead>, UserError> {
+    let lender = invoice.lender.as_deref().and_then(parse_party);
+    let Some(lender) = lender.filter(|_| invoice.standing != InvoiceStatus::Settled) else {
         return Ok(None);
     };
-    let heard = timeline::history(firm, &names::subject(&invoice.subject)?)?;
-    let mut pledges = heard.iter().rev();
-    let pledge = pledges.find(|heard| matches!(heard.payload, Payload::FinanceAccepted(_)));
-    rests_on.extend(pledge.map(|heard| (heard.stored.record.id(), Vec::new())));
-    letterhead(firm, &lender).map(Some)
+    let history = timeline::history(workspace, &names::parse_subject(&invoice.subject)?)?;
+    let mut pledges = history.iter().rev();
+    let pledge = pledges.find(|history| matches!(history.payload, Payload::FinanceAccepted(_)));
+    source_records.extend(pledge.map(|history| (history.stored.record.id(), Vec::new())));
+    letterhead(workspace, &lender).map(Some)
 }
 
-/// The shipment of an order that has one; of several nobody has said which an invoice is for.
-fn only_shipment(firm: &Firm, order: &OrderView) -> Result<Option<ShipmentView>, UserError> {
+/// The order's shipment, if it has exactly one: an invoice does not record which of several it covers.
+fn only_shipment(workspace: &Workspace, order: &OrderView) -> Result<Option<ShipmentView>, UserError> {
     let [only] = order.shipments.as_slice() else {
         return Ok(None);
     };
-    Ok(match detail::view(firm, &names::subject(&only.subject)?)? {
+    Ok(match detail::view(workspace, &names::parse_subject(&only.subject)?)? {
         Some(View::Shipment(shipment)) => Some(shipment),
         _ => None,
     })
 }
 
-fn transport(firm: &Firm, shipment: &ShipmentView) -> Result<Transport, UserError> {
+fn transport_details(workspace: &Workspace, shipment: &ShipmentView) -> Result<Transport, UserError> {
     let (Some(first), Some(last)) = (shipment.legs.first(), shipment.legs.last()) else {
-        return Err(too_early());
+        return Err(too_early_error());
     };
-    let heard = timeline::history(firm, &names::subject(&shipment.subject)?)?;
-    let sealed = heard.iter().rev().find_map(|heard| match &heard.payload {
+    let history = timeline::history(workspace, &names::parse_subject(&shipment.subject)?)?;
+    let sealed = history.iter().rev().find_map(|history| match &history.payload {
         Payload::Departed(departed) if !departed.seals.is_empty() => Some(departed.seals.clone()),
         _ => None,
     });
@@ -370,16 +395,16 @@ fn transport(firm: &Firm, shipment: &ShipmentView) -> Result<Transport, UserErro
     })
 }
 
-/// What is in which package.
-pub(crate) fn packing_list(firm: &Firm, shipment: &ShipmentView) -> Result<Filled, UserError> {
+/// Builds the PDF content of a packing list.
+pub(crate) fn packing_list(workspace: &Workspace, shipment: &ShipmentView) -> Result<PdfData, UserError> {
     let mut packed = shipment.movements.iter().filter(|one| one.event == "packed");
-    let packed = packed.next_back().ok_or_else(too_early)?.at.time;
-    let (mut rests_on, mut orders, mut invoices) = (Vec::new(), Vec::new(), Vec::new());
-    for heard in timeline::history(firm, &names::subject(&shipment.subject)?)? {
-        match &heard.payload {
+    let packed = packed.next_back().ok_or_else(too_early_error)?.at.time;
+    let (mut source_records, mut orders, mut invoices) = (Vec::new(), Vec::new(), Vec::new());
+    for decoded in timeline::history(workspace, &names::parse_subject(&shipment.subject)?)? {
+        match &decoded.payload {
             Payload::ShipmentPlanned(plan) => {
                 for order in plan.orders.iter().flatten() {
-                    if let Some(View::Order(order)) = detail::view(firm, order)? {
+                    if let Some(View::Order(order)) = detail::view(workspace, order)? {
                         let alone = order.shipments.len() == 1;
                         let numbers = order.invoices.into_iter().map(|invoice| invoice.number);
                         invoices.extend(numbers.filter(|_| alone));
@@ -390,19 +415,19 @@ pub(crate) fn packing_list(firm: &Firm, shipment: &ShipmentView) -> Result<Fille
             Payload::ShipmentAmended(_) | Payload::Packed(_) | Payload::Departed(_) => {}
             _ => continue,
         }
-        rests_on.push((heard.stored.record.id(), Vec::new()));
+        source_records.push((decoded.stored.record.id(), Vec::new()));
     }
-    Ok(Filled {
-        content: Content::PackingList(PackingList {
-            consignor: letterhead(firm, &shipment.consignor)?,
-            consignee: letterhead(firm, &shipment.consignee)?,
-            transport: transport(firm, shipment)?,
+    Ok(PdfData {
+        content: PdfContent::PackingList(PackingList {
+            consignor: letterhead(workspace, &shipment.consignor)?,
+            consignee: letterhead(workspace, &shipment.consignee)?,
+            transport: transport_details(workspace, shipment)?,
             orders,
             invoices,
             at: packed,
-            packages: goods::packed(firm, &shipment.packages)?,
+            packages: goods::package_lines(workspace, &shipment.packages)?,
         }),
         record: None,
-        rests_on,
+        source_records,
     })
 }

@@ -1,24 +1,24 @@
-//! How much clients may send. Many of them send evenly, and not a block's worth at once whenever a block is committed; so what a block
-//! makes room for is given out over the time until the next.
+//! Paces benchmark clients. Real clients send evenly, so the capacity that a committed block frees is released
+//! gradually until the next block.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
-/// Committed records, as if they were committed one by one.
-pub struct Flow(Mutex<Steps>);
+/// Smooths the count of committed records, as if they were committed one by one.
+pub struct Pacer(Mutex<PacerState>);
 
-struct Steps {
+struct PacerState {
     committed: u64,
     at: Instant,
-    /// What the newest step added, and how long the one before had taken.
+    /// Records added by the latest step, and the duration of the step before it.
     step: u64,
     seconds: f64,
 }
 
-impl Flow {
-    /// So many are committed, and none of them by these clients.
+impl Pacer {
+    /// Starts at `committed` records, none of them from these clients.
     pub fn new(committed: u64, now: Instant) -> Self {
-        Self(Mutex::new(Steps {
+        Self(Mutex::new(PacerState {
             committed,
             at: now,
             step: 0,
@@ -26,8 +26,8 @@ impl Flow {
         }))
     }
 
-    /// How many of `committed` have made room by now.
-    pub fn even(&self, committed: u64, now: Instant) -> u64 {
+    /// The smoothed value of `committed` at `now`.
+    pub fn smoothed(&self, committed: u64, now: Instant) -> u64 {
         let mut steps = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if committed > steps.committed {
             steps.seconds = (now - steps.at).as_secs_f64();
@@ -45,10 +45,10 @@ mod tests {
     use std::time::Duration;
 
     #[test]
-    fn what_a_step_adds_is_given_out_over_the_time_that_the_last_one_took() {
+    fn releases_step_over_duration_of_previous_step() {
         let start = Instant::now();
         let at = |millis| start + Duration::from_millis(millis);
-        let flow = Flow::new(100, start);
+        let pacer = Pacer::new(100, start);
         for (millis, committed, even) in [
             (0, 100, 100),
             (400, 4_100, 100),
@@ -59,7 +59,7 @@ mod tests {
             (1_300, 8_100, 6_100),
             (9_000, 8_100, 8_100),
         ] {
-            assert_eq!(flow.even(committed, at(millis)), even, "after {millis} ms");
+            assert_eq!(pacer.smoothed(committed, at(millis)), even, "after {millis} ms");
         }
     }
 }

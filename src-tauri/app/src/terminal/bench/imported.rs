@@ -1,7 +1,7 @@
-//! How long an import takes, signatures and confirmation included.
+//! Benchmarks a spreadsheet import, including signing and confirmation.
 
 use super::measure::rounded;
-use super::solo::scratch;
+use super::solo::scratch_path;
 use crate::{App, Options, UserError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 use std::fmt::Write;
 use std::time::Instant;
 
-/// `bench import`: a sheet of `records` products into a new ledger.
+/// `bench import`: imports a sheet of `records` products into a new ledger.
 pub fn run(records: usize) -> Result<Value, UserError> {
-    let path = scratch("import")?;
+    let path = scratch_path("import")?;
     let outcome = measure(&path, records);
-    let _left = std::fs::remove_dir_all(&path);
+    let _ignored = std::fs::remove_dir_all(&path);
     outcome
 }
 

@@ -1,8 +1,8 @@
-//! What a search among many goods on offer costs: a page of the table with its counts, by words in three languages and by filters.
+//! Benchmarks marketplace search: a table page with its counts, by text in three languages and by filters.
 
-use super::grown::milliseconds;
+use super::grown::elapsed_ms;
 use super::measure::{quantile, rounded};
-use super::solo::{BenchNode, confirmed, found, scratch};
+use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
 use super::traffic::{FIRMS, Traffic, payload};
 use crate::UserError;
 use ledger::{Party, Record};
@@ -13,11 +13,11 @@ use std::time::Instant;
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::view::OfferFilter;
 
-/// Each search is asked so often.
-const LOOKS: usize = 25;
-/// Products that are signed and confirmed in one go.
-const STEP: usize = 2_000;
-/// What is on offer: names in three languages, HS code, material.
+/// Repetitions of each query.
+const QUERY_RUNS: usize = 25;
+/// Products submitted per batch.
+const PRODUCTS_PER_BATCH: usize = 2_000;
+/// The listed goods: names in three languages, HS code, material.
 const GOODS: [([&str; 3], &str, &str); 4] = [
     (["Duvet cover", "被套", "Bettbezug"], "630221", "cotton"),
     (["Tea caddy", "茶叶罐", "Teedose"], "732399", "steel"),
@@ -27,88 +27,89 @@ const GOODS: [([&str; 3], &str, &str); 4] = [
 const ORIGINS: [&str; 3] = ["CN", "VN", "DE"];
 const YEAR: i64 = 365 * 24 * 60 * 60 * 1000;
 
-/// `bench market`: among half as many products as records, since each is defined and listed.
+/// `bench market`: uses `records / 2` products, since each takes one record to define and one to list.
 pub fn run(records: usize) -> Result<Value, UserError> {
-    let path = scratch("market")?;
+    let path = scratch_path("market")?;
     let outcome = measure(&path, records / 2);
-    let _left = std::fs::remove_dir_all(&path);
+    let _ignored = std::fs::remove_dir_all(&path);
     outcome
 }
 
 fn measure(path: &Path, products: usize) -> Result<Value, UserError> {
-    let bench = filled(path, products)?;
+    let bench = filled_ledger(path, products)?;
     let mut all = Vec::new();
     let mut searches = serde_json::Map::new();
     for (name, query) in queries(products) {
-        let mut found = Vec::with_capacity(LOOKS);
+        let mut latencies = Vec::with_capacity(QUERY_RUNS);
         let mut total = 0;
-        for _ in 0..LOOKS {
+        for _ in 0..QUERY_RUNS {
             let start = Instant::now();
             total = bench.node.rows(&query)?.total;
-            found.push(milliseconds(start));
+            latencies.push(elapsed_ms(start));
         }
         if total == 0 {
             return Err(UserError::new("bench.not-found").with("value", name));
         }
-        found.sort_by(f64::total_cmp);
-        let p50 = rounded(quantile(&found, 0.5));
+        latencies.sort_by(f64::total_cmp);
+        let p50 = rounded(quantile(&latencies, 0.5));
         searches.insert(name, json!({"found": total, "p50_ms": p50}));
-        all.extend(found);
+        all.extend(latencies);
     }
     all.sort_by(f64::total_cmp);
     let [p50, p99] = [0.5, 0.99].map(|share| rounded(quantile(&all, share)));
     Ok(json!({"products": products, "p50_ms": p50, "p99_ms": p99, "searches": searches}))
 }
 
-fn filled(path: &Path, products: usize) -> Result<BenchNode, UserError> {
-    let bench = found(path)?;
+fn filled_ledger(path: &Path, products: usize) -> Result<BenchNode, UserError> {
+    let bench = create_ledger(path)?;
     let mut traffic = Traffic::new(bench.node.network(), SystemClock.now(), 1)?;
     let sellers = traffic.operators(FIRMS);
-    for batch in traffic.founding()? {
-        confirmed(bench.node.submit(batch)?)?;
+    for batch in traffic.setup_records()? {
+        ensure_confirmed(bench.node.submit(batch)?)?;
     }
-    for first in (0..products).step_by(STEP) {
-        let mut batch = Vec::with_capacity(2 * STEP);
-        for number in first..products.min(first + STEP) {
-            batch.extend(offer(&mut traffic, &sellers, number)?);
+    for first in (0..products).step_by(PRODUCTS_PER_BATCH) {
+        let mut batch = Vec::with_capacity(2 * PRODUCTS_PER_BATCH);
+        for number in first..products.min(first + PRODUCTS_PER_BATCH) {
+            batch.extend(listing_records(&mut traffic, &sellers, number)?);
         }
-        confirmed(bench.node.submit(batch)?)?;
+        ensure_confirmed(bench.node.submit(batch)?)?;
     }
-    bench.node.views_ready();
+    bench.node.wait_for_views();
     Ok(bench)
 }
 
-/// A product and its page; of one in ten a certificate bears out that it is safe.
-fn offer(traffic: &mut Traffic, firms: &[Party], number: usize) -> Result<Vec<Record>, UserError> {
+/// The records that define and list a product; every tenth has a safety claim backed by a certificate.
+fn listing_records(traffic: &mut Traffic, firms: &[Party], number: usize) -> Result<Vec<Record>, UserError> {
     let ([en, zh, de], hs, material) = GOODS[number % GOODS.len()];
     let (seller, certifier) = (number % firms.len(), (number + 1) % firms.len());
     let own = format!("P-{number}");
     let product = format!("product:{}:{own}", firms[seller]);
     let defined = json!({"number": own, "name": {"en": en, "zh": zh, "de": de}, "unit": "H87", "hs": hs});
-    let mut said = vec![(seller, "supply-chain.product-defined.1", defined)];
+    let mut drafts = vec![(seller, "supply-chain.product-defined.1", defined)];
     let mut claims = Vec::new();
     if number.is_multiple_of(10) {
         let certified = json!({"number": own, "standard": "EN 71-3", "holder": firms[seller], "scope": [product],
             "about": ["safety"], "valid_from": SystemClock.now(), "valid_until": SystemClock.now().plus_millis(YEAR)});
-        said.push((certifier, "marketplace.certified.1", certified));
+        drafts.push((certifier, "marketplace.certified.1", certified));
         let evidence = format!("certificate:{}:{own}", firms[certifier]);
         claims.push(json!({"about": "safety", "text": {"en": "Harms nobody."}, "evidence": evidence}));
     }
     let page = json!({"brand": format!("Brand {}", number % 500), "origin": ORIGINS[number % ORIGINS.len()],
         "materials": [{"name": {"en": material}, "percent": 100}], "pictures": [], "identifiers": {}, "claims": claims});
-    said.push((
+    drafts.push((
         seller,
         "marketplace.listed.1",
         json!({"product": product, "page": page}),
     ));
-    said.into_iter()
-        .map(|(firm, kind, body)| traffic.sign(firm, &payload(kind, body)?))
+    drafts
+        .into_iter()
+        .map(|(signer, kind, body)| traffic.sign(signer, &payload(kind, body)?))
         .collect()
 }
 
 fn queries(products: usize) -> Vec<(String, RowQuery)> {
     let query = |text: &str, offers: OfferFilter| RowQuery {
-        types: vec!["listing".to_owned()],
+        type_filter: vec!["listing".to_owned()],
         text: text.to_owned(),
         offers,
         sort: "at".to_owned(),
@@ -119,7 +120,7 @@ fn queries(products: usize) -> Vec<(String, RowQuery)> {
         ..RowQuery::default()
     };
     let number = format!("P-{}", products / 2);
-    let words = [
+    let texts = [
         "",
         "被套",
         "laufschuh",
@@ -129,7 +130,7 @@ fn queries(products: usize) -> Vec<(String, RowQuery)> {
         "jilin",
         number.as_str(),
     ];
-    let words = words.map(|text| (text.to_owned(), query(text, OfferFilter::default())));
+    let texts = texts.map(|text| (text.to_owned(), query(text, OfferFilter::default())));
     let origin = OfferFilter {
         origin: Some("VN".to_owned()),
         seat: Some("CN".to_owned()),
@@ -148,5 +149,5 @@ fn queries(products: usize) -> Vec<(String, RowQuery)> {
         ("chapter 63, borne out to be safe", query("", backed)),
     ];
     let filtered = filtered.map(|(name, query)| (name.to_owned(), query));
-    words.into_iter().chain(filtered).collect()
+    texts.into_iter().chain(filtered).collect()
 }

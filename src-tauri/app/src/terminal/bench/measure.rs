@@ -1,4 +1,4 @@
-//! Clocks and scales.
+//! Measurement helpers for benchmarks: CPU time, memory, file size and quantiles.
 
 use std::path::Path;
 
@@ -27,17 +27,17 @@ pub fn rss() -> f64 {
 }
 
 /// The size of a file in bytes, 0 if it is not there.
-pub fn size(path: &Path) -> f64 {
+pub fn file_size(path: &Path) -> f64 {
     std::fs::metadata(path).map_or(0.0, |data| data.len() as f64)
 }
 
-/// The value below which a share of the sorted values lies.
+/// The quantile `share` of sorted values.
 pub fn quantile(sorted: &[f64], share: f64) -> f64 {
     let at = (share * (sorted.len().saturating_sub(1)) as f64).round() as usize;
     sorted.get(at).copied().unwrap_or(0.0)
 }
 
-/// Rounded to three digits behind the point, for reading.
+/// Rounds to three decimal places.
 pub fn rounded(value: f64) -> f64 {
     (value * 1000.0).round() / 1000.0
 }

@@ -1,4 +1,5 @@
-//! `sealroad bench`: measures, and prints what it measured. Ratios within one run count; absolute figures are the machine's.
+//! `sealroad bench`: runs benchmarks and prints the results. Compare ratios within one run; absolute figures depend on
+//! the machine.
 
 pub mod traffic;
 
@@ -17,36 +18,36 @@ mod solo;
 mod validator;
 
 use crate::UserError;
-use mix::Mix;
+use mix::Workload;
 use serde_json::Value;
 
-/// What is measured, and how much of it.
+/// Selects a benchmark and its size.
 #[derive(Clone, Debug, clap::Args)]
-pub struct Bench {
-    /// What: solo, start, search, market, rooms, verify, import, network, desktop, light, answers.
+pub struct BenchArgs {
+    /// The benchmark: solo, start, search, market, rooms, verify, import, network, desktop, light, answers.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
     pub records: usize,
-    /// network, desktop: how many validators, a process each.
+    /// network, desktop: number of validators, each in its own process.
     #[arg(long, default_value_t = 4)]
     pub validators: usize,
-    /// network: for how many seconds at full rate.
+    /// network: seconds at full rate.
     #[arg(long, default_value_t = 120)]
     pub seconds: u64,
-    /// network: and then for how many at half of that rate.
+    /// network: further seconds at half that rate.
     #[arg(long, default_value_t = 0)]
     pub soak: u64,
-    /// solo, network: records of all rooms, as whole trades bring them, and not shipments alone.
+    /// solo, network: use the records of whole trades across all systems, not only shipments.
     #[arg(long)]
     pub rooms: bool,
     /// light, answers: how many blocks the chain has.
     #[arg(long, default_value_t = 1_000_000)]
     pub blocks: u64,
-    /// A validator of a measured network: its folder.
+    /// Internal: data folder of a benchmark validator.
     #[arg(long, hide = true)]
     pub folder: Option<std::path::PathBuf>,
-    /// A validator of a measured network: its seat.
+    /// Internal: index of a benchmark validator.
     #[arg(long, hide = true, default_value_t = 0)]
     pub seat: usize,
     /// Print JSON on one line.
@@ -54,12 +55,12 @@ pub struct Bench {
     pub json: bool,
 }
 
-/// Runs one measurement; the answer is what `--json` prints.
+/// Runs one benchmark and returns the JSON that `--json` prints.
 ///
 /// # Errors
-/// It cannot be carried out; a measurement that ran and fell short is not an error.
-pub fn run(bench: &Bench) -> Result<Value, UserError> {
-    let (records, mix) = (bench.records, Mix::of(bench.rooms));
+/// The benchmark cannot run. Missing a target is not an error.
+pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
+    let (records, mix) = (bench.records, Workload::from_flag(bench.rooms));
     match bench.what.as_str() {
         "network" => network::run(bench.validators, bench.seconds, bench.soak, mix),
         "desktop" => desktop::run(bench.validators),
@@ -76,11 +77,11 @@ pub fn run(bench: &Bench) -> Result<Value, UserError> {
     }
 }
 
-/// Runs one validator of a measured network.
+/// Runs one validator of a benchmark network.
 ///
 /// # Errors
-/// Its folder is none, or it cannot listen.
-pub fn validator(bench: &Bench) -> Result<u8, UserError> {
+/// Its folder is invalid, or it cannot listen.
+pub fn run_validator(bench: &BenchArgs) -> Result<u8, UserError> {
     let folder = bench.folder.as_deref().unwrap_or_else(|| std::path::Path::new("."));
     validator::run(folder, bench.seat).map(|()| 0)
 }

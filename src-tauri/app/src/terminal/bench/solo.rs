@@ -1,7 +1,7 @@
-//! How many records a solo node confirms in a second, beside what the same threads could do at best with the same bytes.
+//! Benchmarks the throughput of a solo node, against the baseline of the same threads on the same bytes.
 
-use super::measure::{cpu_ms, quantile, rounded, rss, size};
-use super::mix::{BATCH as REQUEST, Mix, apart, kinds};
+use super::measure::{cpu_ms, file_size, quantile, rounded, rss};
+use super::mix::{RECORDS_PER_REQUEST as REQUEST, Workload, count_kinds, encode_each};
 use super::traffic::Traffic;
 use crate::UserError;
 use ledger::{
@@ -14,13 +14,13 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
-/// Records are sent in batches of this many, as an import does; several batches are under way at once.
+/// Records per batch, as in an import. Several batches are in flight at once.
 const BATCH: usize = 240;
-const UNDER_WAY: usize = 48;
-/// Afterwards so many are sent one by one, …
-const LONE: usize = 240;
-/// … and so many, spread over the run, are checked by evidence.
-const EVIDENCE: usize = 1000;
+const MAX_BATCHES_IN_FLIGHT: usize = 48;
+/// Number of single records whose latency is measured afterwards.
+const LATENCY_SAMPLES: usize = 240;
+/// Number of records, spread over the run, that are verified through evidence.
+const EVIDENCE_SAMPLES: usize = 1000;
 
 /// A node in a folder of its own, removed at the end.
 pub struct BenchNode {
@@ -28,12 +28,12 @@ pub struct BenchNode {
     pub node: Arc<Node>,
 }
 
-/// Founds a ledger in a new folder; the first firm of [`Traffic`] with seed 1 governs it.
-pub fn found(path: &Path) -> Result<BenchNode, UserError> {
+/// Creates a ledger in a new folder, governed by the first firm of [`Traffic`] with seed 1.
+pub fn create_ledger(path: &Path) -> Result<BenchNode, UserError> {
     let folder = DataFolder::open(path)?;
     let vote = SecretKey::from_seed(&node::random()?);
     let now = SystemClock.now();
-    // The parties do not depend on the network, so they are known before it.
+    // Parties do not depend on the network id, so they can be derived before the genesis.
     let parties = Traffic::new(Hash::of(b""), now, 1)?.operators(1).into_iter();
     let validator = parties.map(|party| Validator {
         key: vote.public(),
@@ -44,30 +44,30 @@ pub fn found(path: &Path) -> Result<BenchNode, UserError> {
     let set = set.map_err(|error| UserError::new("bad-record").with("what", error))?;
     let genesis = Genesis::new("Bench", Profile::Solo, GenesisClock::System, now, node::random()?, set)
         .map_err(|error| UserError::new("bad-record").with("what", error))?;
-    let node = Node::found(&folder, &genesis, vote, Arc::new(SystemClock))?;
+    let node = Node::create(&folder, &genesis, vote, Arc::new(SystemClock))?;
     Ok(BenchNode {
         folder,
         node: Arc::new(node),
     })
 }
 
-/// A folder for a measurement, unlike any other.
-pub fn scratch(name: &str) -> Result<std::path::PathBuf, UserError> {
+/// A unique temporary path for a benchmark.
+pub fn scratch_path(name: &str) -> Result<std::path::PathBuf, UserError> {
     Ok(std::env::temp_dir().join(format!("sealroad-bench-{name}-{}", hex::encode(node::random::<8>()?))))
 }
 
-/// Firms that can say all that is in the mix.
-pub fn founded(node: &Node, mix: Mix) -> Result<Traffic, UserError> {
+/// Registers the firms and submits the setup records that the workload needs.
+pub fn set_up_firms(node: &Node, workload: Workload) -> Result<Traffic, UserError> {
     let mut traffic = Traffic::new(node.network(), SystemClock.now(), 1)?;
-    let firms = traffic.founding()?;
-    for batch in firms.into_iter().chain(mix.founding(&mut traffic, 1)?) {
-        confirmed(node.submit(batch)?)?;
+    let firms = traffic.setup_records()?;
+    for batch in firms.into_iter().chain(workload.setup_records(&mut traffic, 1)?) {
+        ensure_confirmed(node.submit(batch)?)?;
     }
     Ok(traffic)
 }
 
-/// That every receipt says confirmed.
-pub fn confirmed(receipts: Vec<node::Receipt>) -> Result<(), UserError> {
+/// Fails unless every receipt is confirmed.
+pub fn ensure_confirmed(receipts: Vec<node::Receipt>) -> Result<(), UserError> {
     for receipt in receipts {
         match receipt.outcome {
             Outcome::Confirmed { .. } => {}
@@ -78,15 +78,15 @@ pub fn confirmed(receipts: Vec<node::Receipt>) -> Result<(), UserError> {
     Ok(())
 }
 
-struct Sent {
+struct LoadResult {
     seconds: f64,
     cpu_ms: f64,
     latencies: Vec<f64>,
     memory: Vec<f64>,
 }
 
-/// Sends all records through the door, a window of batches at a time; each batch is parsed where it comes in, as a peer's would be.
-fn send(node: &Node, signed: &[Vec<u8>]) -> Result<Sent, UserError> {
+/// Submits all records with a sliding window of batches. Each batch is parsed on arrival, as a peer's would be.
+fn send(node: &Node, signed: &[Vec<u8>]) -> Result<LoadResult, UserError> {
     let (start, cpu) = (Instant::now(), cpu_ms());
     let batches = signed.chunks(BATCH).count();
     let mut memory = Vec::with_capacity(batches);
@@ -99,16 +99,16 @@ fn send(node: &Node, signed: &[Vec<u8>]) -> Result<Sent, UserError> {
             .map(|bytes| Record::parse(bytes))
             .collect::<Result<Vec<_>, _>>();
         let records = records.map_err(|error| UserError::new("bad-record").with("what", error))?;
-        waiting.push_back((sent, node.submit_together(records)?));
-        if waiting.len() >= UNDER_WAY {
-            take(&mut waiting, &mut latencies)?;
+        waiting.push_back((sent, node.submit_batch(records)?));
+        if waiting.len() >= MAX_BATCHES_IN_FLIGHT {
+            await_oldest_batch(&mut waiting, &mut latencies)?;
             memory.push(rss());
         }
     }
     while !waiting.is_empty() {
-        take(&mut waiting, &mut latencies)?;
+        await_oldest_batch(&mut waiting, &mut latencies)?;
     }
-    Ok(Sent {
+    Ok(LoadResult {
         seconds: start.elapsed().as_secs_f64(),
         cpu_ms: cpu_ms() - cpu,
         latencies,
@@ -116,42 +116,45 @@ fn send(node: &Node, signed: &[Vec<u8>]) -> Result<Sent, UserError> {
     })
 }
 
-fn take(waiting: &mut VecDeque<(Instant, node::Batch)>, latencies: &mut Vec<f64>) -> Result<(), UserError> {
+fn await_oldest_batch(
+    waiting: &mut VecDeque<(Instant, node::BatchTicket)>,
+    latencies: &mut Vec<f64>,
+) -> Result<(), UserError> {
     if let Some((sent, batch)) = waiting.pop_front() {
-        confirmed(batch.wait()?)?;
+        ensure_confirmed(batch.wait()?)?;
         latencies.push(sent.elapsed().as_secs_f64() * 1000.0);
     }
     Ok(())
 }
 
-pub fn run(records: usize, mix: Mix) -> Result<Value, UserError> {
-    let path = scratch("solo")?;
-    let outcome = measure(&path, records, mix);
-    // Removed whether it went well or not; a folder that cannot be removed does not change what was measured.
-    let _left = std::fs::remove_dir_all(&path);
+pub fn run(records: usize, workload: Workload) -> Result<Value, UserError> {
+    let path = scratch_path("solo")?;
+    let outcome = measure(&path, records, workload);
+    // Best-effort cleanup: a failure does not affect the result.
+    let _ignored = std::fs::remove_dir_all(&path);
     outcome
 }
 
-fn measure(path: &Path, records: usize, mix: Mix) -> Result<Value, UserError> {
-    let bench = found(&path.join("ledger"))?;
-    let mut traffic = founded(&bench.node, mix)?;
-    let signed = mix.sign(&traffic, records, apart)?;
+fn measure(path: &Path, records: usize, workload: Workload) -> Result<Value, UserError> {
+    let bench = create_ledger(&path.join("ledger"))?;
+    let mut traffic = set_up_firms(&bench.node, workload)?;
+    let signed = workload.sign(&traffic, records, encode_each)?;
     let mut signed: Vec<Vec<u8>> = signed.into_iter().flatten().collect();
     signed.truncate(records);
     let bytes: f64 = signed.iter().map(|record| record.len() as f64).sum();
-    let bound = node::bound(&path.join("bound"), &signed)?;
+    let bound = node::measure_baseline(&path.join("bound"), &signed)?;
     let sent = send(&bench.node, &signed)?;
-    let again = node::bound(&path.join("bound-after"), &signed)?;
+    let again = node::measure_baseline(&path.join("bound-after"), &signed)?;
     let best = bound.per_s.max(again.per_s);
-    bench.node.views_ready();
-    let lone = mix.batch(&mut traffic, records.div_ceil(REQUEST))?;
-    let lone = lone_latency(&bench.node, lone)?;
+    bench.node.wait_for_views();
+    let lone = workload.batch(&mut traffic, records.div_ceil(REQUEST))?;
+    let lone = single_record_latencies(&bench.node, lone)?;
     let fsck = bench.node.fsck()?;
-    let verified = verify_some(&bench.node, &signed)?;
+    let verified = verify_sample(&bench.node, &signed)?;
     let data = bench.folder.path().to_path_buf();
     drop(bench);
-    let ledger = checkpointed(&data.join("ledger.db"))?;
-    let views = checkpointed(&data.join("views.db"))?;
+    let ledger = checkpointed_size(&data.join("ledger.db"))?;
+    let views = checkpointed_size(&data.join("views.db"))?;
     let mut latencies = sent.latencies;
     latencies.sort_by(f64::total_cmp);
     let quarter = sent.memory.len() / 4;
@@ -163,8 +166,8 @@ fn measure(path: &Path, records: usize, mix: Mix) -> Result<Value, UserError> {
     let per_s = records as f64 / sent.seconds;
     Ok(json!({
         "records": records,
-        "mix": mix.name(),
-        "kinds": kinds(&signed),
+        "mix": workload.name(),
+        "kinds": count_kinds(&signed),
         "bytes_per_record": rounded(bytes / records as f64),
         "committed_per_s": rounded(per_s),
         "bound_per_s": rounded(best),
@@ -188,26 +191,26 @@ fn measure(path: &Path, records: usize, mix: Mix) -> Result<Value, UserError> {
     }))
 }
 
-/// From handing over a lone record to its certificate, on the ledger as it stands after the flood; sorted milliseconds.
-fn lone_latency(node: &Node, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
-    let mut found = Vec::with_capacity(LONE);
-    for record in records.into_iter().take(LONE) {
+/// Sorted milliseconds from submitting a single record to its certificate, measured after the load.
+fn single_record_latencies(node: &Node, records: Vec<Record>) -> Result<Vec<f64>, UserError> {
+    let mut latencies = Vec::with_capacity(LATENCY_SAMPLES);
+    for record in records.into_iter().take(LATENCY_SAMPLES) {
         let start = Instant::now();
-        confirmed(node.submit(vec![record])?)?;
-        found.push(start.elapsed().as_secs_f64() * 1000.0);
+        ensure_confirmed(node.submit(vec![record])?)?;
+        latencies.push(start.elapsed().as_secs_f64() * 1000.0);
     }
-    found.sort_by(f64::total_cmp);
-    Ok(found)
+    latencies.sort_by(f64::total_cmp);
+    Ok(latencies)
 }
 
 /// Records spread over the run, each checked through the evidence about a subject it wrote.
-pub fn verify_some(node: &Node, signed: &[Vec<u8>]) -> Result<usize, UserError> {
-    let step = (signed.len() / EVIDENCE).max(1);
+pub fn verify_sample(node: &Node, signed: &[Vec<u8>]) -> Result<usize, UserError> {
+    let step = (signed.len() / EVIDENCE_SAMPLES).max(1);
     let mut verified = 0;
-    for bytes in signed.iter().step_by(step).take(EVIDENCE) {
+    for bytes in signed.iter().step_by(step).take(EVIDENCE_SAMPLES) {
         let record = Record::parse(bytes).map_err(|error| UserError::new("bad-record").with("what", error))?;
-        // The story of a credit file is that of all its party's trade, too long for one file of evidence.
-        let Some(subject) = record.subjects().iter().find(|one| !systems::only_hears(one)) else {
+        // A credit file's history covers all its party's trade and is too long for one evidence file.
+        let Some(subject) = record.subjects().iter().find(|one| !systems::is_sink(one)) else {
             continue;
         };
         let evidence = node.evidence(subject, Vec::new())?;
@@ -220,8 +223,8 @@ pub fn verify_some(node: &Node, signed: &[Vec<u8>]) -> Result<usize, UserError> 
     Ok(verified)
 }
 
-/// Folds the write-ahead log in and gives the size of the file.
-fn checkpointed(path: &Path) -> Result<f64, UserError> {
+/// Checkpoints the write-ahead log and returns the file size.
+fn checkpointed_size(path: &Path) -> Result<f64, UserError> {
     node::checkpoint(path)?;
-    Ok(size(path))
+    Ok(file_size(path))
 }

@@ -1,10 +1,10 @@
-//! Records of real kinds, signed beforehand, for measurements and for the tests that kill a node under load.
+//! Generates realistic signed records for benchmarks and for the tests that kill a node under load.
 //!
-//! Sixteen firms ship lots by rail: of each shipment come twelve records on two subjects (lot made, shipment planned, packed, two
-//! departures and arrivals, two exceptions and a resolution, delivery, inspection), about a kilobyte each. Everything follows from
-//! the seed and the start time, so two runs sign the same statements.
+//! Sixteen firms ship lots by rail. Each shipment yields twelve records of about a kilobyte on two subjects (lot made,
+//! shipment planned, packed, two departures and arrivals, two exceptions and a resolution, delivery, inspection). The
+//! output is deterministic for a seed and start time.
 //!
-//! Whole trades through all rooms are [`Traffic::trades`].
+//! [`Traffic::trades`] generates whole trades across all systems.
 
 mod trade;
 
@@ -14,7 +14,7 @@ use ledger::{Commitment, Hash, Party, PublicKey, Record, RecordDraft, SecretKey,
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use systems::{Access, Payload};
-use trade::Standing;
+use trade::TradeStates;
 
 use crate::UserError;
 
@@ -23,7 +23,7 @@ pub const FIRMS: usize = 16;
 /// How many records a shipment has.
 pub const PER_SHIPMENT: usize = 12;
 
-/// Words that bring a record to about a kilobyte, as remarks on paper do.
+/// Filler text that brings a record to about a kilobyte, as real remarks do.
 const REMARK: &str = "Counted twice at the gate with the driver, wrapped and strapped, corner boards in place, seal intact and photographed, \
 no moisture inside, floor dry, humidity card blue; papers complete: packing list, CIM/SMGS consignment note, commercial invoice.";
 
@@ -41,22 +41,22 @@ pub struct Traffic {
     seed: u64,
     firms: Vec<BenchFirm>,
     turns: BTreeMap<Subject, u64>,
-    /// Of the trade that is being signed; of a shipment alone nobody else hears.
-    standing: Option<Standing>,
+    /// Subject states of the trade being signed; `None` for a standalone shipment, which has no subscribers.
+    trade_states: Option<TradeStates>,
 }
 
 impl Traffic {
-    /// Traffic on a network, claimed from `start` on.
+    /// Creates a generator for a network, with `start` as the claimed time.
     ///
     /// # Errors
-    /// None that honest seeds can bring about.
+    /// Never in practice: the generated inputs are always valid.
     pub fn new(network: Hash, start: Time, seed: u64) -> Result<Self, UserError> {
         let firms = (0..FIRMS)
             .map(|number| {
                 let key =
                     SecretKey::from_seed(Hash::of(format!("sealroad-bench {seed} {number}").as_bytes()).as_bytes());
                 let party = Party::of(key.public());
-                let product = Subject::owned("product", &party, "DUVET-220").map_err(bad)?;
+                let product = Subject::owned("product", &party, "DUVET-220").map_err(bad_record_error)?;
                 Ok(BenchFirm { key, party, product })
             })
             .collect::<Result<_, UserError>>()?;
@@ -66,23 +66,23 @@ impl Traffic {
             seed,
             firms,
             turns: BTreeMap::new(),
-            standing: None,
+            trade_states: None,
         })
     }
 
-    /// One that signs the same, from the beginning.
+    /// A fresh generator that produces the same records from the beginning.
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn again(&self) -> Result<Self, UserError> {
+    pub fn restarted(&self) -> Result<Self, UserError> {
         Self::new(self.network, self.start, self.seed)
     }
 
-    /// The records that must be there first: firms and their products; in two batches, since a mandate counts from the next block.
+    /// The setup records: firms, then their products. Two batches, since a mandate takes effect in the next block.
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn founding(&mut self) -> Result<[Vec<Record>; 2], UserError> {
+    pub fn setup_records(&mut self) -> Result<[Vec<Record>; 2], UserError> {
         let mut firms = Vec::new();
         let mut products = Vec::new();
         for number in 0..FIRMS {
@@ -98,25 +98,29 @@ impl Traffic {
     /// The parties of the first firms, which operate the validators of an alliance.
     #[must_use]
     pub fn operators(&self, count: usize) -> Vec<Party> {
-        self.firms.iter().take(count).map(|firm| firm.party).collect()
+        self.firms
+            .iter()
+            .take(count)
+            .map(|bench_firm| bench_firm.party)
+            .collect()
     }
 
-    /// As [`Traffic::founding`], in an alliance whose validators the first `operators` firms operate: they found themselves, admit
-    /// the others, and all define their products; each batch counts from the next block.
+    /// Like [`Traffic::setup_records`], for an alliance whose validators the first `operators` firms run. They register
+    /// and admit the others, then all define their products. Each batch takes effect in the next block.
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn founding_alliance(&mut self, operators: usize) -> Result<Vec<Vec<Record>>, UserError> {
-        let [firms, products] = self.founding()?;
+    pub fn alliance_setup_records(&mut self, operators: usize) -> Result<Vec<Vec<Record>>, UserError> {
+        let [firms, products] = self.setup_records()?;
         let (first, others) = firms.split_at(operators.min(firms.len()));
         let mut votes = Vec::new();
-        for firm in operators..FIRMS {
-            votes.extend(self.admit(operators, &self.firms[firm].party.clone())?);
+        for firm_index in operators..FIRMS {
+            votes.extend(self.admit(operators, &self.firms[firm_index].party.clone())?);
         }
         Ok(vec![first.to_vec(), votes, others.to_vec(), products])
     }
 
-    /// As many of the operators as it takes admit a party.
+    /// The minimum number of operator votes that admit a party.
     ///
     /// # Errors
     /// See [`Traffic::new`].
@@ -127,12 +131,12 @@ impl Traffic {
         (0..=operators / 3).map(|operator| self.sign(operator, &vote)).collect()
     }
 
-    /// An operator proposes another weight for a vote key, and all others but one agree, in two batches for two blocks; `change` tells one
-    /// proposal from the next.
+    /// A proposal of a new weight for a vote key, and the approvals of all other operators but one, as batches for two
+    /// blocks. `change` makes each proposal unique.
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn reweigh(
+    pub fn change_weight(
         &mut self,
         operators: usize,
         key: &PublicKey,
@@ -143,7 +147,7 @@ impl Traffic {
         let body = json!({"changes": changes, "reason": format!("change {change}")});
         let proposal = self.sign(0, &payload("alliance.validators-proposed.1", body)?)?;
         let mut votes = Vec::new();
-        // One vote more would come too late: the others have decided.
+        // A further vote would be rejected, because the proposal is already decided.
         for operator in 1..operators - 1 {
             let body = json!({"proposal": proposal.id(), "approve": true});
             votes.push(self.sign(operator, &payload("alliance.validators-voted.1", body)?)?);
@@ -151,11 +155,11 @@ impl Traffic {
         Ok([vec![proposal], votes])
     }
 
-    /// More than two thirds of the operators make each firm an authority too, which decides on the goods of others.
+    /// Votes by more than two thirds of the operators that make each firm a customs authority.
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn empower(&mut self, operators: usize) -> Result<Vec<Record>, UserError> {
+    pub fn appoint_authorities(&mut self, operators: usize) -> Result<Vec<Record>, UserError> {
         let mut votes = Vec::new();
         for party in self.operators(FIRMS) {
             let body = json!({"party": party, "standing": "authority", "reason": "customs office"});
@@ -172,14 +176,14 @@ impl Traffic {
     /// # Errors
     /// See [`Traffic::new`].
     pub fn shipment(&mut self, number: usize) -> Result<Vec<Record>, UserError> {
-        let firm = number % FIRMS;
-        let product = self.firms[firm].product.clone();
-        let mut records = self.pack(number, [firm, (firm + 1) % FIRMS], product.as_str(), None)?;
-        records.extend(self.carry(number, firm)?);
+        let firm_index = number % FIRMS;
+        let product = self.firms[firm_index].product.clone();
+        let mut records = self.pack(number, [firm_index, (firm_index + 1) % FIRMS], product.as_str(), None)?;
+        records.extend(self.transport(number, firm_index)?);
         Ok(records)
     }
 
-    /// Goods are made, their way is planned, for an order if there is one, and they are packed.
+    /// Makes a lot, plans its shipment (for `order`, if given) and packs it.
     fn pack(
         &mut self,
         number: usize,
@@ -192,36 +196,37 @@ impl Traffic {
             format!("lot:{party}:L-{number}"),
             format!("shipment:{party}:S-{number}"),
         );
-        let ([xian, border, duisburg], at, amount) = (places(), self.at(), amount());
-        let made = json!({"number": format!("L-{number}"), "product": product, "quantity": amount, "place": xian, "at": at, "origin": "CN"});
+        let ([xian, border, duisburg], at, amount) = (places(), self.event_time(), amount());
+        let lot_made = json!({"number": format!("L-{number}"), "product": product, "quantity": amount, "place": xian, "at": at, "origin": "CN"});
         let mut planned = json!({"number": format!("S-{number}"), "consignor": {"party": party}, "consignee": {"party": buyer}, "legs": [
             {"from": xian, "to": border, "mode": "rail"}, {"from": border, "to": duisburg, "mode": "rail"}]});
         if let Some(order) = order {
             planned["orders"] = json!([order]);
         }
         let packed = json!({"shipment": shipment, "packages": [{"mark": "C-1", "kind": "CT", "gross_grams": 712_000, "contents": [{"subject": lot, "quantity": amount}]}], "place": xian, "at": at});
-        let said = [
-            ("supply-chain.lot-made.1", made),
+        let drafts = [
+            ("supply-chain.lot-made.1", lot_made),
             ("logistics.shipment-planned.1", planned),
             ("logistics.packed.1", packed),
         ];
-        let said = said.into_iter();
-        said.map(|(kind, body)| self.sign(from, &payload(kind, body)?))
+        let drafts = drafts.into_iter();
+        drafts
+            .map(|(kind, body)| self.sign(from, &payload(kind, body)?))
             .collect()
     }
 
-    /// They travel to Duisburg, with a delay and a damage on the way, and are delivered and looked at.
-    fn carry(&mut self, number: usize, firm: usize) -> Result<Vec<Record>, UserError> {
-        let party = self.firms[firm].party;
+    /// Transport to Duisburg with a delay and a damage, then delivery and inspection.
+    fn transport(&mut self, number: usize, firm_index: usize) -> Result<Vec<Record>, UserError> {
+        let party = self.firms[firm_index].party;
         let (lot, shipment) = (
             format!("lot:{party}:L-{number}"),
             format!("shipment:{party}:S-{number}"),
         );
-        let ([xian, border, duisburg], at) = (places(), self.at());
+        let ([xian, border, duisburg], at) = (places(), self.event_time());
         let exception = |code: &str| json!({"shipment": shipment, "code": code, "packages": ["C-1"], "place": border, "at": at, "note": REMARK});
         let mut records = Vec::with_capacity(PER_SHIPMENT);
         let mut add = |traffic: &mut Self, kind: &str, body: Value| -> Result<Hash, UserError> {
-            let record = traffic.sign(firm, &payload(kind, body)?)?;
+            let record = traffic.sign(firm_index, &payload(kind, body)?)?;
             records.push(record.clone());
             Ok(record.id())
         };
@@ -257,8 +262,8 @@ impl Traffic {
         Ok(records)
     }
 
-    /// When everything happens.
-    fn at(&self) -> Value {
+    /// The event time used in all records.
+    fn event_time(&self) -> Value {
         json!({"time": self.start, "zone": "+08:00"})
     }
 
@@ -270,49 +275,54 @@ impl Traffic {
         self.list(0, number)
     }
 
-    fn list(&mut self, firm: usize, number: usize) -> Result<[Record; 2], UserError> {
+    fn list(&mut self, firm_index: usize, number: usize) -> Result<[Record; 2], UserError> {
         let number = format!("P-{number}");
-        let product = format!("product:{}:{number}", self.firms[firm].party);
+        let product = format!("product:{}:{number}", self.firms[firm_index].party);
         let defined = json!({"number": number, "name": {"en": "Duvet cover 220 × 240"}, "unit": "H87"});
         let page = json!({"origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": []});
         Ok([
-            self.sign(firm, &payload("supply-chain.product-defined.1", defined)?)?,
+            self.sign(firm_index, &payload("supply-chain.product-defined.1", defined)?)?,
             self.sign(
-                firm,
+                firm_index,
                 &payload("marketplace.listed.1", json!({"product": product, "page": page}))?,
             )?,
         ])
     }
 
-    /// A shipment with many records: a lot, a plan, and inspections of the lot until there are `records` of them; the lot and its records in order.
+    /// A lot and its history of `records` records: its creation, followed by inspections.
     ///
     /// # Errors
     /// See [`Traffic::new`].
-    pub fn long_story(&mut self, records: usize) -> Result<(Subject, Vec<Record>), UserError> {
-        let mut story: Vec<Record> = self.shipment(0)?.into_iter().take(1).collect();
-        let lot = story[0].subjects()[0].clone();
-        for number in story.len()..records {
-            let at = self.at();
+    pub fn long_history(&mut self, records: usize) -> Result<(Subject, Vec<Record>), UserError> {
+        let mut history: Vec<Record> = self.shipment(0)?.into_iter().take(1).collect();
+        let lot = history[0].subjects()[0].clone();
+        for number in history.len()..records {
+            let at = self.event_time();
             let body = json!({"about": lot, "outcome": "passed", "at": at, "note": format!("{number}: {REMARK}")});
-            story.push(self.sign(0, &payload("supply-chain.inspected.1", body)?)?);
+            history.push(self.sign(0, &payload("supply-chain.inspected.1", body)?)?);
         }
-        Ok((lot, story))
+        Ok((lot, history))
     }
 
-    /// A record of one of the firms, at the turn that follows on what was signed before.
-    pub(crate) fn sign(&mut self, firm: usize, payload: &Payload) -> Result<Record, UserError> {
-        self.commit(firm, payload, Vec::new())
+    /// Signs a payload as one of the firms, at the next turn of its subjects.
+    pub(crate) fn sign(&mut self, firm_index: usize, payload: &Payload) -> Result<Record, UserError> {
+        self.sign_with_commitments(firm_index, payload, Vec::new())
     }
 
-    /// As [`Traffic::sign`], of a record that says something to some only.
-    fn commit(&mut self, firm: usize, payload: &Payload, commits: Vec<Commitment>) -> Result<Record, UserError> {
-        let party = self.firms[firm].party;
-        let touches = match &self.standing {
-            Some(standing) => standing.touches(&party, payload)?,
-            None => payload.touches(&party)?,
+    /// Like [`Traffic::sign`], with commitments to private fields.
+    fn sign_with_commitments(
+        &mut self,
+        firm_index: usize,
+        payload: &Payload,
+        commits: Vec<Commitment>,
+    ) -> Result<Record, UserError> {
+        let party = self.firms[firm_index].party;
+        let access_set = match &self.trade_states {
+            Some(states) => states.access_set(&party, payload)?,
+            None => payload.access_set(&party)?,
         };
         let mut seen = BTreeMap::new();
-        for write in &touches.writes {
+        for write in &access_set.writes {
             let turn = self.turns.entry(write.subject.clone()).or_insert(0);
             if write.access == Access::Exclusive {
                 seen.insert(write.subject.clone(), *turn);
@@ -322,30 +332,30 @@ impl Traffic {
         let nonce = Hash::of(format!("{} {} {}", self.seed, payload.kind(), payload.body()).as_bytes());
         let mut salt = [0; 16];
         salt.copy_from_slice(&nonce.as_bytes()[..16]);
-        // The second departure of a shipment says the same as the first but for its turn; the turn is in `seen`.
+        // A shipment's second departure differs from the first only in its turn, which is in `seen`.
         let draft = RecordDraft {
             network: self.network,
             kind: payload.kind(),
             party,
-            subjects: touches.subjects(),
-            reads: touches.reads,
+            subjects: access_set.subjects(),
+            reads: access_set.reads,
             seen,
-            refers: touches.refers,
+            refers: access_set.refers,
             claimed: self.start,
             until: self.start.plus_millis(7 * 24 * 60 * 60 * 1000),
             nonce: salt,
             body: payload.body(),
             commits,
         };
-        let record = draft.sign(&self.firms[firm].key).map_err(bad)?;
-        if let Some(standing) = &mut self.standing {
-            standing.hear(&record, payload);
+        let record = draft.sign(&self.firms[firm_index].key).map_err(bad_record_error)?;
+        if let Some(states) = &mut self.trade_states {
+            states.apply(&record, payload);
         }
         Ok(record)
     }
 }
 
-/// Where goods leave, where they cross the border, and where they are to be.
+/// The origin, the border crossing and the destination.
 fn places() -> [Value; 3] {
     [
         json!({"name": "Xi'an International Port", "country": "CN", "locode": "CNXIA", "point": {"lat_e6": 34_350_000, "lon_e6": 109_000_000}}),
@@ -354,16 +364,16 @@ fn places() -> [Value; 3] {
     ]
 }
 
-/// So many pieces go in one shipment.
+/// The quantity in one shipment.
 fn amount() -> Value {
     json!({"value": 480, "scale": 0, "unit": "H87"})
 }
 
-fn bad(error: impl ToString) -> UserError {
+fn bad_record_error(error: impl ToString) -> UserError {
     UserError::new("bad-record").with("what", error)
 }
 
-/// What a record of a kind says.
+/// Builds a payload from a kind and a JSON body.
 pub(crate) fn payload(kind: &str, body: Value) -> Result<Payload, UserError> {
-    serde_json::from_value(json!({"kind": kind, "body": body})).map_err(bad)
+    serde_json::from_value(json!({"kind": kind, "body": body})).map_err(bad_record_error)
 }

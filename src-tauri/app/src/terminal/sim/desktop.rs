@@ -1,9 +1,9 @@
-//! One simulated light node: the driver of a real one on a real folder, what it asks and of whom, and ways to stop it.
+//! A simulated light node: a real driver on a real folder, with its pending request and crash injection.
 
-use super::machine::{SkewedClock, Stop, World as Time, copy, file_error, key};
+use super::machine::{CrashPoint, SimTime as Time, SkewedClock, copy_if_exists, derive_key, file_error};
 use crate::UserError;
 use ledger::{Anchor, Genesis, Hash, Party, PublicKey, Record, Subject, Trusted};
-use node::stepped::{Answered, Driver, Look, Parts, Patience, Question, ours};
+use node::stepped::{Driver, DriverConfig, SyncRequest, SyncRound, SyncStep, Timeouts, core_subjects};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,60 +11,60 @@ use std::sync::Arc;
 
 const LEDGER: &str = "ledger.db";
 const LOG: &str = "ledger.db-wal";
-/// Where a light node keeps the highest header it ever saw.
-const FLOOR: &str = "head.json";
+/// The file with a light node's high-water mark.
+const HIGH_WATER_MARK: &str = "head.json";
 
-/// A question that waits for its answer.
-pub struct Open {
-    /// Its number: an answer to another question is no answer.
+/// A request awaiting its response.
+pub struct PendingRequest {
+    /// Request number; responses with another number are ignored.
     pub number: u64,
-    /// The validator that was asked.
+    /// Index of the validator it was sent to.
     pub peer: usize,
-    /// When.
+    /// When it was sent.
     pub since: u64,
-    /// What.
-    pub question: Question,
+    /// The request.
+    pub request: SyncRequest,
 }
 
-/// A light node.
-pub struct Desktop {
-    /// Whose it is.
+/// A simulated light node.
+pub struct SimLightNode {
+    /// The party that owns it.
     pub party: Party,
-    /// Wrong or not.
+    /// Its clock, which may be skewed.
     pub clock: Arc<SkewedClock>,
     /// None while it is stopped.
     pub driver: Option<Driver>,
-    /// How it will stop at its next answer.
-    pub doom: Option<Stop>,
-    /// While everybody it can reach lies: the height it stood at when that began.
-    pub captive: Option<u64>,
-    /// The question under way.
-    pub open: Option<Open>,
-    /// It looks around at this time; other looks are stale.
-    pub next: u64,
-    /// Whom it asks.
-    pub turn: usize,
-    /// Validators that it caught lying, and until when it does not ask them.
+    /// The crash to inject at its next response.
+    pub planned_crash: Option<CrashPoint>,
+    /// While it is eclipsed by Byzantine peers: its height when the eclipse began.
+    pub eclipsed_at: Option<u64>,
+    /// The request in flight.
+    pub pending_request: Option<PendingRequest>,
+    /// Time of its next sync round; sync events for other times are stale.
+    pub next_sync: u64,
+    /// Index of the validator it currently queries.
+    pub current_peer: usize,
+    /// Validators caught sending false responses, and until when they are avoided.
     pub avoided: BTreeMap<usize, u64>,
-    /// What it trusted when it was last looked at.
-    pub kept: (u64, Option<Hash>),
-    /// So many records stood when it was last found to have all that concern it.
-    pub level: Option<usize>,
-    look: Look,
+    /// Its trusted head at the last invariant check.
+    pub checked_head: (u64, Option<Hash>),
+    /// The chain's record count when it was last found fully synced.
+    pub synced_records: Option<usize>,
+    sync_round: SyncRound,
     follows: Vec<Subject>,
     validators: BTreeMap<PublicKey, PublicKey>,
-    numbers: u64,
+    request_count: u64,
     folder: PathBuf,
-    lives: u32,
+    restarts: u32,
     started: u64,
-    log: u64,
-    floor: Option<Vec<u8>>,
+    log_length: u64,
+    high_water_mark: Option<Vec<u8>>,
 }
 
-impl Desktop {
-    /// A light node of a party that trusts the genesis, in a folder below this one; it does not run yet. The validators are the nodes that it
-    /// asks, by vote key.
-    pub fn found(
+impl SimLightNode {
+    /// Creates a stopped light node for `party` in a subfolder, trusting the genesis. `validators` maps vote keys to
+    /// the node keys it queries.
+    pub fn create(
         at: usize,
         folder: &Path,
         genesis: &Genesis,
@@ -74,56 +74,56 @@ impl Desktop {
     ) -> Result<Self, UserError> {
         let folder = folder.join(format!("l{at}"));
         fs::create_dir_all(&folder).map_err(file_error(&folder))?;
-        Driver::found_light(&folder, &Trusted::from_anchor(&Anchor::of(genesis.clone())))?;
+        Driver::create_light(&folder, &Trusted::from_anchor(&Anchor::of(genesis.clone())))?;
         Ok(Self {
             party,
             clock: Arc::new(SkewedClock::new(genesis.created(), time)),
             driver: None,
-            doom: None,
-            captive: None,
-            open: None,
-            next: 0,
-            turn: at,
+            planned_crash: None,
+            eclipsed_at: None,
+            pending_request: None,
+            next_sync: 0,
+            current_peer: at,
             avoided: BTreeMap::new(),
-            kept: (0, None),
-            level: None,
-            look: Look::new(Some(party), validators.clone()),
-            follows: ours(Some(&party), genesis.validators()),
+            checked_head: (0, None),
+            synced_records: None,
+            sync_round: SyncRound::new(Some(party), validators.clone()),
+            follows: core_subjects(Some(&party), genesis.validators()),
             validators,
-            numbers: 0,
+            request_count: 0,
             folder,
-            lives: 0,
+            restarts: 0,
             started: 0,
-            log: 0,
-            floor: None,
+            log_length: 0,
+            high_water_mark: None,
         })
     }
 
-    /// Follows these too, from the next start on.
+    /// Also follows these subjects from the next start on.
     pub fn follow(&mut self, subjects: impl IntoIterator<Item = Subject>) {
         self.follows.extend(subjects);
     }
 
     /// Opens the folder, as after the start of the process.
     pub fn start(&mut self, now: u64) -> Result<(), UserError> {
-        let mut driver = Driver::open(Parts {
+        let mut driver = Driver::open(DriverConfig {
             folder: self.folder.clone(),
-            vote: None,
+            vote_key: None,
             clock: Arc::clone(&self.clock) as Arc<dyn node::Clock>,
-            probe: None,
-            patience: Patience::default(),
-            follows: false,
+            failpoint: None,
+            timeouts: Timeouts::default(),
+            follow_only: false,
         })?;
         driver.follow(self.follows.clone())?;
-        driver.concern(self.party);
-        self.look = Look::new(Some(self.party), self.validators.clone());
+        driver.set_party(self.party);
+        self.sync_round = SyncRound::new(Some(self.party), self.validators.clone());
         self.driver = Some(driver);
         self.started = now;
-        self.open = None;
+        self.pending_request = None;
         Ok(())
     }
 
-    /// Height and id of what it trusts.
+    /// Height and id of its trusted header.
     pub fn head(&self) -> (u64, Option<Hash>) {
         let trusted = self.driver.as_ref().and_then(Driver::trusted);
         trusted.map_or((0, None), |trusted| {
@@ -131,89 +131,95 @@ impl Desktop {
         })
     }
 
-    /// What it has signed and does not know to be confirmed.
+    /// Its signed records that it does not know to be confirmed.
     pub fn outbox(&self) -> Result<Vec<Record>, UserError> {
         let outbox = self.driver.as_ref().map(Driver::outbox);
         Ok(outbox.transpose()?.unwrap_or_default())
     }
 
-    /// Begins to look around, at one validator.
-    pub fn begin(&mut self, now: u64, peer: usize, waiting: bool) -> Result<Option<Question>, UserError> {
+    /// Starts a sync round with one validator.
+    pub fn begin_sync(&mut self, now: u64, peer: usize, waiting: bool) -> Result<Option<SyncRequest>, UserError> {
         let Some(driver) = &mut self.driver else {
             return Ok(None);
         };
-        let question = self.look.begin(driver, key("node", peer).public(), waiting)?;
-        Ok(Some(self.asks(now, peer, question)))
+        let request = self
+            .sync_round
+            .begin(driver, derive_key("node", peer).public(), waiting)?;
+        Ok(Some(self.track_request(now, peer, request)))
     }
 
-    /// The question is on its way.
-    pub fn asks(&mut self, now: u64, peer: usize, question: Question) -> Question {
-        self.numbers += 1;
-        self.open = Some(Open {
-            number: self.numbers,
+    /// Registers a request as in flight.
+    pub fn track_request(&mut self, now: u64, peer: usize, request: SyncRequest) -> SyncRequest {
+        self.request_count += 1;
+        self.pending_request = Some(PendingRequest {
+            number: self.request_count,
             peer,
             since: now,
-            question: question.clone(),
+            request: request.clone(),
         });
-        question
+        request
     }
 
-    /// An answer to its question.
-    pub fn answered(&mut self, now: u64, body: &[u8]) -> Result<Answered, UserError> {
-        if self.doom.is_some() {
-            self.log = fs::metadata(self.folder.join(LOG)).map_or(0, |found| found.len());
-            self.floor = fs::read(self.folder.join(FLOOR)).ok();
+    /// Handles the response to its request.
+    pub fn handle_response(&mut self, now: u64, body: &[u8]) -> Result<SyncStep, UserError> {
+        if self.planned_crash.is_some() {
+            self.log_length = fs::metadata(self.folder.join(LOG)).map_or(0, |found| found.len());
+            self.high_water_mark = fs::read(self.folder.join(HIGH_WATER_MARK)).ok();
         }
         let Some(driver) = &mut self.driver else {
-            return Ok(Answered::default());
+            return Ok(SyncStep::default());
         };
-        Ok(self.look.answered(driver, now.saturating_sub(self.started), body)?)
+        Ok(self
+            .sync_round
+            .on_response(driver, now.saturating_sub(self.started), body)?)
     }
 
-    /// How it stops after this answer, if it does. What is torn must be a write: until an answer leads to one it goes on.
-    pub fn stops(&self) -> Option<Stop> {
-        self.doom.filter(|stop| *stop != Stop::Torn || self.written() > 0)
+    /// The crash to inject after this response, if any. A torn write waits for a response that causes a write.
+    pub fn due_crash(&self) -> Option<CrashPoint> {
+        self.planned_crash
+            .filter(|stop| *stop != CrashPoint::TornWrite || self.bytes_written() > 0)
     }
 
-    /// Whether the last answer raised the highest header seen.
-    fn has_raised(&self) -> bool {
-        fs::read(self.folder.join(FLOOR)).ok() != self.floor
+    /// Whether the last response raised the high-water mark.
+    fn has_raised_mark(&self) -> bool {
+        fs::read(self.folder.join(HIGH_WATER_MARK)).ok() != self.high_water_mark
     }
 
-    /// How much the last answer added to the log, if that was the last it wrote.
-    fn written(&self) -> u64 {
+    /// Bytes that the last response appended to the log, if that was its final write.
+    fn bytes_written(&self) -> u64 {
         let length = fs::metadata(self.folder.join(LOG)).map_or(0, |found| found.len());
-        if self.has_raised() {
+        if self.has_raised_mark() {
             0
         } else {
-            length.saturating_sub(self.log)
+            length.saturating_sub(self.log_length)
         }
     }
 
-    /// The process is gone. What its files hold at this moment is what the next start finds; but for the last step's write to the log,
-    /// which may be torn, or its write of the highest header seen, which comes last and may be missing. Gives whether a write was torn.
-    pub fn stop(&mut self, stop: Stop, torn: u64) -> Result<bool, UserError> {
-        self.doom = None;
-        self.open = None;
-        self.lives += 1;
-        let next = self.folder.with_extension(self.lives.to_string());
+    /// Simulates a crash. The next start sees the files as they are now, except that the last log write may be torn, or
+    /// the high-water mark, which is written last, may be lost. Returns whether a write was torn.
+    pub fn stop(&mut self, stop: CrashPoint, torn: u64) -> Result<bool, UserError> {
+        self.planned_crash = None;
+        self.pending_request = None;
+        self.restarts += 1;
+        let next = self.folder.with_extension(self.restarts.to_string());
         fs::create_dir_all(&next).map_err(file_error(&next))?;
-        for name in [LEDGER, LOG, FLOOR] {
-            copy(&self.folder.join(name), &next.join(name))?;
+        for name in [LEDGER, LOG, HIGH_WATER_MARK] {
+            copy_if_exists(&self.folder.join(name), &next.join(name))?;
         }
-        let written = self.written();
-        let is_torn = stop == Stop::Torn && written > 0;
+        let written = self.bytes_written();
+        let is_torn = stop == CrashPoint::TornWrite && written > 0;
         if is_torn {
             let log = next.join(LOG);
             let file = fs::OpenOptions::new()
                 .write(true)
                 .open(&log)
                 .map_err(file_error(&log))?;
-            file.set_len(self.log + torn % written).map_err(file_error(&log))?;
+            file.set_len(self.log_length + torn % written)
+                .map_err(file_error(&log))?;
         }
-        if stop == Stop::Unsaid && self.has_raised() {
-            let floor = next.join(FLOOR);
-            match &self.floor {
+        if stop == CrashPoint::BeforeSend && self.has_raised_mark() {
+            let floor = next.join(HIGH_WATER_MARK);
+            match &self.high_water_mark {
                 Some(before) => fs::write(&floor, before),
                 None => fs::remove_file(&floor),
             }
@@ -225,7 +231,7 @@ impl Desktop {
         Ok(is_torn)
     }
 
-    /// Where its ledger lies.
+    /// Its data folder.
     pub fn folder(&self) -> &Path {
         &self.folder
     }

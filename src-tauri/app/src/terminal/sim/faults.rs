@@ -1,70 +1,72 @@
-//! What goes wrong, and when.
+//! Injects the faults of each scenario: message loss, partitions, crashes and clock skew.
 
-use super::machine::{STOPS, Stop};
+use super::machine::{CRASH_POINTS, CrashPoint};
 use super::plan::Scenario;
-use super::wires::Happening;
-use super::world::{End, World};
+use super::wires::SimEvent;
+use super::world::{SimAbort, World};
 
-/// An hour, in milliseconds: as wrong as clocks are here.
+/// One hour in milliseconds, the maximum clock skew.
 const HOUR: i64 = 3_600_000;
 
 impl World {
-    /// Something goes wrong, until faults have an end.
-    pub(super) fn fault(&mut self) -> Result<(), End> {
+    /// Injects the scenario's next fault, or heals the network once the fault phase is over.
+    pub(super) fn inject_fault(&mut self) -> Result<(), SimAbort> {
         if self.now >= self.plan.faulty_millis {
             return self.heal();
         }
-        let next = self.now + self.seed.between(300, 1_500);
-        self.wires.at(next, Happening::Fault);
+        let next = self.now + self.rng.between(300, 1_500);
+        self.queue.schedule(next, SimEvent::Fault);
         match self.plan.scenario {
-            Scenario::Lossy => self.trouble(),
-            Scenario::Partitions => self.cut(),
-            Scenario::Crashes => self.doom(),
-            Scenario::Clocks => self.skew(),
-            Scenario::DoubleVoter | Scenario::Liar => self.wires.slowest = self.seed.between(20, 300),
-            Scenario::Governance => match self.seed.below(3) {
-                0 => self.trouble(),
-                1 => self.doom(),
-                _ => self.wires.heal(),
+            Scenario::Lossy => self.degrade_network(),
+            Scenario::Partitions => self.partition(),
+            Scenario::Crashes => self.schedule_crash(),
+            Scenario::Clocks => self.skew_clocks(),
+            Scenario::DoubleVoter | Scenario::Liar => self.queue.max_latency = self.rng.between(20, 300),
+            Scenario::Governance => match self.rng.below(3) {
+                0 => self.degrade_network(),
+                1 => self.schedule_crash(),
+                _ => self.queue.heal(),
             },
-            Scenario::Storm => match self.seed.below(5) {
-                0 => self.trouble(),
-                1 => self.cut(),
-                2 => self.doom(),
-                3 => self.trouble_a_desktop(),
-                _ => self.wires.heal(),
+            Scenario::Storm => match self.rng.below(5) {
+                0 => self.degrade_network(),
+                1 => self.partition(),
+                2 => self.schedule_crash(),
+                3 => self.inject_light_fault(),
+                _ => self.queue.heal(),
             },
-            Scenario::Light => match self.seed.below(6) {
-                0 => self.trouble(),
-                1 => self.cut(),
-                2 => self.wires.heal(),
-                _ => (0..3).for_each(|_| self.trouble_a_desktop()),
+            Scenario::Light => match self.rng.below(6) {
+                0 => self.degrade_network(),
+                1 => self.partition(),
+                2 => self.queue.heal(),
+                _ => (0..3).for_each(|_| self.inject_light_fault()),
             },
         }
         Ok(())
     }
 
-    /// From now on only those are faulty that are so to the end.
-    fn heal(&mut self) -> Result<(), End> {
-        self.note(b"heals", &[], &[]);
-        self.wires.heal();
+    /// Ends the fault phase; only permanently faulty validators remain faulty.
+    fn heal(&mut self) -> Result<(), SimAbort> {
+        self.trace_event(b"heals", &[], &[]);
+        self.queue.heal();
         self.healed = true;
-        self.story.release();
-        self.heal_desktops();
-        self.machines.iter_mut().for_each(|machine| machine.doom = None);
+        self.workload.release();
+        self.heal_light_nodes();
+        self.machines
+            .iter_mut()
+            .for_each(|machine| machine.planned_crash = None);
         let faulty: Vec<usize> = self.faulty.iter().copied().collect();
         let too_many = self.plan.too_many;
         match self.plan.scenario {
             Scenario::Lossy | Scenario::Partitions if too_many => {
-                faulty.iter().for_each(|at| self.wires.side[*at] = 1);
+                faulty.iter().for_each(|at| self.queue.partitions[*at] = 1);
             }
             Scenario::Crashes | Scenario::Governance | Scenario::Storm => {
-                let stay_away = too_many || (self.plan.scenario == Scenario::Crashes && self.seed.one_in(2));
+                let stay_away = too_many || (self.plan.scenario == Scenario::Crashes && self.rng.one_in(2));
                 for at in faulty.into_iter().filter(|_| stay_away) {
                     if self.machines[at].driver.is_some() {
-                        self.stop(at, Stop::Said)?;
+                        self.stop(at, CrashPoint::AfterSend)?;
                     }
-                    self.away.insert(at);
+                    self.offline.insert(at);
                 }
             }
             _ => {}
@@ -72,56 +74,56 @@ impl World {
         Ok(())
     }
 
-    /// The network loses, doubles and delays.
-    fn trouble(&mut self) {
+    /// Makes the network drop, duplicate and delay messages.
+    fn degrade_network(&mut self) {
         self.count("troubles");
-        let pick = |world: &mut Self, from: [usize; 4]| from[world.seed.below(4)];
-        self.wires.loss = pick(self, [0, 4, 10, 30]);
-        self.wires.double = pick(self, [0, 3, 10, 30]);
-        self.wires.slowest = [20, 100, 600, 2_500][self.seed.below(4)];
-        self.wires.reorders = self.seed.one_in(2);
+        let pick = |world: &mut Self, from: [usize; 4]| from[world.rng.below(4)];
+        self.queue.loss = pick(self, [0, 4, 10, 30]);
+        self.queue.duplication = pick(self, [0, 3, 10, 30]);
+        self.queue.max_latency = [20, 100, 600, 2_500][self.rng.below(4)];
+        self.queue.reorders = self.rng.one_in(2);
     }
 
-    /// The network falls into two parts, or is one again.
-    fn cut(&mut self) {
+    /// Partitions the network in two, or reconnects it.
+    fn partition(&mut self) {
         let count = self.machines.len();
-        self.wires.side.fill(0);
-        let apart = match self.seed.below(4) {
+        self.queue.partitions.fill(0);
+        let split_size = match self.rng.below(4) {
             0 => return,
             1 => 1,
             2 => count / 2,
-            _ => self.seed.below(count),
+            _ => self.rng.below(count),
         };
         self.count("cuts");
-        let first = self.seed.below(count);
-        for at in 0..apart {
-            self.wires.side[(first + at) % count] = 1;
+        let first = self.rng.below(count);
+        for at in 0..split_size {
+            self.queue.partitions[(first + at) % count] = 1;
         }
-        for at in count..self.wires.side.len() {
-            self.wires.side[at] = u8::from(self.seed.one_in(2));
+        for at in count..self.queue.partitions.len() {
+            self.queue.partitions[at] = u8::from(self.rng.one_in(2));
         }
     }
 
-    /// A machine will stop at its next step.
-    fn doom(&mut self) {
-        let at = self.seed.below(self.machines.len());
-        self.machines[at].doom = Some(STOPS[self.seed.below(STOPS.len())]);
+    /// Schedules a crash for a machine's next step.
+    fn schedule_crash(&mut self) {
+        let at = self.rng.below(self.machines.len());
+        self.machines[at].planned_crash = Some(CRASH_POINTS[self.rng.below(CRASH_POINTS.len())]);
     }
 
-    /// Clocks jump: those that are faulty by up to an hour, the others by what is borne.
-    fn skew(&mut self) {
+    /// Skews the clocks: faulty ones by up to an hour, the others within the tolerance.
+    fn skew_clocks(&mut self) {
         self.count("skews");
         for at in 0..self.machines.len() {
-            let wrong = match self.seed.below(4) {
+            let wrong = match self.rng.below(4) {
                 0 => HOUR,
                 1 => -HOUR,
-                2 => i64::try_from(self.seed.between(0, 7_200_000)).unwrap_or(0) - HOUR,
-                // One that is right now and then lets the others go on just then.
+                2 => i64::try_from(self.rng.between(0, 7_200_000)).unwrap_or(0) - HOUR,
+                // A clock that is occasionally right would let the others make progress.
                 _ if self.plan.too_many => HOUR,
                 _ => 0,
             };
-            let most = if self.faulty.contains(&at) { HOUR } else { 2_000 };
-            self.machines[at].clock.set(wrong.clamp(-most, most));
+            let max_skew = if self.faulty.contains(&at) { HOUR } else { 2_000 };
+            self.machines[at].clock.set(wrong.clamp(-max_skew, max_skew));
         }
     }
 }

@@ -1,144 +1,156 @@
-//! Light nodes among the validators: when they look around, what they are answered, and when they stop.
+//! Drives the simulated light nodes: their sync rounds, the validators' responses, and their crashes.
 
-use super::checks::broken;
-use super::desktop::Desktop;
-use super::machine::{Machine, Stop};
+use super::checks::invariant_violation;
+use super::desktop::SimLightNode;
+use super::machine::{CrashPoint, Machine};
 use super::plan::Scenario;
-use super::untrue::Liar;
-use super::wires::Happening;
-use super::world::{End, World};
+use super::untrue::Forger;
+use super::wires::SimEvent;
+use super::world::{SimAbort, World};
 use crate::UserError;
 use ledger::light::page::{HeadersAsked, PageAsked};
 use ledger::{Hash, SecretKey};
-use node::stepped::{Event, Question, Said};
+use node::stepped::{BftEvent, PeerMessage, SyncRequest};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Without an answer for so long a light node asks somebody else, in milliseconds.
-const PATIENCE: u64 = 2_000;
-/// Whoever was caught lying is not asked for so long, in milliseconds.
-const AVOIDED: u64 = 4_000;
+/// Request timeout in milliseconds, after which a light node tries another validator.
+const REQUEST_TIMEOUT_MILLIS: u64 = 2_000;
+/// How long a validator is avoided after a false response, in milliseconds.
+const AVOID_MILLIS: u64 = 4_000;
 
-/// What travels between a light node and a validator: one of these, the number of the question, and the body.
-const RECORDS: u8 = 0;
-const HEADERS: u8 = 1;
-const PAGE: u8 = 2;
-const TRUE: u8 = 3;
-const LIE: u8 = 4;
+/// Frame tags between a light node and a validator. A frame is a tag, the request number and the body.
+const TAG_RECORDS: u8 = 0;
+const TAG_HEADERS: u8 = 1;
+const TAG_PAGE: u8 = 2;
+const TAG_HONEST: u8 = 3;
+const TAG_FORGED: u8 = 4;
 
-fn wrapped(what: u8, number: u64, body: &[u8]) -> Arc<[u8]> {
-    [&[what], &number.to_be_bytes()[..], body].concat().into()
+fn frame(tag: u8, number: u64, body: &[u8]) -> Arc<[u8]> {
+    [&[tag], &number.to_be_bytes()[..], body].concat().into()
 }
 
 impl World {
-    /// Makes the light nodes: firms in turn, each of which follows some goods of others too.
-    pub(super) fn found_desktops(&mut self) -> Result<(), UserError> {
-        // With two thirds of the keys nothing is certified: light nodes must not believe it.
-        let most = (2 * self.plan.validators / 3).max(self.faulty.len());
+    /// Creates the light nodes, assigning firms round-robin. Each also follows some subjects of other firms.
+    pub(super) fn create_light_nodes(&mut self) -> Result<(), UserError> {
+        // Two thirds of the keys are not a quorum, so light nodes must reject what they sign.
+        let max = (2 * self.plan.validators / 3).max(self.faulty.len());
         let others = (0..self.plan.validators).filter(|at| !self.faulty.contains(at));
-        self.forgers = self.faulty.iter().copied().chain(others).take(most).collect();
-        let keys = |machine: &Machine| [&machine.vote, &machine.second].map(|vote| (vote.public(), machine.name));
+        self.forgers = self.faulty.iter().copied().chain(others).take(max).collect();
+        let keys = |machine: &Machine| [&machine.vote, &machine.next_vote].map(|vote| (vote.public(), machine.name));
         let validators: BTreeMap<_, _> = self.machines.iter().flat_map(keys).collect();
         for at in 0..self.plan.lights {
-            let party = self.story.parties[at % self.story.parties.len()];
-            let mut desktop = Desktop::found(at, &self.folder.0, &self.genesis, &self.time, party, validators.clone())?;
-            let records = self.story.all();
+            let party = self.workload.parties[at % self.workload.parties.len()];
+            let mut light_node =
+                SimLightNode::create(at, &self.folder.0, &self.genesis, &self.time, party, validators.clone())?;
+            let records = self.workload.all();
             for _ in 0..3 {
-                let record = records[self.seed.below(records.len())];
-                desktop.follow(record.subjects().iter().cloned());
+                let record = records[self.rng.below(records.len())];
+                light_node.follow(record.subjects().iter().cloned());
             }
-            self.desktops.push(desktop);
-            let soon = self.seed.between(0, 3_000);
-            self.wires.at(soon, Happening::Begins(at));
+            self.light_nodes.push(light_node);
+            let soon = self.rng.between(0, 3_000);
+            self.queue.schedule(soon, SimEvent::StartLightNode(at));
         }
         Ok(())
     }
 
-    /// A light node starts.
-    pub(super) fn start_desktop(&mut self, at: usize) -> Result<(), End> {
-        if self.desktops[at].driver.is_some() {
+    /// Starts a light node.
+    pub(super) fn start_light_node(&mut self, at: usize) -> Result<(), SimAbort> {
+        if self.light_nodes[at].driver.is_some() {
             return Ok(());
         }
-        self.note(b"starts light", &[at], &[]);
-        self.desktops[at].start(self.now)?;
-        self.judge_head(at)?;
-        self.judge_held(at, None)?;
-        self.look_later(at, 50);
+        self.trace_event(b"starts light", &[at], &[]);
+        self.light_nodes[at].start(self.now)?;
+        self.check_light_head(at)?;
+        self.check_light_records(at, None)?;
+        self.schedule_sync(at, 50);
         Ok(())
     }
 
-    fn look_later(&mut self, at: usize, most: u64) {
-        let next = self.now + self.seed.between(20, most);
-        self.desktops[at].next = next;
-        self.wires.at(next, Happening::Looks(at));
+    fn schedule_sync(&mut self, at: usize, max: u64) {
+        let next = self.now + self.rng.between(20, max);
+        self.light_nodes[at].next_sync = next;
+        self.queue.schedule(next, SimEvent::SyncLightNode(at));
     }
 
-    /// A light node brings what waits in its outbox, and looks around.
-    pub(super) fn look(&mut self, at: usize) -> Result<(), End> {
+    /// Submits a light node's outbox and starts a sync round.
+    pub(super) fn sync_light_node(&mut self, at: usize) -> Result<(), SimAbort> {
         let now = self.now;
-        let desktop = &mut self.desktops[at];
-        if desktop.driver.is_none() || desktop.next != now {
+        let light_node = &mut self.light_nodes[at];
+        if light_node.driver.is_none() || light_node.next_sync != now {
             return Ok(());
         }
-        let waits = desktop.open.as_ref().is_some_and(|open| open.since + PATIENCE > now);
+        let waits = light_node
+            .pending_request
+            .as_ref()
+            .is_some_and(|open| open.since + REQUEST_TIMEOUT_MILLIS > now);
         if waits {
-            self.look_later(at, PATIENCE / 2);
+            self.schedule_sync(at, REQUEST_TIMEOUT_MILLIS / 2);
             return Ok(());
         }
-        self.note(b"looks", &[at], &[]);
-        let outbox = self.desktops[at].outbox()?;
-        let peer = self.peer_of(at);
-        if !outbox.is_empty() && self.seed.one_in(2) {
-            let said = Said::Records(outbox.clone()).to_bytes();
-            self.post(at, peer, RECORDS, 0, &said);
+        self.trace_event(b"looks", &[at], &[]);
+        let outbox = self.light_nodes[at].outbox()?;
+        let peer = self.next_peer(at);
+        if !outbox.is_empty() && self.rng.one_in(2) {
+            let message = PeerMessage::Records(outbox.clone()).to_bytes();
+            self.send_frame(at, peer, TAG_RECORDS, 0, &message);
         }
-        let question = self.desktops[at].begin(now, peer, !outbox.is_empty())?;
-        if let Some(question) = question {
-            self.ask(at, &question);
+        let request = self.light_nodes[at].begin_sync(now, peer, !outbox.is_empty())?;
+        if let Some(request) = request {
+            self.send_request(at, &request);
         }
-        let rest = if outbox.is_empty() { self.plan.look_millis } else { 600 };
-        self.look_later(at, rest);
+        let rest = if outbox.is_empty() {
+            self.plan.sync_interval_millis
+        } else {
+            600
+        };
+        self.schedule_sync(at, rest);
         Ok(())
     }
 
-    /// The next validator in turn that was not just caught lying, if there is one.
-    fn peer_of(&mut self, at: usize) -> usize {
+    /// The next validator in rotation, skipping avoided ones if possible.
+    fn next_peer(&mut self, at: usize) -> usize {
         let (now, count) = (self.now, self.machines.len());
-        let desktop = &mut self.desktops[at];
-        desktop.avoided.retain(|_, until| *until > now);
-        let turns = (1..=count).map(|more| (desktop.turn + more) % count);
-        let good = turns.into_iter().find(|peer| !desktop.avoided.contains_key(peer));
-        desktop.turn = good.unwrap_or((desktop.turn + 1) % count);
-        desktop.turn
+        let light_node = &mut self.light_nodes[at];
+        light_node.avoided.retain(|_, until| *until > now);
+        let turns = (1..=count).map(|more| (light_node.current_peer + more) % count);
+        let good = turns.into_iter().find(|peer| !light_node.avoided.contains_key(peer));
+        light_node.current_peer = good.unwrap_or((light_node.current_peer + 1) % count);
+        light_node.current_peer
     }
 
-    fn ask(&mut self, at: usize, question: &Question) {
-        let Some((number, peer)) = self.desktops[at].open.as_ref().map(|open| (open.number, open.peer)) else {
+    fn send_request(&mut self, at: usize, request: &SyncRequest) {
+        let Some((number, peer)) = self.light_nodes[at]
+            .pending_request
+            .as_ref()
+            .map(|open| (open.number, open.peer))
+        else {
             return;
         };
-        let what = match question {
-            Question::Headers(_) => HEADERS,
-            Question::Page(_) => PAGE,
+        let tag = match request {
+            SyncRequest::Headers(_) => TAG_HEADERS,
+            SyncRequest::Page(_) => TAG_PAGE,
         };
-        self.post(at, peer, what, number, &question.to_bytes());
+        self.send_frame(at, peer, tag, number, &request.to_bytes());
     }
 
-    fn post(&mut self, desktop: usize, peer: usize, what: u8, number: u64, body: &[u8]) {
-        let name = match what {
-            RECORDS => "light_records",
-            HEADERS => "light_headers_asked",
+    fn send_frame(&mut self, light_node: usize, peer: usize, tag: u8, number: u64, body: &[u8]) {
+        let name = match tag {
+            TAG_RECORDS => "light_records",
+            TAG_HEADERS => "light_headers_asked",
             _ => "light_pages_asked",
         };
-        self.weigh(name, body.len());
-        let from = self.machines.len() + desktop;
-        let bytes = wrapped(what, number, body);
-        self.wires.fly(&mut self.seed, self.now, from, peer, &bytes);
+        self.count_traffic(name, body.len());
+        let from = self.machines.len() + light_node;
+        let bytes = frame(tag, number, body);
+        self.queue.transmit(&mut self.rng, self.now, from, peer, &bytes);
     }
 
-    /// Something between a light node and a validator arrives.
-    pub(super) fn arrive_light(&mut self, from: usize, to: usize, bytes: &[u8]) -> Result<(), End> {
+    /// Delivers a frame between a light node and a validator.
+    pub(super) fn deliver_light_frame(&mut self, from: usize, to: usize, bytes: &[u8]) -> Result<(), SimAbort> {
         let count = self.machines.len();
-        let Some(([what], rest)) = bytes.split_first_chunk::<1>() else {
+        let Some(([tag], rest)) = bytes.split_first_chunk::<1>() else {
             return Ok(());
         };
         let Some((number, body)) = rest.split_first_chunk::<8>() else {
@@ -146,176 +158,202 @@ impl World {
         };
         let number = u64::from_be_bytes(*number);
         match (from.checked_sub(count), to.checked_sub(count)) {
-            (Some(_), None) if *what == RECORDS => self.take_records(to, body),
-            (Some(desktop), None) => self.answer(desktop, to, *what, number, body),
-            (None, Some(desktop)) => self.answered(desktop, from, *what == LIE, number, body),
+            (Some(_), None) if *tag == TAG_RECORDS => self.receive_light_records(to, body),
+            (Some(light_node), None) => self.serve_light_request(light_node, to, *tag, number, body),
+            (None, Some(light_node)) => self.deliver_light_response(light_node, from, *tag == TAG_FORGED, number, body),
             _ => Ok(()),
         }
     }
 
-    /// A light node's records reach a validator.
-    fn take_records(&mut self, at: usize, body: &[u8]) -> Result<(), End> {
+    /// Delivers a light node's records to a validator.
+    fn receive_light_records(&mut self, at: usize, body: &[u8]) -> Result<(), SimAbort> {
         if self.machines[at].driver.is_none() {
             return Ok(());
         }
-        let Ok(Said::Records(records)) = Said::parse(body) else {
+        let Ok(PeerMessage::Records(records)) = PeerMessage::parse(body) else {
             return Ok(());
         };
         self.count("brought_by_light");
-        let (candidates, _) = self.check(&records);
-        self.handle(at, Event::Records { from: None, candidates })
+        let (candidates, _) = self.verify_signatures(&records);
+        self.handle(at, BftEvent::Records { from: None, candidates })
     }
 
-    /// A validator answers, or tells a lie.
-    fn answer(&mut self, desktop: usize, at: usize, what: u8, number: u64, body: &[u8]) -> Result<(), End> {
-        let captive = self.desktops[desktop].captive;
-        // Whoever lies about headers is not asked for pages.
-        let often = match what {
-            HEADERS => self.seed.one_in(3),
-            _ => !self.seed.one_in(4),
+    /// Has a validator respond to a request, honestly or not.
+    fn serve_light_request(
+        &mut self,
+        light_node: usize,
+        at: usize,
+        tag: u8,
+        number: u64,
+        body: &[u8],
+    ) -> Result<(), SimAbort> {
+        let eclipsed_at = self.light_nodes[light_node].eclipsed_at;
+        // A validator caught forging headers gets no page requests, so forge headers less often.
+        let often = match tag {
+            TAG_HEADERS => self.rng.one_in(3),
+            _ => !self.rng.one_in(4),
         };
-        let lies = captive.is_some() || (self.tells_light_lies(at) && often);
+        let is_forged = eclipsed_at.is_some() || (self.deceives_light_nodes(at) && often);
         let Some(driver) = &mut self.machines[at].driver else {
-            self.wires.lost += 1;
+            self.queue.lost += 1;
             return Ok(());
         };
-        let band = self.forgers.iter().map(|at| &*self.machines_keys[*at]);
-        let band: Vec<&SecretKey> = band.collect();
-        let liar = Liar {
-            band: &band,
+        let colluders = self.forgers.iter().map(|at| &*self.vote_keys[*at]);
+        let colluders: Vec<&SecretKey> = colluders.collect();
+        let forger = Forger {
+            colluders: &colluders,
             genesis: &self.genesis,
-            captive,
-            bad: &self.story.bad,
+            eclipsed_at,
+            invalid_records: &self.workload.invalid_records,
         };
-        let answer = match what {
-            HEADERS => {
-                let Ok(asked) = serde_json::from_slice::<HeadersAsked>(body) else {
+        let answer = match tag {
+            TAG_HEADERS => {
+                let Ok(request) = serde_json::from_slice::<HeadersAsked>(body) else {
                     return Ok(());
                 };
-                let told = driver.headers_for(&asked).map_err(UserError::from)?;
-                if lies {
-                    self.untrue.headers(&liar, &mut self.seed, &asked, told)
+                let response = driver.headers_for(&request).map_err(UserError::from)?;
+                if is_forged {
+                    self.light_adversary
+                        .forge_headers(&forger, &mut self.rng, &request, response)
                 } else {
-                    self.untrue.remember(&told);
-                    serde_json::to_vec(&told).unwrap_or_default()
+                    self.light_adversary.remember(&response);
+                    serde_json::to_vec(&response).unwrap_or_default()
                 }
             }
             _ => {
-                let Ok(asked) = serde_json::from_slice::<PageAsked>(body) else {
+                let Ok(request) = serde_json::from_slice::<PageAsked>(body) else {
                     return Ok(());
                 };
-                let Some(page) = driver.page_for(&asked).map_err(UserError::from)? else {
+                let Some(page) = driver.page_for(&request).map_err(UserError::from)? else {
                     return Ok(());
                 };
-                if lies {
-                    self.untrue.page(&liar, &mut self.seed, page)
+                if is_forged {
+                    self.light_adversary.forge_page(&forger, &mut self.rng, page)
                 } else {
                     page.to_bytes().unwrap_or_default()
                 }
             }
         };
-        let name = match what {
-            HEADERS => "light_headers_told",
+        let name = match tag {
+            TAG_HEADERS => "light_headers_told",
             _ => "light_pages_told",
         };
-        self.weigh(name, answer.len());
-        let bytes = wrapped(if lies { LIE } else { TRUE }, number, &answer);
-        let to = self.machines.len() + desktop;
-        self.wires.fly(&mut self.seed, self.now, at, to, &bytes);
+        self.count_traffic(name, answer.len());
+        let bytes = frame(if is_forged { TAG_FORGED } else { TAG_HONEST }, number, &answer);
+        let to = self.machines.len() + light_node;
+        self.queue.transmit(&mut self.rng, self.now, at, to, &bytes);
         Ok(())
     }
 
-    /// Whether a validator lies to light nodes, though it keeps to the rules among validators.
-    fn tells_light_lies(&self, at: usize) -> bool {
+    /// Whether a validator sends false responses to light nodes while following the consensus protocol.
+    fn deceives_light_nodes(&self, at: usize) -> bool {
         self.plan.scenario == Scenario::Light && self.faulty.contains(&at)
     }
 
-    /// An answer reaches a light node.
-    fn answered(&mut self, at: usize, from: usize, lie: bool, number: u64, body: &[u8]) -> Result<(), End> {
-        let desktop = &mut self.desktops[at];
-        let open = desktop.open.take_if(|open| open.number == number && open.peer == from);
-        let (Some(open), true) = (open, desktop.driver.is_some()) else {
+    /// Delivers a response to a light node.
+    fn deliver_light_response(
+        &mut self,
+        at: usize,
+        from: usize,
+        is_forged: bool,
+        number: u64,
+        body: &[u8],
+    ) -> Result<(), SimAbort> {
+        let light_node = &mut self.light_nodes[at];
+        let open = light_node
+            .pending_request
+            .take_if(|open| open.number == number && open.peer == from);
+        let (Some(open), true) = (open, light_node.driver.is_some()) else {
             return Ok(());
         };
-        let answered = desktop.answered(self.now, body).map_err(|error| {
+        let answered = light_node.handle_response(self.now, body).map_err(|error| {
             let what = format!("light node {at} cannot keep what it was told: {error:?}");
-            End::from(broken("light-stopped", what))
+            SimAbort::from(invariant_violation("light-stopped", what))
         })?;
-        if let Some(stop) = desktop.stops() {
-            return self.stop_desktop(at, stop);
+        if let Some(stop) = light_node.due_crash() {
+            return self.stop_light_node(at, stop);
         }
         if let Some((code, points)) = answered.blame {
             self.count(code);
             if points > 0 {
-                self.desktops[at].avoided.insert(from, self.now + AVOIDED);
+                self.light_nodes[at].avoided.insert(from, self.now + AVOID_MILLIS);
             }
-            if !lie {
-                return Err(broken("blame", format!("light node {at} blames an honest one: {code}")).into());
+            if !is_forged {
+                return Err(
+                    invariant_violation("blame", format!("light node {at} blames an honest one: {code}")).into(),
+                );
             }
         }
-        if let Some(question) = answered.next {
-            let question = self.desktops[at].asks(self.now, from, question);
-            self.ask(at, &question);
+        if let Some(request) = answered.next {
+            let request = self.light_nodes[at].track_request(self.now, from, request);
+            self.send_request(at, &request);
         }
-        self.judge_head(at)?;
-        match &open.question {
-            Question::Headers(_) => Ok(()),
-            Question::Page(asked) => self.judge_held(at, Some(asked)),
+        self.check_light_head(at)?;
+        match &open.request {
+            SyncRequest::Headers(_) => Ok(()),
+            SyncRequest::Page(page_request) => self.check_light_records(at, Some(page_request)),
         }?;
-        self.judge_level(at)
+        self.check_light_synced(at)
     }
 
-    /// Stops a light node; it comes back.
-    fn stop_desktop(&mut self, at: usize, stop: Stop) -> Result<(), End> {
-        self.note(b"stops light", &[at], &[]);
+    /// Crashes a light node and schedules its restart.
+    fn stop_light_node(&mut self, at: usize, stop: CrashPoint) -> Result<(), SimAbort> {
+        self.trace_event(b"stops light", &[at], &[]);
         self.count("light_stops");
-        if stop == Stop::Said {
-            self.judge_head(at)?;
+        if stop == CrashPoint::AfterSend {
+            self.check_light_head(at)?;
         }
-        let torn = self.seed.next();
-        if self.desktops[at].stop(stop, torn)? {
+        let torn = self.rng.next();
+        if self.light_nodes[at].stop(stop, torn)? {
             self.count("light_torn");
         }
-        let back = self.now + self.seed.between(100, 3_000);
-        self.wires.at(back, Happening::Begins(at));
+        let back = self.now + self.rng.between(100, 3_000);
+        self.queue.schedule(back, SimEvent::StartLightNode(at));
         Ok(())
     }
 
-    /// Authors sign on a light node: what they sign waits in its outbox.
-    pub(super) fn sign_at_a_desktop(&mut self) -> Result<(), End> {
-        if self.desktops.is_empty() {
+    /// Puts an author's records into the outbox of its light node.
+    pub(super) fn sign_on_light_node(&mut self) -> Result<(), SimAbort> {
+        if self.light_nodes.is_empty() {
             return Ok(());
         }
-        let at = self.seed.below(self.desktops.len());
-        let party = self.desktops[at].party;
-        let own = self.story.open().filter(|record| *record.party() == party).take(24);
+        let at = self.rng.below(self.light_nodes.len());
+        let party = self.light_nodes[at].party;
+        let own = self
+            .workload
+            .pending()
+            .filter(|record| *record.party() == party)
+            .take(24);
         let own: Vec<_> = own.cloned().collect();
-        let (candidates, _) = self.check(&own);
-        if let Some(driver) = self.desktops[at].driver.as_mut().filter(|_| !candidates.is_empty()) {
-            driver.keep(&candidates).map_err(UserError::from)?;
+        let (candidates, _) = self.verify_signatures(&own);
+        if let Some(driver) = self.light_nodes[at].driver.as_mut().filter(|_| !candidates.is_empty()) {
+            driver.persist(&candidates).map_err(UserError::from)?;
             self.count("signed_at_light");
         }
         Ok(())
     }
 
-    /// Something goes wrong with a light node.
-    pub(super) fn trouble_a_desktop(&mut self) {
-        if self.desktops.is_empty() {
+    /// Injects a crash, clock skew or eclipse into a random light node.
+    pub(super) fn inject_light_fault(&mut self) {
+        if self.light_nodes.is_empty() {
             return;
         }
-        let at = self.seed.below(self.desktops.len());
-        let pick = self.seed.below(4);
-        let wrong = [3_600_000, -3_600_000, 1_500, -1_500][self.seed.below(4)];
-        let height = self.desktops[at].head().0;
+        let at = self.rng.below(self.light_nodes.len());
+        let pick = self.rng.below(4);
+        let wrong = [3_600_000, -3_600_000, 1_500, -1_500][self.rng.below(4)];
+        let height = self.light_nodes[at].head().0;
         let too_many = self.plan.too_many;
-        let desktop = &mut self.desktops[at];
+        let light_node = &mut self.light_nodes[at];
         match pick {
-            0 | 1 => desktop.doom = Some([Stop::Said, Stop::Unsaid, Stop::Torn][self.seed.below(3)]),
-            2 => desktop.clock.set(wrong),
-            _ if desktop.driver.is_some() && desktop.captive.is_none() && !too_many => {
-                // What honest ones said before reaches it no more.
-                desktop.open = None;
-                desktop.captive = Some(height);
+            0 | 1 => {
+                light_node.planned_crash =
+                    Some([CrashPoint::AfterSend, CrashPoint::BeforeSend, CrashPoint::TornWrite][self.rng.below(3)])
+            }
+            2 => light_node.clock.set(wrong),
+            _ if light_node.driver.is_some() && light_node.eclipsed_at.is_none() && !too_many => {
+                // Drop any honest response still in flight.
+                light_node.pending_request = None;
+                light_node.eclipsed_at = Some(height);
             }
             _ => return,
         }
@@ -323,48 +361,50 @@ impl World {
         self.count(name);
     }
 
-    /// Light nodes can reach everybody again, and their clocks are right.
-    pub(super) fn heal_desktops(&mut self) {
-        for desktop in &mut self.desktops {
-            desktop.doom = None;
-            desktop.captive = None;
-            desktop.avoided.clear();
-            desktop.clock.set(0);
+    /// Ends all light node faults.
+    pub(super) fn heal_light_nodes(&mut self) {
+        for light_node in &mut self.light_nodes {
+            light_node.planned_crash = None;
+            light_node.eclipsed_at = None;
+            light_node.avoided.clear();
+            light_node.clock.set(0);
         }
     }
 
-    /// So many bytes were sent under this name.
-    pub(super) fn weigh(&mut self, name: &'static str, bytes: usize) {
+    /// Adds a message to the traffic statistics.
+    pub(super) fn count_traffic(&mut self, name: &'static str, bytes: usize) {
         let (messages, sum) = self.traffic.entry(name).or_default();
         *messages += 1;
         *sum += bytes as u64;
     }
 
-    /// Every light node has, as far as was seen, all that concerns it.
-    pub(super) fn desktops_are_level(&self) -> bool {
-        let records = self.checks.records();
-        self.desktops.iter().all(|desktop| desktop.level == Some(records))
+    /// Whether every light node was fully synced when last checked.
+    pub(super) fn light_nodes_are_synced(&self) -> bool {
+        let records = self.invariants.records();
+        self.light_nodes
+            .iter()
+            .all(|light_node| light_node.synced_records == Some(records))
     }
 
-    /// The files of every light node, judged as `sealroad fsck` does.
-    pub(super) fn fsck_desktops(&mut self) -> Result<(), End> {
-        for (at, desktop) in self.desktops.iter_mut().enumerate() {
-            desktop.driver = None;
-            let report = node::fsck(desktop.folder()).map_err(UserError::from)?;
+    /// Runs `sealroad fsck` on every light node's files.
+    pub(super) fn fsck_light_nodes(&mut self) -> Result<(), SimAbort> {
+        for (at, light_node) in self.light_nodes.iter_mut().enumerate() {
+            light_node.driver = None;
+            let report = node::fsck(light_node.folder()).map_err(UserError::from)?;
             if !report.clean {
-                return Err(broken("fsck", format!("light node {at}: {:?}", report.faults)).into());
+                return Err(invariant_violation("fsck", format!("light node {at}: {:?}", report.faults)).into());
             }
         }
         Ok(())
     }
 
-    /// The keys with which validators sign now, for those who lie to light nodes.
-    pub(super) fn note_keys(&mut self) {
-        self.machines_keys = self.machines.iter().map(|machine| Arc::clone(&machine.vote)).collect();
+    /// Caches the validators' current vote keys for forging light node responses.
+    pub(super) fn cache_vote_keys(&mut self) {
+        self.vote_keys = self.machines.iter().map(|machine| Arc::clone(&machine.vote)).collect();
     }
 }
 
-/// A name for what is nobody's: made of a number.
-pub fn nobodys(number: u64) -> Hash {
+/// A hash that refers to nothing, derived from a number.
+pub fn dummy_hash(number: u64) -> Hash {
     Hash::of(&number.to_be_bytes())
 }

@@ -1,9 +1,9 @@
-//! One simulated machine: the driver of a real node on a real folder, with a clock that may be wrong, and ways to stop it.
+//! A simulated validator machine: a real node driver on a real folder, with a skewable clock and crash injection.
 
 use super::plan::Mutant;
 use crate::UserError;
 use ledger::{Genesis, Hash, PublicKey, SecretKey, Time};
-use node::stepped::{Action, Decided, Driver, Event, Now, Parts, Patience};
+use node::stepped::{BftAction, BftEvent, DecidedBlock, Driver, DriverConfig, Now, Timeouts};
 use node::{Clock, SavePoint};
 use std::fs;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -11,143 +11,144 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, AtomicU8, AtomicU64, Ordering};
 
-/// What the clocks of all machines rest on: milliseconds since the network was founded.
-pub type World = Arc<AtomicU64>;
+/// The simulated time that all clocks share: milliseconds since genesis.
+pub type SimTime = Arc<AtomicU64>;
 
-/// A clock that is wrong by so many milliseconds.
+/// A clock with an adjustable offset from the simulated time.
 pub struct SkewedClock {
     start: Time,
-    world: World,
-    /// Added to the right time.
-    wrong: AtomicI64,
+    sim_time: SimTime,
+    /// The offset in milliseconds.
+    skew_millis: AtomicI64,
 }
 
 impl SkewedClock {
-    /// A right one.
-    pub fn new(start: Time, world: &World) -> Self {
+    /// Creates a clock without skew.
+    pub fn new(start: Time, sim_time: &SimTime) -> Self {
         Self {
             start,
-            world: Arc::clone(world),
-            wrong: AtomicI64::new(0),
+            sim_time: Arc::clone(sim_time),
+            skew_millis: AtomicI64::new(0),
         }
     }
 
-    /// From now on it is wrong by so many milliseconds.
-    pub fn set(&self, wrong: i64) {
-        self.wrong.store(wrong, Ordering::Relaxed);
+    /// Sets the skew in milliseconds.
+    pub fn set(&self, skew_millis: i64) {
+        self.skew_millis.store(skew_millis, Ordering::Relaxed);
     }
 }
 
 impl Clock for SkewedClock {
     fn now(&self) -> Time {
-        let passed = i64::try_from(self.world.load(Ordering::Relaxed)).unwrap_or(0);
-        self.start.plus_millis(passed + self.wrong.load(Ordering::Relaxed))
+        let passed = i64::try_from(self.sim_time.load(Ordering::Relaxed)).unwrap_or(0);
+        self.start
+            .plus_millis(passed + self.skew_millis.load(Ordering::Relaxed))
     }
 }
 
-/// How a machine stops.
+/// The point at which a machine crashes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stop {
-    /// After it has said everything.
-    Said,
-    /// After what it did was saved, and before it was said.
-    Unsaid,
-    /// In the middle of saying it.
-    Partly,
-    /// The block is ready and not saved.
+pub enum CrashPoint {
+    /// After all messages of the step were sent.
+    AfterSend,
+    /// After the step was persisted, before any message was sent.
+    BeforeSend,
+    /// After some of the step's messages were sent.
+    MidSend,
+    /// The block is ready but not persisted.
     BeforeBlock,
-    /// The block is saved and nobody was told.
+    /// The block is persisted but not announced.
     AfterBlock,
     /// The last write to a file is torn.
-    Torn,
+    TornWrite,
 }
 
-/// How machines stop, for a seed to choose from.
-pub const STOPS: [Stop; 6] = [
-    Stop::Said,
-    Stop::Unsaid,
-    Stop::Partly,
-    Stop::BeforeBlock,
-    Stop::AfterBlock,
-    Stop::Torn,
+/// All crash points, for random selection.
+pub const CRASH_POINTS: [CrashPoint; 6] = [
+    CrashPoint::AfterSend,
+    CrashPoint::BeforeSend,
+    CrashPoint::MidSend,
+    CrashPoint::BeforeBlock,
+    CrashPoint::AfterBlock,
+    CrashPoint::TornWrite,
 ];
 
 const LEDGER: &str = "ledger.db";
 const VOTES: &str = "votes.db";
 const LOG: &str = "-wal";
 
-/// A machine.
+/// A simulated validator machine.
 pub struct Machine {
     /// The node key, by which the others know it.
     pub name: PublicKey,
     /// Signs votes.
     pub vote: Arc<SecretKey>,
-    /// Takes the place of `vote` when the set says so.
-    pub second: Arc<SecretKey>,
-    /// Keeps to the rules.
+    /// Replaces `vote` when the validator set rotates the key.
+    pub next_vote: Arc<SecretKey>,
+    /// Whether it follows the protocol.
     pub honest: bool,
-    /// Wrong or not.
+    /// Its clock, which may be skewed.
     pub clock: Arc<SkewedClock>,
     /// None while it is stopped.
     pub driver: Option<Driver>,
-    /// How it will stop at its next step.
-    pub doom: Option<Stop>,
-    /// Blocks up to this height were looked at.
+    /// The crash to inject at its next step.
+    pub planned_crash: Option<CrashPoint>,
+    /// Blocks up to this height have been checked.
     pub audited: u64,
-    /// It looks again at its timers at this time; other wakes are stale.
+    /// Time of its next wake-up; wake events for other times are stale.
     pub wake: u64,
     /// Most wakes within one second of simulated time.
     pub busiest: u64,
-    /// The second that counts, and wakes in it so far.
+    /// The current second and the wake-ups in it so far.
     second_wakes: (u64, u64),
     folder: PathBuf,
-    lives: u32,
+    restarts: u32,
     started: u64,
     armed: Arc<AtomicU8>,
     head: Option<(u64, Hash)>,
     /// Lengths of the write-ahead logs before the step.
-    logs: [u64; 2],
+    log_lengths_before: [u64; 2],
     mutant: Option<Mutant>,
 }
 
-/// Thrown where a save point stops the machine, and caught below.
-struct Stopped;
+/// The panic payload with which a failpoint crashes the machine; caught in `handle`.
+struct InjectedCrash;
 
-/// What a file could not do.
+/// Maps an I/O error on `path` to a user error.
 pub fn file_error(path: &Path) -> impl FnOnce(std::io::Error) -> UserError + '_ {
     move |error| UserError::file(path, &error)
 }
 
 impl Machine {
-    /// A machine with an empty ledger, in a folder below this one; it does not run yet.
-    pub fn found(
+    /// Creates a stopped machine with an empty ledger in a subfolder.
+    pub fn create(
         at: usize,
         folder: &Path,
         genesis: &Genesis,
-        world: &World,
+        sim_time: &SimTime,
         mutant: Option<Mutant>,
     ) -> Result<Self, UserError> {
         let folder = folder.join(format!("v{at}"));
         fs::create_dir_all(&folder).map_err(file_error(&folder))?;
-        Driver::found(&folder, genesis)?;
+        Driver::create(&folder, genesis)?;
         Ok(Self {
-            name: key("node", at).public(),
-            vote: Arc::new(key("vote", at)),
-            second: Arc::new(key("second vote", at)),
+            name: derive_key("node", at).public(),
+            vote: Arc::new(derive_key("vote", at)),
+            next_vote: Arc::new(derive_key("second vote", at)),
             honest: true,
-            clock: Arc::new(SkewedClock::new(genesis.created(), world)),
+            clock: Arc::new(SkewedClock::new(genesis.created(), sim_time)),
             driver: None,
-            doom: None,
+            planned_crash: None,
             audited: 0,
             wake: 0,
             busiest: 0,
             second_wakes: (0, 0),
             folder,
-            lives: 0,
+            restarts: 0,
             started: 0,
             armed: Arc::default(),
             head: None,
-            logs: [0; 2],
+            log_lengths_before: [0; 2],
             mutant,
         })
     }
@@ -155,33 +156,33 @@ impl Machine {
     /// Opens the folder, as after the start of the process.
     pub fn start(&mut self, now: u64) -> Result<(), UserError> {
         let armed = Arc::clone(&self.armed);
-        let parts = Parts {
+        let config = DriverConfig {
             folder: self.folder.clone(),
-            vote: Some(Arc::clone(&self.vote)),
+            vote_key: Some(Arc::clone(&self.vote)),
             clock: Arc::clone(&self.clock) as Arc<dyn Clock>,
-            probe: Some(Arc::new(move |point| {
-                if armed.load(Ordering::Relaxed) == number(point) {
+            failpoint: Some(Arc::new(move |point| {
+                if armed.load(Ordering::Relaxed) == save_point_id(point) {
                     armed.store(0, Ordering::Relaxed);
-                    resume_unwind(Box::new(Stopped));
+                    resume_unwind(Box::new(InjectedCrash));
                 }
             })),
-            patience: Patience::default(),
-            follows: false,
+            timeouts: Timeouts::default(),
+            follow_only: false,
         };
-        self.driver = Some(Driver::open(parts)?);
+        self.driver = Some(Driver::open(config)?);
         self.started = now;
         Ok(())
     }
 
-    /// What time it is here.
-    pub fn now(&self, world: u64) -> Now {
+    /// The machine's local time.
+    pub fn now(&self, sim_time: u64) -> Now {
         Now {
             time: self.clock.now(),
-            millis: world.saturating_sub(self.started),
+            millis: sim_time.saturating_sub(self.started),
         }
     }
 
-    /// Its newest block.
+    /// Height of its newest block.
     pub fn height(&self) -> u64 {
         self.driver.as_ref().map_or(0, Driver::height)
     }
@@ -193,51 +194,56 @@ impl Machine {
         Ok(newest.map(|block| (block.header.height, block.header.id())))
     }
 
-    /// A block it keeps, as it would show it; none without a certificate.
-    pub fn block(&self, height: u64) -> Result<Option<Decided>, UserError> {
+    /// A stored block as it would serve it; `None` without a certificate.
+    pub fn block(&self, height: u64) -> Result<Option<DecidedBlock>, UserError> {
         let Some(driver) = &self.driver else { return Ok(None) };
         let Some(block) = driver.block(height)? else {
             return Ok(None);
         };
         let records = driver.records(height)?;
         let (header, certificate) = (block.header, block.certificate);
-        Ok(certificate.map(|certificate| Decided {
+        Ok(certificate.map(|certificate| DecidedBlock {
             header,
             certificate,
             records,
         }))
     }
 
-    /// When it wants to be woken, in the time of the world; later than now.
-    pub fn next_wake(&self, world: u64) -> u64 {
+    /// Its next wake-up in simulated time, always in the future.
+    pub fn next_wake(&self, sim_time: u64) -> u64 {
         let Some(driver) = &self.driver else { return u64::MAX };
-        let now = self.now(world);
-        // As the loop of a node: at least once a second.
+        let now = self.now(sim_time);
+        // Like a real node's loop, wake at least once a second.
         let rest = driver
             .next_wake(now)
             .map_or(1_000, |wake| wake.saturating_sub(now.millis));
-        world + rest.clamp(1, 1_000)
+        sim_time + rest.clamp(1, 1_000)
     }
 
-    /// A timer was due, or was said to be.
-    pub fn woken(&mut self, world: u64) {
+    /// Counts a wake-up.
+    pub fn count_wake(&mut self, sim_time: u64) {
         let (second, wakes) = self.second_wakes;
-        self.second_wakes = if second == world / 1_000 {
+        self.second_wakes = if second == sim_time / 1_000 {
             (second, wakes + 1)
         } else {
-            (world / 1_000, 1)
+            (sim_time / 1_000, 1)
         };
         self.busiest = self.busiest.max(self.second_wakes.1);
     }
 
-    /// One event; gives what is to be done, and whether the machine stops now.
-    pub fn handle(&mut self, world: u64, event: Event) -> Result<(Vec<Action>, Option<Stop>), UserError> {
-        let now = self.now(world);
-        let doom = self.doom;
-        if doom == Some(Stop::Torn) {
-            self.logs = self.log_lengths();
+    /// Handles one event. Returns the resulting actions and the crash to inject now, if any.
+    pub fn handle(
+        &mut self,
+        sim_time: u64,
+        event: BftEvent,
+    ) -> Result<(Vec<BftAction>, Option<CrashPoint>), UserError> {
+        let now = self.now(sim_time);
+        let planned_crash = self.planned_crash;
+        if planned_crash == Some(CrashPoint::TornWrite) {
+            self.log_lengths_before = self.log_lengths();
         }
-        self.armed.store(doom.map_or(0, point), Ordering::Relaxed);
+        self.armed
+            .store(planned_crash.map_or(0, crash_save_point_id), Ordering::Relaxed);
         let Some(driver) = &mut self.driver else {
             return Ok((Vec::new(), None));
         };
@@ -246,16 +252,18 @@ impl Machine {
         self.armed.store(0, Ordering::Relaxed);
         let actions = match handled {
             Ok(actions) => actions,
-            Err(thrown) if thrown.is::<Stopped>() => return Ok((Vec::new(), doom)),
+            Err(thrown) if thrown.is::<InjectedCrash>() => return Ok((Vec::new(), planned_crash)),
             Err(panicked) => resume_unwind(panicked),
         };
         let after = driver.height();
         if after != before {
-            driver.turn(now)?;
+            driver.update_mode(now)?;
         }
-        // What is torn must be a write: until a step makes one it goes on.
-        let stops = doom.filter(|stop| point(*stop) == 0 && (*stop != Stop::Torn || self.written().is_some()));
-        if after != before && stops != Some(Stop::Torn) {
+        // A torn write waits for a step that writes.
+        let stops = planned_crash.filter(|stop| {
+            crash_save_point_id(*stop) == 0 && (*stop != CrashPoint::TornWrite || self.written_log().is_some())
+        });
+        if after != before && stops != Some(CrashPoint::TornWrite) {
             self.head = self.newest()?;
         }
         if after != before && self.mutant == Some(Mutant::VotesForgotten) {
@@ -264,32 +272,32 @@ impl Machine {
         Ok((actions, stops))
     }
 
-    /// The process is gone. What its files hold at this moment is what the next start finds. Gives whether a write was torn.
-    pub fn stop(&mut self, stop: Stop, torn: u64) -> Result<bool, UserError> {
-        self.doom = None;
-        self.lives += 1;
-        let next = self.folder.with_extension(self.lives.to_string());
+    /// Simulates a crash: the next start sees the files as they are now. Returns whether a write was torn.
+    pub fn stop(&mut self, stop: CrashPoint, torn: u64) -> Result<bool, UserError> {
+        self.planned_crash = None;
+        self.restarts += 1;
+        let next = self.folder.with_extension(self.restarts.to_string());
         fs::create_dir_all(&next).map_err(file_error(&next))?;
         for file in [LEDGER, VOTES] {
             for name in [file.to_owned(), format!("{file}{LOG}")] {
-                copy(&self.folder.join(&name), &next.join(&name))?;
+                copy_if_exists(&self.folder.join(&name), &next.join(&name))?;
             }
         }
-        let is_torn = stop == Stop::Torn && self.tear(&next, torn)?;
+        let is_torn = stop == CrashPoint::TornWrite && self.tear_log(&next, torn)?;
         if self.mutant == Some(Mutant::VotesForgotten) {
             let old = self.folder.join("old");
             for name in [VOTES.to_owned(), format!("{VOTES}{LOG}")] {
-                copy(&old.join(&name), &next.join(&name))?;
+                copy_if_exists(&old.join(&name), &next.join(&name))?;
             }
         }
-        // A process that is killed closes nothing: the copy was made before this does.
+        // Copy before dropping the driver, because a killed process closes nothing.
         self.driver = None;
         fs::remove_dir_all(&self.folder).map_err(file_error(&self.folder))?;
         self.folder = next;
         Ok(is_torn)
     }
 
-    /// What it had signed is gone with its disk's newest blocks still there.
+    /// Deletes its vote database but leaves its blocks.
     pub fn lose_votes(&self) -> Result<(), UserError> {
         for name in [VOTES.to_owned(), format!("{VOTES}{LOG}")] {
             let path = self.folder.join(name);
@@ -300,12 +308,12 @@ impl Machine {
         Ok(())
     }
 
-    /// What the newest block was before the last stop, as far as anybody was told.
-    pub const fn kept(&self) -> Option<(u64, Hash)> {
+    /// Its newest durable block before the last crash.
+    pub const fn durable_head(&self) -> Option<(u64, Hash)> {
         self.head
     }
 
-    /// Where its ledger lies.
+    /// Its data folder.
     pub fn folder(&self) -> &Path {
         &self.folder
     }
@@ -317,10 +325,10 @@ impl Machine {
         })
     }
 
-    /// The log that the step wrote, and how much. Where it wrote both the order of the writes is not known here.
-    fn written(&self) -> Option<(usize, u64)> {
+    /// The log that the step wrote and the bytes added. `None` if it wrote both, since their order is unknown.
+    fn written_log(&self) -> Option<(usize, u64)> {
         let now = self.log_lengths();
-        let grown = [0, 1].map(|at| now[at].saturating_sub(self.logs[at]));
+        let grown = [0, 1].map(|at| now[at].saturating_sub(self.log_lengths_before[at]));
         match grown {
             [grown, 0] if grown > 0 => Some((0, grown)),
             [0, grown] if grown > 0 => Some((1, grown)),
@@ -328,13 +336,13 @@ impl Machine {
         }
     }
 
-    /// Cuts the log that the step wrote somewhere within what it wrote. False: there is none.
-    fn tear(&self, folder: &Path, torn: u64) -> Result<bool, UserError> {
-        let Some((at, grown)) = self.written() else {
+    /// Truncates the log within the bytes that the step wrote. Returns false if there is no such log.
+    fn tear_log(&self, folder: &Path, torn: u64) -> Result<bool, UserError> {
+        let Some((at, grown)) = self.written_log() else {
             return Ok(false);
         };
         let path = folder.join(format!("{}{LOG}", [LEDGER, VOTES][at]));
-        let length = self.logs[at] + torn % grown;
+        let length = self.log_lengths_before[at] + torn % grown;
         let file = fs::OpenOptions::new()
             .write(true)
             .open(&path)
@@ -346,26 +354,26 @@ impl Machine {
     fn copy_votes(&self, to: &Path) -> Result<(), UserError> {
         fs::create_dir_all(to).map_err(file_error(to))?;
         for name in [VOTES.to_owned(), format!("{VOTES}{LOG}")] {
-            copy(&self.folder.join(&name), &to.join(&name))?;
+            copy_if_exists(&self.folder.join(&name), &to.join(&name))?;
         }
         Ok(())
     }
 }
 
-/// Copies a file that may not be there.
-pub fn copy(from: &Path, to: &Path) -> Result<(), UserError> {
+/// Copies a file if it exists.
+pub fn copy_if_exists(from: &Path, to: &Path) -> Result<(), UserError> {
     if from.exists() {
         fs::copy(from, to).map_err(file_error(from))?;
     }
     Ok(())
 }
 
-/// A key that follows from what it is for.
-pub fn key(what: &str, at: usize) -> SecretKey {
-    SecretKey::from_seed(Hash::of(format!("sealroad-sim {what} {at}").as_bytes()).as_bytes())
+/// Derives a key from its purpose and the machine's index.
+pub fn derive_key(purpose: &str, at: usize) -> SecretKey {
+    SecretKey::from_seed(Hash::of(format!("sealroad-sim {purpose} {at}").as_bytes()).as_bytes())
 }
 
-const fn number(point: SavePoint) -> u8 {
+const fn save_point_id(point: SavePoint) -> u8 {
     match point {
         SavePoint::BeforeBlock => 1,
         SavePoint::AfterBlock => 2,
@@ -373,11 +381,11 @@ const fn number(point: SavePoint) -> u8 {
     }
 }
 
-/// The save point at which it stops; 0 where it is none.
-const fn point(stop: Stop) -> u8 {
+/// The id of the save point at which this crash happens; 0 for none.
+const fn crash_save_point_id(stop: CrashPoint) -> u8 {
     match stop {
-        Stop::BeforeBlock => number(SavePoint::BeforeBlock),
-        Stop::AfterBlock => number(SavePoint::AfterBlock),
-        Stop::Said | Stop::Unsaid | Stop::Partly | Stop::Torn => 0,
+        CrashPoint::BeforeBlock => save_point_id(SavePoint::BeforeBlock),
+        CrashPoint::AfterBlock => save_point_id(SavePoint::AfterBlock),
+        CrashPoint::AfterSend | CrashPoint::BeforeSend | CrashPoint::MidSend | CrashPoint::TornWrite => 0,
     }
 }

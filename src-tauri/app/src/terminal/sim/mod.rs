@@ -1,6 +1,6 @@
-//! `sealroad sim`: a whole network in one thread, driven by a seed, on simulated time. Each machine is the driver of a real node on
-//! a real folder ([`node::stepped`]); between them the network, the clocks and the stops are made up. After every step the rules of
-//! [`checks`] are judged. One seed is one run: the same steps, the same trace, on every machine.
+//! `sealroad sim`: a deterministic, single-threaded simulation of a whole network. Each machine is a real node driver
+//! on a real folder ([`node::sans_io`]); the network, clocks and crashes are simulated. The [`invariants`] are checked
+//! after every step. A seed gives the same steps and trace on every machine.
 
 mod authors;
 pub mod checks;
@@ -19,136 +19,137 @@ mod wires;
 mod world;
 
 use crate::UserError;
-use crate::terminal::output::answer;
+use crate::terminal::output::outln;
 use crate::terminal::print_json;
-use checks::Broken;
+use checks::InvariantViolation;
 use clap::Args;
 use ledger::{Hash, Record};
 use serde::Serialize;
 use std::collections::BTreeMap;
-use world::{End, World};
+use world::{SimAbort, World};
 
 pub use plan::{Mutant, Plan, Scenario};
 pub use world::genesis;
 
-/// What became of a simulation.
+/// The result of a simulation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Report {
-    /// Of the plan.
+pub struct SimReport {
+    /// The plan's seed.
     pub seed: u64,
-    /// Of the plan.
+    /// The plan's scenario.
     pub scenario: Scenario,
-    /// How many validators the network was founded with.
+    /// Number of validators at genesis.
     pub validators: usize,
-    /// How many light nodes were among them.
+    /// Number of light nodes.
     pub lights: usize,
-    /// Things that happened.
+    /// Number of events processed.
     pub steps: u64,
     /// Simulated milliseconds.
     pub millis: u64,
-    /// Blocks that were kept, by the validator that keeps most.
+    /// Greatest height that a validator stored.
     pub heights: u64,
-    /// From a block's first proposal until somebody kept it, on average, in simulated milliseconds.
+    /// Average time from a block's first proposal until a validator stored it, in simulated milliseconds.
     pub deciding_millis: u64,
-    /// Records that stand in them.
+    /// Number of committed records.
     pub records: usize,
-    /// Most wakes of one validator within a simulated second; one that has nothing to do sleeps.
+    /// Most wake-ups of one validator within a simulated second; an idle validator sleeps.
     pub busiest: u64,
-    /// What went wrong, and how often.
+    /// Number of injected faults by kind.
     pub faults: BTreeMap<&'static str, u64>,
-    /// What was sent, under what name: how often, and how many bytes.
+    /// Message count and bytes by message type.
     pub traffic: BTreeMap<&'static str, (u64, u64)>,
-    /// Over all that happened: two runs with one trace were the same.
+    /// Hash over all events: runs with the same trace were identical.
     pub trace: Hash,
-    /// Nothing was found.
+    /// No invariant was violated.
     pub ok: bool,
-    /// What was found.
-    pub broken: Option<Broken>,
-    /// The command that repeats this.
+    /// The violated invariant, if any.
+    pub broken: Option<InvariantViolation>,
+    /// The command that reproduces this run.
     pub command: String,
 }
 
-/// Carries out a plan.
+/// Runs a simulation plan.
 ///
 /// # Errors
-/// This machine cannot: it has no room or no right to write its temporary folder. What a check finds is no error.
-pub fn run(plan: &Plan) -> Result<Report, UserError> {
+/// The temporary folder cannot be written. An invariant violation is reported, not returned as an error.
+pub fn run(plan: &Plan) -> Result<SimReport, UserError> {
     run_with(plan, &[])
 }
 
-/// As [`run`], with an author that signed each of these records twice, and shows half of the validators the one and half the other.
+/// Like [`run`], with an author that signed each of these records twice and sends each version to half of the
+/// validators.
 ///
 /// # Errors
 /// See [`run`].
-pub fn run_with(plan: &Plan, two_faced: &[(Record, Record)]) -> Result<Report, UserError> {
-    let mut world = World::found(plan, two_faced)?;
+pub fn run_with(plan: &Plan, double_signed: &[(Record, Record)]) -> Result<SimReport, UserError> {
+    let mut world = World::create(plan, double_signed)?;
     let mut outcome = world.run();
-    if outcome.is_ok() && plan.rests {
-        outcome = world.rest();
+    if outcome.is_ok() && plan.has_idle_phase {
+        outcome = world.run_idle_phase();
     }
     if outcome.is_ok() && plan.seed % 8 == plan.seed / 8 % 8 {
         outcome = world.fsck();
     }
-    let broken = match outcome {
+    let violation = match outcome {
         Ok(()) => None,
-        Err(End::Broken(broken)) => Some(broken),
-        Err(End::Failed(error)) => return Err(error),
+        Err(SimAbort::Violation(violation)) => Some(violation),
+        Err(SimAbort::Failed(error)) => return Err(error),
     };
     let mut faults = world.counts.clone();
     let others = [
-        ("lost", world.wires.lost),
-        ("doubled", world.wires.doubled),
-        ("lies", world.liars.told),
-        ("twins", world.liars.twinned),
-        ("light_lies", world.untrue.told),
+        ("lost", world.queue.lost),
+        ("doubled", world.queue.duplicated),
+        ("lies", world.adversary.false_messages),
+        ("twins", world.adversary.equivocations),
+        ("light_lies", world.light_adversary.forged_responses),
         ("followed", world.followed_at_the_end as u64),
     ];
     faults.extend(others.into_iter().filter(|(_, count)| *count > 0));
-    Ok(Report {
+    Ok(SimReport {
         seed: plan.seed,
         scenario: plan.scenario,
         validators: plan.validators,
         lights: plan.lights,
         steps: world.steps,
         millis: world.now,
-        heights: world.checks.height(),
-        deciding_millis: world.deciding.0 / world.deciding.1.max(1),
-        records: world.checks.records(),
+        heights: world.invariants.height(),
+        deciding_millis: world.decision_time.0 / world.decision_time.1.max(1),
+        records: world.invariants.records(),
         busiest: world.machines.iter().map(|machine| machine.busiest).max().unwrap_or(0),
         faults,
         traffic: world.traffic.clone(),
         trace: world.trace,
-        ok: broken.is_none(),
-        broken,
+        ok: violation.is_none(),
+        broken: violation,
         command: plan.command(),
     })
 }
 
-/// What `sealroad sim` is told.
+/// Arguments of `sealroad sim`.
 #[derive(Debug, Args)]
-pub(crate) struct Simulation {
-    /// Decides all that is left to chance.
+pub(crate) struct SimArgs {
+    /// Seed of all random choices.
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// What goes wrong; without it what the seed stands for.
+    /// The fault scenario; by default derived from the seed.
     #[arg(long, value_enum)]
     scenario: Option<Scenario>,
-    /// How many validators; without it what the seed stands for.
+    /// Number of validators; by default derived from the seed.
     #[arg(long, value_parser = clap::value_parser!(u8).range(4..=14))]
     validators: Option<u8>,
-    /// How many light nodes; without it what the scenario usually has.
+    /// Number of light nodes; defaults to the scenario's usual number.
     #[arg(long, value_parser = clap::value_parser!(u8).range(0..=100))]
     lights: Option<u8>,
     /// Shipments to confirm, of twelve records each.
     #[arg(long, value_parser = clap::value_parser!(u8).range(1..=100))]
     shipments: Option<u8>,
-    /// Nothing goes wrong.
+    /// Inject no faults.
     #[arg(long)]
     calm: bool,
-    /// One more faulty validator than is borne: something must be found.
+    /// Use one more faulty validator than is tolerated: a violation must be found.
     #[arg(long)]
     one_too_many: bool,
-    /// What is taken away, to see that it is found.
+    /// Disable a safeguard, to confirm that the checks detect it.
     #[arg(long, value_enum)]
     mutant: Option<Mutant>,
     /// Print JSON on one line.
@@ -156,23 +157,25 @@ pub(crate) struct Simulation {
     json: bool,
 }
 
-/// Runs one simulation: exit 0 when nothing was found, 1 otherwise.
-pub(crate) fn simulate(told: &Simulation) -> Result<u8, UserError> {
-    let mut plan = Plan::of(told.seed);
-    plan = told.scenario.map_or(plan.clone(), |scenario| plan.with(scenario));
-    plan.shipments = told.shipments.map_or(plan.shipments, usize::from);
-    plan.faulty_millis = if told.calm { 0 } else { plan.faulty_millis };
-    plan.validators = told.validators.map_or(plan.validators, usize::from);
+/// Runs one simulation: exit 0 if no invariant was violated, 1 otherwise.
+pub(crate) fn simulate(args: &SimArgs) -> Result<u8, UserError> {
+    let mut plan = Plan::from_seed(args.seed);
+    plan = args
+        .scenario
+        .map_or(plan.clone(), |scenario| plan.with_scenario(scenario));
+    plan.shipments = args.shipments.map_or(plan.shipments, usize::from);
+    plan.faulty_millis = if args.calm { 0 } else { plan.faulty_millis };
+    plan.validators = args.validators.map_or(plan.validators, usize::from);
     let usual = Plan::lights(plan.scenario, plan.validators);
-    plan.lights = told.lights.map_or(usual, usize::from);
-    plan.too_many = told.one_too_many;
-    plan.mutant = told.mutant;
+    plan.lights = args.lights.map_or(usual, usize::from);
+    plan.too_many = args.one_too_many;
+    plan.mutant = args.mutant;
     let report = run(&plan)?;
-    if told.json {
+    if args.json {
         print_json(&report)?;
     } else {
         let value = serde_json::to_value(&report).unwrap_or_default();
-        answer!("{value:#}");
+        outln!("{value:#}");
     }
     Ok(u8::from(!report.ok))
 }

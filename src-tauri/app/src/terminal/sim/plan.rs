@@ -1,35 +1,36 @@
-//! What a simulation is to show: how many validators, what goes wrong, and for how long.
+//! The parameters of a simulation: network size, fault scenario and duration.
 
 use clap::ValueEnum;
 use serde::Serialize;
 
-/// What goes wrong. Rows are those of `docs/faults.md`.
+/// The faults to inject. Row numbers refer to `docs/faults.md`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scenario {
-    /// Messages are lost, doubled, late and out of order (row 9).
+    /// Messages are dropped, duplicated, delayed and reordered (row 9).
     Lossy,
-    /// The network falls into two parts and heals, again and again (row 8).
+    /// The network repeatedly splits in two and heals (row 8).
     Partitions,
-    /// Validators stop anywhere, also between a save and what rests on it, and come back (rows 10 and 14).
+    /// Validators crash at any point, including between a save and what depends on it, and restart (rows 10 and 14).
     Crashes,
     /// Clocks are wrong by up to an hour, and jump (row 11).
     Clocks,
-    /// As many validators as may be faulty sign two proposals and two votes (row 13).
+    /// The tolerated number of faulty validators sign two proposals and two votes (row 13).
     DoubleVoter,
-    /// As many as may be faulty say what is not so: altered blocks, forged certificates, replays, rubbish (rows 13 and 16).
+    /// The tolerated number of faulty validators send altered blocks, forged certificates, replays and garbage (rows 13
+    /// and 16).
     Liar,
     /// The validator set changes by vote while records come in: one joins, one leaves, one has a new key (row 28).
     Governance,
-    /// All of the network's faults at once, stops, and a set that changes (rows 8, 9, 14, 27 and 28).
+    /// All network faults at once, plus crashes and validator set changes (rows 8, 9, 14, 27 and 28).
     Storm,
-    /// Light nodes among validators some of which lie to them, now and then all that one can reach; they stop, their clocks are wrong,
-    /// and the set changes (rows 15, 16 and 21).
+    /// Light nodes receive false responses, at times from every validator they can reach; they crash, their clocks are
+    /// skewed, and the set changes (rows 15, 16 and 21).
     Light,
 }
 
 impl Scenario {
-    /// Every one, in the order in which seeds take turns.
+    /// All scenarios, in the order in which seeds cycle through them.
     pub const ALL: [Self; 9] = [
         Self::Lossy,
         Self::Partitions,
@@ -43,53 +44,54 @@ impl Scenario {
     ];
 }
 
-/// What is taken away from the validators, to see that the checks notice.
+/// A safeguard that is disabled to confirm that the checks detect it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum Mutant {
-    /// A validator that stops loses what it saved of the height being decided.
+    /// A crashed validator loses what it saved for the current height.
     VotesForgotten,
-    /// Nobody checks the signatures of records.
+    /// Record signatures are not verified.
     SignaturesUnchecked,
 }
 
-/// One simulation.
+/// The parameters of one simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Decides all that is left to chance.
+    /// Seed of all random choices.
     pub seed: u64,
-    /// How many validators the network is founded with.
+    /// Number of validators at genesis.
     pub validators: usize,
-    /// How many light nodes are among them.
+    /// Number of light nodes.
     pub lights: usize,
-    /// What goes wrong.
+    /// The faults to inject.
     pub scenario: Scenario,
-    /// One more faulty validator than any such network bears: something must be found.
+    /// Use one more faulty validator than is tolerated: a violation must be found.
     pub too_many: bool,
-    /// What is taken away.
+    /// The safeguard to disable.
     pub mutant: Option<Mutant>,
     /// Shipments to confirm, of twelve records each.
     pub shipments: usize,
-    /// So long faults are brought about, in milliseconds of simulated time.
+    /// Length of the fault phase, in simulated milliseconds.
     pub faulty_millis: u64,
-    /// So long after the last fault everything good must be confirmed, in milliseconds of simulated time.
-    pub patient_millis: u64,
-    /// A light node with nothing to wait for looks around after so long at most, in milliseconds of simulated time.
-    pub look_millis: u64,
-    /// Afterwards nobody brings anything, and the validators must come to rest.
-    pub rests: bool,
+    /// Deadline after the fault phase for confirming all valid records, in simulated milliseconds.
+    pub liveness_millis: u64,
+    /// Maximum sync interval of an idle light node, in simulated milliseconds.
+    pub sync_interval_millis: u64,
+    /// Whether to end with an idle phase in which the validators must go quiet.
+    pub has_idle_phase: bool,
 }
 
 impl Plan {
-    /// What a seed stands for: scenarios in turn, every fourth time seven validators instead of four, and now and then six.
+    /// The default plan of a seed: scenarios in rotation, with four validators, seven every fourth cycle, and
+    /// occasionally six.
     #[must_use]
-    pub fn of(seed: u64) -> Self {
+    pub fn from_seed(seed: u64) -> Self {
         let count = Scenario::ALL.len();
         let turn = usize::try_from(seed % count as u64).unwrap_or(0);
         let round = seed / count as u64;
         let validators = match (round % 4, Scenario::ALL[turn]) {
             (3, _) => 7,
-            // Two thirds of six are four, and not enough.
+            // Four of six is exactly two thirds, which is not a quorum.
             (1, Scenario::Light) => 6,
             _ => 4,
         };
@@ -102,13 +104,13 @@ impl Plan {
             mutant: None,
             shipments: 2,
             faulty_millis: 12_000,
-            patient_millis: 150_000,
-            look_millis: 3_000,
-            rests: false,
+            liveness_millis: 150_000,
+            sync_interval_millis: 3_000,
+            has_idle_phase: false,
         }
     }
 
-    /// How many light nodes a scenario usually has beside so many validators.
+    /// The default number of light nodes for a scenario and validator count.
     #[must_use]
     pub const fn lights(scenario: Scenario, validators: usize) -> usize {
         match scenario {
@@ -119,40 +121,41 @@ impl Plan {
         }
     }
 
-    /// The same with another scenario.
+    /// This plan with another scenario.
     #[must_use]
-    pub const fn with(mut self, scenario: Scenario) -> Self {
+    pub const fn with_scenario(mut self, scenario: Scenario) -> Self {
         self.scenario = scenario;
         self.lights = Self::lights(scenario, self.validators);
         self
     }
 
-    /// As many validators as may be faulty: less than a third.
+    /// The number of faulty validators tolerated: less than a third.
     #[must_use]
-    pub const fn bearable(&self) -> usize {
+    pub const fn tolerated_faulty(&self) -> usize {
         (self.validators - 1) / 3
     }
 
-    /// As many as are. Light nodes bear one less than it takes to certify a block, where none of those who lie decides one.
+    /// The number of faulty validators in this run. Light nodes tolerate one less than a quorum, as long as the faulty
+    /// ones decide no block.
     #[must_use]
     pub fn faulty(&self) -> usize {
         match (self.too_many, self.scenario) {
-            (false, _) => self.bearable(),
-            (true, Scenario::Light) => self.validators - self.bearable(),
-            (true, _) => self.bearable() + 1,
+            (false, _) => self.tolerated_faulty(),
+            (true, Scenario::Light) => self.validators - self.tolerated_faulty(),
+            (true, _) => self.tolerated_faulty() + 1,
         }
     }
 
     /// Whether the validator set is to change.
     #[must_use]
-    pub const fn governs(&self) -> bool {
+    pub const fn changes_validator_set(&self) -> bool {
         matches!(self.scenario, Scenario::Governance | Scenario::Storm | Scenario::Light)
     }
 
-    /// The command that repeats it.
+    /// The command that reproduces this plan.
     #[must_use]
     pub fn command(&self) -> String {
-        let usual = Self::of(self.seed);
+        let usual = Self::from_seed(self.seed);
         let mut command = format!("sealroad sim --seed {}", self.seed);
         let name = |value: Option<clap::builder::PossibleValue>| value.map(|one| one.get_name().to_owned());
         if usual.scenario != self.scenario {

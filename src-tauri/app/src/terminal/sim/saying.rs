@@ -1,39 +1,44 @@
-//! What validators say to each other, and what those say that break the rules.
+//! Routes messages between simulated validators, passing those of Byzantine ones through the adversary.
 
-use super::liars::{Liar, Liars};
+use super::liars::{Adversary, ByzantineValidator};
 use super::machine::Machine;
 use super::plan::Scenario;
-use super::seed::Seed;
-use super::world::{End, World};
+use super::seed::SimRng;
+use super::world::{SimAbort, World};
 use ledger::{PublicKey, SecretKey};
-use node::stepped::{Message, Said, To};
+use node::stepped::{Message, PeerMessage, Recipient};
 use std::sync::Arc;
 
-/// What is counted as one.
-const fn name_of(said: &Said) -> &'static str {
-    match said {
-        Said::Engine(Message::Vote(_)) => "votes",
-        Said::Engine(Message::Proposal(_)) => "proposals",
-        Said::Engine(_) => "proofs",
-        Said::Body { .. } => "bodies",
-        Said::Plan(_) => "plans",
-        Said::Records(_) => "records",
-        Said::Want(_) | Said::WantBlocks(_) => "wants",
-        Said::Block(_) => "blocks",
-        Said::Height(_) => "heights",
+/// The name under which a message is counted in the traffic statistics.
+const fn traffic_name(peer_message: &PeerMessage) -> &'static str {
+    match peer_message {
+        PeerMessage::Engine(Message::Vote(_)) => "votes",
+        PeerMessage::Engine(Message::Proposal(_)) => "proposals",
+        PeerMessage::Engine(_) => "proofs",
+        PeerMessage::Body { .. } => "bodies",
+        PeerMessage::Preproposal(_) => "plans",
+        PeerMessage::Records(_) => "records",
+        PeerMessage::GetRecords(_) | PeerMessage::GetBlocks(_) => "wants",
+        PeerMessage::Block(_) => "blocks",
+        PeerMessage::Height(_) => "heights",
     }
 }
 
 impl World {
-    pub(super) fn say(&mut self, at: usize, to: To, said: &Said) -> Result<(), End> {
-        if let Said::Engine(Message::Proposal(one)) = said
-            && one.header.height > self.checks.height()
+    pub(super) fn send_message(
+        &mut self,
+        at: usize,
+        to: Recipient,
+        peer_message: &PeerMessage,
+    ) -> Result<(), SimAbort> {
+        if let PeerMessage::Engine(Message::Proposal(one)) = peer_message
+            && one.header.height > self.invariants.height()
         {
             self.proposed.entry(one.header.height).or_insert(self.now);
         }
         let to: Vec<usize> = match to {
-            To::All => (0..self.machines.len()).filter(|to| *to != at).collect(),
-            To::One(name) => self
+            Recipient::All => (0..self.machines.len()).filter(|to| *to != at).collect(),
+            Recipient::One(name) => self
                 .machines
                 .iter()
                 .position(|machine| machine.name == name)
@@ -41,36 +46,41 @@ impl World {
                 .collect(),
         };
         if self.machines[at].honest {
-            if let Said::Engine(message) = said {
+            if let PeerMessage::Engine(message) = peer_message {
                 let own = self.machines[at].vote.public();
-                self.checks.said(&own, message)?;
+                self.invariants.check_signed_once(&own, message)?;
             }
-            let bytes: Arc<[u8]> = said.to_bytes().into();
+            let bytes: Arc<[u8]> = peer_message.to_bytes().into();
             for to in to {
-                self.weigh(name_of(said), bytes.len());
-                self.wires.fly(&mut self.seed, self.now, at, to, &bytes);
+                self.count_traffic(traffic_name(peer_message), bytes.len());
+                self.queue.transmit(&mut self.rng, self.now, at, to, &bytes);
             }
             return Ok(());
         }
         let too_many = self.plan.too_many;
         let double = self.plan.scenario == Scenario::DoubleVoter;
-        // Shown both, the honest learn who broke the rules; with one too many each half is shown one, and is lost.
+        // Seeing both versions lets honest validators detect the equivocation. With one too many faulty, each half sees
+        // only one and the chain forks.
         let both = !too_many;
-        let sent = self.with_liar(at, |liars, liar, seed| match double {
-            true => liars.double(liar, seed, &to, said, both),
-            false => liars.lie(liar, seed, &to, said, too_many),
+        let sent = self.with_adversary(at, |adversary, byzantine, rng| match double {
+            true => adversary.equivocate(byzantine, rng, &to, peer_message, both),
+            false => adversary.corrupt(byzantine, rng, &to, peer_message, too_many),
         });
-        self.send(at, sent);
+        self.send_raw(at, sent);
         Ok(())
     }
 
-    pub(super) fn send(&mut self, from: usize, sent: Vec<(usize, Vec<u8>)>) {
+    pub(super) fn send_raw(&mut self, from: usize, sent: Vec<(usize, Vec<u8>)>) {
         for (to, bytes) in sent {
-            self.wires.fly(&mut self.seed, self.now, from, to, &bytes.into());
+            self.queue.transmit(&mut self.rng, self.now, from, to, &bytes.into());
         }
     }
 
-    pub(super) fn with_liar<T>(&mut self, at: usize, act: impl FnOnce(&mut Liars, &Liar<'_>, &mut Seed) -> T) -> T {
+    pub(super) fn with_adversary<T>(
+        &mut self,
+        at: usize,
+        act: impl FnOnce(&mut Adversary, &ByzantineValidator<'_>, &mut SimRng) -> T,
+    ) -> T {
         let mut honest = 0;
         let others = self
             .machines
@@ -82,18 +92,18 @@ impl World {
                 (other, machine.honest.then_some(honest % 2))
             });
         let others: Vec<(usize, Option<u8>)> = others.collect();
-        let (liars, victims): (Vec<&Machine>, Vec<&Machine>) =
+        let (adversary, victims): (Vec<&Machine>, Vec<&Machine>) =
             self.machines.iter().partition(|machine| !machine.honest);
-        let band: Vec<&SecretKey> = liars.iter().map(|machine| &*machine.vote).collect();
+        let colluders: Vec<&SecretKey> = adversary.iter().map(|machine| &*machine.vote).collect();
         let victims: Vec<PublicKey> = victims.iter().map(|machine| machine.vote.public()).collect();
-        let liar = Liar {
+        let byzantine = ByzantineValidator {
             network: self.network,
             key: &self.machines[at].vote,
             others: &others,
-            band: &band,
+            colluders: &colluders,
             victims: &victims,
-            bad: &self.story.bad,
+            invalid_records: &self.workload.invalid_records,
         };
-        act(&mut self.liars, &liar, &mut self.seed)
+        act(&mut self.adversary, &byzantine, &mut self.rng)
     }
 }

@@ -1,14 +1,14 @@
-//! Where all that is left to chance comes from: one number, the same on every machine.
+//! The simulation's deterministic random number generator, identical on every machine.
 
 /// xorshift64* (Vigna, 2016): enough for a schedule.
 #[derive(Clone, Debug)]
-pub struct Seed(u64);
+pub struct SimRng(u64);
 
-impl Seed {
-    /// A sequence of its own for every number; neighbours have nothing in common.
+impl SimRng {
+    /// Seeds the generator; adjacent seeds give unrelated sequences.
     #[must_use]
     pub const fn new(number: u64) -> Self {
-        // One step of splitmix64, whose answer is 0 for a single number only.
+        // One step of splitmix64, which yields 0 for only one input.
         let mut mixed = number.wrapping_add(0x9E37_79B9_7F4A_7C15);
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
         mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
@@ -23,14 +23,14 @@ impl Seed {
         self.0.wrapping_mul(0x2545_F491_4F6C_DD1D)
     }
 
-    /// At least 0, less than `bound`; 0 where there is nothing below it.
+    /// A number in `0..bound`; 0 if `bound` is 0.
     pub fn below(&mut self, bound: usize) -> usize {
         usize::try_from(self.next() >> 33).unwrap_or(0) % bound.max(1)
     }
 
-    /// At least `least`, at most `most`.
-    pub const fn between(&mut self, least: u64, most: u64) -> u64 {
-        least + (self.next() >> 33) % (most.saturating_sub(least) + 1)
+    /// A number in `min..=max`.
+    pub const fn between(&mut self, min: u64, max: u64) -> u64 {
+        min + (self.next() >> 33) % (max.saturating_sub(min) + 1)
     }
 
     /// True once in `n` times; never for 0.

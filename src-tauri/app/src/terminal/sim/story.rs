@@ -1,4 +1,5 @@
-//! What authors bring: the firms, their shipments, and votes on who validates; each again and again until it is confirmed.
+//! The simulation's workload: firm registrations, shipments and validator votes, each resubmitted until it is
+//! confirmed.
 
 use crate::UserError;
 use crate::terminal::bench::traffic::{Traffic, payload};
@@ -6,55 +7,55 @@ use ledger::{Genesis, Hash, Party, PublicKey, Record, Validator, ValidatorSet};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Records that rest on all stages before them of the same track.
+/// Records that depend on all earlier stages of the same track.
 #[derive(Debug, Default)]
 struct Stage {
     records: Vec<Record>,
-    /// When it is confirmed, this validator goes on with its second vote key.
+    /// The validator that switches to its next vote key once this stage is confirmed.
     rekeys: Option<usize>,
 }
 
 #[derive(Debug)]
 struct Track {
     stages: Vec<Stage>,
-    /// The stage that is brought now.
+    /// Index of the stage being submitted.
     at: usize,
     /// The track that must be done before this begins.
     after: Option<usize>,
-    /// It begins when faults have an end.
+    /// Whether it waits for the end of the fault phase.
     held: bool,
 }
 
-/// What is brought, and what of it stands.
+/// The records to submit, and which of them are confirmed.
 #[derive(Debug)]
-pub struct Story {
+pub struct SimWorkload {
     tracks: Vec<Track>,
     confirmed: BTreeSet<Hash>,
     /// The firms.
     pub parties: Vec<Party>,
     /// Every set that may come into force, by its hash.
     pub sets: BTreeMap<Hash, ValidatorSet>,
-    /// Records of another network and with signatures of other records: nobody may ever confirm them.
-    pub bad: Vec<Record>,
+    /// Records of another network or with another record's signature, which must never be confirmed.
+    pub invalid_records: Vec<Record>,
 }
 
-/// Firms that ship beside those that validate.
-const OTHERS: usize = 2;
+/// Number of shipping firms besides the validators' operators.
+const EXTRA_FIRMS: usize = 2;
 
-impl Story {
-    /// Firms, shipments, and, if `governs`, three changes of the set: the firm after the last joins with `keys.0`, the second
-    /// validator leaves, the third has `keys.1` from now on.
+impl SimWorkload {
+    /// Builds firms, shipments and, if `keys` is given, three set changes: the next firm joins with `keys.0`, the
+    /// second validator leaves, and the third rotates to `keys.1`.
     ///
     /// # Errors
-    /// None that an honest genesis can bring about.
+    /// Never with a valid genesis.
     pub fn new(genesis: &Genesis, shipments: usize, keys: Option<(PublicKey, PublicKey)>) -> Result<Self, UserError> {
         let founders = genesis.validators().validators().len();
         let mut traffic = Traffic::new(genesis.network(), genesis.created(), 1)?;
-        let firms = founders + OTHERS;
+        let firms = founders + EXTRA_FIRMS;
         let parties = traffic.operators(firms);
         let mut stages = Vec::new();
-        for batch in traffic.founding_alliance(founders)? {
-            let records = batch.into_iter().filter(|record| is_of(record, &parties));
+        for batch in traffic.alliance_setup_records(founders)? {
+            let records = batch.into_iter().filter(|record| concerns_parties(record, &parties));
             stages.push(Stage {
                 records: records.collect(),
                 rekeys: None,
@@ -67,40 +68,40 @@ impl Story {
             held: false,
         }];
         // The consignee is the next firm, so the last one receives only; the second may have left before it could ship.
-        let senders: Vec<usize> = (0..firms - 1).filter(|firm| *firm != 1).collect();
+        let senders: Vec<usize> = (0..firms - 1).filter(|firm_index| *firm_index != 1).collect();
         for number in 0..shipments {
-            let firm = senders[number % senders.len()];
-            let records = traffic.shipment(firm + number / senders.len() * 16)?;
+            let firm_index = senders[number % senders.len()];
+            let records = traffic.shipment(firm_index + number / senders.len() * 16)?;
             let stages = vec![Stage { records, rekeys: None }];
             tracks.push(Track {
                 stages,
                 at: 0,
                 after: Some(0),
-                // Of one at least it is to be seen that it is confirmed after all.
+                // Hold back one shipment, to show that records are confirmed after the faults.
                 held: number + 1 == shipments,
             });
         }
         let set = genesis.validators().clone();
-        let mut story = Self {
+        let mut workload = Self {
             tracks,
             confirmed: BTreeSet::new(),
             parties: parties.clone(),
             sets: BTreeMap::from([(set.hash(), set)]),
-            bad: bad_records(genesis, &mut traffic)?,
+            invalid_records: build_invalid_records(genesis, &mut traffic)?,
         };
         if let Some(keys) = keys {
-            let stages = story.changes(genesis, &mut traffic, &parties, keys)?;
-            story.tracks.push(Track {
+            let stages = workload.set_change_stages(genesis, &mut traffic, &parties, keys)?;
+            workload.tracks.push(Track {
                 stages,
                 at: 0,
                 after: Some(0),
                 held: false,
             });
         }
-        Ok(story)
+        Ok(workload)
     }
 
-    fn changes(
+    fn set_change_stages(
         &mut self,
         genesis: &Genesis,
         traffic: &mut Traffic,
@@ -138,7 +139,7 @@ impl Story {
             let body = json!({"changes": changes, "reason": "as agreed"});
             let proposal = traffic.sign(operators[0], &payload("alliance.validators-proposed.1", body)?)?;
             let body = json!({"proposal": proposal.id(), "approve": true});
-            // More than two thirds; who proposes has said yes.
+            // More than two thirds; the proposer's approval is implied.
             let voters = &operators[1..=operators.len() * 2 / 3];
             let yes = payload("alliance.validators-voted.1", body)?;
             let votes = voters.iter().map(|at| traffic.sign(*at, &yes));
@@ -159,40 +160,40 @@ impl Story {
         Ok(stages)
     }
 
-    /// What is brought now and does not stand yet.
-    pub fn open(&self) -> impl Iterator<Item = &Record> {
-        let begun = |track: &&Track| !track.held && track.after.is_none_or(|before| self.tracks[before].is_done());
-        let tracks = self.tracks.iter().filter(begun);
+    /// The unconfirmed records of the current stages.
+    pub fn pending(&self) -> impl Iterator<Item = &Record> {
+        let is_started = |track: &&Track| !track.held && track.after.is_none_or(|before| self.tracks[before].is_done());
+        let tracks = self.tracks.iter().filter(is_started);
         let stages = tracks.filter_map(|track| track.stages.get(track.at));
         let records = stages.flat_map(|stage| &stage.records);
         records.filter(|record| !self.confirmed.contains(&record.id()))
     }
 
-    /// All records that will be brought, in no order that matters.
+    /// All valid records, in no particular order.
     pub fn all(&self) -> Vec<&Record> {
         let stages = self.tracks.iter().flat_map(|track| &track.stages);
         stages.flat_map(|stage| &stage.records).collect()
     }
 
-    /// What stands already, and is brought again all the same.
-    pub fn old(&self) -> impl Iterator<Item = &Record> {
+    /// The confirmed records, for resubmitting as duplicates.
+    pub fn confirmed_records(&self) -> impl Iterator<Item = &Record> {
         let stages = self.tracks.iter().flat_map(|track| &track.stages);
         let records = stages.flat_map(|stage| &stage.records);
         records.filter(|record| self.confirmed.contains(&record.id()))
     }
 
-    /// Faults have an end: what was held back is brought.
+    /// Releases the tracks that waited for the end of the fault phase.
     pub fn release(&mut self) {
         self.tracks.iter_mut().for_each(|track| track.held = false);
     }
 
-    /// A record stands in a block.
+    /// Marks a record as confirmed.
     pub fn confirm(&mut self, id: Hash) {
         self.confirmed.insert(id);
     }
 
-    /// Goes on to later stages; gives the validators that have a new vote key now.
-    pub fn go_on(&mut self) -> Vec<usize> {
+    /// Advances past confirmed stages and returns the validators whose vote key changed.
+    pub fn advance(&mut self) -> Vec<usize> {
         let mut rekeyed = Vec::new();
         for track in &mut self.tracks {
             while let Some(stage) = track.stages.get(track.at) {
@@ -206,7 +207,7 @@ impl Story {
         rekeyed
     }
 
-    /// Whether all good records stand.
+    /// Whether all valid records are confirmed.
     pub fn is_done(&self) -> bool {
         self.tracks.iter().all(Track::is_done)
     }
@@ -218,8 +219,8 @@ impl Track {
     }
 }
 
-/// Of the founding records those that these parties need.
-fn is_of(record: &Record, parties: &[Party]) -> bool {
+/// Whether a setup record is needed by these parties.
+fn concerns_parties(record: &Record, parties: &[Party]) -> bool {
     if record.kind().as_str() == "alliance.member-voted.1" {
         let body = record.body_json();
         return parties.iter().any(|party| body.contains(&party.to_string()));
@@ -227,11 +228,11 @@ fn is_of(record: &Record, parties: &[Party]) -> bool {
     parties.contains(record.party())
 }
 
-/// Well formed, and still nothing anybody may confirm.
-fn bad_records(genesis: &Genesis, traffic: &mut Traffic) -> Result<Vec<Record>, UserError> {
+/// Well-formed records that must never be confirmed.
+fn build_invalid_records(genesis: &Genesis, traffic: &mut Traffic) -> Result<Vec<Record>, UserError> {
     let elsewhere = Hash::of(b"another network");
-    let mut abroad = Traffic::new(elsewhere, genesis.created(), 1)?;
-    let mut bad = abroad.shipment(0)?;
+    let mut other_traffic = Traffic::new(elsewhere, genesis.created(), 1)?;
+    let mut bad = other_traffic.shipment(0)?;
     bad.truncate(2);
     let inspected = |traffic: &mut Traffic, note: &str| {
         let place = traffic.operators(1)[0];
@@ -245,7 +246,7 @@ fn bad_records(genesis: &Genesis, traffic: &mut Traffic) -> Result<Vec<Record>, 
     Ok(bad)
 }
 
-/// A record under the signature of another.
+/// A copy of `record` with the signature of `other`.
 pub fn with_proof_of(record: &Record, other: &Record) -> Option<Record> {
     let proof = |record: &Record| {
         let value: Value = serde_json::from_slice(record.bytes()).ok()?;

@@ -1,7 +1,8 @@
-//! Lies to light nodes, told by validators that keep to the rules among themselves, with their own keys and everybody's words.
+//! Forges responses to light nodes, for validators that otherwise follow the consensus protocol. They use their own
+//! keys and replay honest data.
 
-use super::looking::nobodys;
-use super::seed::Seed;
+use super::looking::dummy_hash;
+use super::seed::SimRng;
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::light::Certified;
 use ledger::light::page::{HeadersAsked, HeadersTold, Page, Proved, Shown};
@@ -9,31 +10,31 @@ use ledger::{
     CommitCertificate, Genesis, Hash, Header, Record, SecretKey, SetChange, Subject, Validator, ValidatorSet,
 };
 
-/// Answers about headers that are remembered, to be told again when they are old.
-const REMEMBERED: usize = 16;
+/// Maximum number of header responses stored for stale replay.
+const MAX_STALE_RESPONSES: usize = 16;
 
-/// What those who lie to light nodes know together.
+/// The shared state of the validators that deceive light nodes.
 #[derive(Default)]
-pub struct Untrue {
+pub struct LightAdversary {
     newest: Option<Header>,
     old: Vec<HeadersTold>,
-    /// How many lies were told.
-    pub told: u64,
+    /// Number of forged responses.
+    pub forged_responses: u64,
 }
 
-/// One who lies, now.
-pub struct Liar<'a> {
-    /// The keys of all who lie.
-    pub band: &'a [&'a SecretKey],
+/// The context of one forged response.
+pub struct Forger<'a> {
+    /// The keys of all colluding validators.
+    pub colluders: &'a [&'a SecretKey],
     pub genesis: &'a Genesis,
-    /// Whoever asks hears nothing but lies, and stands at this height.
-    pub captive: Option<u64>,
-    /// Records that nobody may confirm.
-    pub bad: &'a [Record],
+    /// The requester's height, if it is eclipsed and receives only forged responses.
+    pub eclipsed_at: Option<u64>,
+    /// Records that must never be confirmed.
+    pub invalid_records: &'a [Record],
 }
 
-/// A header that could follow on this one.
-fn after(header: &Header) -> Header {
+/// A forged successor of `header`.
+fn forged_successor(header: &Header) -> Header {
     Header {
         height: header.height + 1,
         history_root: Hash::of(b"a history of its own"),
@@ -46,15 +47,15 @@ fn after(header: &Header) -> Header {
     }
 }
 
-impl Liar<'_> {
-    fn certified(&self, header: Header) -> Certified {
+impl Forger<'_> {
+    fn certify(&self, header: Header) -> Certified {
         let block = header.id();
         let message = precommit_bytes(&header.network, header.height, 0, &block);
         let sign = |key: &&SecretKey| CommitSignature {
             key: key.public(),
             signature: key.sign(&message),
         };
-        let mut signatures: Vec<CommitSignature> = self.band.iter().map(sign).collect();
+        let mut signatures: Vec<CommitSignature> = self.colluders.iter().map(sign).collect();
         signatures.sort_by_key(|one| one.key);
         let commit = CommitCertificate {
             block,
@@ -65,10 +66,10 @@ impl Liar<'_> {
         Certified { commit, header }
     }
 
-    /// A set of nobody but those who lie.
+    /// A validator set of only the colluders.
     fn own_set(&self) -> Option<ValidatorSet> {
         let parties = self.genesis.validators().validators().iter().map(|one| one.party);
-        let own = self.band.iter().zip(parties).map(|(key, party)| Validator {
+        let own = self.colluders.iter().zip(parties).map(|(key, party)| Validator {
             key: key.public(),
             party,
             weight: 1,
@@ -76,159 +77,161 @@ impl Liar<'_> {
         ValidatorSet::new(own.collect()).ok()
     }
 
-    /// Who signed has signed twice.
-    fn twice(&self, header: Header) -> Certified {
-        let mut lie = self.certified(header);
-        let again = lie.commit.signatures.clone();
-        lie.commit.signatures.extend(again);
-        lie.commit.signatures.sort_by_key(|one| one.key);
-        lie
+    /// A certificate in which every signature appears twice.
+    fn certify_with_duplicates(&self, header: Header) -> Certified {
+        let mut forgery = self.certify(header);
+        let again = forgery.commit.signatures.clone();
+        forgery.commit.signatures.extend(again);
+        forgery.commit.signatures.sort_by_key(|one| one.key);
+        forgery
     }
 
-    /// Everybody has signed, it seems.
-    fn padded(&self, seed: &mut Seed, header: Header) -> Certified {
-        let mut lie = self.certified(header);
-        let signed = &mut lie.commit.signatures;
+    /// A certificate padded with fake signatures of all other validators.
+    fn certify_with_padding(&self, rng: &mut SimRng, header: Header) -> Certified {
+        let mut forgery = self.certify(header);
+        let signed = &mut forgery.commit.signatures;
         for validator in self.genesis.validators().validators() {
             if signed.iter().all(|one| one.key != validator.key) {
                 let mut signature = [0; 64];
-                signature[..8].copy_from_slice(&seed.next().to_be_bytes());
-                signature[32..40].copy_from_slice(&seed.next().to_be_bytes());
+                signature[..8].copy_from_slice(&rng.next().to_be_bytes());
+                signature[32..40].copy_from_slice(&rng.next().to_be_bytes());
                 let key = validator.key;
                 signed.push(CommitSignature { key, signature });
             }
         }
         signed.sort_by_key(|one| one.key);
-        lie
+        forgery
     }
 }
 
-/// Half of it, or, where that may be told, all of it with one bit changed.
-fn spoilt(seed: &mut Seed, mut bytes: Vec<u8>, captive: bool) -> Vec<u8> {
-    if captive || seed.one_in(2) || bytes.is_empty() {
+/// Truncates the bytes to half or, unless the requester is eclipsed, may flip one bit instead.
+fn corrupt_bytes(rng: &mut SimRng, mut bytes: Vec<u8>, eclipsed: bool) -> Vec<u8> {
+    if eclipsed || rng.one_in(2) || bytes.is_empty() {
         bytes.truncate(bytes.len() / 2);
         return bytes;
     }
-    let at = seed.below(bytes.len());
-    bytes[at] ^= 1 << seed.below(8);
+    let at = rng.below(bytes.len());
+    bytes[at] ^= 1 << rng.below(8);
     bytes
 }
 
-impl Untrue {
-    /// Something true was told about headers: it can be told again later.
-    pub fn remember(&mut self, told: &HeadersTold) {
-        if let Some(head) = &told.head {
+impl LightAdversary {
+    /// Stores an honest header response for later replay.
+    pub fn remember(&mut self, response: &HeadersTold) {
+        if let Some(head) = &response.head {
             self.newest = Some(head.header.clone());
         }
-        if self.old.len() < REMEMBERED {
-            self.old.push(told.clone());
+        if self.old.len() < MAX_STALE_RESPONSES {
+            self.old.push(response.clone());
         }
     }
 
-    /// A lie about headers.
-    pub fn headers(
+    /// Forges a header response.
+    pub fn forge_headers(
         &mut self,
-        liar: &Liar<'_>,
-        seed: &mut Seed,
-        asked: &HeadersAsked,
-        mut told: HeadersTold,
+        forger: &Forger<'_>,
+        rng: &mut SimRng,
+        request: &HeadersAsked,
+        mut response: HeadersTold,
     ) -> Vec<u8> {
-        self.told += 1;
-        let captive = liar.captive.is_some();
-        let newest = told.head.as_ref().map(|head| &head.header);
-        let change = told.changes.last().map(|change| &change.header);
+        self.forged_responses += 1;
+        let eclipsed = forger.eclipsed_at.is_some();
+        let newest = response.head.as_ref().map(|head| &head.header);
+        let change = response.changes.last().map(|change| &change.header);
         let base = newest.or(change).or(self.newest.as_ref()).cloned();
         let Some(base) = base else {
-            return spoilt(seed, serde_json::to_vec(&told).unwrap_or_default(), true);
+            return corrupt_bytes(rng, serde_json::to_vec(&response).unwrap_or_default(), true);
         };
-        if captive {
-            // A change that was certified would be no lie.
-            told.changes.clear();
+        if eclipsed {
+            // Drop the certified set changes, which are genuine.
+            response.changes.clear();
         }
-        let mut forged = after(&base);
-        match seed.below(12) {
-            0 => told.head = Some(liar.certified(forged)),
-            1 if seed.one_in(2) => told.head = Some(liar.padded(seed, forged)),
-            1 => told.head = Some(liar.twice(forged)),
-            2 => match &mut told.head {
-                Some(head) => head.header.records_root = nobodys(seed.next()),
-                None => told.head = Some(liar.certified(forged)),
+        let mut forged = forged_successor(&base);
+        match rng.below(12) {
+            0 => response.head = Some(forger.certify(forged)),
+            1 if rng.one_in(2) => response.head = Some(forger.certify_with_padding(rng, forged)),
+            1 => response.head = Some(forger.certify_with_duplicates(forged)),
+            2 => match &mut response.head {
+                Some(head) => head.header.records_root = dummy_hash(rng.next()),
+                None => response.head = Some(forger.certify(forged)),
             },
-            3 => return own_change(liar, told, forged),
+            3 => return forge_set_change(forger, response, forged),
             4 => {
-                forged.validators = liar.own_set().map_or(forged.validators, |set| set.hash());
+                forged.validators = forger.own_set().map_or(forged.validators, |set| set.hash());
                 forged.next_validators = forged.validators;
-                told.head = Some(liar.certified(forged));
+                response.head = Some(forger.certify(forged));
             }
             // As if the set had never changed.
             5 => {
-                forged.validators = liar.genesis.validators().hash();
+                forged.validators = forger.genesis.validators().hash();
                 forged.next_validators = forged.validators;
-                told.head = Some(liar.certified(forged));
+                response.head = Some(forger.certify(forged));
             }
-            // All that it could go on to is kept back: it asks on about what it follows.
-            9.. if captive => (told.head, told.changes) = (None, Vec::new()),
-            6 => (told.head, told.changes) = (None, Vec::new()),
+            // Withhold all newer headers, so that it goes on to request its subjects.
+            9.. if eclipsed => (response.head, response.changes) = (None, Vec::new()),
+            6 => (response.head, response.changes) = (None, Vec::new()),
             7 => {
-                forged.height = asked.from.max(1);
-                (told.head, told.changes) = (None, Vec::new());
-                told.rival = Some(liar.certified(forged));
+                forged.height = request.from.max(1);
+                (response.head, response.changes) = (None, Vec::new());
+                response.rival = Some(forger.certify(forged));
             }
-            8 => return spoilt(seed, serde_json::to_vec(&told).unwrap_or_default(), captive),
+            8 => return corrupt_bytes(rng, serde_json::to_vec(&response).unwrap_or_default(), eclipsed),
             9 => {
-                forged.network = nobodys(seed.next());
-                told.head = Some(liar.certified(forged));
+                forged.network = dummy_hash(rng.next());
+                response.head = Some(forger.certify(forged));
             }
-            10 => told.changes.clear(),
+            10 => response.changes.clear(),
             _ => {
-                let at = seed.below(self.old.len());
-                told = self.old.get(at).cloned().unwrap_or(told);
+                let at = rng.below(self.old.len());
+                response = self.old.get(at).cloned().unwrap_or(response);
             }
         }
-        serde_json::to_vec(&told).unwrap_or_default()
+        serde_json::to_vec(&response).unwrap_or_default()
     }
 
-    /// A lie about records and subjects.
-    pub fn page(&mut self, liar: &Liar<'_>, seed: &mut Seed, mut page: Page) -> Vec<u8> {
-        self.told += 1;
-        let newer = liar.captive.is_some_and(|height| page.head.header.height != height);
-        if newer || seed.one_in(10) {
-            page.head = liar.certified(after(&page.head.header));
+    /// Forges a page of records and subjects.
+    pub fn forge_page(&mut self, forger: &Forger<'_>, rng: &mut SimRng, mut page: Page) -> Vec<u8> {
+        self.forged_responses += 1;
+        let newer = forger
+            .eclipsed_at
+            .is_some_and(|height| page.head.header.height != height);
+        if newer || rng.one_in(10) {
+            page.head = forger.certify(forged_successor(&page.head.header));
         }
         let honest = page.clone();
         let with = page.subjects.iter().position(|shown| !shown.records.is_empty());
-        let told = match with.filter(|_| !seed.one_in(6)) {
-            Some(at) => about_records(liar, seed, &mut page, at),
-            None => about_subjects(seed, &mut page),
+        let tampered = match with.filter(|_| !rng.one_in(6)) {
+            Some(at) => tamper_with_records(forger, rng, &mut page, at),
+            None => tamper_with_subjects(rng, &mut page),
         };
-        let bytes = if told { page } else { honest }.to_bytes().unwrap_or_default();
-        if seed.one_in(8) {
-            return spoilt(seed, bytes, liar.captive.is_some());
+        let bytes = if tampered { page } else { honest }.to_bytes().unwrap_or_default();
+        if rng.one_in(8) {
+            return corrupt_bytes(rng, bytes, forger.eclipsed_at.is_some());
         }
         bytes
     }
 }
 
-/// A change to a set of one's own, and the next header by that set.
-fn own_change(liar: &Liar<'_>, mut told: HeadersTold, mut forged: Header) -> Vec<u8> {
-    if let Some(set) = liar.own_set() {
+/// Forges a change to the colluders' own set, and the next header signed by that set.
+fn forge_set_change(forger: &Forger<'_>, mut response: HeadersTold, mut forged: Header) -> Vec<u8> {
+    if let Some(set) = forger.own_set() {
         forged.next_validators = set.hash();
-        let mut next = after(&forged);
+        let mut next = forged_successor(&forged);
         next.validators = set.hash();
         next.next_validators = set.hash();
-        let Certified { commit, header } = liar.certified(forged);
-        told.changes.push(SetChange {
+        let Certified { commit, header } = forger.certify(forged);
+        response.changes.push(SetChange {
             commit,
             header,
             validators: set,
         });
-        told.head = Some(liar.certified(next));
+        response.head = Some(forger.certify(next));
     }
-    serde_json::to_vec(&told).unwrap_or_default()
+    serde_json::to_vec(&response).unwrap_or_default()
 }
 
-/// A lie about the records of one subject; false where there is nothing to lie about.
-fn about_records(liar: &Liar<'_>, seed: &mut Seed, page: &mut Page, at: usize) -> bool {
+/// Tampers with the records of one subject; false if there is nothing to tamper with.
+fn tamper_with_records(forger: &Forger<'_>, rng: &mut SimRng, page: &mut Page, at: usize) -> bool {
     let Page {
         blocks,
         records,
@@ -239,21 +242,21 @@ fn about_records(liar: &Liar<'_>, seed: &mut Seed, page: &mut Page, at: usize) -
         return false;
     };
     let last = shown.records.last().copied().unwrap_or(0);
-    match seed.below(11) {
+    match rng.below(11) {
         0 => drop(shown.records.pop()),
         1 => {
             shown.records.pop();
-            if let Some((value, _)) = present(shown) {
+            if let Some((value, _)) = proved_value(shown) {
                 value.count -= 1;
             }
         }
         2 => drop(shown.records.remove(0)),
         3 if shown.records.len() > 1 => shown.records.reverse(),
         3 | 4 => shown.records.push(last),
-        // The rest is said to come, and never does.
+        // Announce more records that never come.
         5 => shown.proved = None,
         6 => records[last].index += 1,
-        7 => match liar.bad.get(seed.below(liar.bad.len())) {
+        7 => match forger.invalid_records.get(rng.below(forger.invalid_records.len())) {
             Some(bad) => records[last].record = bad.clone(),
             None => return false,
         },
@@ -266,7 +269,7 @@ fn about_records(liar: &Liar<'_>, seed: &mut Seed, page: &mut Page, at: usize) -
             .as_mut()
             .and_then(|proved| proved.proof.siblings.first_mut())
         {
-            Some(sibling) => *sibling = nobodys(seed.next()),
+            Some(sibling) => *sibling = dummy_hash(rng.next()),
             None => return false,
         },
         _ => match shown.proved.as_mut() {
@@ -277,16 +280,16 @@ fn about_records(liar: &Liar<'_>, seed: &mut Seed, page: &mut Page, at: usize) -
     true
 }
 
-/// A lie about what was asked, or about what else there is.
-fn about_subjects(seed: &mut Seed, page: &mut Page) -> bool {
-    match seed.below(6) {
+/// Tampers with the list of subjects or their proofs; false if there is nothing to tamper with.
+fn tamper_with_subjects(rng: &mut SimRng, page: &mut Page) -> bool {
+    match rng.below(6) {
         0 => {
             let strange = Subject::code("tracking", "RB123456785CN").ok();
             let shown = page.subjects.first().cloned().zip(strange);
             let Some((shown, subject)) = shown else { return false };
             page.subjects.push(Shown { subject, ..shown });
         }
-        // What concerns the asking node is kept quiet.
+        // Hide the subjects that concern the requester.
         1 => {
             page.heard.touched.clear();
             page.heard.until = page.head.header.height;
@@ -302,21 +305,21 @@ fn about_subjects(seed: &mut Seed, page: &mut Page) -> bool {
                 .subjects
                 .iter_mut()
                 .rev()
-                .find_map(|shown| present(shown).map(|(_, state)| state.clone()));
-            let first = page.subjects.iter_mut().find_map(present);
+                .find_map(|shown| proved_value(shown).map(|(_, state)| state.clone()));
+            let first = page.subjects.iter_mut().find_map(proved_value);
             let (Some(other), Some((_, state))) = (other, first) else {
                 return false;
             };
             *state = other;
         }
         _ => match page.subjects.iter_mut().find_map(|shown| shown.proved.as_mut()) {
-            Some(Proved { proof, .. }) => proof.siblings.push(nobodys(seed.next())),
+            Some(Proved { proof, .. }) => proof.siblings.push(dummy_hash(rng.next())),
             None => return false,
         },
     }
     true
 }
 
-fn present(shown: &mut Shown) -> Option<&mut (ledger::IndexValue, ledger::State)> {
+fn proved_value(shown: &mut Shown) -> Option<&mut (ledger::IndexValue, ledger::State)> {
     shown.proved.as_mut()?.present.as_mut()
 }

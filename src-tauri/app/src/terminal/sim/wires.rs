@@ -1,109 +1,109 @@
-//! What lies ahead, in the order of simulated time: messages under way, wakes, and what goes wrong.
+//! The simulation's event queue, ordered by simulated time, and the unreliable network that feeds it.
 
-use super::seed::Seed;
+use super::seed::SimRng;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Something that happens.
+/// A scheduled simulation event.
 #[derive(Clone, Debug)]
-pub enum Happening {
-    /// Bytes arrive.
-    Arrives { from: usize, to: usize, bytes: Arc<[u8]> },
-    /// A machine looks at its timers.
-    Wakes(usize),
+pub enum SimEvent {
+    /// A message arrives.
+    Deliver { from: usize, to: usize, bytes: Arc<[u8]> },
+    /// A machine checks its timers.
+    Wake(usize),
     /// A machine starts.
-    Starts(usize),
-    /// A light node looks around.
-    Looks(usize),
+    StartValidator(usize),
+    /// A light node starts a sync round.
+    SyncLightNode(usize),
     /// A light node starts.
-    Begins(usize),
-    /// Authors bring what is not confirmed.
-    Brings,
-    /// Something goes wrong, or no longer does.
+    StartLightNode(usize),
+    /// Authors submit their unconfirmed records.
+    SubmitRecords,
+    /// A fault is injected or ends.
     Fault,
 }
 
-/// Milliseconds that a message takes on an untroubled network.
-const USUAL: (u64, u64) = (1, 40);
+/// Minimum and maximum latency of a healthy network, in milliseconds.
+const BASE_LATENCY_MILLIS: (u64, u64) = (1, 40);
 
-/// The network between machines, and the order of all that happens.
-pub struct Wires {
-    ahead: BTreeMap<(u64, u64), Happening>,
-    number: u64,
-    /// One message in so many is lost; 0: none.
+/// The pending events and the state of the simulated network.
+pub struct EventQueue {
+    events: BTreeMap<(u64, u64), SimEvent>,
+    sequence: u64,
+    /// One message in this many is dropped; 0 for none.
     pub loss: usize,
-    /// One in so many arrives twice, the second time later; 0: none.
-    pub double: usize,
-    /// Milliseconds that a message takes at most.
-    pub slowest: u64,
-    /// What is sent later may arrive earlier; otherwise each link keeps the order, as a connection does.
+    /// One message in this many is duplicated, with the copy delayed; 0 for none.
+    pub duplication: usize,
+    /// Maximum latency in milliseconds.
+    pub max_latency: u64,
+    /// Whether messages may overtake each other; otherwise each link is FIFO, like a connection.
     pub reorders: bool,
-    /// Machines with different numbers do not hear each other.
-    pub side: Vec<u8>,
+    /// The partition of each machine; messages between partitions are dropped.
+    pub partitions: Vec<u8>,
     /// Messages that were lost.
     pub lost: u64,
     /// Messages that arrived twice.
-    pub doubled: u64,
+    pub duplicated: u64,
     /// When the last message of a link arrives.
-    last: BTreeMap<(usize, usize), u64>,
+    last_arrival: BTreeMap<(usize, usize), u64>,
 }
 
-impl Wires {
+impl EventQueue {
     /// A network without faults.
     pub fn new(machines: usize) -> Self {
         Self {
-            ahead: BTreeMap::new(),
-            number: 0,
+            events: BTreeMap::new(),
+            sequence: 0,
             loss: 0,
-            double: 0,
-            slowest: USUAL.1,
+            duplication: 0,
+            max_latency: BASE_LATENCY_MILLIS.1,
             reorders: false,
-            side: vec![0; machines],
+            partitions: vec![0; machines],
             lost: 0,
-            doubled: 0,
-            last: BTreeMap::new(),
+            duplicated: 0,
+            last_arrival: BTreeMap::new(),
         }
     }
 
-    /// Nothing is lost, late or cut any more.
+    /// Ends all loss, delay and partitions.
     pub fn heal(&mut self) {
-        (self.loss, self.double, self.slowest, self.reorders) = (0, 0, USUAL.1, false);
-        self.side.fill(0);
+        (self.loss, self.duplication, self.max_latency, self.reorders) = (0, 0, BASE_LATENCY_MILLIS.1, false);
+        self.partitions.fill(0);
     }
 
-    /// To happen at this time, after all that is to happen then already.
-    pub fn at(&mut self, time: u64, happening: Happening) {
-        self.number += 1;
-        self.ahead.insert((time, self.number), happening);
+    /// Schedules an event at `time`, after those already scheduled for that time.
+    pub fn schedule(&mut self, time: u64, event: SimEvent) {
+        self.sequence += 1;
+        self.events.insert((time, self.sequence), event);
     }
 
-    /// Sends bytes.
-    pub fn fly(&mut self, seed: &mut Seed, now: u64, from: usize, to: usize, bytes: &Arc<[u8]>) {
-        if seed.one_in(self.loss) || self.side[from] != self.side[to] {
+    /// Sends a message, subject to the current network faults.
+    pub fn transmit(&mut self, rng: &mut SimRng, now: u64, from: usize, to: usize, bytes: &Arc<[u8]>) {
+        if rng.one_in(self.loss) || self.partitions[from] != self.partitions[to] {
             self.lost += 1;
             return;
         }
-        let arrives = || Happening::Arrives {
+        let arrives = || SimEvent::Deliver {
             from,
             to,
             bytes: Arc::clone(bytes),
         };
-        if seed.one_in(self.double) {
-            self.doubled += 1;
-            let again = now + seed.between(USUAL.0, 10 * self.slowest);
-            self.at(again, arrives());
+        if rng.one_in(self.duplication) {
+            self.duplicated += 1;
+            let again = now + rng.between(BASE_LATENCY_MILLIS.0, 10 * self.max_latency);
+            self.schedule(again, arrives());
         }
-        let mut due = now + seed.between(USUAL.0, self.slowest);
+        let mut due = now + rng.between(BASE_LATENCY_MILLIS.0, self.max_latency);
         if !self.reorders {
-            let last = self.last.entry((from, to)).or_default();
+            let last = self.last_arrival.entry((from, to)).or_default();
             due = due.max(*last);
             *last = due;
         }
-        self.at(due, arrives());
+        self.schedule(due, arrives());
     }
 
-    /// The next thing, and when.
-    pub fn next(&mut self) -> Option<(u64, Happening)> {
-        self.ahead.pop_first().map(|((time, _), happening)| (time, happening))
+    /// Pops the next event and its time.
+    pub fn pop(&mut self) -> Option<(u64, SimEvent)> {
+        self.events.pop_first().map(|((time, _), event)| (time, event))
     }
 }

@@ -1,44 +1,44 @@
-//! The machines, what is between them, and the order in which all of it happens.
+//! The state and event loop of a simulated network.
 
-use super::checks::{Broken, Checks, broken};
-use super::desktop::Desktop;
-use super::liars::Liars;
-use super::machine::{Machine, Stop, World as Time, key};
+use super::checks::{InvariantViolation, Invariants, invariant_violation};
+use super::desktop::SimLightNode;
+use super::liars::Adversary;
+use super::machine::{CrashPoint, Machine, SimTime as Time, derive_key};
 use super::plan::{Mutant, Plan, Scenario};
-use super::seed::Seed;
-use super::story::Story;
-use super::untrue::Untrue;
-use super::wires::{Happening, Wires};
+use super::seed::SimRng;
+use super::story::SimWorkload;
+use super::untrue::LightAdversary;
+use super::wires::{EventQueue, SimEvent};
 use crate::UserError;
-use crate::terminal::Temporary;
+use crate::terminal::TempFolder;
 use crate::terminal::bench::traffic::Traffic;
 use ledger::{Clock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::Halt;
-use node::stepped::{Action, Candidate, Event, Said};
+use node::stepped::{BftAction, BftEvent, Candidate, PeerMessage};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-/// When the simulated networks were founded: 2026-09-21T14:13:20Z.
-const START: i64 = 1_790_000_000_000;
-/// More steps than any simulation takes; beyond, machines wake without end.
-const STEPS: u64 = 400_000;
+/// Genesis time of simulated networks: 2026-09-21T14:13:20Z.
+const GENESIS_MILLIS: i64 = 1_790_000_000_000;
+/// More steps than any simulation needs; exceeding it indicates a livelock.
+const MAX_STEPS: u64 = 400_000;
 
-/// Why a simulation ends before all is confirmed.
-pub enum End {
-    /// A check found something.
-    Broken(Broken),
-    /// This machine could not carry it out.
+/// The reason a simulation ends early.
+pub enum SimAbort {
+    /// An invariant was violated.
+    Violation(InvariantViolation),
+    /// The host could not run the simulation.
     Failed(UserError),
 }
 
-impl From<Broken> for End {
-    fn from(broken: Broken) -> Self {
-        Self::Broken(broken)
+impl From<InvariantViolation> for SimAbort {
+    fn from(violation: InvariantViolation) -> Self {
+        Self::Violation(violation)
     }
 }
 
-impl From<UserError> for End {
+impl From<UserError> for SimAbort {
     fn from(error: UserError) -> Self {
         Self::Failed(error)
     }
@@ -47,58 +47,58 @@ impl From<UserError> for End {
 /// A simulated network.
 pub struct World {
     pub(super) plan: Plan,
-    pub(super) seed: Seed,
+    pub(super) rng: SimRng,
     pub(super) now: u64,
     pub(super) steps: u64,
     pub(super) machines: Vec<Machine>,
     /// The light nodes.
-    pub(super) desktops: Vec<Desktop>,
-    pub(super) wires: Wires,
-    pub(super) checks: Checks,
-    pub(super) liars: Liars,
-    pub(super) untrue: Untrue,
+    pub(super) light_nodes: Vec<SimLightNode>,
+    pub(super) queue: EventQueue,
+    pub(super) invariants: Invariants,
+    pub(super) adversary: Adversary,
+    pub(super) light_adversary: LightAdversary,
     /// The keys with which validators sign now.
-    pub(super) machines_keys: Vec<Arc<SecretKey>>,
-    /// Whose keys those who lie to light nodes have: one less than certify a block.
+    pub(super) vote_keys: Vec<Arc<SecretKey>>,
+    /// The validators whose keys are used to deceive light nodes: one less than a quorum.
     pub(super) forgers: Vec<usize>,
-    /// How many subjects light nodes followed when they were level.
+    /// Total subjects that light nodes followed when they were fully synced.
     pub(super) followed_at_the_end: usize,
     /// Machines that may be faulty to the end.
     pub(super) faulty: BTreeSet<usize>,
     /// Machines that stopped for good.
-    pub(super) away: BTreeSet<usize>,
-    /// What went wrong, and how often.
+    pub(super) offline: BTreeSet<usize>,
+    /// Number of injected faults by kind.
     pub(super) counts: BTreeMap<&'static str, u64>,
-    /// What was sent: how often, and how many bytes.
+    /// Message count and bytes by message type.
     pub(super) traffic: BTreeMap<&'static str, (u64, u64)>,
     /// When each height not decided yet was first proposed.
     pub(super) proposed: BTreeMap<u64, u64>,
-    /// From proposal to decision: milliseconds in all, and of how many blocks.
-    pub(super) deciding: (u64, u64),
+    /// Total milliseconds from proposal to decision, and the number of blocks.
+    pub(super) decision_time: (u64, u64),
     pub(super) trace: Hash,
     pub(super) healed: bool,
     pub(super) quiet: bool,
-    pub(super) two_faced: Vec<(Record, Record)>,
-    pub(super) story: Story,
+    pub(super) double_signed: Vec<(Record, Record)>,
+    pub(super) workload: SimWorkload,
     pub(super) network: Hash,
     pub(super) genesis: Genesis,
     pub(super) time: Time,
-    /// Records that were read, and whether their signature is good.
-    read: BTreeMap<Hash, (Arc<Candidate>, bool)>,
-    pub(super) folder: Temporary,
+    /// Cache of parsed records and whether their signature is valid.
+    verified: BTreeMap<Hash, (Arc<Candidate>, bool)>,
+    pub(super) folder: TempFolder,
 }
 
-/// The genesis of simulated networks of so many validators, which the first firms of [`Traffic`] with seed 1 operate.
+/// The genesis of a simulated network, whose validators the first firms of [`Traffic`] with seed 1 operate.
 ///
 /// # Errors
 /// More validators than there are firms.
 pub fn genesis(validators: usize) -> Result<Genesis, UserError> {
     let wrong = |what: String| UserError::new("bad-record").with("what", what);
-    let start = ledger::Time::from_millis(START).map_err(|error| wrong(error.to_string()))?;
-    // The parties do not depend on the network, so they are known before it.
+    let start = ledger::Time::from_millis(GENESIS_MILLIS).map_err(|error| wrong(error.to_string()))?;
+    // Parties do not depend on the network id, so they can be derived before the genesis.
     let parties = Traffic::new(Hash::of(b""), start, 1)?.operators(validators);
     let set = parties.into_iter().enumerate().map(|(at, party)| Validator {
-        key: key("vote", at).public(),
+        key: derive_key("vote", at).public(),
         party,
         weight: 1,
     });
@@ -107,29 +107,28 @@ pub fn genesis(validators: usize) -> Result<Genesis, UserError> {
         .map_err(|error| wrong(error.to_string()))
 }
 
-/// Files that last no longer than the simulation: in memory where the system has a place for it, since a disk takes a hundred times
-/// as long to say that it has kept something.
-fn in_memory(folder: Temporary) -> Temporary {
+/// Moves the temporary folder to a RAM disk if there is one, since syncing to disk is a hundred times slower.
+fn in_memory(folder: TempFolder) -> TempFolder {
     let memory = std::path::Path::new("/dev/shm");
     match folder.0.file_name().filter(|_| memory.is_dir()) {
-        Some(name) => Temporary(memory.join(name)),
+        Some(name) => TempFolder(memory.join(name)),
         None => folder,
     }
 }
 
 impl World {
-    /// Founds the network of a plan and starts its machines.
-    pub fn found(plan: &Plan, two_faced: &[(Record, Record)]) -> Result<Self, UserError> {
+    /// Creates the network of a plan and schedules its machines to start.
+    pub fn create(plan: &Plan, double_signed: &[(Record, Record)]) -> Result<Self, UserError> {
         let genesis = genesis(plan.validators)?;
-        let mut seed = Seed::new(plan.seed);
-        let folder = in_memory(Temporary::make()?);
+        let mut rng = SimRng::new(plan.seed);
+        let folder = in_memory(TempFolder::create()?);
         let time = Time::default();
-        let count = plan.validators + usize::from(plan.governs());
-        let machines = (0..count).map(|at| Machine::found(at, &folder.0, &genesis, &time, plan.mutant));
+        let count = plan.validators + usize::from(plan.changes_validator_set());
+        let machines = (0..count).map(|at| Machine::create(at, &folder.0, &genesis, &time, plan.mutant));
         let mut machines = machines.collect::<Result<Vec<_>, _>>()?;
         let mut faulty = BTreeSet::new();
         while faulty.len() < plan.faulty() {
-            faulty.insert(seed.below(plan.validators));
+            faulty.insert(rng.below(plan.validators));
         }
         if matches!(plan.scenario, Scenario::DoubleVoter | Scenario::Liar) {
             faulty.iter().for_each(|at| machines[*at].honest = false);
@@ -139,113 +138,113 @@ impl World {
             .filter(|machine| !machine.honest)
             .map(|machine| machine.vote.public());
         let keys = plan
-            .governs()
-            .then(|| (machines[plan.validators].vote.public(), machines[2].second.public()));
+            .changes_validator_set()
+            .then(|| (machines[plan.validators].vote.public(), machines[2].next_vote.public()));
         let mut world = Self {
-            checks: Checks::new(genesis.network(), byzantine.collect()),
-            story: Story::new(&genesis, plan.shipments, keys)?,
+            invariants: Invariants::new(genesis.network(), byzantine.collect()),
+            workload: SimWorkload::new(&genesis, plan.shipments, keys)?,
             network: genesis.network(),
-            wires: Wires::new(count + plan.lights),
-            desktops: Vec::new(),
-            machines_keys: Vec::new(),
-            untrue: Untrue::default(),
+            queue: EventQueue::new(count + plan.lights),
+            light_nodes: Vec::new(),
+            vote_keys: Vec::new(),
+            light_adversary: LightAdversary::default(),
             forgers: Vec::new(),
             followed_at_the_end: 0,
             traffic: BTreeMap::new(),
             proposed: BTreeMap::new(),
-            deciding: (0, 0),
+            decision_time: (0, 0),
             plan: plan.clone(),
             machines,
-            seed,
+            rng,
             now: 0,
             steps: 0,
-            liars: Liars::default(),
+            adversary: Adversary::default(),
             faulty,
-            away: BTreeSet::new(),
+            offline: BTreeSet::new(),
             counts: BTreeMap::new(),
             trace: Hash::of(b""),
             healed: false,
             quiet: false,
-            two_faced: two_faced.to_vec(),
+            double_signed: double_signed.to_vec(),
             time,
-            read: BTreeMap::new(),
+            verified: BTreeMap::new(),
             genesis,
             folder,
         };
-        world.note_keys();
-        world.found_desktops()?;
+        world.cache_vote_keys();
+        world.create_light_nodes()?;
         for at in 0..count {
-            let soon = world.seed.between(0, 50);
-            world.wires.at(soon, Happening::Starts(at));
+            let soon = world.rng.between(0, 50);
+            world.queue.schedule(soon, SimEvent::StartValidator(at));
         }
-        world.wires.at(60, Happening::Brings);
-        world.wires.at(100, Happening::Fault);
+        world.queue.schedule(60, SimEvent::SubmitRecords);
+        world.queue.schedule(100, SimEvent::Fault);
         Ok(world)
     }
 
-    /// Runs to the end: all good records confirmed everywhere, or something found.
-    pub fn run(&mut self) -> Result<(), End> {
+    /// Runs until all valid records are confirmed everywhere or an invariant is violated.
+    pub fn run(&mut self) -> Result<(), SimAbort> {
         while !self.is_over() {
-            let Some((now, happening)) = self.wires.next() else {
-                return Err(broken("liveness", "nothing lies ahead").into());
+            let Some((now, event)) = self.queue.pop() else {
+                return Err(invariant_violation("liveness", "nothing lies ahead").into());
             };
             self.now = now;
             self.time.store(now, Ordering::Relaxed);
             self.steps += 1;
-            if now > self.plan.faulty_millis + self.plan.patient_millis || self.steps > STEPS {
-                return Err(broken("liveness", self.stuck()).into());
+            if now > self.plan.faulty_millis + self.plan.liveness_millis || self.steps > MAX_STEPS {
+                return Err(invariant_violation("liveness", self.describe_stall()).into());
             }
-            self.happen(happening)?;
+            self.dispatch(event)?;
         }
         Ok(())
     }
 
-    /// All good records are confirmed, and everybody who is up and keeps to the rules has them.
+    /// Whether all valid records are confirmed and every running honest node has them.
     fn is_over(&self) -> bool {
         self.healed
-            && self.story.is_done()
+            && self.workload.is_done()
             && self.machines.iter().enumerate().all(|(at, machine)| {
-                self.away.contains(&at) || !machine.honest || machine.audited >= self.checks.height()
+                self.offline.contains(&at) || !machine.honest || machine.audited >= self.invariants.height()
             })
-            && self.desktops_are_level()
+            && self.light_nodes_are_synced()
     }
 
-    fn stuck(&self) -> String {
+    fn describe_stall(&self) -> String {
         let heights: Vec<u64> = self.machines.iter().map(Machine::height).collect();
-        let waiting = self.story.open().count();
+        let waiting = self.workload.pending().count();
         format!(
             "after {} ms and {} steps {waiting} good records wait, heights {heights:?}, faulty {:?}; light nodes: {}",
             self.now,
             self.steps,
             self.faulty,
-            self.lacking()
+            self.describe_unsynced()
         )
     }
 
-    pub(super) fn happen(&mut self, happening: Happening) -> Result<(), End> {
-        match happening {
-            Happening::Arrives { from, to, bytes } => {
-                self.note(b"arrives", &[from, to], &bytes);
-                self.arrive(from, to, &bytes)
+    pub(super) fn dispatch(&mut self, event: SimEvent) -> Result<(), SimAbort> {
+        match event {
+            SimEvent::Deliver { from, to, bytes } => {
+                self.trace_event(b"arrives", &[from, to], &bytes);
+                self.deliver(from, to, &bytes)
             }
-            Happening::Wakes(at) => {
+            SimEvent::Wake(at) => {
                 if self.machines[at].wake != self.now || self.machines[at].driver.is_none() {
                     return Ok(());
                 }
-                self.note(b"wakes", &[at], &[]);
-                self.machines[at].woken(self.now);
-                self.handle(at, Event::Tick)
+                self.trace_event(b"wakes", &[at], &[]);
+                self.machines[at].count_wake(self.now);
+                self.handle(at, BftEvent::Tick)
             }
-            Happening::Starts(at) => self.start(at),
-            Happening::Begins(at) => self.start_desktop(at),
-            Happening::Looks(at) => self.look(at),
-            Happening::Brings => self.bring(),
-            Happening::Fault => self.fault(),
+            SimEvent::StartValidator(at) => self.start(at),
+            SimEvent::StartLightNode(at) => self.start_light_node(at),
+            SimEvent::SyncLightNode(at) => self.sync_light_node(at),
+            SimEvent::SubmitRecords => self.submit_records(),
+            SimEvent::Fault => self.inject_fault(),
         }
     }
 
-    /// Everything that happens goes into the trace; two runs with one trace were the same.
-    pub(super) fn note(&mut self, what: &[u8], who: &[usize], bytes: &[u8]) {
+    /// Hashes an event into the trace; runs with the same trace were identical.
+    pub(super) fn trace_event(&mut self, what: &[u8], who: &[usize], bytes: &[u8]) {
         let who: Vec<u8> = who.iter().flat_map(|at| at.to_be_bytes()).collect();
         let now = self.now.to_be_bytes();
         self.trace = Hash::of_parts(&[self.trace.as_bytes(), &now, what, &who, bytes]);
@@ -255,60 +254,63 @@ impl World {
         *self.counts.entry(what).or_default() += 1;
     }
 
-    fn arrive(&mut self, from: usize, to: usize, bytes: &[u8]) -> Result<(), End> {
+    fn deliver(&mut self, from: usize, to: usize, bytes: &[u8]) -> Result<(), SimAbort> {
         let ends = [from, to];
         if ends.iter().any(|end| *end >= self.machines.len()) {
-            if self.wires.side[from] != self.wires.side[to] {
-                self.wires.lost += 1;
+            if self.queue.partitions[from] != self.queue.partitions[to] {
+                self.queue.lost += 1;
                 return Ok(());
             }
-            return self.arrive_light(from, to, bytes);
+            return self.deliver_light_frame(from, to, bytes);
         }
-        if self.machines[to].driver.is_none() || self.wires.side[from] != self.wires.side[to] {
-            self.wires.lost += 1;
+        if self.machines[to].driver.is_none() || self.queue.partitions[from] != self.queue.partitions[to] {
+            self.queue.lost += 1;
             return Ok(());
         }
-        let Ok(said) = Said::parse(bytes) else {
+        let Ok(message) = PeerMessage::parse(bytes) else {
             self.count("unreadable");
             return Ok(());
         };
         if self.plan.scenario == Scenario::Liar {
-            self.liars.hear(&mut self.seed, bytes);
+            self.adversary.observe(&mut self.rng, bytes);
             if !self.machines[to].honest && self.machines[from].honest {
-                let sent = self.with_liar(to, |liars, liar, seed| liars.forestall(liar, seed, &said));
-                self.send(to, sent);
+                let sent = self.with_adversary(to, |adversary, byzantine, rng| {
+                    adversary.front_run(byzantine, rng, &message)
+                });
+                self.send_raw(to, sent);
             }
         }
         let name = self.machines[from].name;
-        let event = match said {
-            Said::Records(records) => {
-                let (candidates, _) = self.check(&records);
-                Event::Records {
+        let event = match message {
+            PeerMessage::Records(records) => {
+                let (candidates, _) = self.verify_signatures(&records);
+                BftEvent::Records {
                     from: Some(name),
                     candidates,
                 }
             }
-            Said::Block(decided) => {
-                let (candidates, good) = self.check(&decided.records);
-                Event::Block {
+            PeerMessage::Block(decided) => {
+                let (candidates, good) = self.verify_signatures(&decided.records);
+                BftEvent::Block {
                     from: name,
                     header: Box::new(decided.header),
                     certificate: decided.certificate,
                     candidates,
-                    good,
+                    signatures_valid: good,
                 }
             }
-            said => Event::Said { from: name, said },
+            message => BftEvent::Message { from: name, message },
         };
         self.handle(to, event)
     }
 
-    /// As the thread that checks signatures does: gives the good ones, and whether all are. One by one, which has the same answer.
-    pub(super) fn check(&mut self, records: &[Record]) -> (Vec<Arc<Candidate>>, bool) {
+    /// Verifies signatures like the verifier thread, but one by one. Returns the valid records and whether all were
+    /// valid.
+    pub(super) fn verify_signatures(&mut self, records: &[Record]) -> (Vec<Arc<Candidate>>, bool) {
         let unchecked = self.plan.mutant == Some(Mutant::SignaturesUnchecked);
         let (mut good, mut all) = (Vec::with_capacity(records.len()), true);
         for record in records {
-            let (candidate, is_good) = self.read.entry(record.leaf()).or_insert_with(|| {
+            let (candidate, is_good) = self.verified.entry(record.leaf()).or_insert_with(|| {
                 let is_good = unchecked || record.verify_signature().is_ok();
                 (Arc::new(Candidate::read(record.clone())), is_good)
             });
@@ -321,26 +323,26 @@ impl World {
         (good, all)
     }
 
-    /// One event at one machine, and all that follows at once.
-    pub(super) fn handle(&mut self, at: usize, event: Event) -> Result<(), End> {
+    /// Handles one event at one machine, with its immediate effects.
+    pub(super) fn handle(&mut self, at: usize, event: BftEvent) -> Result<(), SimAbort> {
         let (mut actions, stop) = self.machines[at].handle(self.now, event)?;
         match stop {
             None => {
                 self.audit(at)?;
-                self.carry_out(at, actions)?;
-                self.sleep(at);
+                self.perform_actions(at, actions)?;
+                self.schedule_wake(at);
             }
             Some(stop) => {
-                let said = match stop {
-                    Stop::Said => actions.len(),
-                    Stop::Partly => self.seed.below(actions.len()),
+                let sent_count = match stop {
+                    CrashPoint::AfterSend => actions.len(),
+                    CrashPoint::MidSend => self.rng.below(actions.len()),
                     _ => 0,
                 };
-                actions.truncate(said);
-                self.carry_out(at, actions)?;
+                actions.truncate(sent_count);
+                self.perform_actions(at, actions)?;
                 self.stop(at, stop)?;
-                let back = self.now + self.seed.between(100, 4_000);
-                self.wires.at(back, Happening::Starts(at));
+                let back = self.now + self.rng.between(100, 4_000);
+                self.queue.schedule(back, SimEvent::StartValidator(at));
             }
         }
         let halt = self.machines[at]
@@ -348,116 +350,120 @@ impl World {
             .as_ref()
             .and_then(|driver| driver.halt.as_ref());
         match halt.filter(|_| self.machines[at].honest) {
-            // It waits for the others, or for a person, who is not here.
+            // It is waiting for the other validators or for a user's confirmation.
             None | Some(Halt::VotesMissing) => Ok(()),
-            Some(halt) => Err(broken("stopped", format!("validator {at}: {halt:?}")).into()),
+            Some(halt) => Err(invariant_violation("stopped", format!("validator {at}: {halt:?}")).into()),
         }
     }
 
-    fn sleep(&mut self, at: usize) {
+    fn schedule_wake(&mut self, at: usize) {
         let wake = self.machines[at].next_wake(self.now);
         self.machines[at].wake = wake;
-        self.wires.at(wake, Happening::Wakes(at));
+        self.queue.schedule(wake, SimEvent::Wake(at));
     }
 
-    /// Stops a machine.
-    pub(super) fn stop(&mut self, at: usize, stop: Stop) -> Result<(), End> {
-        self.note(b"stops", &[at], &[]);
+    /// Crashes a machine.
+    pub(super) fn stop(&mut self, at: usize, stop: CrashPoint) -> Result<(), SimAbort> {
+        self.trace_event(b"stops", &[at], &[]);
         self.count("stops");
-        let torn = self.seed.next();
+        let torn = self.rng.next();
         if self.machines[at].stop(stop, torn)? {
             self.count("torn");
         }
         let loses = self.plan.scenario == Scenario::Crashes && self.plan.mutant.is_none();
-        if loses && self.faulty.contains(&at) && self.seed.one_in(3) {
+        if loses && self.faulty.contains(&at) && self.rng.one_in(3) {
             self.count("votes_lost");
             self.machines[at].lose_votes()?;
         }
         Ok(())
     }
 
-    fn start(&mut self, at: usize) -> Result<(), End> {
-        if self.machines[at].driver.is_some() || self.away.contains(&at) {
+    fn start(&mut self, at: usize) -> Result<(), SimAbort> {
+        if self.machines[at].driver.is_some() || self.offline.contains(&at) {
             return Ok(());
         }
-        self.note(b"starts", &[at], &[]);
+        self.trace_event(b"starts", &[at], &[]);
         let machine = &mut self.machines[at];
         machine.start(self.now)?;
-        let (found, kept) = (machine.newest()?, machine.kept());
-        let lost = kept.is_some_and(|(height, block)| match found {
+        let (found, durable) = (machine.newest()?, machine.durable_head());
+        let lost = durable.is_some_and(|(height, block)| match found {
             Some((now, newest)) => now < height || (now == height && newest != block),
             None => true,
         });
         if lost {
-            return Err(broken(
+            return Err(invariant_violation(
                 "backwards",
-                format!("validator {at} had {kept:?} and came back with {found:?}"),
+                format!("validator {at} had {durable:?} and came back with {found:?}"),
             )
             .into());
         }
         self.audit(at)?;
-        self.sleep(at);
+        self.schedule_wake(at);
         Ok(())
     }
 
-    /// Looks at the blocks a machine has kept since the last time.
-    fn audit(&mut self, at: usize) -> Result<(), End> {
+    /// Checks the blocks that a machine has stored since the last audit.
+    fn audit(&mut self, at: usize) -> Result<(), SimAbort> {
         while self.machines[at].honest && self.machines[at].audited < self.machines[at].height() {
             let height = self.machines[at].audited + 1;
             let Some(decided) = self.machines[at].block(height)? else {
-                return Err(broken(
+                return Err(invariant_violation(
                     "block",
                     format!("validator {at} has block {height} without a certificate"),
                 )
                 .into());
             };
-            // A right clock, as much as a faulty proposer may be ahead of one that is as wrong as is borne.
+            // True time, plus the most that a faulty proposer may be ahead of a clock with the maximum tolerated skew.
             let passed = i64::try_from(self.now).unwrap_or(0);
             let latest = self.genesis.created().plus_millis(passed + 13_000);
-            let ids = self.checks.block(&decided, &self.story.sets, latest)?;
-            ids.into_iter().for_each(|id| self.story.confirm(id));
-            if let Some(begun) = self.proposed.remove(&height) {
-                self.deciding.0 += self.now - begun;
-                self.deciding.1 += 1;
+            let ids = self.invariants.check_block(&decided, &self.workload.sets, latest)?;
+            ids.into_iter().for_each(|id| self.workload.confirm(id));
+            if let Some(proposed_at) = self.proposed.remove(&height) {
+                self.decision_time.0 += self.now - proposed_at;
+                self.decision_time.1 += 1;
             }
             self.machines[at].audited = height;
         }
         Ok(())
     }
 
-    fn carry_out(&mut self, at: usize, actions: Vec<Action>) -> Result<(), End> {
+    fn perform_actions(&mut self, at: usize, actions: Vec<BftAction>) -> Result<(), SimAbort> {
         for action in actions {
             match action {
-                Action::Say(to, said) => self.say(at, to, &said)?,
-                Action::Offence(proof) if self.machines[at].honest => {
+                BftAction::Send(to, message) => self.send_message(at, to, &message)?,
+                BftAction::Offence(proof) if self.machines[at].honest => {
                     self.count("offences");
-                    self.checks.offence(&proof)?;
+                    self.invariants.check_offence(&proof)?;
                 }
-                Action::Blame(who, what) if self.machines[at].honest => {
+                BftAction::Blame(who, what) if self.machines[at].honest => {
                     self.count("blamed");
                     let blamed = self.machines.iter().find(|machine| machine.name == who);
                     if blamed.is_some_and(|machine| machine.honest) {
-                        return Err(broken("blame", format!("validator {at} blames an honest one: {what}")).into());
+                        return Err(invariant_violation(
+                            "blame",
+                            format!("validator {at} blames an honest one: {what}"),
+                        )
+                        .into());
                     }
                 }
-                Action::Offence(_) | Action::Blame(..) | Action::Settled(_) => {}
+                BftAction::Offence(_) | BftAction::Blame(..) | BftAction::Settled(_) => {}
             }
         }
         Ok(())
     }
 
-    /// The files of every honest machine that was not stopped for good, judged as `sealroad fsck` does.
-    pub(super) fn fsck(&mut self) -> Result<(), End> {
+    /// Runs `sealroad fsck` on the files of every honest machine that was not stopped permanently.
+    pub(super) fn fsck(&mut self) -> Result<(), SimAbort> {
         for at in 0..self.machines.len() {
-            if !self.machines[at].honest || self.away.contains(&at) {
+            if !self.machines[at].honest || self.offline.contains(&at) {
                 continue;
             }
             self.machines[at].driver = None;
             let report = node::fsck(self.machines[at].folder()).map_err(UserError::from)?;
             if !report.clean {
-                return Err(broken("fsck", format!("validator {at}: {:?}", report.faults)).into());
+                return Err(invariant_violation("fsck", format!("validator {at}: {:?}", report.faults)).into());
             }
         }
-        self.fsck_desktops()
+        self.fsck_light_nodes()
     }
 }

@@ -1,65 +1,72 @@
-//! Validators in this process, each with a folder of its own, that agree over HTTPS on this machine.
+//! Runs the story's validators in this process, each with its own folder, connected over local HTTPS.
 
 use crate::error::UserError;
-use crate::terminal::network::ports;
+use crate::terminal::network::allocate_ports;
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::net::{Address, Limits};
-use node::{Clock, DataFolder, Invitation, Membership, Network, Node, Options, Outcome, Seat, SimulatedClock};
+use node::{
+    Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, ValidatorDescriptor,
+};
 use std::collections::BTreeSet;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// What is awaited for longer does not come.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// How often is looked.
-const LOOK: Duration = Duration::from_millis(5);
+/// Timeout for confirmations and for sync.
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Polling interval.
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// One of them.
-struct Running {
+/// One running validator.
+struct RunningValidator {
     node: Arc<Node>,
     network: Network,
     folder: DataFolder,
 }
 
-/// All of them, on one clock.
-pub(super) struct Alliance {
+/// All validators, sharing one simulated clock.
+pub(super) struct LocalAlliance {
     pub(super) clock: Arc<SimulatedClock>,
-    running: Vec<Running>,
+    running: Vec<RunningValidator>,
 }
 
-fn bad(what: impl ToString) -> UserError {
+fn founding_error(what: impl ToString) -> UserError {
     UserError::new("bad-founding").with("what", what)
 }
 
-fn key() -> Result<SecretKey, UserError> {
+fn random_key() -> Result<SecretKey, UserError> {
     Ok(SecretKey::from_seed(&node::random()?))
 }
 
-fn await_it<T>(look: impl Fn() -> Result<Option<T>, UserError>) -> Result<T, UserError> {
-    let begun = Instant::now();
+fn poll_until<T>(poll: impl Fn() -> Result<Option<T>, UserError>) -> Result<T, UserError> {
+    let started = Instant::now();
     loop {
-        if let Some(found) = look()? {
+        if let Some(found) = poll()? {
             return Ok(found);
         }
-        if begun.elapsed() > PATIENCE {
+        if started.elapsed() > TIMEOUT {
             return Err(UserError::new("not-confirmed"));
         }
-        std::thread::sleep(LOOK);
+        std::thread::sleep(POLL_INTERVAL);
     }
 }
 
-impl Alliance {
-    /// Founds one in a folder, with a validator for each of these parties.
-    pub(super) fn found(path: &Path, operators: &[Party], clock: Arc<SimulatedClock>) -> Result<Self, UserError> {
-        let ports = ports(0, u16::try_from(operators.len()).map_err(bad)?)?;
-        let (mut keys, mut seats, mut set) = (Vec::new(), Vec::new(), Vec::new());
+impl LocalAlliance {
+    /// Creates an alliance in a folder, with a validator for each operator.
+    pub(super) fn start(path: &Path, operators: &[Party], clock: Arc<SimulatedClock>) -> Result<Self, UserError> {
+        let ports = allocate_ports(0, u16::try_from(operators.len()).map_err(founding_error)?)?;
+        let (mut keys, mut descriptors, mut set) = (Vec::new(), Vec::new(), Vec::new());
         for (party, port) in operators.iter().zip(ports) {
-            let (vote, own, at) = (key()?, key()?, SocketAddr::from((Ipv4Addr::LOCALHOST, port)));
-            let name = format!("validator-{}", seats.len() + 1);
-            let seat = Seat::new(name, *party, vote.public(), own.public(), vec![Address::from(at)]);
-            seats.push(seat);
+            let (vote, own, at) = (
+                random_key()?,
+                random_key()?,
+                SocketAddr::from((Ipv4Addr::LOCALHOST, port)),
+            );
+            let name = format!("validator-{}", descriptors.len() + 1);
+            let descriptor =
+                ValidatorDescriptor::new(name, *party, vote.public(), own.public(), vec![Address::from(at)]);
+            descriptors.push(descriptor);
             set.push(Validator {
                 key: vote.public(),
                 party: *party,
@@ -67,31 +74,31 @@ impl Alliance {
             });
             keys.push((vote, own, at));
         }
-        let set = ValidatorSet::new(set).map_err(bad)?;
+        let set = ValidatorSet::new(set).map_err(founding_error)?;
         let (created, nonce) = (clock.now(), node::random()?);
         let genesis = Genesis::new("Story", Profile::Alliance, GenesisClock::Simulated, created, nonce, set);
-        let invitation = Invitation::new(genesis.map_err(bad)?, seats);
+        let invitation = Invitation::new(genesis.map_err(founding_error)?, descriptors);
         let mut running = Vec::new();
-        for (seat, (vote, own, at)) in invitation.seats.iter().zip(keys) {
-            let folder = DataFolder::open(path.join(&seat.name))?;
+        for (descriptor, (vote, own, at)) in invitation.seats.iter().zip(keys) {
+            let folder = DataFolder::open(path.join(&descriptor.name))?;
             Node::prepare(&folder, &invitation.genesis)?;
-            invitation.keep(folder.path())?;
+            invitation.save(folder.path())?;
             let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(&clock);
             let options = Options {
                 views: false,
                 ..Options::new(Some(vote), clock)
             };
             let node = Arc::new(Node::open_with(&folder, options)?);
-            let membership = Membership {
+            let membership = NetworkConfig {
                 key: own,
                 listen: Some(at),
-                seats: invitation.seats.clone(),
+                validators: invitation.seats.clone(),
                 party: None,
                 workers: 1,
                 limits: Limits::default(),
             };
             let network = Network::start(&node, membership)?;
-            running.push(Running { node, network, folder });
+            running.push(RunningValidator { node, network, folder });
         }
         Ok(Self { clock, running })
     }
@@ -100,9 +107,9 @@ impl Alliance {
         self.running.iter().map(|running| running.node.as_ref())
     }
 
-    /// The one to which records are brought.
+    /// The validator to which records are submitted.
     pub(super) fn first(&self) -> Result<&Node, UserError> {
-        self.nodes().next().ok_or_else(|| bad("no validator"))
+        self.nodes().next().ok_or_else(|| founding_error("no validator"))
     }
 
     /// Submits records and waits until they are confirmed; the height of the last.
@@ -112,16 +119,16 @@ impl Alliance {
         for receipt in node.submit(records)? {
             last = match receipt.outcome {
                 Outcome::Confirmed { height, .. } => height,
-                // On a busy machine it takes longer than anybody is kept waiting for.
-                Outcome::Signed => await_it(|| Ok(node.place(&receipt.id)?.map(|(height, _)| height)))?,
+                // On a busy machine confirmation can outlast the receipt timeout.
+                Outcome::Signed => poll_until(|| Ok(node.record_position(&receipt.id)?.map(|(height, _)| height)))?,
                 Outcome::Refused(violation) => return Err(violation.into()),
             };
         }
         Ok(last)
     }
 
-    /// The ledger as it stands, open where nobody can be reached: what a desktop has when its line is cut.
-    pub(super) fn out_of_reach(&self, path: &Path) -> Result<Node, UserError> {
+    /// Opens an offline copy of the current ledger, as a disconnected desktop would have it.
+    pub(super) fn offline_copy(&self, path: &Path) -> Result<Node, UserError> {
         self.first()?.backup(path)?;
         let clock: Arc<dyn Clock> = Arc::<SimulatedClock>::clone(&self.clock);
         let options = Options {
@@ -132,17 +139,17 @@ impl Alliance {
     }
 
     /// Waits until all have the newest block.
-    pub(super) fn level(&self) -> Result<(), UserError> {
-        await_it(|| {
+    pub(super) fn wait_until_synced(&self) -> Result<(), UserError> {
+        poll_until(|| {
             let heights = self.nodes().map(|node| node.head().map(|head| head.height));
             let heights: BTreeSet<Option<u64>> = heights.collect();
             Ok((heights.len() == 1).then_some(()))
         })
     }
 
-    /// Stops all; their folders.
+    /// Stops all validators and returns their folders.
     pub(super) fn stop(self) -> Vec<PathBuf> {
-        let stop = |running: Running| {
+        let stop = |running: RunningValidator| {
             running.network.stop();
             running.node.close();
             running.folder.path().to_path_buf()

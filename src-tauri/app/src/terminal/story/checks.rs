@@ -1,4 +1,4 @@
-//! What must hold once the story is told: on every validator, in the evidence, and in what they keep on disk.
+//! The final checks of the story: on every validator, in the evidence, and in the files on disk.
 
 use crate::error::UserError;
 use ledger::{Evidence, Subject, Time, Trust, Verdict};
@@ -9,41 +9,41 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use systems::contracts::reckon::outcome;
 use systems::credit::promise::{Trade, propose};
-use systems::customs::checks::{Level, check};
+use systems::customs::checks::{FindingLevel, check};
 use systems::customs::papers::{Decimal, Declared, Papers, Waybill};
-use systems::{Alliance, At, Payload, State, apply};
+use systems::{Alliance, BlockContext, Payload, State, apply};
 
-/// The answers; each must be as its words say.
+/// The results of the final checks.
 #[derive(Debug, Default, Serialize)]
-pub(super) struct Checks {
-    /// What the clauses of the contract have come to, in basis points of its value …
+pub(super) struct StoryChecks {
+    /// The result of each contract clause, in basis points of the contract's value.
     pub(super) owed: Vec<u32>,
-    /// … is the same to the byte on all validators, with how it was reckoned, …
+    /// All validators calculate byte-identical clause results.
     pub(super) equal: bool,
-    /// … and in the evidence of the contract, which holds.
+    /// The contract's evidence verifies and gives the same results.
     pub(super) evidence: bool,
-    /// All states made anew from the records are those that stand.
+    /// Replaying all records reproduces the stored states.
     pub(super) replay: bool,
-    /// Of so many private words and numbers …
+    /// Number of private values searched for.
     pub(super) sealed: usize,
-    /// … these were found in files of the validators. What is public is found there.
+    /// The private values found in the validators' files. `searched` confirms that the same search finds public data.
     pub(super) leaked: Vec<String>,
     pub(super) searched: bool,
 }
 
-impl Checks {
-    pub(super) fn are_good(&self) -> bool {
-        let kept = self.sealed > 0 && self.leaked.is_empty() && self.searched;
-        self.equal && self.evidence && self.replay && kept && self.owed.iter().any(|share| *share > 0)
+impl StoryChecks {
+    pub(super) fn all_passed(&self) -> bool {
+        let confidential = self.sealed > 0 && self.leaked.is_empty() && self.searched;
+        self.equal && self.evidence && self.replay && confidential && self.owed.iter().any(|share| *share > 0)
     }
 }
 
-fn unknown(subject: &Subject) -> UserError {
+fn unknown_subject_error(subject: &Subject) -> UserError {
     UserError::new("unknown-subject").with("value", subject)
 }
 
-/// What the clauses of a contract have come to, with every step of the reckoning.
-fn reckoned(state: &State, time: Time) -> Option<(Vec<u32>, Vec<u8>)> {
+/// Evaluates a contract's clauses. Returns their shares and the serialised calculation.
+fn evaluate_clauses(state: &State, time: Time) -> Option<(Vec<u32>, Vec<u8>)> {
     let State::Contract(contract) = state else { return None };
     let clauses = contract.terms.iter().map(|term| outcome(term, contract, time));
     let clauses: Vec<_> = clauses.collect();
@@ -51,21 +51,21 @@ fn reckoned(state: &State, time: Time) -> Option<(Vec<u32>, Vec<u8>)> {
     Some((clauses.iter().map(|clause| clause.share.0).collect(), bytes))
 }
 
-/// The penalty on each validator and in the evidence of the contract.
-pub(super) fn penalty<'a>(
+/// Compares the penalty on each validator and in the contract's evidence.
+pub(super) fn check_penalty<'a>(
     nodes: impl Iterator<Item = &'a Node>,
     contract: &Subject,
     evidence: &[u8],
     time: Time,
-    checks: &mut Checks,
+    checks: &mut StoryChecks,
 ) -> Result<(), UserError> {
     let mut found = BTreeSet::new();
     for (at, node) in nodes.enumerate() {
-        let entry = node.entry(contract)?.ok_or_else(|| unknown(contract))?;
-        let (owed, bytes) = reckoned(&entry.state, time).ok_or_else(|| unknown(contract))?;
+        let entry = node.entry(contract)?.ok_or_else(|| unknown_subject_error(contract))?;
+        let (owed, bytes) = evaluate_clauses(&entry.state, time).ok_or_else(|| unknown_subject_error(contract))?;
         if at == 0 {
             let report = ledger::verify(evidence, &Trust::Expect(node.anchor()), None);
-            let shown = shown(evidence, contract).and_then(|state| reckoned(&state, time));
+            let shown = state_in_evidence(evidence, contract).and_then(|state| evaluate_clauses(&state, time));
             checks.evidence = report.verdict() == Verdict::Accepted && shown == Some((owed.clone(), bytes.clone()));
             checks.owed = owed;
         }
@@ -76,14 +76,14 @@ pub(super) fn penalty<'a>(
 }
 
 /// The state of a subject as an evidence file shows it.
-fn shown(file: &[u8], subject: &Subject) -> Option<State> {
+fn state_in_evidence(file: &[u8], subject: &Subject) -> Option<State> {
     let evidence = Evidence::parse(file).ok()?;
     let shown = evidence.subjects.iter().find(|shown| shown.subject == *subject)?;
     State::parse(shown.present.as_ref()?.1.bytes()).ok()
 }
 
-/// Makes every state anew from the records, one after the other.
-pub(super) fn replays(node: &Node) -> Result<bool, UserError> {
+/// Replays all records and compares the resulting states with the stored ones.
+pub(super) fn replay_matches(node: &Node) -> Result<bool, UserError> {
     let mut states: BTreeMap<Subject, State> = BTreeMap::new();
     for height in 1..=node.head().map_or(0, |head| head.height) {
         let Some(block) = node.block(height)? else {
@@ -94,7 +94,7 @@ pub(super) fn replays(node: &Node) -> Result<bool, UserError> {
             validators: node.validators_of(height)?,
             rules: node.rule_set_at(height)?,
         };
-        let at = At {
+        let at = BlockContext {
             height,
             time: block.header.time,
             alliance: &alliance,
@@ -110,8 +110,8 @@ pub(super) fn replays(node: &Node) -> Result<bool, UserError> {
         }
     }
     for (subject, state) in &states {
-        let stands = node.entry(subject)?;
-        if stands.is_none_or(|entry| *entry.state != *state) {
+        let stored_entry = node.entry(subject)?;
+        if stored_entry.is_none_or(|entry| *entry.state != *state) {
             return Ok(false);
         }
     }
@@ -120,15 +120,15 @@ pub(super) fn replays(node: &Node) -> Result<bool, UserError> {
 
 /// The contradictions between a declaration in force and what was packed.
 pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'static str>, UserError> {
-    let entry = node.entry(filing)?.ok_or_else(|| unknown(filing))?;
+    let entry = node.entry(filing)?.ok_or_else(|| unknown_subject_error(filing))?;
     let State::Filing(state) = entry.state.as_ref() else {
-        return Err(unknown(filing));
+        return Err(unknown_subject_error(filing));
     };
-    let parse = |stored: node::Stored| Payload::parse(stored.record.kind(), stored.record.body_json());
+    let parse = |stored: node::StoredRecord| Payload::parse(stored.record.kind(), stored.record.body_json());
     let declared = match node.record(&state.declaration)?.map(parse).transpose()? {
         Some(Payload::FilingMade(record)) => Declared::from(&record.declaration),
         Some(Payload::FilingAmended(record)) => Declared::from(&record.declaration),
-        _ => return Err(unknown(filing)),
+        _ => return Err(unknown_subject_error(filing)),
     };
     let (mut grams, mut packages) = (0, 0);
     for stored in node.history(&state.shipment, 0, u32::MAX)? {
@@ -141,21 +141,22 @@ pub(super) fn contradictions(node: &Node, filing: &Subject) -> Result<Vec<&'stat
             packages += record.packages.len();
         }
     }
-    let papers = Papers {
+    let documents = Papers {
         waybill: Some(Waybill {
-            gross: Some(Decimal::of_minor(grams, 3)),
+            gross: Some(Decimal::from_minor(grams, 3)),
             packages: u32::try_from(packages).ok(),
             ..Waybill::default()
         }),
         declaration: Some(declared),
         ..Papers::default()
     };
-    let found = check(&papers).into_iter();
-    let found = found.filter(|finding| finding.level == Level::Contradiction);
+    let found = check(&documents).into_iter();
+    let found = found.filter(|finding| finding.level == FindingLevel::Contradiction);
     Ok(found.map(|finding| finding.check).collect())
 }
 
-/// The deposit that the promise model proposes, in basis points of a contract's value: two firms that do not know each other yet.
+/// The deposit that the deposit model proposes for two firms new to each other, in basis points of the contract's
+/// value.
 pub(super) fn proposed_deposit() -> Option<i64> {
     let trade = Trade {
         worth: 10_000,
@@ -167,32 +168,33 @@ pub(super) fn proposed_deposit() -> Option<i64> {
     propose(&trade).map(|proposal| proposal.deposit)
 }
 
-/// What stands in private fields and nowhere else: texts, and numbers too long to be found by chance. Firms are named and numbered in clear as well.
-pub(super) fn secrets(value: &Value, found: &mut BTreeSet<String>) {
+/// Collects values that occur only in private fields: texts, and numbers too long to match by chance. Firm names and
+/// numbers are skipped, since they are public too.
+pub(super) fn collect_secrets(value: &Value, found: &mut BTreeSet<String>) {
     match value {
         Value::String(text) if text.len() > 3 => found.extend([text.clone()]),
         Value::Number(number) if number.as_i64().is_some_and(|number| number >= 100_000) => {
             found.extend([":", ",", "["].map(|before| format!("{before}{number}")));
         }
-        Value::Array(list) => list.iter().for_each(|one| secrets(one, found)),
+        Value::Array(list) => list.iter().for_each(|one| collect_secrets(one, found)),
         Value::Object(members) => {
             let members = members
                 .iter()
                 .filter(|(name, _)| !["name", "number"].contains(&name.as_str()));
-            members.for_each(|(_, one)| secrets(one, found));
+            members.for_each(|(_, one)| collect_secrets(one, found));
         }
         _ => {}
     }
 }
 
-/// Which of these texts stand in files of a folder.
-pub(super) fn search(folder: &Path, texts: &BTreeSet<String>) -> Result<BTreeSet<String>, UserError> {
-    // Most places begin none of them: two bytes tell.
+/// The texts that occur in any file of a folder.
+pub(super) fn search_files(folder: &Path, texts: &BTreeSet<String>) -> Result<BTreeSet<String>, UserError> {
+    // A two-byte prefix table skips most positions.
     let mut begins = vec![false; 1 << 16];
     let place = |pair: &[u8]| usize::from(pair[0]) << 8 | usize::from(pair[1]);
     texts.iter().for_each(|text| begins[place(text.as_bytes())] = true);
     let mut found = BTreeSet::new();
-    for file in files(folder)? {
+    for file in list_files(folder)? {
         let bytes = std::fs::read(&file).map_err(|error| UserError::file(&file, &error))?;
         for (at, _) in bytes.windows(2).enumerate().filter(|(_, pair)| begins[place(pair)]) {
             let here = texts.iter().filter(|text| bytes[at..].starts_with(text.as_bytes()));
@@ -202,13 +204,13 @@ pub(super) fn search(folder: &Path, texts: &BTreeSet<String>) -> Result<BTreeSet
     Ok(found)
 }
 
-fn files(folder: &Path) -> Result<Vec<PathBuf>, UserError> {
+fn list_files(folder: &Path) -> Result<Vec<PathBuf>, UserError> {
     let failed = |error: std::io::Error| UserError::file(folder, &error);
     let mut found = Vec::new();
     for entry in std::fs::read_dir(folder).map_err(failed)? {
         let path = entry.map_err(failed)?.path();
         if path.is_dir() {
-            found.extend(files(&path)?);
+            found.extend(list_files(&path)?);
         } else {
             found.push(path);
         }
@@ -219,23 +221,23 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>, UserError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::terminal::Temporary;
+    use crate::terminal::TempFolder;
     use serde_json::json;
 
     #[test]
-    fn what_is_private_is_found_wherever_it_stands() {
+    fn finds_private_values_in_nested_files() {
         let private = json!({ "amount": { "amount": 477_061, "currency": "EUR" }, "exporter": { "name": "Firm", "phone": "+49 203 555" } });
         let mut texts = BTreeSet::new();
-        secrets(&private, &mut texts);
-        let folder = Temporary::make().unwrap();
+        collect_secrets(&private, &mut texts);
+        let folder = TempFolder::create().unwrap();
         std::fs::create_dir_all(folder.0.join("deep")).unwrap();
-        let told = |text: &str| {
+        let find_in = |text: &str| {
             std::fs::write(folder.0.join("deep/ledger.db"), text).unwrap();
-            search(&folder.0, &texts).unwrap().into_iter().collect::<Vec<_>>()
+            search_files(&folder.0, &texts).unwrap().into_iter().collect::<Vec<_>>()
         };
-        assert_eq!(told(r#"Firm owes EUR, "hash":"a9477061c""#), [""; 0]);
+        assert_eq!(find_in(r#"Firm owes EUR, "hash":"a9477061c""#), [""; 0]);
         assert_eq!(
-            told(r#"{"amount":477061,"phone":"+49 203 555"}"#),
+            find_in(r#"{"amount":477061,"phone":"+49 203 555"}"#),
             ["+49 203 555", ":477061"]
         );
     }

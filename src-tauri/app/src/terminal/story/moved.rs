@@ -1,4 +1,4 @@
-//! What one record moved: the subjects that look otherwise after it.
+//! Determines a record's effects by comparing its subjects before and after.
 
 use crate::error::UserError;
 use ledger::{Hash, Record, Subject, Time};
@@ -9,21 +9,21 @@ use std::collections::BTreeMap;
 use systems::contracts::reckon::outcome;
 use systems::contracts::records::Side;
 use systems::credit::score::Profile;
-use systems::{Payload, State, Told};
+use systems::{CommittedRecord, Payload, State};
 
-/// A subject that was moved.
+/// A subject that a record changed.
 #[derive(Clone, Debug, Serialize)]
-pub(super) struct Moved {
+pub(super) struct ChangedSubject {
     pub(super) subject: Subject,
     #[serde(rename = "type")]
     pub(super) of: String,
-    /// What looked otherwise before; null where there was nothing.
+    /// The earlier values of the changed members; null for a new subject.
     before: Value,
     after: Value,
 }
 
-/// Looks at subjects. Credit files are read on, never again.
-pub(super) struct Looks<'a> {
+/// Takes snapshots of subjects. Credit files are read incrementally.
+pub(super) struct Snapshots<'a> {
     node: &'a Node,
     files: BTreeMap<Subject, (Profile, u64)>,
 }
@@ -32,24 +32,24 @@ fn payload(record: &Record) -> Option<Payload> {
     Payload::parse(record.kind(), record.body_json()).ok()
 }
 
-impl<'a> Looks<'a> {
+impl<'a> Snapshots<'a> {
     pub(super) const fn new(node: &'a Node) -> Self {
         let files = BTreeMap::new();
         Self { node, files }
     }
 
-    /// How subjects look as of a time; null where there is nothing yet.
-    pub(super) fn at(&mut self, subjects: &[Subject], time: Time) -> Result<Vec<Value>, UserError> {
-        subjects.iter().map(|subject| self.look(subject, time)).collect()
+    /// Snapshots of subjects as of a time; null for one that does not exist yet.
+    pub(super) fn take_all(&mut self, subjects: &[Subject], time: Time) -> Result<Vec<Value>, UserError> {
+        subjects.iter().map(|subject| self.take_one(subject, time)).collect()
     }
 
-    /// The state, and what follows from it and the time: what clauses have come to, what a credit file says of its party.
-    fn look(&mut self, subject: &Subject, time: Time) -> Result<Value, UserError> {
+    /// A subject's state plus derived values: a contract's clause results, or a credit file's facts.
+    fn take_one(&mut self, subject: &Subject, time: Time) -> Result<Value, UserError> {
         let Some(entry) = self.node.entry(subject)? else {
             return Ok(Value::Null);
         };
         let mut seen = json!(*entry.state);
-        let (name, follows) = match entry.state.as_ref() {
+        let (name, derived) = match entry.state.as_ref() {
             State::Contract(contract) => {
                 let owed = contract.terms.iter().map(|term| outcome(term, contract, time).share.0);
                 ("owed", json!(owed.collect::<Vec<_>>()))
@@ -58,12 +58,12 @@ impl<'a> Looks<'a> {
             _ => return Ok(seen),
         };
         if let Value::Object(members) = &mut seen {
-            members.insert(name.to_owned(), follows);
+            members.insert(name.to_owned(), derived);
         }
         Ok(seen)
     }
 
-    /// What a party has done as a seller and as a buyer.
+    /// A party's credit facts as a seller and as a buyer.
     pub(super) fn facts(&mut self, credit: &Subject, time: Time) -> Result<Value, UserError> {
         let node = self.node;
         let Some(party) = credit.owner() else {
@@ -74,14 +74,14 @@ impl<'a> Looks<'a> {
         let find = |id: &Hash| payload(&node.record(id).ok()??.record);
         for stored in node.history(credit, *read, u32::MAX)? {
             if let Some(payload) = payload(&stored.record) {
-                let told = Told {
+                let committed = CommittedRecord {
                     record: &stored.record,
                     payload: &payload,
                     height: stored.height,
                     time: stored.time,
                 };
                 profile
-                    .add(&told, find)
+                    .add(&committed, find)
                     .map_err(|missing| UserError::new("bad-record").with("what", missing))?;
             }
             *read += 1;
@@ -91,16 +91,16 @@ impl<'a> Looks<'a> {
     }
 }
 
-/// The subjects that look otherwise, each with what differs.
-pub(super) fn compare(subjects: &[Subject], before: Vec<Value>, after: Vec<Value>) -> Vec<Moved> {
-    let looks = before.into_iter().zip(after);
+/// The subjects whose snapshots differ, each with the differences.
+pub(super) fn compare(subjects: &[Subject], before: Vec<Value>, after: Vec<Value>) -> Vec<ChangedSubject> {
+    let pairs = before.into_iter().zip(after);
     let moved = subjects
         .iter()
-        .zip(looks)
+        .zip(pairs)
         .filter(|(_, (before, after))| before != after);
     let moved = moved.map(|(subject, (before, after))| {
         let (before, after) = differences(before, after);
-        Moved {
+        ChangedSubject {
             subject: subject.clone(),
             of: subject.as_str().split(':').next().unwrap_or_default().to_owned(),
             before,
@@ -110,7 +110,7 @@ pub(super) fn compare(subjects: &[Subject], before: Vec<Value>, after: Vec<Value
     moved.collect()
 }
 
-/// The members that are not the same in both.
+/// The members that differ between the two values.
 fn differences(before: Value, after: Value) -> (Value, Value) {
     let (Value::Object(before), Value::Object(after)) = (&before, &after) else {
         return (before, after);

@@ -1,12 +1,12 @@
-//! Lists, search and Home on a member's desktop.
+//! Tests lists, search and Home on a member's desktop.
 
-use super::super::calls::{ask, product, table};
-use super::{Lane, sign, until};
+use super::super::calls::{call_ok, product, table};
+use super::{LaneFixture, sign, wait_until};
 use serde_json::{Value, json};
 
 #[test]
-fn what_was_signed_offline_is_listed_found_and_marked_until_it_is_confirmed() {
-    let mut lane = Lane::new();
+fn offline_records_are_listed_and_found_as_pending() {
+    let mut lane = LaneFixture::new();
     lane.stop();
     let shipment = lane.shipment("S-1");
     for name in ["products", "lots", "shipments"] {
@@ -18,7 +18,7 @@ fn what_was_signed_offline_is_listed_found_and_marked_until_it_is_confirmed() {
         );
     }
     for text in ["S-1", "Hafen Duisburg"] {
-        let found = ask(&lane.seller, json!({ "call": "search", "text": text, "limit": 9 }));
+        let found = call_ok(&lane.seller, json!({ "call": "search", "text": text, "limit": 9 }));
         let row = &found["rows"][0];
         assert_eq!(
             json!([row["subject"], row["status"], row["pending"]]),
@@ -27,31 +27,31 @@ fn what_was_signed_offline_is_listed_found_and_marked_until_it_is_confirmed() {
         );
     }
     let open = json!({ "call": "open", "subject": shipment });
-    let page = ask(&lane.seller, open.clone());
+    let page = call_ok(&lane.seller, open.clone());
     assert_eq!(
         json!([page["view"]["stage"], page["row"]["pending"]]),
         json!(["packed", true])
     );
-    // Nothing of it stays in the tables.
+    // Pending records are not written to the stored tables.
     let stored = lane
         .seller
-        .firm()
+        .workspace()
         .unwrap()
         .node
         .row(&shipment.parse().unwrap())
         .unwrap();
     assert!(stored.is_none());
     lane.start();
-    until(&lane.seller, &open, "it is confirmed", |page| {
+    wait_until(&lane.seller, &open, "it is confirmed", |page| {
         page["row"]["status"] == "packed" && page["row"]["pending"].is_null()
     });
     assert_eq!(table(&lane.seller, "shipments", "all")["total"], 1);
 }
 
 #[test]
-fn a_consignee_is_told_of_a_recalled_material_without_opening_anything() {
-    let lane = Lane::new();
-    let us = Lane::party(&lane.seller);
+fn consignee_home_shows_recalled_material() {
+    let lane = LaneFixture::new();
+    let us = LaneFixture::party(&lane.seller);
     let own = |of: &str, number: &str| format!("{of}:{us}:{number}");
     let place = json!({ "name": "Shanghai", "locode": "CNSHA" });
     let at = json!({ "time": "2026-11-01T08:00:00.000Z", "zone": "+08:00" });
@@ -65,7 +65,7 @@ fn a_consignee_is_told_of_a_recalled_material_without_opening_anything() {
             "outputs": [{ "number": output, "product": own("product", "P"), "quantity": five }] });
         record("supply-chain.processed", processed);
     }
-    let planned = json!({ "number": "S", "consignor": { "party": us }, "consignee": { "party": Lane::party(&lane.carrier) },
+    let planned = json!({ "number": "S", "consignor": { "party": us }, "consignee": { "party": LaneFixture::party(&lane.carrier) },
         "legs": [{ "from": place, "to": { "name": "Duisburg", "locode": "DEDUI" }, "mode": "rail" }] });
     record("logistics.shipment-planned", planned);
     let packed = json!({ "shipment": own("shipment", "S"), "place": place, "at": at,
@@ -73,7 +73,7 @@ fn a_consignee_is_told_of_a_recalled_material_without_opening_anything() {
     record("logistics.packed", packed);
     let recall = json!({ "about": [own("lot", "L-0")], "hazard": "serious", "reason": { "en": "Lead" }, "instruction": { "en": "Return" } });
     record("supply-chain.recalled", recall);
-    until(
+    wait_until(
         &lane.carrier,
         &json!({ "call": "home" }),
         "the recall is shown",

@@ -1,4 +1,4 @@
-//! Whether a page is true and whole, under a header that is trusted.
+//! Verifies that a page of records is authentic and complete under a trusted header.
 
 use std::collections::BTreeMap;
 
@@ -15,68 +15,68 @@ use crate::merkle::InclusionProof;
 use crate::record::verify_batch;
 use crate::state::State;
 
-/// What a light node has of a subject that it asks about.
+/// A light node's local knowledge of a subject that it requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Follower {
-    /// The tree over the RecordIds it has, right edge only.
+    /// The frontier of the tree over the RecordIds that it has.
     pub frontier: Frontier,
-    /// Which subject.
+    /// The subject.
     pub subject: Subject,
 }
 
-/// What a page proves of a subject.
+/// The verified update of one subject from a page.
 #[derive(Clone, Debug)]
 pub struct Taken {
-    /// The tree over all RecordIds that are had now.
+    /// The frontier after appending the new RecordIds.
     pub frontier: Frontier,
-    /// Value and state as of the page's head; none if nothing was ever recorded about it.
+    /// Value and state as of the page's head; `None` if the subject has no records.
     pub present: Option<(IndexValue, State)>,
-    /// Places in the page's `records` of what is new, in order.
+    /// Indices of the new records in the page's `records`, in order.
     pub records: Vec<usize>,
-    /// Which subject.
+    /// The subject.
     pub subject: Subject,
-    /// Whether this is all there is as of the page's head. If not, `present` says nothing, and nothing of it is believed before the rest
-    /// has come.
+    /// Whether the records are complete as of the page's head. If not, `present` is meaningless and nothing may be
+    /// trusted until the rest has arrived.
     pub whole: bool,
 }
 
-/// Why a page is not believed.
+/// Why a page fails verification.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PageError {
-    /// It hangs from another header than the one trusted.
+    /// Its head is not the trusted header.
     #[error("it hangs from another header than the one trusted")]
     WrongHead,
     /// A block is not in the history of the head.
     #[error("block {0} is not in the history of the head")]
     History(u64),
-    /// A record stands in a block that is not shown, or not where it says.
+    /// A record's block is missing, or its inclusion proof fails.
     #[error("record {0} does not stand where it says")]
     Inclusion(usize),
-    /// A record's signature is not good.
+    /// A record's signature is invalid.
     #[error("record {0} is not signed by its key")]
     Signature(usize),
-    /// A subject that was not asked about, or twice.
+    /// A subject was not requested, or appears twice.
     #[error("{0} was not asked about")]
     NotAsked(Subject),
-    /// A subject's records are not in order, do not name it, or are not shown.
+    /// A subject's records are out of order, do not name it, or are missing from the page.
     #[error("the records of {0} are not its own, in order")]
     Records(Subject),
-    /// The index does not say what is claimed.
+    /// The index proof fails.
     #[error("the index does not say this of {0}")]
     Index(Subject),
-    /// Records are left out, or others put in.
+    /// Records were withheld or added.
     #[error("the records of {0} are not all, or not those that the index names")]
     Incomplete(Subject),
-    /// The state is not the one that the index names.
+    /// The state does not match the index.
     #[error("the state of {0} is another")]
     State(Subject),
-    /// More was promised and nothing given.
+    /// A subject has neither new records nor a proof.
     #[error("of {0} nothing is shown")]
     Nothing(Subject),
 }
 
 impl PageError {
-    /// Code for counting and for words.
+    /// The stable code for metrics and translations.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -98,35 +98,36 @@ fn ensure(good: bool, error: impl FnOnce() -> PageError) -> Result<(), PageError
     if good { Ok(()) } else { Err(error()) }
 }
 
-/// Checks a page that answers a question about `asked`, under the newest trusted header, which must be the page's head. Mandates are
-/// not checked again: the validators who certified the head did, as they checked all rules. `rng` must be unpredictable to the authors.
+/// Verifies the response to a request for `followed` under the newest trusted header, which must be the page's head.
+/// Mandates are not rechecked: the validators that certified the head checked them with all other rules. `rng` must be
+/// unpredictable to the authors.
 ///
 /// # Errors
-/// The first check it fails; then nothing of it is believed.
+/// The first failed check; nothing in the page may be trusted then.
 pub fn verify(
     page: &Page,
     trusted: &Trusted,
-    asked: &[Follower],
+    followed: &[Follower],
     rng: &mut impl CryptoRng,
 ) -> Result<Vec<Taken>, PageError> {
     let head = &page.head.header;
     ensure(trusted.header().is_some_and(|header| header.id() == head.id()), || {
         PageError::WrongHead
     })?;
-    let headers = headers(page)?;
+    let headers = verified_headers(page)?;
     for (at, placed) in page.records.iter().enumerate() {
-        ensure(stands(placed, &headers), || PageError::Inclusion(at))?;
+        ensure(is_included(placed, &headers), || PageError::Inclusion(at))?;
     }
     let records: Vec<_> = page.records.iter().map(|placed| placed.record.clone()).collect();
     if let Some(at) = verify_batch(&records, rng).iter().position(|good| !good) {
         return Err(PageError::Signature(at));
     }
-    let mut open: BTreeMap<&Subject, &Follower> = asked.iter().map(|one| (&one.subject, one)).collect();
+    let mut open: BTreeMap<&Subject, &Follower> = followed.iter().map(|one| (&one.subject, one)).collect();
     page.subjects
         .iter()
         .map(|shown| {
             let follower = open.remove(&shown.subject);
-            take(
+            verify_subject(
                 page,
                 shown,
                 follower.ok_or_else(|| PageError::NotAsked(shown.subject.clone()))?,
@@ -135,8 +136,8 @@ pub fn verify(
         .collect()
 }
 
-/// The headers by height, each proved to be in the history of the head.
-fn headers(page: &Page) -> Result<BTreeMap<u64, &Header>, PageError> {
+/// Returns the headers by height, each proved to be in the history of the head.
+fn verified_headers(page: &Page) -> Result<BTreeMap<u64, &Header>, PageError> {
     let head = &page.head.header;
     let mut headers = BTreeMap::from([(head.height, head)]);
     for block in &page.blocks {
@@ -156,7 +157,7 @@ fn headers(page: &Page) -> Result<BTreeMap<u64, &Header>, PageError> {
     Ok(headers)
 }
 
-fn stands(placed: &PlacedRecord, headers: &BTreeMap<u64, &Header>) -> bool {
+fn is_included(placed: &PlacedRecord, headers: &BTreeMap<u64, &Header>) -> bool {
     headers.get(&placed.height).is_some_and(|header| {
         let proof = InclusionProof {
             index: placed.index,
@@ -167,7 +168,7 @@ fn stands(placed: &PlacedRecord, headers: &BTreeMap<u64, &Header>) -> bool {
     })
 }
 
-fn take(page: &Page, shown: &Shown, follower: &Follower) -> Result<Taken, PageError> {
+fn verify_subject(page: &Page, shown: &Shown, follower: &Follower) -> Result<Taken, PageError> {
     let subject = &shown.subject;
     let mut frontier = follower.frontier.clone();
     let mut last = (0, 0);
@@ -179,7 +180,7 @@ fn take(page: &Page, shown: &Shown, follower: &Follower) -> Result<Taken, PageEr
         last = (own.height, own.index);
         frontier.push(&own.record.id());
     }
-    let mut taken = Taken {
+    let mut update = Taken {
         frontier,
         present: None,
         records: shown.records.clone(),
@@ -189,15 +190,22 @@ fn take(page: &Page, shown: &Shown, follower: &Follower) -> Result<Taken, PageEr
     match &shown.proved {
         None => ensure(!shown.records.is_empty(), || PageError::Nothing(subject.clone()))?,
         Some(proved) => {
-            is_all(&page.head.header.index_root, subject, proved, &taken.frontier, last.0)?;
-            taken.present.clone_from(&proved.present);
+            verify_complete(&page.head.header.index_root, subject, proved, &update.frontier, last.0)?;
+            update.present.clone_from(&proved.present);
         }
     }
-    Ok(taken)
+    Ok(update)
 }
 
-/// Whether the index under `root` names exactly the records of `frontier`, the newest of them of height `newest` if there are new ones.
-fn is_all(root: &Hash, subject: &Subject, proved: &Proved, frontier: &Frontier, newest: u64) -> Result<(), PageError> {
+/// Verifies that the index under `root` names exactly the records of `frontier` and, if there are new ones, that the
+/// newest has height `newest`.
+fn verify_complete(
+    root: &Hash,
+    subject: &Subject,
+    proved: &Proved,
+    frontier: &Frontier,
+    newest: u64,
+) -> Result<(), PageError> {
     let key = subject.index_key();
     let index = || PageError::Index(subject.clone());
     let incomplete = || PageError::Incomplete(subject.clone());

@@ -1,8 +1,8 @@
-//! Lies about evidence whose validator set has changed (form 2), and truths that look like lies.
+//! Test cases for evidence whose validator set has changed (form 2): forgeries, and valid files that resemble them.
 
 use serde_json::{Value, json};
 
-use super::{Change, Lie, add, apply, good, lie, remove, replace};
+use super::{Change, Lie, add, apply, forgery, good, remove, replace};
 use crate::block::Header;
 use crate::hash::Hash;
 use crate::testing::{
@@ -14,14 +14,14 @@ mod withheld;
 const FORM: &str = "canonical bytes";
 const QUORUM: &str = "quorum";
 const PROVED: &[&str] = &["signed-is-not-true", "later-than-as-of"];
-const UNKNOWN: &[&str] = &["signed-is-not-true", "network-unknown", "later-than-as-of"];
-const OWN_WORD: &[&str] = &["signed-is-not-true", "order-and-time-own-word", "later-than-as-of"];
+const NETWORK_UNKNOWN: &[&str] = &["signed-is-not-true", "network-unknown", "later-than-as-of"];
+const SELF_CERTIFIED: &[&str] = &["signed-is-not-true", "order-and-time-own-word", "later-than-as-of"];
 
-/// A file that is true, with what is not proved.
+/// A valid evidence file and the caveats that the verifier must report.
 pub struct Truth {
-    /// What looks wrong, or differs.
+    /// Describes how the file differs or why it looks suspicious.
     pub name: &'static str,
-    /// How it differs from the good file.
+    /// How it differs from the base file.
     pub change: Change,
     /// Whether the verifier is given the anchor of [`changed_alliance`]: the file is then accepted, else consistent.
     pub anchor: bool,
@@ -29,92 +29,92 @@ pub struct Truth {
     pub not_proved: &'static [&'static str],
 }
 
-/// The good file of [`changed_alliance`] and what is needed to lie about it.
-struct Changed {
+/// The valid evidence of [`changed_alliance`], with helpers to forge it.
+struct SetChangeFixture {
     sample: Sample,
     value: Value,
 }
 
-impl Changed {
+impl SetChangeFixture {
     fn ledger(&self) -> &MemoryLedger {
         &self.sample.ledger
     }
 
-    /// The header of a height, changed.
+    /// The header at `height` with `change` applied.
     fn header(&self, height: u64, change: impl Fn(&mut Header)) -> Header {
         let mut header = self.ledger().header(height).clone();
         change(&mut header);
         header
     }
 
-    /// A change of the set with a header of our own, certified by the validators named.
-    fn entry(header: &Header, signers: &[&str], next: &[(&str, u64)]) -> Value {
+    /// A `sets` entry for a forged header, certified by `signers`.
+    fn set_entry(header: &Header, signers: &[&str], next: &[(&str, u64)]) -> Value {
         let commit = certificate_of(header, 0, signers);
         json!({ "commit": commit, "header": header, "validators": validator_set(next) })
     }
 
-    fn names(at: usize) -> Vec<&'static str> {
+    fn validator_names(at: usize) -> Vec<&'static str> {
         SETS[at].iter().map(|(name, _)| *name).collect()
     }
 
-    fn flipped(&self, path: &str) -> Value {
+    fn flip_digit(&self, path: &str) -> Value {
         let text = self.value.pointer(path).unwrap().as_str().unwrap();
         let other = if text.starts_with('0') { "1" } else { "0" };
         replace(path, format!("{other}{}", &text[1..]))
     }
 }
 
-fn begin() -> Changed {
+fn fixture() -> SetChangeFixture {
     let sample = changed_alliance();
     let value = serde_json::from_slice(&good(&sample).to_bytes().unwrap()).unwrap();
-    Changed { sample, value }
+    SetChangeFixture { sample, value }
 }
 
-/// All the lies on the good file of [`changed_alliance`].
+/// All forgeries of the valid evidence of [`changed_alliance`].
 #[must_use]
 pub fn all() -> Vec<Lie> {
-    let file = begin();
-    let mut lies = of_form(&file);
-    lies.extend(of_set_form(&file));
-    lies.extend(of_the_chain(&file));
-    lies.extend(of_certificates(&file));
-    lies.extend(of_votes(&file));
-    lies.extend(of_headers(&file));
-    lies.extend(of_the_rest(&file));
-    lies.extend(withheld::lies());
-    lies
+    let file = fixture();
+    let mut forgeries = form_cases(&file);
+    forgeries.extend(malformed_set_cases(&file));
+    forgeries.extend(set_chain_cases(&file));
+    forgeries.extend(certificate_cases(&file));
+    forgeries.extend(vote_cases(&file));
+    forgeries.extend(header_cases(&file));
+    forgeries.extend(other_cases(&file));
+    forgeries.extend(withheld::forgeries());
+    forgeries
 }
 
-fn of_form(file: &Changed) -> Vec<Lie> {
+fn form_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let (first, second) = (&file.value["sets"][0], &file.value["sets"][1]);
-    let nothing = serde_json::to_value(file.ledger().set_change(3)).unwrap();
+    let no_change = serde_json::to_value(file.ledger().set_change(3)).unwrap();
     vec![
-        lie("form 1 with sets", FORM, vec![replace("/form", "sealroad-evidence.1")]),
-        lie("form 2 without sets", FORM, vec![remove("/sets")]),
-        lie("form 2 with no change", FORM, vec![replace("/sets", json!([]))]),
-        lie("sets that are null", FORM, vec![replace("/sets", Value::Null)]),
-        lie("form 3", FORM, vec![replace("/form", "sealroad-evidence.3")]),
-        lie(
+        forgery("form 1 with sets", FORM, vec![replace("/form", "sealroad-evidence.1")]),
+        forgery("form 2 without sets", FORM, vec![remove("/sets")]),
+        forgery("form 2 with no change", FORM, vec![replace("/sets", json!([]))]),
+        forgery("sets that are null", FORM, vec![replace("/sets", Value::Null)]),
+        forgery("form 3", FORM, vec![replace("/form", "sealroad-evidence.3")]),
+        forgery(
             "the changes in the other order",
             FORM,
             vec![replace("/sets/0", second.clone()), replace("/sets/1", first.clone())],
         ),
-        lie("a change twice", FORM, vec![add("/sets/0", first.clone())]),
-        lie("a change that is no change", FORM, vec![add("/sets/1", nothing)]),
-        lie(
+        forgery("a change twice", FORM, vec![add("/sets/0", first.clone())]),
+        forgery("a change that is no change", FORM, vec![add("/sets/1", no_change)]),
+        forgery(
             "a change to the set there was",
             FORM,
             vec![replace("/sets/0/validators", json!(validator_set(SETS[0])))],
         ),
-        lie("a change without its set", FORM, vec![remove("/sets/0/validators")]),
-        lie("a change without its certificate", FORM, vec![remove("/sets/0/commit")]),
-        lie(
+        forgery("a change without its set", FORM, vec![remove("/sets/0/validators")]),
+        forgery("a change without its certificate", FORM, vec![remove("/sets/0/commit")]),
+        forgery(
             "a change with a member more",
             FORM,
             vec![add("/sets/1/path", json!([]))],
         ),
-        lie("a change at height 0", FORM, vec![replace("/sets/0/header/height", 0)]),
-        lie(
+        forgery("a change at height 0", FORM, vec![replace("/sets/0/header/height", 0)]),
+        forgery(
             "a signer twice in the certificate of a change",
             FORM,
             vec![add(
@@ -122,7 +122,7 @@ fn of_form(file: &Changed) -> Vec<Lie> {
                 first["commit"]["signatures"][0].clone(),
             )],
         ),
-        lie(
+        forgery(
             "a certificate of a change with no signature",
             FORM,
             vec![replace("/sets/1/commit/signatures", json!([]))],
@@ -130,8 +130,8 @@ fn of_form(file: &Changed) -> Vec<Lie> {
     ]
 }
 
-/// Sets that no set may be.
-fn of_set_form(file: &Changed) -> Vec<Lie> {
+/// Malformed validator sets.
+fn malformed_set_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let set = &file.value["sets"][0]["validators"];
     let crowd = (0..101).map(|at| {
         let key = key(&format!("crowd {at}")).public();
@@ -139,7 +139,7 @@ fn of_set_form(file: &Changed) -> Vec<Lie> {
     });
     let crowd: std::collections::BTreeMap<_, _> = crowd.collect();
     vec![
-        lie(
+        forgery(
             "a next set that is not sorted",
             FORM,
             vec![
@@ -147,32 +147,32 @@ fn of_set_form(file: &Changed) -> Vec<Lie> {
                 replace("/sets/0/validators/1", set[0].clone()),
             ],
         ),
-        lie(
+        forgery(
             "a validator twice in the next set",
             FORM,
             vec![add("/sets/0/validators/0", set[0].clone())],
         ),
-        lie(
+        forgery(
             "a next set of nobody",
             FORM,
             vec![replace("/sets/0/validators", json!([]))],
         ),
-        lie(
+        forgery(
             "a next set of 101",
             FORM,
             vec![replace("/sets/0/validators", json!(crowd.values().collect::<Vec<_>>()))],
         ),
-        lie(
+        forgery(
             "a next validator without weight",
             FORM,
             vec![replace("/sets/0/validators/0/weight", 0)],
         ),
-        lie(
+        forgery(
             "a next validator that weighs too much",
             FORM,
             vec![replace("/sets/0/validators/0/weight", 1_000_001)],
         ),
-        lie(
+        forgery(
             "a small-order key in the next set",
             FORM,
             vec![replace(
@@ -183,66 +183,69 @@ fn of_set_form(file: &Changed) -> Vec<Lie> {
     ]
 }
 
-/// Sets that do not follow from each other.
-fn of_the_chain(file: &Changed) -> Vec<Lie> {
-    let strangers: &[(&str, u64)] = &[("stranger", 1)];
+/// Broken chains of validator sets.
+fn set_chain_cases(file: &SetChangeFixture) -> Vec<Lie> {
+    let outsiders: &[(&str, u64)] = &[("stranger", 1)];
     let mut joined = SETS[1].to_vec();
     joined.push(("stranger", 20));
     let hash = |set: &[(&str, u64)]| validator_set(set).hash();
-    let seized = file.header(6, |header| header.next_validators = hash(strangers));
-    let head = file.header(7, |header| header.validators = hash(strangers));
+    let seized = file.header(6, |header| header.next_validators = hash(outsiders));
+    let head = file.header(7, |header| header.validators = hash(outsiders));
     let skipped = file.header(4, |header| header.validators = hash(SETS[0]));
     vec![
-        lie("the first change left out", QUORUM, vec![remove("/sets/0")]),
-        lie("the second change left out", QUORUM, vec![remove("/sets/1")]),
-        lie(
+        forgery("the first change left out", QUORUM, vec![remove("/sets/0")]),
+        forgery("the second change left out", QUORUM, vec![remove("/sets/1")]),
+        forgery(
             "both changes left out, as form 1",
             QUORUM,
             vec![remove("/sets"), replace("/form", "sealroad-evidence.1")],
         ),
-        lie(
+        forgery(
             "a next set with another weight",
             QUORUM,
             vec![replace("/sets/0/validators/0/weight", 5)],
         ),
-        lie(
+        forgery(
             "a next set with another party",
             QUORUM,
             vec![replace("/sets/1/validators/0/party", json!(party("stranger")))],
         ),
-        lie(
+        forgery(
             "a next set with one validator less",
             QUORUM,
             vec![remove("/sets/1/validators/0")],
         ),
-        lie(
+        forgery(
             "a next set with one validator more",
             QUORUM,
             vec![replace("/sets/0/validators", json!(validator_set(&joined)))],
         ),
-        lie(
+        forgery(
             "the last set given for both changes",
             QUORUM,
             vec![replace("/sets/0/validators", json!(validator_set(SETS[2])))],
         ),
-        lie(
+        forgery(
             "a change to strangers, certified by them",
             QUORUM,
             vec![
-                add("/sets/2", Changed::entry(&seized, &["stranger"], strangers)),
+                add(
+                    "/sets/2",
+                    SetChangeFixture::set_entry(&seized, &["stranger"], outsiders),
+                ),
                 replace("/head", json!(head)),
                 replace("/commit", json!(certificate_of(&head, 0, &["stranger"]))),
             ],
         ),
-        lie(
+        forgery(
             "a second change that goes on from the genesis set",
             QUORUM,
             vec![replace(
                 "/sets/1",
-                Changed::entry(&skipped, &Changed::names(0), SETS[2]),
+                SetChangeFixture::set_entry(&skipped, &SetChangeFixture::validator_names(0), SETS[2]),
             )],
         ),
-        lie(
+        forgery(
             "a genesis with the second set",
             QUORUM,
             vec![
@@ -253,41 +256,41 @@ fn of_the_chain(file: &Changed) -> Vec<Lie> {
     ]
 }
 
-fn of_certificates(file: &Changed) -> Vec<Lie> {
+fn certificate_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let certified = |height, signers: &[&str]| json!(certificate_of(file.ledger().header(height), 0, signers));
     let (first, second) = ("/sets/0/commit", "/sets/1/commit");
     vec![
-        lie(
+        forgery(
             "a change certified by the genesis set, two changes on",
             QUORUM,
-            vec![replace(second, certified(4, &Changed::names(0)))],
+            vec![replace(second, certified(4, &SetChangeFixture::validator_names(0)))],
         ),
-        lie(
+        forgery(
             "a change certified by the set it makes",
             QUORUM,
-            vec![replace(first, certified(2, &Changed::names(1)))],
+            vec![replace(first, certified(2, &SetChangeFixture::validator_names(1)))],
         ),
-        lie(
+        forgery(
             "a head certified by the set before",
             QUORUM,
-            vec![replace("/commit", certified(7, &Changed::names(1)))],
+            vec![replace("/commit", certified(7, &SetChangeFixture::validator_names(1)))],
         ),
-        lie(
+        forgery(
             "a head certified by the genesis set",
             QUORUM,
-            vec![replace("/commit", certified(7, &Changed::names(0)))],
+            vec![replace("/commit", certified(7, &SetChangeFixture::validator_names(0)))],
         ),
-        lie(
+        forgery(
             "too few signers of the first change",
             QUORUM,
             vec![replace(first, certified(2, &["carrier", "chamber"]))],
         ),
-        lie(
+        forgery(
             "exactly two thirds of the weight for the second change",
             QUORUM,
             vec![replace(second, certified(4, &["carrier", "exporter"]))],
         ),
-        lie(
+        forgery(
             "two of four with half of the weight for the head",
             QUORUM,
             vec![replace("/commit", certified(7, &["bank", "insurer"]))],
@@ -295,23 +298,23 @@ fn of_certificates(file: &Changed) -> Vec<Lie> {
     ]
 }
 
-/// Certificates of changes that somebody altered.
-fn of_votes(file: &Changed) -> Vec<Lie> {
-    let mut with_stranger = Changed::names(1);
-    with_stranger.push("stranger");
-    let joined = certificate_of(file.ledger().header(4), 0, &with_stranger);
+/// Tampered certificates of set changes.
+fn vote_cases(file: &SetChangeFixture) -> Vec<Lie> {
+    let mut with_outsider = SetChangeFixture::validator_names(1);
+    with_outsider.push("stranger");
+    let joined = certificate_of(file.ledger().header(4), 0, &with_outsider);
     vec![
-        lie(
+        forgery(
             "a stranger among the signers of a change",
             QUORUM,
             vec![replace("/sets/1/commit", json!(joined))],
         ),
-        lie(
+        forgery(
             "a vote for a change altered",
             QUORUM,
-            vec![file.flipped("/sets/0/commit/signatures/0/signature")],
+            vec![file.flip_digit("/sets/0/commit/signatures/0/signature")],
         ),
-        lie(
+        forgery(
             "a vote for a change under another's name",
             QUORUM,
             vec![replace(
@@ -319,17 +322,17 @@ fn of_votes(file: &Changed) -> Vec<Lie> {
                 file.value["sets"][1]["commit"]["signatures"][1]["signature"].clone(),
             )],
         ),
-        lie(
+        forgery(
             "a change in another round",
             QUORUM,
             vec![replace("/sets/0/commit/round", 1)],
         ),
-        lie(
+        forgery(
             "a change at another height in its certificate",
             QUORUM,
             vec![replace("/sets/0/commit/height", 3)],
         ),
-        lie(
+        forgery(
             "a certificate of another change",
             QUORUM,
             vec![replace("/sets/0/commit", file.value["sets"][1]["commit"].clone())],
@@ -337,16 +340,19 @@ fn of_votes(file: &Changed) -> Vec<Lie> {
     ]
 }
 
-fn of_headers(file: &Changed) -> Vec<Lie> {
+fn header_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let foreign = file.header(2, |header| header.network = Hash::of(b"another network"));
     let before = file.ledger().header(2).time;
     let second = |change: &dyn Fn(&mut Header)| {
         let header = file.header(4, change);
-        replace("/sets/1", Changed::entry(&header, &Changed::names(1), SETS[2]))
+        replace(
+            "/sets/1",
+            SetChangeFixture::set_entry(&header, &SetChangeFixture::validator_names(1), SETS[2]),
+        )
     };
     let back: &[(&str, u64)] = SETS[0];
     let hash = validator_set(back).hash();
-    let beside = file.header(7, |header| header.next_validators = hash);
+    let at_head = file.header(7, |header| header.next_validators = hash);
     let beyond = file.header(7, |header| {
         header.next_validators = hash;
         header.height = 8;
@@ -354,23 +360,29 @@ fn of_headers(file: &Changed) -> Vec<Lie> {
     let head = file.header(7, |header| header.validators = hash);
     let moved = |late: &Header| {
         vec![
-            add("/sets/2", Changed::entry(late, &Changed::names(2), back)),
+            add(
+                "/sets/2",
+                SetChangeFixture::set_entry(late, &SetChangeFixture::validator_names(2), back),
+            ),
             replace("/head", json!(head)),
-            replace("/commit", json!(certificate_of(&head, 0, &Changed::names(0)))),
+            replace(
+                "/commit",
+                json!(certificate_of(&head, 0, &SetChangeFixture::validator_names(0))),
+            ),
         ]
     };
     vec![
-        lie(
+        forgery(
             "a change with other rules",
             QUORUM,
-            vec![file.flipped("/sets/0/header/rules")],
+            vec![file.flip_digit("/sets/0/header/rules")],
         ),
-        lie(
+        forgery(
             "a change at another time",
             QUORUM,
             vec![replace("/sets/1/header/time", "2026-01-01T00:00:40.001Z")],
         ),
-        lie(
+        forgery(
             "a next set and its name altered",
             QUORUM,
             vec![
@@ -378,30 +390,30 @@ fn of_headers(file: &Changed) -> Vec<Lie> {
                 replace("/sets/1/header/next_validators", json!(hash)),
             ],
         ),
-        lie(
+        forgery(
             "a change of another network",
             QUORUM,
             vec![replace(
                 "/sets/0",
-                Changed::entry(&foreign, &Changed::names(0), SETS[1]),
+                SetChangeFixture::set_entry(&foreign, &SetChangeFixture::validator_names(0), SETS[1]),
             )],
         ),
-        lie(
+        forgery(
             "a change at the time of the one before",
             QUORUM,
             vec![second(&|header| header.time = before)],
         ),
-        lie(
+        forgery(
             "a change earlier than the one before",
             QUORUM,
             vec![second(&|header| header.time = before.plus_millis(-1))],
         ),
-        lie("a change at the height of the head", QUORUM, moved(&beside)),
-        lie("a change above the head", QUORUM, moved(&beyond)),
+        forgery("a change at the height of the head", QUORUM, moved(&at_head)),
+        forgery("a change above the head", QUORUM, moved(&beyond)),
     ]
 }
 
-fn of_the_rest(file: &Changed) -> Vec<Lie> {
+fn other_cases(file: &SetChangeFixture) -> Vec<Lie> {
     let at = file.value["records"].as_array().unwrap().iter();
     let booked = at
         .take_while(|shown| shown["record"]["kind"] != "logistics.booked.1")
@@ -409,25 +421,25 @@ fn of_the_rest(file: &Changed) -> Vec<Lie> {
     vec![
         Lie {
             other_network: true,
-            ..lie("true, but of another network than expected", "network", Vec::new())
+            ..forgery("true, but of another network than expected", "network", Vec::new())
         },
         Lie {
             not_before: Some(8),
-            ..lie("older than demanded", "freshness", Vec::new())
+            ..forgery("older than demanded", "freshness", Vec::new())
         },
-        lie(
+        forgery(
             "a body changed after signing",
             "signature",
             vec![replace(&format!("/records/{booked}/record/body/boxes"), 41)],
         ),
-        lie("a block left out", "mandate", vec![remove("/blocks/3")]),
+        forgery("a block left out", "mandate", vec![remove("/blocks/3")]),
     ]
 }
 
-/// Files that are true though they differ from the good one of [`changed_alliance`].
+/// Valid variants of the evidence of [`changed_alliance`].
 #[must_use]
 pub fn truths() -> Vec<Truth> {
-    let file = begin();
+    let file = fixture();
     let certified = |height, round, signers: &[&str]| {
         let certificate = certificate_of(file.ledger().header(height), round, signers);
         json!(certificate)
@@ -451,12 +463,15 @@ pub fn truths() -> Vec<Truth> {
         replace("/sets/1/commit", certified(4, 0, &["carrier", "chamber", "exporter"])),
         replace("/commit", certified(7, 0, &["bank", "chamber", "port"])),
     ];
-    let later = vec![replace("/sets/0/commit", certified(2, 3, &Changed::names(0)))];
+    let later = vec![replace(
+        "/sets/0/commit",
+        certified(2, 3, &SetChangeFixture::validator_names(0)),
+    )];
     let mut truths = vec![
         patch("the good file", Vec::new()),
         Truth {
             anchor: false,
-            not_proved: UNKNOWN,
+            not_proved: NETWORK_UNKNOWN,
             ..patch("the good file, network unknown", Vec::new())
         },
         patch("just enough signers everywhere", enough),
@@ -464,12 +479,12 @@ pub fn truths() -> Vec<Truth> {
         whole(
             "the authors alone certified the records, between two changes",
             [SETS[0], authors, neutral],
-            OWN_WORD,
+            SELF_CERTIFIED,
         ),
         whole(
             "the authors founded it, others certified the records",
             [authors, neutral, SETS[2]],
-            UNKNOWN,
+            NETWORK_UNKNOWN,
         ),
         whole(
             "the authors alone certify from the block after the last record on",
@@ -477,11 +492,11 @@ pub fn truths() -> Vec<Truth> {
             PROVED,
         ),
     ];
-    truths.extend(withheld::truths());
+    truths.extend(withheld::valid_cases());
     truths
 }
 
-/// The bytes of a file that differs from the good one.
+/// Returns the bytes of the valid file with `change` applied.
 #[must_use]
 pub fn told(good: &[u8], change: &Change) -> Vec<u8> {
     match change {

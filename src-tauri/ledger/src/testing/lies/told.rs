@@ -1,21 +1,21 @@
-//! What the lies are.
+//! The forged evidence cases, grouped by the check that must reject them.
 
 use serde_json::{Value, json};
 
-use super::{Change, Lie, Places, add, good, lie, remove, replace};
+use super::{Change, Lie, ValidEvidence, add, forgery, good, remove, replace};
 use crate::evidence::Evidence;
 use crate::ids::Subject;
 use crate::testing::{MemoryLedger, party, sample};
 use crate::validators::Clock;
 
-pub(super) fn of_form(places: &Places<'_>, bytes: &[u8]) -> Vec<Lie> {
+pub(super) fn form_cases(valid: &ValidEvidence<'_>, bytes: &[u8]) -> Vec<Lie> {
     let check = "canonical bytes";
     let text = String::from_utf8(bytes.to_vec()).unwrap();
     let raw = |name, text: String| Lie {
         change: Change::Text(text),
-        ..lie(name, check, Vec::new())
+        ..forgery(name, check, Vec::new())
     };
-    let shipment = places.subject(&places.sample.shipment);
+    let shipment = valid.subject_index(&valid.sample.shipment);
     let deep = (0..9).fold(json!(1), |inner, _| json!([inner]));
     vec![
         raw("a space after a comma", text.replacen(",\"blocks\"", ", \"blocks\"", 1)),
@@ -30,45 +30,45 @@ pub(super) fn of_form(places: &Places<'_>, bytes: &[u8]) -> Vec<Lie> {
             text.replacen("\"amount\":125000", "\"amount\":125000.0", 1),
         ),
         raw("cut off", text[..text.len() / 2].to_owned()),
-        lie("an unknown member", check, vec![add("/note", "")]),
-        lie("no openings member", check, vec![remove("/openings")]),
-        lie("another form", check, vec![replace("/form", "sealroad-evidence.2")]),
-        lie(
+        forgery("an unknown member", check, vec![add("/note", "")]),
+        forgery("no openings member", check, vec![remove("/openings")]),
+        forgery("another form", check, vec![replace("/form", "sealroad-evidence.2")]),
+        forgery(
             "a name with a text-direction override",
             check,
             vec![replace("/genesis/name", "a\u{202E}b")],
         )
-        .told_raw(bytes),
-        lie("a record at height 0", check, vec![replace("/records/0/height", 0)]),
-        lie(
+        .into_raw_text(bytes),
+        forgery("a record at height 0", check, vec![replace("/records/0/height", 0)]),
+        forgery(
             "records not sorted",
             check,
             vec![
-                replace("/records/0", places.value["records"][1].clone()),
-                replace("/records/1", places.value["records"][0].clone()),
+                replace("/records/0", valid.value["records"][1].clone()),
+                replace("/records/1", valid.value["records"][0].clone()),
             ],
         ),
-        lie(
+        forgery(
             "a subject twice",
             check,
-            vec![add("/subjects/0", places.value["subjects"][0].clone())],
+            vec![add("/subjects/0", valid.value["subjects"][0].clone())],
         ),
-        lie(
+        forgery(
             "a value without a state",
             check,
             vec![replace(&format!("/subjects/{shipment}/state"), Value::Null)],
         ),
-        lie(
+        forgery(
             "an opening nine levels deep",
             check,
             vec![replace("/openings/0/value", deep)],
         ),
-        lie(
+        forgery(
             "a certificate without signatures",
             check,
             vec![replace("/commit/signatures", json!([]))],
         ),
-        lie(
+        forgery(
             "a small-order vote key",
             check,
             vec![replace(
@@ -79,62 +79,62 @@ pub(super) fn of_form(places: &Places<'_>, bytes: &[u8]) -> Vec<Lie> {
     ]
 }
 
-pub(super) fn of_records(places: &Places<'_>) -> Vec<Lie> {
-    let (booked, _) = places.record("logistics.booked.1");
-    let (departed, record) = places.record("logistics.departed.1");
-    let carrier = places.subject(&Subject::party(record.party()));
-    let stranger = Subject::party(&party("stranger"));
+pub(super) fn record_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
+    let (booked, _) = valid.record("logistics.booked.1");
+    let (departed, record) = valid.record("logistics.departed.1");
+    let carrier = valid.subject_index(&Subject::party(record.party()));
+    let outsider = Subject::party(&party("stranger"));
     let from = format!("/subjects/{carrier}/state/keys/0");
     vec![
-        lie(
+        forgery(
             "a body changed after signing",
             "signature",
             vec![replace(&format!("/records/{booked}/record/body/boxes"), 41)],
         ),
-        lie(
+        forgery(
             "a signature of another record",
             "signature",
             vec![replace(
                 &format!("/records/{booked}/record/proof/proofValue"),
-                places.value[&"records"][departed]["record"]["proof"]["proofValue"].clone(),
+                valid.value[&"records"][departed]["record"]["proof"]["proofValue"].clone(),
             )],
         ),
-        lie(
+        forgery(
             "signed by a stranger's key",
             "mandate",
-            vec![places.signed_again("stranger", |_| ())],
+            vec![valid.resign_booking("stranger", |_| ())],
         ),
-        lie(
+        forgery(
             "spoken by a party that is not in the file",
             "mandate",
-            vec![places.signed_again("stranger", |draft| draft.party = *stranger.owner().as_ref().unwrap())],
+            vec![valid.resign_booking("stranger", |draft| draft.party = *outsider.owner().as_ref().unwrap())],
         ),
-        lie(
+        forgery(
             "a mandate for another kind",
             "mandate",
             vec![replace(&format!("{from}/kinds"), json!(["parties.*"]))],
         ),
-        lie(
+        forgery(
             "a mandate that begins with the block",
             "mandate",
             vec![replace(&format!("{from}/from"), 4)],
         ),
-        lie(
+        forgery(
             "a mandate revoked before",
             "mandate",
             vec![replace(&format!("{from}/revoked"), 3)],
         ),
-        lie(
+        forgery(
             "a mandate that ended before",
             "mandate",
             vec![replace(&format!("{from}/until"), "2026-01-01T00:00:39.999Z")],
         ),
-        lie(
+        forgery(
             "a mandate of a key without its last day",
             "mandate",
             vec![remove(&format!("{from}/until"))],
         ),
-        lie(
+        forgery(
             "a record of a block that is not in the file",
             "mandate",
             vec![remove("/blocks/3")],
@@ -142,61 +142,61 @@ pub(super) fn of_records(places: &Places<'_>) -> Vec<Lie> {
     ]
 }
 
-/// Records that are not where the file says.
-pub(super) fn of_places(places: &Places<'_>) -> Vec<Lie> {
-    let (departed, _) = places.record("logistics.departed.1");
+/// Records that are not at the position the file claims.
+pub(super) fn inclusion_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
+    let (departed, _) = valid.record("logistics.departed.1");
     let outside = vec![replace(&format!("/records/{departed}/height"), 5)];
     vec![
-        lie("a record moved to the head", "inclusion", outside),
-        lie(
+        forgery("a record moved to the head", "inclusion", outside),
+        forgery(
             "a record at another place",
             "inclusion",
             vec![replace("/records/0/index", 2), remove("/records/1")],
         ),
-        lie(
+        forgery(
             "a path with one hash changed",
             "inclusion",
-            vec![places.flipped("/records/0/path/0")],
+            vec![valid.flip_digit("/records/0/path/0")],
         ),
-        lie(
+        forgery(
             "a path with one hash more",
             "inclusion",
             vec![add("/records/0/path/0", "00".repeat(32))],
         ),
-        lie(
+        forgery(
             "another body, signed again by its author",
             "inclusion",
-            vec![places.signed_again("exporter", |draft| draft.body = json!({ "boxes": 41 }))],
+            vec![valid.resign_booking("exporter", |draft| draft.body = json!({ "boxes": 41 }))],
         ),
     ]
 }
 
-pub(super) fn of_blocks(places: &Places<'_>) -> Vec<Lie> {
-    let ledger = &places.sample.ledger;
+pub(super) fn block_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
+    let ledger = &valid.sample.ledger;
     let few = |signers| serde_json::to_value(ledger.certificate(ledger.head(), signers)).unwrap();
     let mut later = ledger.head().clone();
     later.rules = crate::Hash::of(b"other rules");
-    let stranger = MemoryLedger::new("Another", &["port"], Clock::System);
+    let other_ledger = MemoryLedger::new("Another", &["port"], Clock::System);
     let mut foreign = ledger.head().clone();
-    foreign.validators = stranger.genesis.validators().hash();
-    let certified = serde_json::to_value(stranger.certificate(&foreign, 1)).unwrap();
+    foreign.validators = other_ledger.genesis.validators().hash();
+    let certified = serde_json::to_value(other_ledger.certificate(&foreign, 1)).unwrap();
     vec![
-        lie(
+        forgery(
             "a block with another time",
             "history",
             vec![replace("/blocks/1/header/time", "2026-01-01T00:00:20.001Z")],
         ),
-        lie(
+        forgery(
             "a block with a wrong path",
             "history",
-            vec![places.flipped("/blocks/0/path/0")],
+            vec![valid.flip_digit("/blocks/0/path/0")],
         ),
-        lie(
+        forgery(
             "a head with other rules",
             "quorum",
             vec![replace("/head", serde_json::to_value(&later).unwrap())],
         ),
-        lie(
+        forgery(
             "a head whose certificate is of another block",
             "quorum",
             vec![replace(
@@ -204,24 +204,24 @@ pub(super) fn of_blocks(places: &Places<'_>) -> Vec<Lie> {
                 serde_json::to_value(ledger.certificate(&later, 4)).unwrap(),
             )],
         ),
-        lie("half of the validators", "quorum", vec![replace("/commit", few(2))]),
-        lie(
+        forgery("half of the validators", "quorum", vec![replace("/commit", few(2))]),
+        forgery(
             "a vote changed",
             "quorum",
-            vec![places.flipped("/commit/signatures/0/signature")],
+            vec![valid.flip_digit("/commit/signatures/0/signature")],
         ),
-        lie("another round", "quorum", vec![replace("/commit/round", 1)]),
-        lie(
+        forgery("another round", "quorum", vec![replace("/commit/round", 1)]),
+        forgery(
             "another height in the certificate",
             "quorum",
             vec![replace("/commit/height", 4)],
         ),
-        lie(
+        forgery(
             "a genesis with another name",
             "quorum",
             vec![replace("/genesis/name", "Sample")],
         ),
-        lie(
+        forgery(
             "validators of another network",
             "quorum",
             vec![
@@ -231,26 +231,26 @@ pub(super) fn of_blocks(places: &Places<'_>) -> Vec<Lie> {
         ),
         Lie {
             other_network: true,
-            ..lie("true, but of another network than expected", "network", Vec::new())
+            ..forgery("true, but of another network than expected", "network", Vec::new())
         },
     ]
 }
 
-pub(super) fn of_subjects(places: &Places<'_>) -> Vec<Lie> {
-    let at = |subject: &Subject| places.subject(subject);
-    let (shipment, lot) = (at(&places.sample.shipment), at(&places.sample.lot));
-    let (departed, _) = places.record("logistics.departed.1");
-    let (origin, _) = places.record("supply-chain.origin.1");
+pub(super) fn completeness_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
+    let at = |subject: &Subject| valid.subject_index(subject);
+    let (shipment, lot) = (at(&valid.sample.shipment), at(&valid.sample.lot));
+    let (departed, _) = valid.record("logistics.departed.1");
+    let (origin, _) = valid.record("supply-chain.origin.1");
     let value = format!("/subjects/{shipment}/value");
-    let gone =
+    let absent_entry =
         |name| json!({ "proof": { "leaf": null, "siblings": [] }, "state": null, "subject": name, "value": null });
     vec![
-        lie(
+        forgery(
             "the departure withheld",
             "completeness",
             vec![remove(&format!("/records/{departed}")), remove("/blocks/3")],
         ),
-        lie(
+        forgery(
             "a record withheld and the count lowered",
             "completeness",
             vec![
@@ -259,35 +259,35 @@ pub(super) fn of_subjects(places: &Places<'_>) -> Vec<Lie> {
                 replace(&format!("{value}/count"), 1),
             ],
         ),
-        lie(
+        forgery(
             "a turn changed",
             "completeness",
             vec![replace(&format!("{value}/turn"), 0)],
         ),
-        lie(
+        forgery(
             "a sibling changed",
             "completeness",
-            vec![places.flipped(&format!("/subjects/{shipment}/proof/siblings/0"))],
+            vec![valid.flip_digit(&format!("/subjects/{shipment}/proof/siblings/0"))],
         ),
-        lie(
+        forgery(
             "a sibling more",
             "completeness",
             vec![add(&format!("/subjects/{shipment}/proof/siblings/0"), "00".repeat(32))],
         ),
-        lie(
+        forgery(
             "a subject said to be absent",
             "completeness",
             vec![replace(
                 &format!("/subjects/{shipment}"),
-                gone(places.sample.shipment.as_str()),
+                absent_entry(valid.sample.shipment.as_str()),
             )],
         ),
-        lie(
+        forgery(
             "a record that writes nothing listed",
             "completeness",
             vec![remove(&format!("/subjects/{lot}"))],
         ),
-        lie(
+        forgery(
             "a block that holds no record shown",
             "completeness",
             vec![
@@ -298,26 +298,26 @@ pub(super) fn of_subjects(places: &Places<'_>) -> Vec<Lie> {
     ]
 }
 
-/// Subjects of the file that do not belong together.
-pub(super) fn of_closure(places: &Places<'_>) -> Vec<Lie> {
-    let at = |subject: &Subject| places.subject(subject);
-    let (shipment, lot) = (at(&places.sample.shipment), at(&places.sample.lot));
-    let (origin, _) = places.record("supply-chain.origin.1");
+/// Subject lists that are not the closure of the evidence's subject, and altered states.
+pub(super) fn closure_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
+    let at = |subject: &Subject| valid.subject_index(subject);
+    let (shipment, lot) = (at(&valid.sample.shipment), at(&valid.sample.lot));
+    let (origin, _) = valid.record("supply-chain.origin.1");
     let shown = |subject: &Subject| {
-        let subjects = vec![places.sample.ledger.shown_subject(subject)];
+        let subjects = vec![valid.sample.ledger.shown_subject(subject)];
         let alone = Evidence {
             subjects,
             records: Vec::new(),
-            ..places.good.clone()
+            ..valid.good.clone()
         };
         let value: Value = serde_json::from_slice(&alone.to_bytes().unwrap()).unwrap();
         value["subjects"][0].clone()
     };
     let absent = Subject::owned("zebra", &party("exporter"), "none").unwrap();
     let container = Subject::code("container", "MSKU1234565").unwrap();
-    let last = places.good.subjects.len();
+    let last = valid.good.subjects.len();
     vec![
-        lie(
+        forgery(
             "a linked subject left out",
             "closure",
             vec![
@@ -326,28 +326,28 @@ pub(super) fn of_closure(places: &Places<'_>) -> Vec<Lie> {
                 remove("/blocks/1"),
             ],
         ),
-        lie("a subject over", "closure", vec![add("/subjects/0", shown(&container))]),
-        lie(
+        forgery("a subject over", "closure", vec![add("/subjects/0", shown(&container))]),
+        forgery(
             "an absent subject over",
             "closure",
             vec![add(&format!("/subjects/{last}"), shown(&absent))],
         ),
-        lie(
+        forgery(
             "about another subject",
             "closure",
             vec![replace("/about", absent.as_str())],
         ),
-        lie(
+        forgery(
             "about a subject that explains only a part",
             "closure",
-            vec![replace("/about", places.sample.lot.as_str())],
+            vec![replace("/about", valid.sample.lot.as_str())],
         ),
-        lie(
+        forgery(
             "a state told otherwise",
             "state",
             vec![replace(&format!("/subjects/{shipment}/state/stage"), "arrived")],
         ),
-        lie(
+        forgery(
             "a mandate widened",
             "state",
             vec![replace(
@@ -361,40 +361,40 @@ pub(super) fn of_closure(places: &Places<'_>) -> Vec<Lie> {
     ]
 }
 
-pub(super) fn of_the_rest(places: &Places<'_>) -> Vec<Lie> {
+pub(super) fn other_cases(valid: &ValidEvidence<'_>) -> Vec<Lie> {
     let backwards = sample(
         &["carrier", "chamber", "exporter", "port"],
         Clock::System,
         [10, 20, 30, 60, 50],
     );
     let whole = good(&backwards).to_bytes().unwrap();
-    let mut unknown = places.value["openings"][0].clone();
+    let mut unknown = valid.value["openings"][0].clone();
     unknown["record"] = json!(crate::Hash::of(b"nowhere"));
     vec![
         Lie {
             not_before: Some(6),
-            ..lie("older than demanded", "freshness", Vec::new())
+            ..forgery("older than demanded", "freshness", Vec::new())
         },
         Lie {
             change: Change::Text(String::from_utf8(whole).unwrap()),
-            ..lie("a block later than the head", "freshness", Vec::new())
+            ..forgery("a block later than the head", "freshness", Vec::new())
         },
-        lie(
+        forgery(
             "an opening with another value",
             "openings",
             vec![replace("/openings/0/value/amount", 1)],
         ),
-        lie(
+        forgery(
             "an opening with another salt",
             "openings",
-            vec![places.flipped("/openings/0/salt")],
+            vec![valid.flip_digit("/openings/0/salt")],
         ),
-        lie(
+        forgery(
             "an opening of another name",
             "openings",
             vec![replace("/openings/0/name", "cost")],
         ),
-        lie(
+        forgery(
             "an opening of a record not in the file",
             "openings",
             vec![replace("/openings/0", unknown)],

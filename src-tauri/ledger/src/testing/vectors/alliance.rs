@@ -1,8 +1,8 @@
-//! Vectors of what several validators make: changes of the set, votes, and the light node.
+//! Test vectors for networks with several validators: set changes, votes and light-node verification.
 
 use serde_json::{Value, json};
 
-use super::{tell, told_lies};
+use super::{forgery_vectors, write_change};
 use crate::anchor::Anchor;
 use crate::commit::CommitError;
 use crate::hash::Hash;
@@ -14,26 +14,26 @@ use crate::testing::light::{self, NOW};
 use crate::testing::{MemoryLedger, SETS, certificate_of, changed_alliance, seed, time, validator_set, vote_key};
 use crate::vote::{DoubleVote, DoubleVoteError, SignedProposal, SignedVote, VoteKind};
 
-/// Evidence of form 2: lies about it, and truths that look like lies.
+/// Vectors for evidence of form 2: forgeries, and valid files that resemble them.
 pub(super) fn sets() -> Value {
-    let mut file = told_lies("evidence-sets-good.json", sets::all());
-    for lie in file["lies"].as_array_mut().unwrap() {
-        lie["verdict"] = json!("refused");
+    let mut file = forgery_vectors("evidence-sets-good.json", sets::all());
+    for forgery in file["lies"].as_array_mut().unwrap() {
+        forgery["verdict"] = json!("refused");
     }
     let truths = sets::truths().into_iter().map(|truth| {
         let mut case = json!({ "name": truth.name, "not_proved": truth.not_proved, "not_before": null });
         case["anchor"] = json!(truth.anchor.then_some("anchor.json"));
         case["verdict"] = json!(if truth.anchor { "accepted" } else { "consistent" });
-        tell(&mut case, truth.change);
+        write_change(&mut case, truth.change);
         case
     });
     file["truths"] = truths.collect();
     file
 }
 
-/// The error of a double vote whose document has another form than that of section 6.
+/// The error for a double-vote document that does not have the form of section 6.
 pub const NOT_OF_ITS_FORM: &str = "not of its form";
-/// The error of a checkpoint above its limit.
+/// The error for a checkpoint above the size limit.
 pub const TOO_LONG: &str = "too long";
 
 /// A vote key that signs in one network.
@@ -70,7 +70,7 @@ impl Voter {
     }
 }
 
-/// What a vote key signs, and double votes.
+/// Vectors for signed votes, proposals and double votes.
 pub(super) fn votes() -> Value {
     let network = changed_alliance().ledger.genesis.network();
     let port = Voter {
@@ -214,7 +214,7 @@ pub fn light_error(error: &LightError) -> &'static str {
     }
 }
 
-/// Cases of the light node: where it starts, how many of the changes of the set it takes, and one step more.
+/// Builds light-node cases: a starting point, a number of set changes to apply, and one further step.
 struct LightCases<'a> {
     ledger: &'a MemoryLedger,
     cases: Vec<Value>,
@@ -237,7 +237,8 @@ impl LightCases<'_> {
         json!(Checkpoint::of(genesis, header, commit, validator_set(set)))
     }
 
-    /// A checkpoint with so many signatures, of strangers, that it is above its limit: by its form nothing else lets it grow so.
+    /// A checkpoint padded past the size limit with third-party signatures, the only part that its form allows to grow
+    /// that far.
     fn long_checkpoint(&self) -> Value {
         let header = self.ledger.header(5).clone();
         let names: Vec<String> = (0..310).map(|at| format!("crowd {at}")).collect();
@@ -248,9 +249,9 @@ impl LightCases<'_> {
         json!(checkpoint)
     }
 
-    /// `checkpoint` null: it starts from the anchor. `error` null: it goes on, to `height` and the set that certifies the
-    /// heights above. Else it stays there.
-    fn case(
+    /// Adds a case. A null `checkpoint` starts from the anchor. With no `error` the node advances to `height` and the
+    /// set that certifies the heights above; otherwise it stays at `height`.
+    fn add_case(
         &mut self,
         name: &str,
         (checkpoint, changes): (&Value, u64),
@@ -265,67 +266,67 @@ impl LightCases<'_> {
         }));
     }
 
-    /// The clock at the last step of the case before.
-    fn at(&mut self, now: crate::Time) {
+    /// Sets the clock for the last step of the previous case.
+    fn set_clock(&mut self, now: crate::Time) {
         if let Some(case) = self.cases.last_mut() {
             case["now"] = json!(now);
         }
     }
 
-    fn good(&mut self) {
+    fn add_valid_cases(&mut self) {
         let none = &Value::Null;
         let (newest, five) = (self.newest(7), self.checkpoint(5, SETS[2]));
-        self.case("the anchor alone", (none, 0), Value::Null, None, 0);
-        self.case("the first header", (none, 0), self.newest(1), None, 1);
-        self.case("a change", (none, 0), self.change(2), None, 2);
-        self.case("a second change", (none, 1), self.change(4), None, 4);
-        self.case("the newest header", (none, 2), newest.clone(), None, 7);
-        self.case("a checkpoint alone", (&five, 0), Value::Null, None, 5);
-        self.case("from a checkpoint on", (&five, 0), newest.clone(), None, 7);
-        self.case("ten seconds from the future", (none, 2), newest.clone(), None, 7);
-        self.at(time(60));
-        self.case("thirty days after", (none, 2), newest, None, 7);
-        self.at(time(40 + 30 * 86_400));
+        self.add_case("the anchor alone", (none, 0), Value::Null, None, 0);
+        self.add_case("the first header", (none, 0), self.newest(1), None, 1);
+        self.add_case("a change", (none, 0), self.change(2), None, 2);
+        self.add_case("a second change", (none, 1), self.change(4), None, 4);
+        self.add_case("the newest header", (none, 2), newest.clone(), None, 7);
+        self.add_case("a checkpoint alone", (&five, 0), Value::Null, None, 5);
+        self.add_case("from a checkpoint on", (&five, 0), newest.clone(), None, 7);
+        self.add_case("ten seconds from the future", (none, 2), newest.clone(), None, 7);
+        self.set_clock(time(60));
+        self.add_case("thirty days after", (none, 2), newest, None, 7);
+        self.set_clock(time(40 + 30 * 86_400));
     }
 
-    fn bad(&mut self) {
+    fn add_invalid_cases(&mut self) {
         let none = &Value::Null;
         let (five, turn) = (self.checkpoint(5, SETS[2]), self.checkpoint(4, SETS[1]));
         let (wrong, again) = (Some("wrong set"), Some("not above"));
         let other = self.checkpoint(5, SETS[1]);
-        self.case("a checkpoint with another set", (&other, 0), Value::Null, wrong, 0);
+        self.add_case("a checkpoint with another set", (&other, 0), Value::Null, wrong, 0);
         let missing = Some("next set missing");
-        self.case("a checkpoint that changes the set", (&turn, 0), Value::Null, missing, 0);
-        self.case("the checkpoint's header again", (&five, 0), self.newest(5), again, 5);
-        self.case(
+        self.add_case("a checkpoint that changes the set", (&turn, 0), Value::Null, missing, 0);
+        self.add_case("the checkpoint's header again", (&five, 0), self.newest(5), again, 5);
+        self.add_case(
             "the second change before the first",
             (none, 0),
             self.change(4),
             wrong,
             0,
         );
-        self.case(
+        self.add_case(
             "the newest header before the changes",
             (none, 0),
             self.newest(7),
             wrong,
             0,
         );
-        self.case("a change again", (none, 2), self.change(4), again, 4);
-        self.case("a change that is none", (none, 2), self.change(6), Some("no change"), 4);
+        self.add_case("a change again", (none, 2), self.change(4), again, 4);
+        self.add_case("a change that is none", (none, 2), self.change(6), Some("no change"), 4);
         let mut other = self.ledger.set_change(2);
         other.validators = validator_set(SETS[2]);
         let step = json!({ "change": other });
-        self.case("a change to another set", (none, 0), step, Some("wrong next set"), 0);
+        self.add_case("a change to another set", (none, 0), step, Some("wrong next set"), 0);
         for offer in light::offers(self.ledger) {
-            // A signer twice has no form in a document.
+            // A duplicate signer cannot be expressed in a document.
             if offer.error != LightError::Commit(CommitError::SignerTwice) {
                 let step = json!({ "header": offer.header, "commit": offer.commit });
-                self.case(offer.name, (none, 2), step, Some(light_error(&offer.error)), 4);
-                self.at(offer.now);
+                self.add_case(offer.name, (none, 2), step, Some(light_error(&offer.error)), 4);
+                self.set_clock(offer.now);
             }
         }
-        self.case(
+        self.add_case(
             "a checkpoint that is too long",
             (&self.long_checkpoint(), 0),
             Value::Null,
@@ -341,25 +342,25 @@ impl LightCases<'_> {
             header.time = time;
             let commit = certificate_of(&header, 0, &self.ledger.validators(1));
             let step = json!({ "header": header, "commit": commit });
-            self.case(name, (none, 0), step, Some("time not later"), 0);
+            self.add_case(name, (none, 0), step, Some("time not later"), 0);
         }
         let mut rival = self.ledger.header(4).clone();
         rival.records_root = Hash::of(b"another story");
         let commit = certificate_of(&rival, 2, &["carrier", "exporter", "insurer"]);
         let step = json!({ "header": rival, "commit": commit });
-        self.case("a fork", (none, 2), step, Some("fork"), 4);
+        self.add_case("a fork", (none, 2), step, Some("fork"), 4);
     }
 }
 
-/// The steps of a light node and what becomes of them.
+/// Vectors for light-node steps and their outcomes.
 pub(super) fn light() -> Value {
     let ledger = changed_alliance().ledger;
     let mut all = LightCases {
         ledger: &ledger,
         cases: Vec::new(),
     };
-    all.good();
-    all.bad();
+    all.add_valid_cases();
+    all.add_invalid_cases();
     let anchor = Anchor::of(ledger.genesis.clone());
     let changes = [ledger.set_change(2), ledger.set_change(4)];
     json!({ "anchor": anchor, "cases": all.cases, "changes": changes, "now": time(NOW) })

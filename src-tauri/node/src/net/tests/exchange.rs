@@ -1,17 +1,21 @@
+//! Tests of requests and responses between two transports.
+
 use super::*;
 
 #[test]
-fn what_is_asked_is_answered() {
+fn requests_get_responses_over_one_connection() {
     let (server, host) = server(Limits::default());
-    let net = asker(MEMBER, &server);
+    let net = client(MEMBER, &server);
     let body = Bytes::from_static(b"two-sided");
     assert_eq!(
-        net.ask_blocking(key(SERVER), Path::Exchange, "", body.clone()),
+        net.request_blocking(key(SERVER), Path::Exchange, "", body.clone()),
         Ok(body)
     );
-    let asked = net.ask_blocking(key(SERVER), Path::Head, "since=7&x=%20", Bytes::new());
-    assert_eq!(asked, Ok(Bytes::from_static(b"since=7&x=%20")));
-    let blocks = net.ask_blocking(key(SERVER), Path::Blocks, "3", Bytes::new()).unwrap();
+    let response = net.request_blocking(key(SERVER), Path::Head, "since=7&x=%20", Bytes::new());
+    assert_eq!(response, Ok(Bytes::from_static(b"since=7&x=%20")));
+    let blocks = net
+        .request_blocking(key(SERVER), Path::Blocks, "3", Bytes::new())
+        .unwrap();
     assert_eq!(blocks.len(), 3 << 20);
     assert!((0..3).all(|part| {
         blocks[part << 20..][..1 << 20]
@@ -19,107 +23,110 @@ fn what_is_asked_is_answered() {
             .all(|byte| usize::from(*byte) == part)
     }));
     let other = tokio::runtime::Builder::new_current_thread().build().unwrap();
-    let asked = other.block_on(net.ask(key(SERVER), Path::Head, "async", Bytes::new()));
+    let response = other.block_on(net.request(key(SERVER), Path::Head, "async", Bytes::new()));
     assert_eq!(
-        asked,
+        response,
         Ok(Bytes::from_static(b"async")),
         "from a runtime that is not ours"
     );
-    assert_eq!(server.view().crowd.connections, 1, "one connection carried all");
-    assert!(host.waiting.lock().unwrap().is_empty());
-    let seen = net.view().peers[0].clone();
+    assert_eq!(server.status().slots.connections, 1, "one connection carried all");
+    assert!(host.long_polls.lock().unwrap().is_empty());
+    let seen = net.status().peers[0].clone();
     assert_eq!((seen.key, seen.failures, seen.seen.is_some()), (key(SERVER), 0, true));
 }
 
 #[test]
-fn a_question_may_wait_for_news() {
+fn long_poll_returns_chunks_or_empty_response() {
     let mut limits = Limits::default();
     let (server, host) = server(limits.clone());
-    let net = asker(MEMBER, &server);
+    let net = client(MEMBER, &server);
     std::thread::scope(|scope| {
-        let asked = scope.spawn(|| net.ask_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
-        until(|| !host.waiting.lock().unwrap().is_empty());
-        let later = host.waiting.lock().unwrap().remove(0);
-        assert!(later.send(Bytes::from_static(b"block 8, ")) && later.send(Bytes::from_static(b"block 9")));
-        drop(later);
-        assert_eq!(asked.join().unwrap(), Ok(Bytes::from_static(b"block 8, block 9")));
+        let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
+        wait_until(|| !host.long_polls.lock().unwrap().is_empty());
+        let sender = host.long_polls.lock().unwrap().remove(0);
+        assert!(sender.send(Bytes::from_static(b"block 8, ")) && sender.send(Bytes::from_static(b"block 9")));
+        drop(sender);
+        assert_eq!(response.join().unwrap(), Ok(Bytes::from_static(b"block 8, block 9")));
     });
-    limits.table[Path::Follow as usize].within = Duration::from_millis(40);
-    let patient = asker(OTHER_MEMBER, &server);
+    limits.routes[Path::Follow as usize].timeout = Duration::from_millis(40);
+    let patient = client(OTHER_MEMBER, &server);
     let (impatient, _host) = super::server(limits);
     patient
         .book()
         .invite(key(SERVER), &[impatient.address().unwrap().into()], Instant::now())
         .unwrap();
-    let nothing = patient.ask_blocking(key(SERVER), Path::Follow, "", Bytes::new());
+    let nothing = patient.request_blocking(key(SERVER), Path::Follow, "", Bytes::new());
     assert_eq!(nothing, Ok(Bytes::new()), "nothing new is an answer too");
 }
 
 #[test]
-fn a_no_of_those_who_answer_reaches_the_asker_by_name_and_is_no_failure() {
+fn application_refusal_reaches_client_without_backoff() {
     let (server, _host) = server(Limits::default());
-    let net = asker(MEMBER, &server);
-    let asked = net.ask_blocking(key(SERVER), Path::RecordStatus, "", Bytes::new());
-    let expected = AskError::Refused {
+    let net = client(MEMBER, &server);
+    let response = net.request_blocking(key(SERVER), Path::RecordStatus, "", Bytes::new());
+    let expected = RequestError::Refused {
         status: 404,
         code: "record.unknown".to_owned(),
         what: "no such record".to_owned(),
         wait: Duration::ZERO,
     };
-    assert_eq!(asked, Err(expected));
-    assert_eq!(net.book().wait(&key(SERVER), Instant::now()), Duration::ZERO);
-    assert_eq!(refused(&server, MEMBER, "record.unknown"), 1);
+    assert_eq!(response, Err(expected));
     assert_eq!(
-        code(net.ask_blocking(key(SERVER), Path::Head, "", Bytes::new())),
+        net.book().backoff_remaining(&key(SERVER), Instant::now()),
+        Duration::ZERO
+    );
+    assert_eq!(refusal_count(&server, MEMBER, "record.unknown"), 1);
+    assert_eq!(
+        result_code(net.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "answered"
     );
 }
 
 #[test]
-fn an_answer_that_fails_is_our_fault_and_the_next_is_served() {
+fn handler_panic_is_server_fault_and_next_request_succeeds() {
     let (server, _host) = server(Limits::default());
-    let net = asker(MEMBER, &server);
+    let net = client(MEMBER, &server);
     assert_eq!(
-        code(net.ask_blocking(key(SERVER), Path::Light, "", Bytes::new())),
+        result_code(net.request_blocking(key(SERVER), Path::Light, "", Bytes::new())),
         "net.fault"
     );
     assert_eq!(
-        code(net.ask_blocking(key(SERVER), Path::Documents, "none", Bytes::new())),
+        result_code(net.request_blocking(key(SERVER), Path::Documents, "none", Bytes::new())),
         "net.fault"
     );
-    assert_eq!(server.view().peers[0].points, 0, "not the asker's");
+    assert_eq!(server.status().peers[0].points, 0, "the client is not penalised");
     assert_eq!(
-        code(net.ask_blocking(key(SERVER), Path::Head, "", Bytes::new())),
+        result_code(net.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "answered"
     );
 }
 
 #[test]
-fn a_reply_larger_than_the_table_is_stopped_on_either_side() {
+fn both_sides_abort_oversized_response() {
     let (server, _host) = server(Limits::default());
-    let net = asker(MEMBER, &server);
-    let too_much = (Limits::default().row(Path::Documents).reply + 1).to_string();
-    let asked = net.ask_blocking(key(SERVER), Path::Documents, &too_much, Bytes::new());
-    assert_eq!(code(asked), "net.reply-too-large", "declared");
-    let asked = net.ask_blocking(key(SERVER), Path::Blocks, "17", Bytes::new());
-    assert_eq!(code(asked), "net.broken-off", "in parts");
-    assert_eq!(fault(&server, "net.reply-too-large"), 1);
+    let net = client(MEMBER, &server);
+    let too_much = (Limits::default().route(Path::Documents).max_reply + 1).to_string();
+    let response = net.request_blocking(key(SERVER), Path::Documents, &too_much, Bytes::new());
+    assert_eq!(result_code(response), "net.reply-too-large", "declared");
+    let response = net.request_blocking(key(SERVER), Path::Blocks, "17", Bytes::new());
+    assert_eq!(result_code(response), "net.broken-off", "in parts");
+    assert_eq!(fault_count(&server, "net.reply-too-large"), 1);
     let mut limits = Limits::default();
-    limits.table[Path::Documents as usize].reply = 1000;
-    limits.table[Path::Blocks as usize].reply = 1 << 20;
-    let strict = asker_with(OTHER_MEMBER, &server, limits);
-    let ask = |path, query| code(strict.ask_blocking(key(SERVER), path, query, Bytes::new()));
+    limits.routes[Path::Documents as usize].max_reply = 1000;
+    limits.routes[Path::Blocks as usize].max_reply = 1 << 20;
+    let strict = client_with(OTHER_MEMBER, &server, limits);
+    let ask = |path, query| result_code(strict.request_blocking(key(SERVER), path, query, Bytes::new()));
     assert_eq!(ask(Path::Documents, "1000"), "answered");
     assert_eq!(ask(Path::Documents, "1001"), "net.too-large");
     assert_eq!(ask(Path::Blocks, "1"), "answered");
     assert_eq!(ask(Path::Blocks, "2"), "net.too-large");
-    let peer = &strict.view().peers[0];
-    assert_eq!((peer.points, peer.refused_by_them["net.too-large"]), (20, 2));
+    let peer = &strict.status().peers[0];
+    assert_eq!((peer.points, peer.refused_by_peer["net.too-large"]), (20, 2));
     assert!(peer.wait > Duration::ZERO);
 }
 
 #[test]
-fn peers_are_learned_from_peers_and_the_right_address_is_found() {
+fn discovers_peers_and_finds_working_address() {
     let (server, _host) = server(Limits::default());
     let (third, now) = (
         node(VALIDATOR, Some(0), Limits::default(), &Arc::default()),
@@ -129,13 +136,13 @@ fn peers_are_learned_from_peers_and_the_right_address_is_found() {
         .book()
         .invite(key(VALIDATOR), &[third.address().unwrap().into()], now)
         .unwrap();
-    let net = asker(MEMBER, &server);
-    assert_eq!(net.learn_from(key(SERVER)), Ok(1));
+    let net = client(MEMBER, &server);
+    assert_eq!(net.discover_peers(key(SERVER)), Ok(1));
     assert_eq!(
-        code(net.ask_blocking(key(VALIDATOR), Path::Head, "", Bytes::new())),
+        result_code(net.request_blocking(key(VALIDATOR), Path::Head, "", Bytes::new())),
         "answered"
     );
-    // Somebody else listens at the first address, nobody at the second.
+    // Another node listens at the first address, and none at the second.
     let gone = std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
         .unwrap()
         .local_addr()
@@ -143,7 +150,7 @@ fn peers_are_learned_from_peers_and_the_right_address_is_found() {
     let addresses = [server.address().unwrap().into(), gone.into()];
     net.book().invite(key(VALIDATOR), &addresses, now).unwrap();
     assert_eq!(
-        code(net.ask_blocking(key(VALIDATOR), Path::Head, "", Bytes::new())),
+        result_code(net.request_blocking(key(VALIDATOR), Path::Head, "", Bytes::new())),
         "answered"
     );
     assert_eq!(
@@ -153,24 +160,24 @@ fn peers_are_learned_from_peers_and_the_right_address_is_found() {
 }
 
 #[test]
-fn what_stops_leaves_nothing_behind() {
+fn stop_releases_sockets_and_tasks() {
     let (server, host) = server(Limits::default());
-    let net = asker(MEMBER, &server);
+    let net = client(MEMBER, &server);
     let link = net.link(key(SERVER), Path::Exchange);
     link.send(Bytes::from_static(b"x")).unwrap();
-    until(|| link.counts().sent == 1);
+    wait_until(|| link.counts().sent == 1);
     server.stop();
     server.stop();
     assert!(TcpStream::connect(server.address().unwrap()).is_err());
     drop(server);
-    assert_eq!(Arc::strong_count(&host), 1, "no task holds what answers");
+    assert_eq!(Arc::strong_count(&host), 1, "no task still holds the service");
     assert!(matches!(
-        net.ask_blocking(key(SERVER), Path::Head, "", Bytes::new()),
-        Err(AskError::Unreachable { .. } | AskError::Broken { .. })
+        net.request_blocking(key(SERVER), Path::Head, "", Bytes::new()),
+        Err(RequestError::Unreachable { .. } | RequestError::Broken { .. })
     ));
     net.stop();
-    let asked = net.ask_blocking(key(SERVER), Path::Head, "", Bytes::new());
-    assert_eq!(asked, Err(stopped()));
+    let response = net.request_blocking(key(SERVER), Path::Head, "", Bytes::new());
+    assert_eq!(response, Err(stopped()));
     assert!(
         link.send(Bytes::from_static(b"y")).is_ok(),
         "a link without a network just waits"
@@ -178,35 +185,35 @@ fn what_stops_leaves_nothing_behind() {
 }
 
 #[test]
-fn an_answer_that_does_not_come_is_given_up() {
+fn stalled_response_times_out() {
     let (server, host) = server(Limits::default());
     let mut limits = Limits {
         grace: Duration::from_millis(50),
-        pace: u32::MAX,
+        min_bytes_per_second: u32::MAX,
         ..Limits::default()
     };
-    limits.table[Path::Evidence as usize].within = Duration::from_millis(50);
-    let net = asker_with(MEMBER, &server, limits);
+    limits.routes[Path::Evidence as usize].timeout = Duration::from_millis(50);
+    let net = client_with(MEMBER, &server, limits);
     std::thread::scope(|scope| {
-        let asked = scope.spawn(|| net.ask_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
-        until(|| !host.waiting.lock().unwrap().is_empty());
-        assert!(host.waiting.lock().unwrap()[0].send(Bytes::from_static(b"block")));
+        let response = scope.spawn(|| net.request_blocking(key(SERVER), Path::Follow, "", Bytes::new()));
+        wait_until(|| !host.long_polls.lock().unwrap().is_empty());
+        assert!(host.long_polls.lock().unwrap()[0].send(Bytes::from_static(b"block")));
         assert_eq!(
-            asked.join().unwrap(),
-            Err(AskError::TooSlow),
+            response.join().unwrap(),
+            Err(RequestError::TooSlow),
             "it stopped in the middle"
         );
     });
-    until(|| host.waiting.lock().unwrap()[0].is_gone());
+    wait_until(|| host.long_polls.lock().unwrap()[0].is_closed());
     let (_entered, _out) = host.close_gate();
-    let asked = net.ask_blocking(key(SERVER), Path::Evidence, "", Bytes::new());
-    assert_eq!(asked, Err(AskError::TooSlow), "it never began");
-    assert_eq!(net.view().peers[0].refused_by_them["net.slow-peer"], 2);
+    let response = net.request_blocking(key(SERVER), Path::Evidence, "", Bytes::new());
+    assert_eq!(response, Err(RequestError::TooSlow), "it never began");
+    assert_eq!(net.status().peers[0].refused_by_peer["net.slow-peer"], 2);
 }
 
 #[test]
-fn other_clients_of_the_process_can_be_built() {
-    install_cryptography();
-    install_cryptography();
+fn crypto_provider_allows_other_http_clients() {
+    install_crypto_provider();
+    install_crypto_provider();
     assert!(reqwest::Client::builder().no_proxy().build().is_ok());
 }

@@ -1,10 +1,12 @@
-use super::super::tls::{KeyRefused, key_of};
+//! Tests of the mutual TLS handshake and of certificate key extraction.
+
+use super::super::tls::{CertificateRejection, key_of};
 use super::*;
 use rustls::pki_types::CertificateDer;
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 
-fn pinned() -> rustls::ConfigBuilder<ClientConfig, rustls::client::WantsClientCert> {
-    let check = KeyCheck {
+fn pinned_config() -> rustls::ConfigBuilder<ClientConfig, rustls::client::WantsClientCert> {
+    let check = KeyVerifier {
         expected: Some(key(SERVER)),
     };
     ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
@@ -15,15 +17,15 @@ fn pinned() -> rustls::ConfigBuilder<ClientConfig, rustls::client::WantsClientCe
 }
 
 fn head_request() -> String {
-    head("GET /v1/head?here", "connection: close\r\n\r\n")
+    request_head("GET /v1/head?here", "connection: close\r\n\r\n")
 }
 
-/// Whether somebody with this configuration is answered.
-fn is_answered(server: &Net, config: ClientConfig) -> bool {
+/// Whether a client with this configuration gets a response.
+fn is_answered(server: &Transport, config: ClientConfig) -> bool {
     let mut raw = raw_with(server, config);
-    // A handshake that fails may do so at once, or when the answer is read.
+    // A failed handshake may surface on the write or on the read.
     let _refused_at_once = raw.write_all(head_request().as_bytes());
-    last_words(&mut raw) == (200, "here".to_owned())
+    read_response(&mut raw) == (200, "here".to_owned())
 }
 
 fn certificate(seed: u8) -> CertificateDer<'static> {
@@ -31,94 +33,97 @@ fn certificate(seed: u8) -> CertificateDer<'static> {
 }
 
 fn certified(seed: u8) -> Arc<CertifiedKey> {
-    Identity::new(secret(seed)).unwrap().certified().clone()
+    TlsIdentity::new(secret(seed)).unwrap().certified().clone()
 }
 
 #[test]
-fn only_the_expected_key_is_spoken_to() {
+fn client_rejects_unexpected_server_key() {
     let (server, _host) = server(Limits::default());
-    let net = asker(MEMBER, &server);
+    let net = client(MEMBER, &server);
     let address = net.book().addresses(&key(SERVER));
     net.book().invite(key(OTHER_MEMBER), &address, Instant::now()).unwrap();
-    let asked = net.ask_blocking(key(OTHER_MEMBER), Path::Head, "", Bytes::new());
-    assert_eq!(asked, Err(AskError::WrongKey));
-    until(|| fault(&server, "net.refused-us") == 1);
+    let response = net.request_blocking(key(OTHER_MEMBER), Path::Head, "", Bytes::new());
+    assert_eq!(response, Err(RequestError::WrongKey));
+    wait_until(|| fault_count(&server, "net.refused-us") == 1);
     assert_eq!(
-        code(net.ask_blocking(key(SERVER), Path::Head, "", Bytes::new())),
+        result_code(net.request_blocking(key(SERVER), Path::Head, "", Bytes::new())),
         "answered"
     );
 }
 
 #[test]
-fn whoever_shows_no_key_is_not_heard() {
+fn server_rejects_client_without_certificate() {
     let (server, _host) = server(Limits::default());
     assert!(is_answered(
         &server,
-        Identity::new(secret(STRANGER)).unwrap().client(key(SERVER)).unwrap()
+        TlsIdentity::new(secret(UNKNOWN_PEER))
+            .unwrap()
+            .client_config(key(SERVER))
+            .unwrap()
     ));
-    assert!(!is_answered(&server, pinned().with_no_client_auth()));
-    until(|| fault(&server, "net.no-certificate") == 1);
+    assert!(!is_answered(&server, pinned_config().with_no_client_auth()));
+    wait_until(|| fault_count(&server, "net.no-certificate") == 1);
 }
 
 #[test]
-fn one_certificate_and_the_secret_key_to_it() {
+fn server_requires_single_certificate_and_matching_secret_key() {
     let (server, _host) = server(Limits::default());
     let shown = |chain: Vec<CertificateDer<'static>>, signs: u8| {
         let with = CertifiedKey::new(chain, Arc::clone(&certified(signs).key));
-        pinned().with_client_cert_resolver(Arc::new(SingleCertAndKey::from(with)))
+        pinned_config().with_client_cert_resolver(Arc::new(SingleCertAndKey::from(with)))
     };
     assert!(is_answered(&server, shown(vec![certificate(MEMBER)], MEMBER)));
     assert!(!is_answered(
         &server,
         shown(vec![certificate(MEMBER), certificate(MEMBER)], MEMBER)
     ));
-    until(|| fault(&server, "net.wrong-key") == 1);
+    wait_until(|| fault_count(&server, "net.wrong-key") == 1);
     assert!(
-        !is_answered(&server, shown(vec![certificate(MEMBER)], STRANGER)),
-        "somebody else's certificate"
+        !is_answered(&server, shown(vec![certificate(MEMBER)], UNKNOWN_PEER)),
+        "another key's certificate"
     );
-    until(|| fault(&server, "net.wrong-key") == 2);
+    wait_until(|| fault_count(&server, "net.wrong-key") == 2);
 }
 
 #[test]
-fn an_older_tls_is_not_spoken() {
+fn server_rejects_tls_1_2() {
     let (server, _host) = server(Limits::default());
     let old = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
         .with_protocol_versions(&[&rustls::version::TLS12])
         .unwrap()
         .dangerous()
-        .with_custom_certificate_verifier(Arc::new(KeyCheck {
+        .with_custom_certificate_verifier(Arc::new(KeyVerifier {
             expected: Some(key(SERVER)),
         }))
         .with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certified(MEMBER))));
     let mut raw = raw_with(&server, old);
     let error = raw.write_all(b"GET").unwrap_err().to_string();
     assert!(error.contains("ProtocolVersion"), "{error}");
-    until(|| fault(&server, "net.tls-version") == 1);
+    wait_until(|| fault_count(&server, "net.tls-version") == 1);
 }
 
 #[test]
-fn what_is_no_tls_is_counted() {
+fn counts_plaintext_and_stalled_handshakes() {
     let (server, _host) = server(Limits::default());
     let mut stream = TcpStream::connect(server.address().unwrap()).unwrap();
     stream.write_all(b"GET / HTTP/1.1\r\n\r\n").unwrap();
     let mut end = Vec::new();
     stream.read_to_end(&mut end).ok();
-    until(|| fault(&server, "net.no-tls") == 1);
+    wait_until(|| fault_count(&server, "net.no-tls") == 1);
     let quick = Limits {
-        handshake: Duration::from_millis(50),
+        handshake_timeout: Duration::from_millis(50),
         ..Limits::default()
     };
     let (server, _host) = super::server(quick);
     let mut silent = TcpStream::connect(server.address().unwrap()).unwrap();
     silent.read_to_end(&mut end).ok();
-    until(|| fault(&server, "net.slow-handshake") == 1);
+    wait_until(|| fault_count(&server, "net.slow-handshake") == 1);
 }
 
-/// A key that signs nothing, for certificates of keys that nobody may have.
-struct Bare([u8; 32]);
+/// A public key with a dummy signer, for building certificates of invalid keys.
+struct UnsignedKey([u8; 32]);
 
-impl rcgen::PublicKeyData for Bare {
+impl rcgen::PublicKeyData for UnsignedKey {
     fn der_bytes(&self) -> &[u8] {
         &self.0
     }
@@ -128,29 +133,35 @@ impl rcgen::PublicKeyData for Bare {
     }
 }
 
-impl rcgen::SigningKey for Bare {
+impl rcgen::SigningKey for UnsignedKey {
     fn sign(&self, _message: &[u8]) -> Result<Vec<u8>, rcgen::Error> {
         Ok(vec![0; 64])
     }
 }
 
 #[test]
-fn only_certificates_of_good_ed25519_keys_have_a_key() {
+fn extracts_key_only_from_valid_ed25519_certificates() {
     assert_eq!(key_of(&certificate(MEMBER)), Ok(key(MEMBER)));
     let bare = |bytes: [u8; 32]| {
-        let made = rcgen::CertificateParams::default().self_signed(&Bare(bytes)).unwrap();
-        key_of(made.der())
+        let generated = rcgen::CertificateParams::default()
+            .self_signed(&UnsignedKey(bytes))
+            .unwrap();
+        key_of(generated.der())
     };
-    assert_eq!(bare(*key(STRANGER).as_bytes()), Ok(key(STRANGER)));
+    assert_eq!(bare(*key(UNKNOWN_PEER).as_bytes()), Ok(key(UNKNOWN_PEER)));
     let mut identity = [0; 32];
     identity[0] = 1;
-    assert_eq!(bare(identity), Err(KeyRefused::NoKey), "small order");
-    assert_eq!(bare([0xff; 32]), Err(KeyRefused::NoKey), "not canonical");
+    assert_eq!(bare(identity), Err(CertificateRejection::NoKey), "small order");
+    assert_eq!(bare([0xff; 32]), Err(CertificateRejection::NoKey), "not canonical");
     let curve = rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
-    let made = rcgen::CertificateParams::default().self_signed(&curve).unwrap();
-    assert_eq!(key_of(made.der()), Err(KeyRefused::NoKey), "another curve");
+    let generated = rcgen::CertificateParams::default().self_signed(&curve).unwrap();
+    assert_eq!(
+        key_of(generated.der()),
+        Err(CertificateRejection::NoKey),
+        "another curve"
+    );
     assert_eq!(
         key_of(&CertificateDer::from_slice(b"\x30\x03\x02\x01\x01")),
-        Err(KeyRefused::NoKey)
+        Err(CertificateRejection::NoKey)
     );
 }

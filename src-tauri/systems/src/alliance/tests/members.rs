@@ -1,83 +1,84 @@
-//! Who belongs.
+//! Scenarios for admitting, suspending and recognising alliance members.
 
 use super::{
-    FOUR, Tale, admits, decided, describes, in_force, is, judged, proposes, registers, says, stands, suspends, tale,
+    AllianceScenario, FOUR_OPERATORS, activate_set, admits, alliance_scenario, expect_decided_size, expect_status,
+    expect_value, proposes, registers, suspends, updates_profile, votes_on_member, votes_on_proposal,
 };
-use crate::testing::{Step, Story, World};
+use crate::testing::{Scenario, Step, World};
 use serde_json::{Value, json};
 
-/// Members come.
-fn admission() -> Vec<Tale> {
+/// Admission of new members.
+fn admission() -> Vec<AllianceScenario> {
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a stranger is refused until more than a third have admitted it",
             vec![
                 registers("S", "alliance.not-a-member"),
                 admits("M", "S", ""),
-                stands("S", "proposed"),
+                expect_status("S", "proposed"),
                 registers("S", "alliance.not-a-member"),
                 admits("M", "S", "alliance.vote-unchanged"),
                 admits("C", "S", ""),
-                stands("S", "admitted"),
-                is("alliance:member/^S", "/votes", json!([])),
+                expect_status("S", "admitted"),
+                expect_value("alliance:member/^S", "/votes", json!([])),
                 registers("S", ""),
-                describes("S", ""),
+                updates_profile("S", ""),
                 admits("B", "S", "alliance.vote-unchanged"),
             ],
         ),
-        tale(
+        alliance_scenario(
             &[("M", 1), ("C", 1), ("B", 1)],
             "exactly a third admits nobody",
             vec![
                 admits("M", "S", ""),
-                stands("S", "proposed"),
+                expect_status("S", "proposed"),
                 admits("C", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
             ],
         ),
-        tale(
+        alliance_scenario(
             &[("M", 5), ("C", 4), ("B", 3)],
             "weights count, not heads",
             vec![
                 admits("C", "S", ""),
-                stands("S", "proposed"),
+                expect_status("S", "proposed"),
                 admits("M", "T", ""),
-                stands("T", "admitted"),
+                expect_status("T", "admitted"),
             ],
         ),
     ]
 }
 
-/// Whose votes count, and which.
-fn votes() -> Vec<Tale> {
+/// Which votes count, and with what weight.
+fn votes() -> Vec<AllianceScenario> {
     vec![
-        tale(
+        alliance_scenario(
             &[("M", 1), ("M", 1), ("C", 1), ("B", 1), ("D", 1)],
             "an operator speaks with all its validators",
             vec![
                 admits("C", "T", ""),
-                stands("T", "proposed"),
+                expect_status("T", "proposed"),
                 admits("M", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "the last word of an operator counts",
             vec![
                 admits("M", "S", ""),
                 suspends("M", "S", ""),
-                is("alliance:member/^S", "/votes/0/standing", json!("suspended")),
-                is("alliance:member/^S", "/votes/1", json!(null)),
+                expect_value("alliance:member/^S", "/votes/0/standing", json!("suspended")),
+                expect_value("alliance:member/^S", "/votes/1", json!(null)),
                 admits("C", "S", ""),
-                stands("S", "proposed"),
+                expect_status("S", "proposed"),
                 admits("M", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "only operators vote",
             vec![
                 admits("M", "S", ""),
@@ -87,17 +88,17 @@ fn votes() -> Vec<Tale> {
                 suspends("S", "M", "alliance.operator-only"),
                 proposes("", "S", &[("VE", "S", 1)], "alliance.operator-only"),
                 proposes("p", "M", &[("VE", "E", 1)], ""),
-                says("S", true, "p", "alliance.operator-only"),
+                votes_on_proposal("S", true, "p", "alliance.operator-only"),
             ],
         ),
     ]
 }
 
-/// Who decides as an authority.
-fn authorities() -> Vec<Tale> {
-    let recognises = |who, rule| judged(who, "S", "authority", rule);
-    vec![tale(
-        &FOUR,
+/// Recognition of public authorities.
+fn authorities() -> Vec<AllianceScenario> {
+    let recognises = |who, rule| votes_on_member(who, "S", "authority", rule);
+    vec![alliance_scenario(
+        &FOUR_OPERATORS,
         "more than two thirds make an authority, and a word of more than a third takes it back",
         vec![
             admits("M", "S", ""),
@@ -106,22 +107,22 @@ fn authorities() -> Vec<Tale> {
             recognises("S", "alliance.operator-only"),
             recognises("M", ""),
             recognises("C", ""),
-            stands("S", "admitted"),
+            expect_status("S", "admitted"),
             recognises("B", ""),
-            stands("S", "authority"),
-            describes("S", ""),
+            expect_status("S", "authority"),
+            updates_profile("S", ""),
             admits("D", "S", ""),
-            stands("S", "authority"),
+            expect_status("S", "authority"),
             admits("M", "S", ""),
-            stands("S", "admitted"),
+            expect_status("S", "admitted"),
         ],
     )]
 }
 
-/// Members go, and come back.
-fn suspension() -> Vec<Tale> {
+/// Suspension and readmission.
+fn suspension() -> Vec<AllianceScenario> {
     vec![
-        tale(
+        alliance_scenario(
             &[("M", 1), ("C", 1), ("B", 1)],
             "exactly two thirds suspend nobody",
             vec![
@@ -130,30 +131,30 @@ fn suspension() -> Vec<Tale> {
                 registers("S", ""),
                 suspends("M", "S", ""),
                 suspends("C", "S", ""),
-                stands("S", "admitted"),
-                describes("S", ""),
+                expect_status("S", "admitted"),
+                updates_profile("S", ""),
                 suspends("B", "S", ""),
-                stands("S", "suspended"),
-                describes("S", "alliance.suspended"),
+                expect_status("S", "suspended"),
+                updates_profile("S", "alliance.suspended"),
             ],
         ),
-        tale(
+        alliance_scenario(
             &[("M", 4), ("C", 4), ("B", 2), ("D", 2)],
             "thirds are of the weight",
             vec![
                 admits("M", "S", ""),
-                stands("S", "proposed"),
+                expect_status("S", "proposed"),
                 admits("D", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
                 suspends("M", "S", ""),
                 suspends("C", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
                 suspends("D", "S", ""),
-                stands("S", "suspended"),
+                expect_status("S", "suspended"),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a suspended member is refused, and admitted again by more than a third",
             vec![
                 admits("M", "S", ""),
@@ -162,28 +163,28 @@ fn suspension() -> Vec<Tale> {
                 suspends("M", "S", ""),
                 suspends("C", "S", ""),
                 suspends("B", "S", ""),
-                describes("S", "alliance.suspended"),
+                updates_profile("S", "alliance.suspended"),
                 suspends("D", "S", "alliance.vote-unchanged"),
                 admits("B", "S", ""),
-                describes("S", "alliance.suspended"),
+                updates_profile("S", "alliance.suspended"),
                 admits("D", "S", ""),
-                stands("S", "admitted"),
-                describes("S", ""),
+                expect_status("S", "admitted"),
+                updates_profile("S", ""),
             ],
         ),
-        thief(),
+        stolen_key(),
     ]
 }
 
-/// A key of a member that is shut out may be stolen.
-fn thief() -> Tale {
+/// A suspended member can still revoke a stolen key.
+fn stolen_key() -> AllianceScenario {
     let clerk = json!({"key": "@K", "label": "clerk", "holder": "clerk", "kinds": ["*"]});
     let revokes = |key: &str, rule| {
         let body = json!({"key": format!("@{key}"), "reason": "stolen", "suspected_since": "2026-02-20T00:00:00.000Z"});
         Step("", "S", "parties.mandate-revoked", body, rule)
     };
-    tale(
-        &FOUR,
+    alliance_scenario(
+        &FOUR_OPERATORS,
         "a member that is shut out may still shut out a thief, and no thief the member",
         vec![
             admits("M", "S", ""),
@@ -211,16 +212,16 @@ fn thief() -> Tale {
                 json!({"key": "@T", "reason": "stolen"}),
                 "",
             ),
-            describes("S/T", "alliance.suspended"),
+            updates_profile("S/T", "alliance.suspended"),
         ],
     )
 }
 
-/// What operators still may, and no longer may.
-fn operators() -> Vec<Tale> {
+/// The rights of current and former operators.
+fn operators() -> Vec<AllianceScenario> {
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a vote can be taken back",
             vec![
                 admits("M", "S", ""),
@@ -228,81 +229,81 @@ fn operators() -> Vec<Tale> {
                 suspends("M", "S", ""),
                 suspends("C", "S", ""),
                 admits("M", "S", ""),
-                is("alliance:member/^S", "/votes/1", json!(null)),
+                expect_value("alliance:member/^S", "/votes/1", json!(null)),
                 suspends("B", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
                 suspends("M", "S", ""),
-                stands("S", "suspended"),
+                expect_status("S", "suspended"),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "an operator speaks and votes even when suspended",
             vec![
                 suspends("M", "D", ""),
                 suspends("C", "D", ""),
                 suspends("B", "D", ""),
-                stands("D", "suspended"),
-                describes("D", ""),
+                expect_status("D", "suspended"),
+                updates_profile("D", ""),
                 admits("D", "S", ""),
                 proposes("p", "D", &[("VE", "E", 1)], ""),
-                says("M", true, "p", ""),
+                votes_on_proposal("M", true, "p", ""),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "votes of who runs no validator any more count nothing",
             vec![
                 admits("M", "S", ""),
                 proposes("p", "C", &[("VM", "M", 0)], ""),
-                says("B", true, "p", ""),
-                says("D", true, "p", ""),
-                in_force(),
-                describes("M", "alliance.not-a-member"),
+                votes_on_proposal("B", true, "p", ""),
+                votes_on_proposal("D", true, "p", ""),
+                activate_set(),
+                updates_profile("M", "alliance.not-a-member"),
                 admits("C", "S", ""),
-                stands("S", "proposed"),
-                is("alliance:member/^S", "/votes/1", json!(null)),
+                expect_status("S", "proposed"),
+                expect_value("alliance:member/^S", "/votes/1", json!(null)),
                 admits("B", "S", ""),
-                stands("S", "admitted"),
+                expect_status("S", "admitted"),
             ],
         ),
     ]
 }
 
-/// From the ledger of one firm to one that several keep.
-fn founding() -> Vec<Tale> {
-    let solo = |promise, steps| (World::with(&["M", "B"]), Story(promise, steps));
+/// A solo ledger becomes an alliance ledger.
+fn solo_to_alliance() -> Vec<AllianceScenario> {
+    let solo = |title, steps| (World::with_parties(&["M", "B"]), Scenario(title, steps));
     vec![
         solo(
             "on the ledger of one firm everybody speaks",
             vec![
                 registers("S", ""),
-                describes("B", ""),
+                updates_profile("B", ""),
                 admits("B", "S", "alliance.operator-only"),
-                // Its own vote is all the weight there is.
+                // The founder holds all the weight.
                 suspends("M", "B", ""),
-                describes("B", ""),
+                updates_profile("B", ""),
             ],
         ),
         solo(
             "a ledger of one firm becomes one of several by the vote of its founder, and then asks who belongs",
             vec![
                 proposes("p", "M", &[("VC", "C", 1), ("VD", "D", 1)], ""),
-                decided(Some(3)),
-                describes("M", ""),
-                describes("B", "alliance.not-a-member"),
+                expect_decided_size(Some(3)),
+                updates_profile("M", ""),
+                updates_profile("B", "alliance.not-a-member"),
                 registers("C", "alliance.not-a-member"),
-                in_force(),
+                activate_set(),
                 registers("C", ""),
                 registers("S", "alliance.not-a-member"),
                 admits("M", "B", ""),
-                describes("B", "alliance.not-a-member"),
+                updates_profile("B", "alliance.not-a-member"),
                 admits("C", "B", ""),
-                describes("B", ""),
+                updates_profile("B", ""),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "what is asked is who speaks, before anything else",
             vec![
                 Step(
@@ -324,41 +325,41 @@ fn founding() -> Vec<Tale> {
     ]
 }
 
-/// A ledger of one firm that can be reached from now on.
-fn opening() -> Vec<Tale> {
+/// A solo ledger publishes its endpoint.
+fn endpoint_published() -> Vec<AllianceScenario> {
     let vote_key = crate::testing::key("V").public().to_string();
     let known = json!({"key": vote_key, "party": "@M", "weight": 1});
-    let mut seated = known.clone();
-    seated["seat"] = json!({"addresses": ["bern.example:4747"], "name": "Bern", "node": "@R"});
+    let mut with_endpoint = known.clone();
+    with_endpoint["seat"] = json!({"addresses": ["bern.example:4747"], "name": "Bern", "node": "@R"});
     let proposes = |change: &Value, rule| {
         let body = json!({"changes": [change], "reason": "r"});
         Step("", "M", "alliance.validators-proposed", body, rule)
     };
     let steps = vec![
         proposes(&known, "alliance.change-nothing"),
-        describes("B", ""),
-        proposes(&seated, ""),
-        proposes(&seated, "alliance.change-nothing"),
-        decided(Some(1)),
-        describes("M", ""),
-        describes("B", "alliance.not-a-member"),
+        updates_profile("B", ""),
+        proposes(&with_endpoint, ""),
+        proposes(&with_endpoint, "alliance.change-nothing"),
+        expect_decided_size(Some(1)),
+        updates_profile("M", ""),
+        updates_profile("B", "alliance.not-a-member"),
         registers("S", "alliance.not-a-member"),
         admits("M", "S", ""),
         registers("S", ""),
     ];
-    let promise = "a founder who says where it can be reached goes on deciding alone, and who belongs is asked";
-    vec![(World::with(&["M", "B"]), Story(promise, steps))]
+    let title = "a founder who says where it can be reached goes on deciding alone, and who belongs is asked";
+    vec![(World::with_parties(&["M", "B"]), Scenario(title, steps))]
 }
 
-pub(super) fn stories() -> Vec<Tale> {
+pub(super) fn scenarios() -> Vec<AllianceScenario> {
     [
         admission(),
         votes(),
         authorities(),
         suspension(),
         operators(),
-        founding(),
-        opening(),
+        solo_to_alliance(),
+        endpoint_published(),
     ]
     .into_iter()
     .flatten()

@@ -1,7 +1,7 @@
-//! Whatever operators say in whatever order: standings and sets are those of a second, plainer reckoning from what was said.
+//! Property test: for any sequence of operator votes, membership and validator sets match a simple reference model.
 
 use crate::alliance::records::MemberVote;
-use crate::alliance::state::{MemberStanding, decided};
+use crate::alliance::state::{MemberStatus, decided_validator_set};
 use crate::testing::{World, key, party};
 use crate::{Payload, State};
 use ledger::{Hash, Party, Time, ValidatorSet};
@@ -13,31 +13,31 @@ const OPERATORS: [&str; 4] = ["M", "C", "B", "D"];
 const OTHERS: [&str; 2] = ["S", "T"];
 
 #[derive(Clone, Debug)]
-enum Said {
-    Member { who: usize, whom: usize, wants: usize },
-    Proposes { who: usize, weight: u64 },
-    Votes { who: usize, which: usize, approve: bool },
-    Passes { days: i64 },
-    InForce,
+enum Action {
+    VoteOnMember { who: usize, member: usize, wants: usize },
+    Propose { who: usize, weight: u64 },
+    VoteOnProposal { who: usize, which: usize, approve: bool },
+    AdvanceTime { days: i64 },
+    ActivateSet,
 }
 
-fn said() -> impl Strategy<Value = Said> {
+fn action_strategy() -> impl Strategy<Value = Action> {
     prop_oneof![
-        4 => (0..4_usize, 0..2_usize, 0..3_usize).prop_map(|(who, whom, wants)| Said::Member { who, whom, wants }),
-        2 => (0..4_usize, 0..4_u64).prop_map(|(who, weight)| Said::Proposes { who, weight }),
+        4 => (0..4_usize, 0..2_usize, 0..3_usize).prop_map(|(who, target, wants)| Action::VoteOnMember { who, member: target, wants }),
+        2 => (0..4_usize, 0..4_u64).prop_map(|(who, weight)| Action::Propose { who, weight }),
         6 => (0..4_usize, 0..3_usize, prop::bool::weighted(0.7))
-            .prop_map(|(who, which, approve)| Said::Votes { who, which, approve }),
-        1 => (0..9_i64).prop_map(|days| Said::Passes { days }),
-        1 => Just(Said::InForce),
+            .prop_map(|(who, which, approve)| Action::VoteOnProposal { who, which, approve }),
+        1 => (0..9_i64).prop_map(|days| Action::AdvanceTime { days }),
+        1 => Just(Action::ActivateSet),
     ]
 }
 
-/// One proposal, and who said what to it last.
+/// A proposal with each operator's latest vote.
 struct Proposal {
     id: Hash,
     by: Party,
     until: Time,
-    said: BTreeMap<Party, bool>,
+    votes: BTreeMap<Party, bool>,
 }
 
 #[derive(Default)]
@@ -48,25 +48,25 @@ struct Model {
 }
 
 impl Model {
-    fn hears(&mut self, world: &World, now: Time) {
-        let (record, payload, _) = world.told.last().unwrap();
+    fn apply(&mut self, world: &World, now: Time) {
+        let (record, payload, _) = world.history.last().unwrap();
         let (set, by) = (&world.alliance.validators, *record.party());
         match payload {
             Payload::MemberVoted(vote) => {
-                let (standing, votes) = self.members.entry(vote.party).or_default();
+                let (status, votes) = self.members.entry(vote.party).or_default();
                 votes.insert(by, vote.standing);
                 let of = |wanted| weight(set, |one| votes.get(one) == Some(&wanted));
                 let admitted = of(MemberVote::Admitted) * 3 > set.weight();
                 let suspended = of(MemberVote::Suspended) * 3 > set.weight() * 2;
                 let authority = of(MemberVote::Authority) * 3 > set.weight() * 2;
-                let wishes = [
+                let thresholds = [
                     (authority, MemberVote::Authority),
                     (admitted, MemberVote::Admitted),
                     (suspended, MemberVote::Suspended),
                 ];
-                for (reached, wanted) in wishes {
-                    if reached && *standing != Some(wanted) {
-                        *standing = Some(wanted);
+                for (reached, wanted) in thresholds {
+                    if reached && *status != Some(wanted) {
+                        *status = Some(wanted);
                         votes.clear();
                         break;
                     }
@@ -76,41 +76,44 @@ impl Model {
                 id: record.id(),
                 by,
                 until: now.plus_millis(14 * 24 * 60 * 60 * 1000),
-                said: BTreeMap::from([(by, true)]),
+                votes: BTreeMap::from([(by, true)]),
             }),
             Payload::ValidatorsVoted(vote) => {
-                let meant = self
+                let target = self
                     .proposals
                     .iter_mut()
                     .find(|one| one.id == vote.proposal && now <= one.until);
-                meant.unwrap().said.insert(by, vote.approve);
+                target.unwrap().votes.insert(by, vote.approve);
             }
             _ => return,
         }
         self.proposals.retain(|one| now <= one.until);
-        let of = |one: &Proposal, word| weight(set, |operator| one.said.get(operator) == Some(&word));
+        let of = |one: &Proposal, approve| weight(set, |operator| one.votes.get(operator) == Some(&approve));
         if self.proposals.iter().any(|one| of(one, true) * 3 > set.weight() * 2) {
             self.decisions += 1;
             self.proposals.clear();
         }
         self.proposals
-            .retain(|one| of(one, false) * 3 < set.weight() && one.said.get(&one.by) == Some(&true));
+            .retain(|one| of(one, false) * 3 < set.weight() && one.votes.get(&one.by) == Some(&true));
     }
 
-    fn agrees(&self, world: &World, now: Time) {
-        for (whom, (standing, _)) in &self.members {
-            let Some(State::Member(member)) = world.entries.get(&ledger::Subject::member(whom)).map(|one| &*one.state)
+    fn assert_matches(&self, world: &World, now: Time) {
+        for (target, (status, _)) in &self.members {
+            let Some(State::Member(member)) = world
+                .entries
+                .get(&ledger::Subject::member(target))
+                .map(|one| &*one.state)
             else {
-                panic!("no member {whom}");
+                panic!("no member {target}");
             };
-            let expected = standing.map_or(MemberStanding::Proposed, MemberStanding::from);
+            let expected = status.map_or(MemberStatus::Proposed, MemberStatus::from);
             assert_eq!(member.standing, expected);
         }
-        let kept = match world.entries.get(&ledger::Subject::validators()).map(|one| &*one.state) {
+        let stored = match world.entries.get(&ledger::Subject::validators()).map(|one| &*one.state) {
             Some(State::Validators(validators)) => validators.proposals.clone(),
             _ => Vec::new(),
         };
-        let open: Vec<Hash> = kept.iter().filter(|one| one.is_open(now)).map(|one| one.id).collect();
+        let open: Vec<Hash> = stored.iter().filter(|one| one.is_open(now)).map(|one| one.id).collect();
         let expected = self.proposals.iter().filter(|one| now <= one.until);
         assert_eq!(open, expected.map(|one| one.id).collect::<Vec<_>>());
     }
@@ -121,14 +124,18 @@ fn weight(set: &ValidatorSet, counts: impl Fn(&Party) -> bool) -> u64 {
     those.map(|one| one.weight).sum()
 }
 
-fn speak(world: &mut World, said: &Said, ids: &[Hash]) -> bool {
-    let (who, kind, body) = match said {
-        Said::Member { who, whom, wants } => {
-            let standing = ["admitted", "suspended", "authority"][*wants];
-            let body = json!({"party": party(OTHERS[*whom]), "standing": standing, "reason": "r"});
+fn perform(world: &mut World, action: &Action, ids: &[Hash]) -> bool {
+    let (who, kind, body) = match action {
+        Action::VoteOnMember {
+            who,
+            member: target,
+            wants,
+        } => {
+            let status = ["admitted", "suspended", "authority"][*wants];
+            let body = json!({"party": party(OTHERS[*target]), "standing": status, "reason": "r"});
             (*who, "alliance.member-voted", body)
         }
-        Said::Proposes { who, weight } => {
+        Action::Propose { who, weight } => {
             let change = json!({"key": key("VE").public(), "party": party("E"), "weight": weight});
             (
                 *who,
@@ -136,7 +143,7 @@ fn speak(world: &mut World, said: &Said, ids: &[Hash]) -> bool {
                 json!({"changes": [change], "reason": "r"}),
             )
         }
-        Said::Votes { who, which, approve } => {
+        Action::VoteOnProposal { who, which, approve } => {
             let Some(id) = ids.iter().rev().nth(*which) else {
                 return false;
             };
@@ -146,43 +153,43 @@ fn speak(world: &mut World, said: &Said, ids: &[Hash]) -> bool {
                 json!({"proposal": id, "approve": approve}),
             )
         }
-        Said::Passes { days } => return !world.happens("days-pass", &json!(days)),
-        Said::InForce => {
+        Action::AdvanceTime { days } => return !world.run_directive("days-pass", &json!(days)),
+        Action::ActivateSet => {
             if let Some(state) = world.entries.get(&ledger::Subject::validators())
-                && let Some(set) = decided(&state.state)
+                && let Some(set) = decided_validator_set(&state.state)
             {
                 world.alliance.validators = set;
             }
             return false;
         }
     };
-    world.say("", OPERATORS[who], kind, body).is_ok()
+    world.submit("", OPERATORS[who], kind, body).is_ok()
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 96, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn standings_and_sets_are_what_a_second_reckoning_says(
+    fn state_matches_reference_model(
         weights in prop::array::uniform4(1..5_u64),
-        steps in prop::collection::vec(said(), 1..60),
+        steps in prop::collection::vec(action_strategy(), 1..60),
     ) {
         let operators: Vec<(&str, u64)> = OPERATORS.into_iter().zip(weights).collect();
-        let mut world = World::governed(&operators);
+        let mut world = World::with_validators(&operators);
         let (mut model, mut ids) = (Model::default(), Vec::new());
         let mut set = None;
         for step in &steps {
             let decisions = model.decisions;
-            if speak(&mut world, step, &ids) {
-                model.hears(&world, world.time());
-                let (record, payload, _) = world.told.last().unwrap();
+            if perform(&mut world, step, &ids) {
+                model.apply(&world, world.time());
+                let (record, payload, _) = world.history.last().unwrap();
                 if matches!(payload, Payload::ValidatorsProposed(_)) {
                     ids.push(record.id());
                 }
             }
-            model.agrees(&world, world.time());
+            model.assert_matches(&world, world.time());
             let state = world.entries.get(&ledger::Subject::validators());
-            let now = state.and_then(|entry| decided(&entry.state));
+            let now = state.and_then(|entry| decided_validator_set(&entry.state));
             prop_assert_eq!(now != set, model.decisions > decisions);
             set = now;
         }

@@ -1,12 +1,15 @@
-//! Validators caught.
+//! Scenarios for reporting double votes of validators.
 
-use super::{FOUR, Tale, admits, decided, describes, in_force, is, proposes, registers, says, tale};
+use super::{
+    AllianceScenario, FOUR_OPERATORS, activate_set, admits, alliance_scenario, expect_decided_size, expect_value,
+    proposes, registers, updates_profile, votes_on_proposal,
+};
 use crate::testing::{Step, key};
 use ledger::vote::{proposal_bytes, vote_bytes};
 use ledger::{DoubleVote, Hash, SignedProposal, SignedVote, VoteKind};
 use serde_json::{Value, json};
 
-const HERE: &[u8] = b"world";
+const NETWORK: &[u8] = b"world";
 
 /// A vote of the validator of that name on the ledger `network`.
 fn vote(name: &str, network: &[u8], kind: VoteKind, round: u32, block: Option<&[u8]>) -> SignedVote {
@@ -31,7 +34,7 @@ fn votes(name: &str, network: &[u8], kind: VoteKind, round: u32) -> Value {
 fn proposals(name: &str, round: u32) -> Value {
     let proposal = |block: &[u8]| {
         let block = Hash::of(block);
-        let signed = proposal_bytes(&Hash::of(HERE), 7, round, &block, None);
+        let signed = proposal_bytes(&Hash::of(NETWORK), 7, round, &block, None);
         let signature = key(name).sign(&signed);
         SignedProposal {
             block,
@@ -45,119 +48,119 @@ fn proposals(name: &str, round: u32) -> Value {
     json!({"proof": DoubleVote::of_proposals(proposal(b"one"), proposal(b"other"))})
 }
 
-fn shows(who: &'static str, body: Value, rule: &'static str) -> Step {
+fn reports(who: &'static str, body: Value, rule: &'static str) -> Step {
     Step("caught", who, "alliance.double-voted", body, rule)
 }
 
 fn precommits(name: &str, round: u32) -> Value {
-    votes(name, HERE, VoteKind::Precommit, round)
+    votes(name, NETWORK, VoteKind::Precommit, round)
 }
 
-fn shown() -> Vec<Tale> {
+fn valid_proofs() -> Vec<AllianceScenario> {
     let caught = "alliance:validator/^VD";
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a double vote is shown once",
             vec![
-                shows("M", precommits("VD", 0), ""),
-                is(caught, "/offences/0/kind", json!("precommit")),
-                is(caught, "/offences/0/height", json!(7)),
-                is(caught, "/offences/0/record", json!("#caught")),
-                shows("C", precommits("VD", 0), "alliance.offence-known"),
-                shows("C", votes("VD", HERE, VoteKind::Prevote, 0), ""),
-                shows("C", proposals("VD", 0), ""),
-                shows("C", precommits("VD", 1), ""),
-                is(caught, "/offences/1/kind", json!("prevote")),
-                is(caught, "/offences/2/kind", json!("proposal")),
-                is(caught, "/offences/3/round", json!(1)),
+                reports("M", precommits("VD", 0), ""),
+                expect_value(caught, "/offences/0/kind", json!("precommit")),
+                expect_value(caught, "/offences/0/height", json!(7)),
+                expect_value(caught, "/offences/0/record", json!("#caught")),
+                reports("C", precommits("VD", 0), "alliance.offence-known"),
+                reports("C", votes("VD", NETWORK, VoteKind::Prevote, 0), ""),
+                reports("C", proposals("VD", 0), ""),
+                reports("C", precommits("VD", 1), ""),
+                expect_value(caught, "/offences/1/kind", json!("prevote")),
+                expect_value(caught, "/offences/2/kind", json!("proposal")),
+                expect_value(caught, "/offences/3/round", json!(1)),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "any member shows it, a stranger does not",
             vec![
-                shows("S", precommits("VD", 0), "alliance.not-a-member"),
+                reports("S", precommits("VD", 0), "alliance.not-a-member"),
                 admits("M", "S", ""),
                 admits("C", "S", ""),
                 registers("S", ""),
-                shows("S", precommits("VD", 0), ""),
-                // Even the offender itself.
-                shows("D", precommits("VD", 1), ""),
+                reports("S", precommits("VD", 0), ""),
+                // Even the offender may report it.
+                reports("D", precommits("VD", 1), ""),
             ],
         ),
-        tale(&FOUR, "sixteen are kept", {
-            let mut steps: Vec<Step> = (0..16).map(|round| shows("M", precommits("VD", round), "")).collect();
-            steps.push(shows("M", precommits("VD", 16), "alliance.offences-full"));
+        alliance_scenario(&FOUR_OPERATORS, "sixteen are kept", {
+            let mut steps: Vec<Step> = (0..16).map(|round| reports("M", precommits("VD", round), "")).collect();
+            steps.push(reports("M", precommits("VD", 16), "alliance.offences-full"));
             steps
         }),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "the set is changed without the offender, whatever that says to it",
             vec![
-                shows("M", precommits("VD", 0), ""),
+                reports("M", precommits("VD", 0), ""),
                 proposes("p", "M", &[("VD", "D", 0)], ""),
-                says("D", false, "p", ""),
-                says("C", true, "p", ""),
-                says("B", true, "p", ""),
-                decided(Some(3)),
-                in_force(),
-                describes("D", "alliance.not-a-member"),
-                // It is listed, so what comes to light later is added.
-                shows("M", precommits("VD", 3), ""),
-                shows("M", precommits("VE", 0), "alliance.not-a-validator"),
+                votes_on_proposal("D", false, "p", ""),
+                votes_on_proposal("C", true, "p", ""),
+                votes_on_proposal("B", true, "p", ""),
+                expect_decided_size(Some(3)),
+                activate_set(),
+                updates_profile("D", "alliance.not-a-member"),
+                // The removed validator is already listed, so later evidence is still accepted.
+                reports("M", precommits("VD", 3), ""),
+                reports("M", precommits("VE", 0), "alliance.not-a-validator"),
             ],
         ),
     ]
 }
 
-/// Proofs that prove nothing.
-fn forged() -> Vec<Tale> {
+/// Invalid proofs are rejected.
+fn invalid_proofs() -> Vec<AllianceScenario> {
     let twice = |mut body: Value| {
         body["proof"]["second"] = body["proof"]["first"].clone();
         body
     };
-    let mut turned = precommits("VD", 0);
-    let first = turned["proof"]["first"].clone();
-    turned["proof"]["first"] = turned["proof"]["second"].clone();
-    turned["proof"]["second"] = first;
+    let mut swapped = precommits("VD", 0);
+    let first = swapped["proof"]["first"].clone();
+    swapped["proof"]["first"] = swapped["proof"]["second"].clone();
+    swapped["proof"]["second"] = first;
     let mut imputed = precommits("VE", 0);
     for vote in ["first", "second"] {
         imputed["proof"][vote]["key"] = json!("@VD");
     }
-    let one = vote("VD", HERE, VoteKind::Precommit, 0, Some(b"one"));
-    let two_rounds = DoubleVote::of_votes(one.clone(), vote("VD", HERE, VoteKind::Precommit, 1, None));
-    let two_kinds = DoubleVote::of_votes(one.clone(), vote("VD", HERE, VoteKind::Prevote, 0, None));
-    let two_keys = DoubleVote::of_votes(one, vote("VM", HERE, VoteKind::Precommit, 0, None));
-    let abroad = votes("VD", b"elsewhere", VoteKind::Precommit, 0);
+    let one = vote("VD", NETWORK, VoteKind::Precommit, 0, Some(b"one"));
+    let two_rounds = DoubleVote::of_votes(one.clone(), vote("VD", NETWORK, VoteKind::Precommit, 1, None));
+    let two_kinds = DoubleVote::of_votes(one.clone(), vote("VD", NETWORK, VoteKind::Prevote, 0, None));
+    let two_keys = DoubleVote::of_votes(one, vote("VM", NETWORK, VoteKind::Precommit, 0, None));
+    let other_network = votes("VD", b"elsewhere", VoteKind::Precommit, 0);
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "nobody is accused by what it did not sign",
             vec![
-                shows("M", imputed, "alliance.proof"),
-                shows("M", abroad, "alliance.proof"),
-                shows("M", twice(precommits("VD", 0)), "alliance.proof"),
-                shows("M", turned, "alliance.proof"),
-                shows("M", json!({"proof": two_rounds}), "alliance.proof"),
-                shows("M", json!({"proof": two_kinds}), "alliance.proof"),
-                shows("M", json!({"proof": two_keys}), "alliance.proof"),
-                shows("M", json!({"proof": {"form": "sealroad-double-vote.1"}}), "shared.body"),
-                is("alliance:validator/^VD", "", Value::Null),
+                reports("M", imputed, "alliance.proof"),
+                reports("M", other_network, "alliance.proof"),
+                reports("M", twice(precommits("VD", 0)), "alliance.proof"),
+                reports("M", swapped, "alliance.proof"),
+                reports("M", json!({"proof": two_rounds}), "alliance.proof"),
+                reports("M", json!({"proof": two_kinds}), "alliance.proof"),
+                reports("M", json!({"proof": two_keys}), "alliance.proof"),
+                reports("M", json!({"proof": {"form": "sealroad-double-vote.1"}}), "shared.body"),
+                expect_value("alliance:validator/^VD", "", Value::Null),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "keys of strangers do not fill the ledger",
             vec![
-                shows("M", precommits("VE", 0), "alliance.not-a-validator"),
-                shows("M", precommits("S", 0), "alliance.not-a-validator"),
-                is("alliance:validator/^VE", "", Value::Null),
+                reports("M", precommits("VE", 0), "alliance.not-a-validator"),
+                reports("M", precommits("S", 0), "alliance.not-a-validator"),
+                expect_value("alliance:validator/^VE", "", Value::Null),
             ],
         ),
     ]
 }
 
-pub(super) fn stories() -> Vec<Tale> {
-    [shown(), forged()].into_iter().flatten().collect()
+pub(super) fn scenarios() -> Vec<AllianceScenario> {
+    [valid_proofs(), invalid_proofs()].into_iter().flatten().collect()
 }

@@ -1,12 +1,13 @@
-//! Who validates.
+//! Scenarios for proposing and voting on changes of the validator set.
 
 use super::{
-    FOUR, Tale, admits, changes, days_pass, decided, describes, in_force, is, kept, proposes, registers, says, tale,
+    AllianceScenario, FOUR_OPERATORS, activate_set, admits, alliance_scenario, changes, days_pass, expect_decided_size,
+    expect_proposal_count, expect_value, proposes, registers, updates_profile, votes_on_proposal,
 };
 use crate::testing::Step;
 use serde_json::{Value, json};
 
-fn forms() -> Vec<Tale> {
+fn invalid_proposals() -> Vec<AllianceScenario> {
     let wrong = |body: Value, rule| Step("", "M", "alliance.validators-proposed", body, rule);
     let of = |of: &[(&str, &str, u64)]| changes(of);
     let mut backwards = of(&[("VE", "E", 1), ("WM", "M", 1)]);
@@ -14,8 +15,8 @@ fn forms() -> Vec<Tale> {
     let nine: Vec<Value> = (0..9)
         .map(|n| json!({"key": crate::testing::key(&format!("n{n}")).public().to_string(), "party": "@E", "weight": 1}))
         .collect();
-    vec![tale(
-        &FOUR,
+    vec![alliance_scenario(
+        &FOUR_OPERATORS,
         "a proposal has a form, and makes a difference",
         vec![
             wrong(json!({"changes": [], "reason": "r"}), "shared.list-length"),
@@ -41,111 +42,114 @@ fn forms() -> Vec<Tale> {
     )]
 }
 
-fn quorums() -> Vec<Tale> {
+fn quorums() -> Vec<AllianceScenario> {
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "more than two thirds change the set at once",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
-                decided(None),
-                says("C", true, "p", ""),
-                decided(None),
-                says("B", true, "p", ""),
-                decided(Some(5)),
-                is("alliance:validators", "/proposals", json!([])),
-                says("D", true, "p", "alliance.proposal-unknown"),
+                expect_decided_size(None),
+                votes_on_proposal("C", true, "p", ""),
+                expect_decided_size(None),
+                votes_on_proposal("B", true, "p", ""),
+                expect_decided_size(Some(5)),
+                expect_value("alliance:validators", "/proposals", json!([])),
+                votes_on_proposal("D", true, "p", "alliance.proposal-unknown"),
                 registers("E", "alliance.not-a-member"),
-                in_force(),
+                activate_set(),
                 registers("E", ""),
                 admits("E", "S", ""),
             ],
         ),
-        tale(
+        alliance_scenario(
             &[("M", 1), ("C", 1), ("B", 1)],
             "exactly two thirds change nothing",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
-                says("C", true, "p", ""),
-                decided(None),
-                says("B", true, "p", ""),
-                decided(Some(4)),
+                votes_on_proposal("C", true, "p", ""),
+                expect_decided_size(None),
+                votes_on_proposal("B", true, "p", ""),
+                expect_decided_size(Some(4)),
             ],
         ),
-        tale(
+        alliance_scenario(
             &[("M", 7), ("C", 2), ("B", 1)],
             "who has more than two thirds decides alone",
             vec![
                 proposes("", "C", &[("VE", "E", 1)], ""),
                 proposes("", "M", &[("VC", "C", 1), ("VM", "M", 1)], ""),
-                decided(Some(3)),
-                is("alliance:validators", "/proposals", json!([])),
+                expect_decided_size(Some(3)),
+                expect_value("alliance:validators", "/proposals", json!([])),
             ],
         ),
     ]
 }
 
-fn refusals() -> Vec<Tale> {
+fn no_votes() -> Vec<AllianceScenario> {
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "the last word on a proposal counts",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
-                says("M", true, "p", "alliance.vote-unchanged"),
-                says("C", true, "p", ""),
-                says("C", false, "p", ""),
-                says("C", false, "p", "alliance.vote-unchanged"),
-                says("B", true, "p", ""),
-                decided(None),
-                says("C", true, "p", ""),
-                decided(Some(5)),
+                votes_on_proposal("M", true, "p", "alliance.vote-unchanged"),
+                votes_on_proposal("C", true, "p", ""),
+                votes_on_proposal("C", false, "p", ""),
+                votes_on_proposal("C", false, "p", "alliance.vote-unchanged"),
+                votes_on_proposal("B", true, "p", ""),
+                expect_decided_size(None),
+                votes_on_proposal("C", true, "p", ""),
+                expect_decided_size(Some(5)),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a third that says no ends a proposal",
             [
-                vec![proposes("p", "M", &[("VE", "E", 1)], ""), says("C", false, "p", "")],
-                kept(1),
                 vec![
-                    says("B", false, "p", ""),
-                    says("D", true, "p", "alliance.proposal-unknown"),
+                    proposes("p", "M", &[("VE", "E", 1)], ""),
+                    votes_on_proposal("C", false, "p", ""),
                 ],
-                kept(0),
+                expect_proposal_count(1),
+                vec![
+                    votes_on_proposal("B", false, "p", ""),
+                    votes_on_proposal("D", true, "p", "alliance.proposal-unknown"),
+                ],
+                expect_proposal_count(0),
             ]
             .concat_steps(),
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "whoever made a proposal can withdraw it",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
-                says("C", true, "p", ""),
-                says("M", false, "p", ""),
-                says("B", true, "p", "alliance.proposal-unknown"),
+                votes_on_proposal("C", true, "p", ""),
+                votes_on_proposal("M", false, "p", ""),
+                votes_on_proposal("B", true, "p", "alliance.proposal-unknown"),
                 proposes("q", "M", &[("VE", "E", 2)], ""),
             ],
         ),
     ]
 }
 
-fn terms() -> Vec<Tale> {
+fn expiry_and_limits() -> Vec<AllianceScenario> {
     let five = [("M", 1), ("C", 1), ("B", 1), ("D", 1), ("E", 1)];
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a proposal waits fourteen days and no longer",
             [vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
                 days_pass(14),
-                says("C", true, "p", ""),
+                votes_on_proposal("C", true, "p", ""),
                 days_pass(1),
-                says("B", true, "p", "alliance.proposal-unknown"),
-                is("alliance:validators", "/proposals/0/by", json!("@M")),
+                votes_on_proposal("B", true, "p", "alliance.proposal-unknown"),
+                expect_value("alliance:validators", "/proposals/0/by", json!("@M")),
                 proposes("q", "M", &[("VE", "E", 1)], ""),
-                is("alliance:validators", "/proposals/1", Value::Null),
-                is(
+                expect_value("alliance:validators", "/proposals/1", Value::Null),
+                expect_value(
                     "alliance:validators",
                     "/proposals/0/until",
                     json!("2026-03-30T12:00:00.000Z"),
@@ -153,27 +157,27 @@ fn terms() -> Vec<Tale> {
             ]]
             .concat_steps(),
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "of two proposals one passes, and the other, made for the set as it was, is gone",
             [
                 vec![
                     proposes("p", "M", &[("VE", "E", 1)], ""),
                     proposes("q", "C", &[("VD", "D", 0)], ""),
                 ],
-                kept(2),
+                expect_proposal_count(2),
                 vec![
-                    says("B", true, "p", ""),
-                    says("B", true, "q", ""),
-                    says("M", true, "q", ""),
-                    decided(Some(3)),
-                    says("C", true, "p", "alliance.proposal-unknown"),
+                    votes_on_proposal("B", true, "p", ""),
+                    votes_on_proposal("B", true, "q", ""),
+                    votes_on_proposal("M", true, "q", ""),
+                    expect_decided_size(Some(3)),
+                    votes_on_proposal("C", true, "p", "alliance.proposal-unknown"),
                 ],
-                kept(0),
+                expect_proposal_count(0),
             ]
             .concat_steps(),
         ),
-        tale(
+        alliance_scenario(
             &five,
             "four proposals wait, one of each operator",
             [
@@ -184,85 +188,85 @@ fn terms() -> Vec<Tale> {
                     proposes("", "B", &[("WM", "M", 3)], ""),
                     proposes("", "D", &[("WM", "M", 4)], ""),
                 ],
-                kept(4),
+                expect_proposal_count(4),
                 vec![
                     proposes("", "E", &[("WM", "M", 5)], "alliance.proposals-full"),
-                    says("M", false, "p", ""),
+                    votes_on_proposal("M", false, "p", ""),
                     proposes("", "E", &[("WM", "M", 5)], ""),
                 ],
-                kept(4),
+                expect_proposal_count(4),
             ]
             .concat_steps(),
         ),
     ]
 }
 
-fn waiting() -> Vec<Tale> {
-    vec![tale(
-        &FOUR,
+fn pending_set() -> Vec<AllianceScenario> {
+    vec![alliance_scenario(
+        &FOUR_OPERATORS,
         "while a set decided on is not in force, nothing is proposed",
         vec![
             proposes("p", "M", &[("VE", "E", 1)], ""),
-            says("C", true, "p", ""),
-            says("B", true, "p", ""),
+            votes_on_proposal("C", true, "p", ""),
+            votes_on_proposal("B", true, "p", ""),
             proposes("", "D", &[("VD", "D", 2)], "alliance.change-pending"),
-            in_force(),
+            activate_set(),
             proposes("", "D", &[("VD", "D", 2)], ""),
         ],
     )]
 }
 
-fn changed_sets() -> Vec<Tale> {
+fn changed_sets() -> Vec<AllianceScenario> {
     vec![
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "a validator gets another key: the old one goes, the new one comes with its weight",
             vec![
                 proposes("p", "M", &[("VM", "M", 0), ("WM", "M", 1)], ""),
-                says("C", true, "p", ""),
-                says("D", true, "p", ""),
-                decided(Some(4)),
-                in_force(),
-                describes("M", ""),
+                votes_on_proposal("C", true, "p", ""),
+                votes_on_proposal("D", true, "p", ""),
+                expect_decided_size(Some(4)),
+                activate_set(),
+                updates_profile("M", ""),
                 proposes("q", "C", &[("VM", "M", 0)], "alliance.validator-unknown"),
                 proposes("q", "C", &[("WM", "M", 0)], ""),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "an operator goes: it votes no more, and speaks no more unless it is a member",
             vec![
                 proposes("p", "M", &[("VD", "D", 0)], ""),
-                says("D", false, "p", ""),
-                says("B", true, "p", ""),
-                says("C", true, "p", ""),
-                decided(Some(3)),
+                votes_on_proposal("D", false, "p", ""),
+                votes_on_proposal("B", true, "p", ""),
+                votes_on_proposal("C", true, "p", ""),
+                expect_decided_size(Some(3)),
                 admits("D", "S", ""),
-                in_force(),
+                activate_set(),
                 admits("D", "T", "alliance.not-a-member"),
                 admits("M", "D", ""),
                 admits("C", "D", ""),
-                describes("D", ""),
+                updates_profile("D", ""),
                 admits("D", "T", "alliance.operator-only"),
             ],
         ),
-        tale(
-            &FOUR,
+        alliance_scenario(
+            &FOUR_OPERATORS,
             "the next change starts from the set in force",
             vec![
                 proposes("p", "M", &[("VE", "E", 1)], ""),
-                says("C", true, "p", ""),
-                says("B", true, "p", ""),
-                in_force(),
+                votes_on_proposal("C", true, "p", ""),
+                votes_on_proposal("B", true, "p", ""),
+                activate_set(),
                 registers("E", ""),
                 proposes("q", "E", &[("VD", "D", 0)], ""),
-                says("M", true, "q", ""),
-                says("C", true, "q", ""),
-                says("B", true, "q", ""),
-                decided(Some(4)),
-                in_force(),
-                describes("E", ""),
-                describes("D", "alliance.not-a-member"),
+                votes_on_proposal("M", true, "q", ""),
+                votes_on_proposal("C", true, "q", ""),
+                votes_on_proposal("B", true, "q", ""),
+                expect_decided_size(Some(4)),
+                activate_set(),
+                updates_profile("E", ""),
+                updates_profile("D", "alliance.not-a-member"),
             ],
         ),
     ]
@@ -278,9 +282,16 @@ impl<const N: usize> Steps for [Vec<Step>; N] {
     }
 }
 
-pub(super) fn stories() -> Vec<Tale> {
-    [forms(), quorums(), refusals(), terms(), waiting(), changed_sets()]
-        .into_iter()
-        .flatten()
-        .collect()
+pub(super) fn scenarios() -> Vec<AllianceScenario> {
+    [
+        invalid_proposals(),
+        quorums(),
+        no_votes(),
+        expiry_and_limits(),
+        pending_set(),
+        changed_sets(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }

@@ -1,38 +1,38 @@
-//! What contracts are abused for: to write into them, to make others pay, to get rid of a debt.
+//! Scenarios of abuse: writing to another's contract, making a guarantor pay, or evading a debt.
 
 use super::listed;
 use super::told::{
-    CONTRACT, agree, bound, carried_by_c, claim, corrected, deposit, dispute, late, once, pass, settle, short, step,
-    story,
+    CONTRACT, accept_settlement, accepted_contract, advance_days, arrival_correction, carried_by_c, claim, deposit,
+    dispute, late, offer_settlement, once, scenario_from_parts, short, step,
 };
 use crate::testing::trade::{self, ORDER, SHIPMENT};
-use crate::testing::{Step, Story, amount, day, place};
+use crate::testing::{Scenario, Step, amount, day, place};
 use serde_json::json;
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
-        inspected(),
-        settled_high(),
-        left_by_debtor(),
-        left_by_creditor(),
-        hidden(),
-        friendly(),
-        settled_late(),
-        met_in_part(),
-        fetched(),
+        unnamed_inspector(),
+        inflated_settlement(),
+        cancelled_by_debtor(),
+        cancelled_by_creditor(),
+        hidden_claim(),
+        colluding_carrier(),
+        settlement_after_correction(),
+        partly_met_dispute(),
+        collected_by_buyer(),
     ]
 }
 
-fn inspected() -> Story {
+fn unnamed_inspector() -> Scenario {
     let inspects = |who, rule| {
         let body = json!({"about": "lot:@M:COVERS", "outcome": "failed", "contract": CONTRACT, "at": day(12)});
         step("", who, "supply-chain.inspected", body, rule)
     };
     let failed = once(json!({"failed": {"inspector": "@T"}}), 100);
-    story(
+    scenario_from_parts(
         "only who is named inspects for a contract",
         vec![
-            bound(json!([failed])),
+            accepted_contract(json!([failed])),
             vec![
                 inspects("C", "contracts.inspector"),
                 inspects("T", ""),
@@ -42,29 +42,29 @@ fn inspected() -> Story {
     )
 }
 
-/// A guarantor would pay what both sides make up.
-fn settled_high() -> Story {
-    story(
+/// A guarantor would have to pay a settlement that both sides inflate.
+fn inflated_settlement() -> Scenario {
+    scenario_from_parts(
         "nobody settles on more than a clause has come to",
         vec![
-            bound(json!([late(0)])),
+            accepted_contract(json!([late(0)])),
             carried_by_c(25),
             vec![
                 claim("five", "B", (0, 250), ""),
-                settle("", "M", ("five", 251), "contracts.settle-most"),
-                settle("all", "M", ("five", 250), ""),
-                corrected("C", 23),
-                agree("B", "all", "contracts.settle-most"),
+                offer_settlement("", "M", ("five", 251), "contracts.settle-most"),
+                offer_settlement("all", "M", ("five", 250), ""),
+                arrival_correction("C", 23),
+                accept_settlement("B", "all", "contracts.settle-most"),
             ],
         ],
     )
 }
 
-fn left_by_debtor() -> Story {
-    story(
+fn cancelled_by_debtor() -> Scenario {
+    scenario_from_parts(
         "who lets an order go still owes its deposit",
         vec![
-            bound(json!([deposit()])),
+            accepted_contract(json!([deposit()])),
             vec![
                 step("", "B", "marketplace.declined", json!({ "order": ORDER }), ""),
                 claim("", "M", (0, 2_000), ""),
@@ -73,11 +73,11 @@ fn left_by_debtor() -> Story {
     )
 }
 
-fn left_by_creditor() -> Story {
-    story(
+fn cancelled_by_creditor() -> Scenario {
+    scenario_from_parts(
         "who lets an order go wants no deposit for it",
         vec![
-            bound(json!([deposit()])),
+            accepted_contract(json!([deposit()])),
             vec![
                 step("", "M", "marketplace.declined", json!({ "order": ORDER }), ""),
                 claim("", "M", (0, 2_000), "contracts.reckoned"),
@@ -86,31 +86,31 @@ fn left_by_creditor() -> Story {
     )
 }
 
-/// B counts so many covers on a day; the second time instead of what it had counted.
-pub(super) fn counts(many: i64, instead: Option<i64>, on: u32) -> Step {
-    let lines = |many| json!([{"product": "product:@M:COVER", "received": amount(many, "H87")}]);
-    let mut body = json!({"order": ORDER, "shipment": SHIPMENT, "lines": lines(many), "at": day(on)});
+/// B's goods receipt for a number of covers on a day, optionally replacing an earlier count.
+pub(super) fn goods_receipt(quantity: i64, instead: Option<i64>, on: u32) -> Step {
+    let lines = |quantity| json!([{"product": "product:@M:COVER", "received": amount(quantity, "H87")}]);
+    let mut body = json!({"order": ORDER, "shipment": SHIPMENT, "lines": lines(quantity), "at": day(on)});
     if let Some(before) = instead {
         body["instead"] = lines(before);
     }
     step("", "B", "marketplace.received", body, "")
 }
 
-/// B says that all covers have come, until M could no longer dispute what was claimed.
-fn hidden() -> Story {
+/// B reports full receipt until M's dispute period is over, then corrects it.
+fn hidden_claim() -> Scenario {
     let met = json!({"contract": CONTRACT, "clause": 0});
-    story(
+    scenario_from_parts(
         "nobody hides a claim until it can no longer be disputed",
         vec![
-            bound(json!([short()])),
+            accepted_contract(json!([short()])),
             carried_by_c(19),
             vec![
-                counts(18, None, 19),
+                goods_receipt(18, None, 19),
                 claim("hidden", "B", (0, 1_000), ""),
-                counts(20, Some(18), 19),
+                goods_receipt(20, Some(18), 19),
                 dispute("M", "hidden", "contracts.claim-gone"),
-                pass(11),
-                counts(18, Some(20), 19),
+                advance_days(11),
+                goods_receipt(18, Some(20), 19),
                 step("", "B", "contracts.met", met, "contracts.nothing-due"),
                 claim("anew", "B", (0, 1_000), ""),
                 dispute("M", "anew", ""),
@@ -119,15 +119,15 @@ fn hidden() -> Story {
     )
 }
 
-/// C says that the goods came in time; B has them two weeks later.
-fn friendly() -> Story {
-    story(
+/// C reports a timely arrival; B receives the goods two weeks later.
+fn colluding_carrier() -> Scenario {
+    scenario_from_parts(
         "a carrier that is the seller's friend keeps nobody from a claim",
         vec![
-            bound(json!([late(0)])),
+            accepted_contract(json!([late(0)])),
             carried_by_c(11),
             vec![
-                counts(20, None, 25),
+                goods_receipt(20, None, 25),
                 claim("", "B", (0, 200), "contracts.reckoned"),
                 claim("", "B", (0, 250), ""),
             ],
@@ -135,44 +135,44 @@ fn friendly() -> Story {
     )
 }
 
-/// C says that the goods came in time after all, when their delay is due.
-fn settled_late() -> Story {
-    story(
+/// C corrects the arrival to a timely one after the penalty has become due.
+fn settlement_after_correction() -> Scenario {
+    scenario_from_parts(
         "what is due can be settled, whatever a carrier says then",
         vec![
-            bound(json!([late(0)])),
+            accepted_contract(json!([late(0)])),
             carried_by_c(25),
             vec![
                 claim("five", "B", (0, 250), ""),
-                pass(11),
-                corrected("C", 19),
-                settle("", "M", ("five", 251), "contracts.settle-most"),
-                settle("half", "M", ("five", 125), ""),
-                agree("B", "half", ""),
+                advance_days(11),
+                arrival_correction("C", 19),
+                offer_settlement("", "M", ("five", 251), "contracts.settle-most"),
+                offer_settlement("half", "M", ("five", 125), ""),
+                accept_settlement("B", "half", ""),
             ],
         ],
     )
 }
 
-/// B says that one of two missing covers has come and that the other is met, and then that neither is true.
-fn met_in_part() -> Story {
+/// B reports that one of two missing covers arrived and marks the rest as met, then retracts the receipt.
+fn partly_met_dispute() -> Scenario {
     let met = |rule| {
         let body = json!({"contract": CONTRACT, "clause": 0});
         step("", "B", "contracts.met", body, rule)
     };
-    story(
+    scenario_from_parts(
         "nobody gets rid of a dispute by saying that a part is met",
         vec![
-            bound(json!([short()])),
+            accepted_contract(json!([short()])),
             carried_by_c(19),
             vec![
-                counts(18, None, 19),
+                goods_receipt(18, None, 19),
                 claim("missing", "B", (0, 1_000), ""),
                 dispute("M", "missing", ""),
-                pass(11),
-                counts(19, Some(18), 19),
+                advance_days(11),
+                goods_receipt(19, Some(18), 19),
                 met(""),
-                counts(18, Some(19), 19),
+                goods_receipt(18, Some(19), 19),
                 met("contracts.nothing-due"),
                 claim("anew", "B", (0, 1_000), ""),
                 dispute("M", "anew", ""),
@@ -181,23 +181,23 @@ fn met_in_part() -> Story {
     )
 }
 
-/// B fetches the goods in two parts, and has counted the first. The second leaves on the 25th.
-fn fetched() -> Story {
+/// B collects the goods in two parts and has counted the first. The second leaves on the 25th.
+fn collected_by_buyer() -> Scenario {
     let second = "shipment:@B:F2";
-    let mut first = listed::counts("shipment:@B:F1", 10);
+    let mut first = listed::receipt_step("shipment:@B:F1", 10);
     first.3["at"] = day(15);
     let mut packed = trade::plan_and_pack().remove(1);
     for (member, value) in [("shipment", json!(second)), ("place", place("DEDUI")), ("at", day(25))] {
         packed.3[member] = value;
     }
     let left = json!({"shipment": second, "place": place("DEDUI"), "at": day(25), "mode": "rail"});
-    story(
+    scenario_from_parts(
         "a claim on what the buyer fetches can be disputed before the buyer has counted it",
         vec![
-            bound(json!([late(0)])),
+            accepted_contract(json!([late(0)])),
             vec![
-                listed::plans("B", "F1"),
-                listed::plans("B", "F2"),
+                listed::plan_step("B", "F1"),
+                listed::plan_step("B", "F2"),
                 first,
                 packed,
                 step("", "B", "logistics.departed", left, ""),

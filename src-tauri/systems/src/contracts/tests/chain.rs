@@ -1,12 +1,12 @@
-//! What other rooms record moves a contract, and nobody tells it: the records are told as their authors say them.
+//! Scenarios in which customs and payment records reach a contract by propagation, without naming it.
 
-use super::told::{CONTRACT, bound, carried_by_c, claim, late, pass, step, story};
+use super::told::{CONTRACT, accepted_contract, advance_days, carried_by_c, claim, late, scenario_from_parts, step};
 use crate::testing::trade::{ORDER, SHIPMENT};
-use crate::testing::{Step, Story, amount, day};
+use crate::testing::{Scenario, Step, amount, day};
 use serde_json::json;
 
-/// An officer at the border makes a delay of five days one of three.
-pub(super) fn held() -> Story {
+/// A customs hold reduces a delay of five days to three.
+pub(super) fn customs_hold() -> Scenario {
     let line = json!({"product": "product:@M:COVER", "tariff": "630221", "description": "Quilt covers of cotton", "origin": "CN",
         "quantity": amount(20, "H87"), "net_grams": 10_000, "gross_grams": 11_000, "procedures": [], "identifiers": {}, "certificates": []});
     let declaration = json!({"regime": "eu-h1", "authority": "@D", "transport_document": "RR123456785CN", "packages": 1,
@@ -18,10 +18,10 @@ pub(super) fn held() -> Story {
             "basis": "Regulation (EU) No 952/2013, Article 188", "reason": {"en": "Random check"}, "at_fault": false, "at": day(on)});
         step("", "D", "customs.decided", body, "")
     };
-    story(
+    scenario_from_parts(
         "time that customs takes is left out",
         vec![
-            bound(json!([late(0)])),
+            accepted_contract(json!([late(0)])),
             carried_by_c(25),
             vec![
                 step("filed", "M", "customs.filed", filed, ""),
@@ -34,8 +34,8 @@ pub(super) fn held() -> Story {
     )
 }
 
-/// An invoice that was due at the end of March is paid on the second of April; the buyer said so before the seller did.
-pub(super) fn paid_late() -> Story {
+/// An invoice due at the end of March is paid on 2 April; the buyer reports it before the seller confirms.
+pub(super) fn paid_late() -> Scenario {
     let unpaid = json!({"when": {"unpaid": {"grace": 0}}, "owes": {"per-day": {"share": 10, "cap": 500}}});
     let amount = json!({"amount": {"amount": 45_000, "currency": "EUR"}});
     let invoiced = json!({"number": "R1", "order": ORDER, "due": "2026-03-31T00:00:00.000Z", "~": amount});
@@ -46,15 +46,15 @@ pub(super) fn paid_late() -> Story {
     let on = |day: u32| json!({"time": format!("2026-04-{day:02}T00:00:00.000Z"), "zone": "+02:00"});
     let paid = json!({"invoice": "invoice:@M:R1", "at": on(2)});
     let confirmed = json!({"invoice": "invoice:@M:R1", "payment": "#paid", "whole": true, "at": on(3)});
-    story(
+    scenario_from_parts(
         "money that comes late costs the buyer",
         vec![
-            bound(json!([unpaid])),
+            accepted_contract(json!([unpaid])),
             vec![
                 step("", "M", "marketplace.invoiced", invoiced, ""),
-                pass(34),
+                advance_days(34),
                 step("paid", "B", "marketplace.paid", paid, ""),
-                // As the buyer says, or as if it had said nothing: that is disputed from the start.
+                // The claim may follow the buyer's report or ignore it; the latter is disputed from the start.
                 claims(30, "contracts.reckoned"),
                 claims(50, ""),
                 claims(20, ""),

@@ -1,16 +1,16 @@
-//! What both sides change of an order that has a contract.
+//! Scenarios for agreed changes to an order that has a contract.
 
-use super::told::{bound, once, step, story};
-use crate::supply_chain::tests::but;
-use crate::testing::trade::{self, BY, ORDER};
-use crate::testing::{Step, Story, amount};
+use super::told::{accepted_contract, once, scenario_from_parts, step};
+use crate::supply_chain::tests::with_field;
+use crate::testing::trade::{self, DEADLINE, ORDER};
+use crate::testing::{Scenario, Step, amount};
 use serde_json::{Value, json};
 
-pub(super) fn stories() -> Vec<Story> {
-    vec![lines()]
+pub(super) fn scenarios() -> Vec<Scenario> {
+    vec![too_many_lines()]
 }
 
-/// B offers a change, with prices for so many lines, and M agrees if no rule refuses it.
+/// B offers a change with `prices` line prices, and M accepts unless `rule` rejects it.
 fn change(change: &Value, prices: usize, rule: &'static str) -> Vec<Step> {
     let prices = json!({"currency": "EUR", "freight": 0, "lines": vec![100; prices]});
     let offered = json!({"order": ORDER, "change": change, "~": {"prices": prices}});
@@ -21,8 +21,8 @@ fn change(change: &Value, prices: usize, rule: &'static str) -> Vec<Step> {
     ]
 }
 
-/// An order that grows beyond what its contract can hold is not changed.
-fn lines() -> Story {
+/// An order change that would not fit in the contract is rejected.
+fn too_many_lines() -> Scenario {
     let products = |many: usize| {
         let line = |n| json!({"product": format!("product:@M:P{n}"), "quantity": amount(1, "H87")});
         json!({"lines": (0..many).map(line).collect::<Vec<_>>()})
@@ -31,12 +31,15 @@ fn lines() -> Story {
         let body = json!({"number": format!("P{n}"), "name": {"en": "Cover"}, "unit": "H87"});
         step("", "M", "supply-chain.product-defined", body, "")
     });
-    let later = json!({"delivery": but(trade::delivery(), "by", json!("2026-03-20T12:00:00.000Z"))});
-    let certified = once(json!({"uncertified": {"standard": "x".repeat(100), "by": BY}}), 100);
-    story(
+    let later = json!({"delivery": with_field(trade::delivery(), "by", json!("2026-03-20T12:00:00.000Z"))});
+    let certified = once(
+        json!({"uncertified": {"standard": "x".repeat(100), "by": DEADLINE}}),
+        100,
+    );
+    scenario_from_parts(
         "lines that both agree on have room in the contract",
         vec![
-            bound(json!(vec![certified; 8])),
+            accepted_contract(json!(vec![certified; 8])),
             defined.collect(),
             change(&later, 0, ""),
             change(&products(20), 20, "contracts.full"),

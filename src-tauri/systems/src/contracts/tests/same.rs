@@ -1,42 +1,49 @@
-//! What holds whatever is heard, and in whatever order.
+//! Property tests of clause evaluation for arbitrary events in any order.
 
-use super::heard::{Heard, Listener, counts, decides, has_money, invoices, late, moves, pays, plans, time};
+use super::heard::{
+    ContractHarness, TestEvent, decision_event, invoice_event, late_delivery_clause, movement_event,
+    payment_confirmed_event, payment_event, plan_event, receipt_event, time,
+};
 use crate::State;
-use crate::contracts::reckon::{Words, reckon};
+use crate::contracts::reckon::{TrustLevel, evaluate_clause};
 use proptest::prelude::*;
 
-/// What becomes of a shipment: who carries it, when it comes, if it does, and when the buyer counts it.
-fn sent(who: &str, number: usize, (by_seller, came, counted): (bool, Option<u32>, Option<u32>)) -> Vec<Vec<Heard>> {
+/// The events of a shipment: its carrier, its arrival day and the day the buyer counts it, if any.
+fn shipment_events(
+    who: &str,
+    number: usize,
+    (by_seller, came, counted): (bool, Option<u32>, Option<u32>),
+) -> Vec<Vec<TestEvent>> {
     let subject = format!("shipment:@{who}:S{number}");
     let carrier = if by_seller { "M" } else { "C" };
     let arrives = |day: u32| {
         let label = format!("{subject} arrives");
-        moves(
+        movement_event(
             &label,
             carrier,
             "logistics.arrived",
             (&subject, "DEDUI", &day.to_string()),
         )
     };
-    let receipt = |day: u32| counts(&format!("{subject} counted"), &subject, (10, 1), &day.to_string());
+    let receipt = |day: u32| receipt_event(&format!("{subject} counted"), &subject, (10, 1), &day.to_string());
     vec![
         came.map(arrives).into_iter().collect(),
         counted.map(receipt).into_iter().collect(),
     ]
 }
 
-/// A time in which customs holds goods, if it ends.
-fn held(number: usize, (at_fault, from, long): (bool, u32, Option<u32>)) -> Vec<Heard> {
+/// The events of a customs hold, with its release if there is one.
+fn customs_events(number: usize, (at_fault, from, long): (bool, u32, Option<u32>)) -> Vec<TestEvent> {
     let filing = format!("filing:@M:F{number}");
     let decision = |what: &str, at_fault, day: u32| {
-        decides(&format!("{filing} {what}"), (&filing, what, at_fault), &day.to_string())
+        decision_event(&format!("{filing} {what}"), (&filing, what, at_fault), &day.to_string())
     };
     let release = long.map(|long| decision("release", false, (from + long).min(31)));
     [decision("hold", at_fault, from)].into_iter().chain(release).collect()
 }
 
-/// Who plans the shipments of an order, and things that happen to it; none depends on another.
-fn trade() -> impl Strategy<Value = (&'static str, Vec<Vec<Heard>>)> {
+/// Generates the party that plans an order's shipments, and independent groups of events.
+fn trade_strategy() -> impl Strategy<Value = (&'static str, Vec<Vec<TestEvent>>)> {
     let who = prop::sample::select(vec!["M", "B"]);
     let day = || prop::option::of(10..31_u32);
     let shipments = prop::collection::vec((any::<bool>(), day(), day()), 0..4);
@@ -45,61 +52,64 @@ fn trade() -> impl Strategy<Value = (&'static str, Vec<Vec<Heard>>)> {
         let shipments = shipments
             .into_iter()
             .enumerate()
-            .flat_map(|(number, what)| sent(who, number, what));
-        let holds = holds.into_iter().enumerate().map(|(number, what)| held(number, what));
-        let paid = paid.map(|day| vec![pays("R1", &day.to_string())]);
-        let confirmed = confirmed.map(|day| vec![has_money("R1", true, &day.to_string())]);
+            .flat_map(|(number, what)| shipment_events(who, number, what));
+        let holds = holds
+            .into_iter()
+            .enumerate()
+            .map(|(number, what)| customs_events(number, what));
+        let paid = paid.map(|day| vec![payment_event("R1", &day.to_string())]);
+        let confirmed = confirmed.map(|day| vec![payment_confirmed_event("R1", true, &day.to_string())]);
         (who, shipments.chain(holds).chain(paid).chain(confirmed).collect())
     })
 }
 
-fn heard(who: &'static str, things: &[Vec<Heard>]) -> Listener {
-    let mut listener = Listener::with(&late(1, true));
-    let before = (0..4).map(|number| plans(who, &format!("S{number}"), "B"));
-    before.for_each(|heard| listener.hear(&heard));
-    listener.hear(&invoices("R1", "20"));
-    things.iter().flatten().for_each(|heard| listener.hear(heard));
-    listener
+fn harness_after(who: &'static str, event_groups: &[Vec<TestEvent>]) -> ContractHarness {
+    let mut harness = ContractHarness::with_clause(&late_delivery_clause(1, true));
+    let before = (0..4).map(|number| plan_event(who, &format!("S{number}"), "B"));
+    before.for_each(|event| harness.apply(&event));
+    harness.apply(&invoice_event("R1", "20"));
+    event_groups.iter().flatten().for_each(|event| harness.apply(event));
+    harness
 }
 
-fn bytes(who: &'static str, things: &[Vec<Heard>]) -> Vec<u8> {
-    State::Contract(Box::new(heard(who, things).contract)).to_canonical()
+fn state_bytes(who: &'static str, event_groups: &[Vec<TestEvent>]) -> Vec<u8> {
+    State::Contract(Box::new(harness_after(who, event_groups).contract)).to_canonical()
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn what_is_owed_grows_with_time_up_to_the_cap((who, things) in trade()) {
-        let listener = heard(who, &things);
+    fn amount_owed_grows_monotonically_up_to_cap((who, event_groups) in trade_strategy()) {
+        let harness = harness_after(who, &event_groups);
         let mut before = 0;
         for month in 1..4 {
             for day in 1..29 {
-                let outcome = listener.at(&format!("{month:02}-{day:02}"));
+                let outcome = harness.outcome_at(&format!("{month:02}-{day:02}"));
                 prop_assert!((before..=500).contains(&outcome.share.0), "{month}-{day}: {outcome:#?}");
                 before = outcome.share.0;
             }
         }
     }
 
-    /// Else a claim is worth nothing until the buyer speaks, and due before anybody could dispute it.
+    /// Otherwise a claim would be worth nothing until the buyer reports, and due before it could be disputed.
     #[test]
-    fn who_leaves_out_words_reckons_no_less((who, things) in trade()) {
-        let contract = heard(who, &things).contract;
+    fn trusting_fewer_reports_never_lowers_amount((who, event_groups) in trade_strategy()) {
+        let contract = harness_after(who, &event_groups).contract;
         for day in 10..32 {
-            let by = |words| reckon(&contract.terms[0], &contract, time(&day.to_string()), words).share;
-            let shares = [Words::All, Words::Undoubted, Words::Buyers].map(by);
+            let by = |trust| evaluate_clause(&contract.terms[0], &contract, time(&day.to_string()), trust).share;
+            let shares = [TrustLevel::All, TrustLevel::Independent, TrustLevel::BuyerOnly].map(by);
             prop_assert!(shares.is_sorted(), "{day}: {shares:?}");
         }
     }
 
     #[test]
-    fn things_that_do_not_depend_on_each_other_are_heard_in_any_order((who, things) in trade(), turn in 0..12_usize) {
-        let mut other = things.clone();
-        other.rotate_left(turn.min(things.len()));
-        let back: Vec<_> = things.iter().rev().cloned().collect();
-        let first = bytes(who, &things);
-        prop_assert_eq!(&first, &bytes(who, &other));
-        prop_assert_eq!(&first, &bytes(who, &back));
+    fn independent_events_commute((who, event_groups) in trade_strategy(), turn in 0..12_usize) {
+        let mut other = event_groups.clone();
+        other.rotate_left(turn.min(event_groups.len()));
+        let back: Vec<_> = event_groups.iter().rev().cloned().collect();
+        let first = state_bytes(who, &event_groups);
+        prop_assert_eq!(&first, &state_bytes(who, &other));
+        prop_assert_eq!(&first, &state_bytes(who, &back));
     }
 }

@@ -1,33 +1,33 @@
-//! Whatever people say, a contract stays below 16 KiB.
+//! Tests that a contract's state stays below 16 KiB for any records, and that its packed form is canonical.
 
-use super::heard::{Listener, late};
-use crate::contracts::heard::{Failure, Goods, Sent, Word, failure_limit};
+use super::heard::{ContractHarness, late_delivery_clause};
+use crate::contracts::heard::{EventReport, FailedInspection, Goods, TrackedShipment, failure_limit};
 use crate::contracts::holds::{Hold, hold_limit};
 use crate::contracts::invoices::{Invoice, Payment, invoice_limit};
 use crate::contracts::records::{Clause, Condition, Side};
-use crate::contracts::rules::fits;
-use crate::contracts::state::{Claim, ContractState, Proposal, Term};
-use crate::shared::check::MOST;
+use crate::contracts::rules::check_size;
+use crate::contracts::state::{Claim, ContractState, SettlementProposal, Term};
+use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::money::Bps;
-use crate::shared::standing::Spot;
+use crate::shared::standing::StoredPlace;
 use crate::testing::{World, party};
 use crate::{RuleSet, State};
 use ledger::bytes::{from_base64, to_base64};
 use ledger::{Hash, Subject};
 use serde_json::{Value, json};
 
-/// A contract on which everything has happened that can, with these clauses and so many lines.
+/// A worst-case contract with these clauses and this many lines: every list is full.
 #[expect(clippy::too_many_lines, reason = "every member at its greatest")]
-fn full(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
+fn worst_case_contract(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
     let (now, record, mark) = (World::now(), Hash::of(b""), "f".repeat(32));
-    let word = Word { at: now, record };
-    let sent = Sent {
+    let report = EventReport { at: now, record };
+    let sent = TrackedShipment {
         confirmed: Some(now),
-        counted: Some(word),
-        found: MOST,
-        had: Some(word),
+        counted: Some(report),
+        found: MAX_MILLIONTHS,
+        had: Some(report),
         here: false,
-        moved: Some(word),
+        moved: Some(report),
         own: false,
         planned: false,
         shipment: mark.clone(),
@@ -52,7 +52,7 @@ fn full(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
         // Packed, an open hold is the longer one.
         until: (rules == RuleSet::One).then_some(now),
     };
-    let failure = Failure {
+    let failure = FailedInspection {
         about: mark.clone(),
         at: now,
         by: party("T"),
@@ -64,7 +64,7 @@ fn full(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
         before: whole,
         disputed: false,
         granted: whole,
-        offer: Some(Proposal {
+        offer: Some(SettlementProposal {
             by: Side::Seller,
             record,
             share: whole,
@@ -86,29 +86,29 @@ fn full(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
         .filter(|clause| matches!(clause.when, Condition::Failed { .. }));
     let name = "d".repeat(200 - "order:".len() - party("B").to_string().len() - 1);
     let order = Subject::owned("order", &party("B"), &name).unwrap();
-    let listener = Listener::with(&late(0, true));
+    let harness = ContractHarness::with_clause(&late_delivery_clause(0, true));
     let mut contract = ContractState {
         ended: Some(now),
         failed: vec![failure; failure_limit(rules) * inspected.count()],
         goods: Goods {
-            ordered: vec![MOST; lines],
+            ordered: vec![MAX_MILLIONTHS; lines],
             products: vec![mark; lines],
-            received: vec![MOST; lines],
-            rejected: vec![MOST; lines],
+            received: vec![MAX_MILLIONTHS; lines],
+            rejected: vec![MAX_MILLIONTHS; lines],
             shares: vec![9_999; lines],
         },
         holds: vec![hold; hold_limit(rules)],
         invoices: vec![invoice; invoice_limit(rules)],
         left: Some(Side::Seller),
         links: vec![order, Subject::party(&party("B")), Subject::party(&party("M"))],
-        place: Spot {
+        place: StoredPlace {
             gln: Some("4012345000009".to_owned()),
             locode: Some("DEDUI".to_owned()),
             name: "\u{20000}".repeat(100),
         },
         shipments: vec![sent; 12],
         terms: clauses.iter().map(term).collect(),
-        ..listener.contract
+        ..harness.contract
     };
     // Each clause has an inspector of its own.
     let mut failures = contract.failed.chunks_mut(failure_limit(rules));
@@ -127,20 +127,20 @@ fn full(clauses: &[Clause], lines: usize, rules: RuleSet) -> ContractState {
 }
 
 #[test]
-fn a_contract_that_fits_stays_below_its_limit() {
+fn largest_valid_contract_fits_state_limit() {
     for rules in RuleSet::ALL {
-        let most = greatest(rules);
+        let max_bytes = max_state_bytes(rules);
         assert!(
-            (15_000..=ledger::limits::STATE_BYTES).contains(&most),
-            "{rules:?}: {most} bytes"
+            (15_000..=ledger::limits::STATE_BYTES).contains(&max_bytes),
+            "{rules:?}: {max_bytes} bytes"
         );
     }
 }
 
 #[test]
-fn only_the_one_packed_form_is_read() {
-    let clause = serde_json::from_value(late(0, true)).unwrap();
-    let contract = full(&[clause], 1, RuleSet::Two);
+fn rejects_non_canonical_packed_form() {
+    let clause = serde_json::from_value(late_delivery_clause(0, true)).unwrap();
+    let contract = worst_case_contract(&[clause], 1, RuleSet::Two);
     let mut written_out = contract.unpacked();
     written_out["form"] = json!("contract.1");
     assert!(serde_json::from_value::<State>(written_out).is_err());
@@ -156,9 +156,9 @@ fn only_the_one_packed_form_is_read() {
     assert!(!is_read(&[&bytes[..], &[0]].concat()) && !is_read(&[0; 5]));
 }
 
-/// The seed of the fuzzer was written from the protocol's table, not by this code.
+/// The fuzzer seed was written from the protocol's table, independently of this code.
 #[test]
-fn the_packed_form_is_the_one_of_the_protocol() {
+fn packed_form_matches_protocol() {
     let bytes = include_bytes!("../../../../../tests/strangers/packed-contract.json").trim_ascii_end();
     let state = State::parse(bytes).unwrap();
     assert_eq!(state.to_canonical(), bytes);
@@ -173,26 +173,28 @@ fn the_packed_form_is_the_one_of_the_protocol() {
     );
 }
 
-/// The bytes of the greatest contract, which must read back as it was.
-fn greatest(rules: RuleSet) -> usize {
+/// The size in bytes of the largest contract; also asserts that each one round-trips.
+fn max_state_bytes(rules: RuleSet) -> usize {
     let certified = |standard: usize| json!({"uncertified": {"standard": "\u{20000}".repeat(standard), "issuer": party("T"), "by": World::now().to_string()}});
     let inspected = json!({"failed": {"inspector": party("T")}});
     let clause = |when: &Value| -> Clause {
         serde_json::from_value(json!({"when": when, "owes": {"once": {"share": 10_000}}})).unwrap()
     };
-    let mut most = 0;
+    let mut max_bytes = 0;
     for when in [certified(1), certified(30), certified(100), inspected] {
         for many in 1..13 {
             let clauses = vec![clause(&when); many];
-            let lines = (1..21).take_while(|lines| fits(clauses.iter(), *lines).is_ok()).last();
+            let lines = (1..21)
+                .take_while(|lines| check_size(clauses.iter(), *lines).is_ok())
+                .last();
             let size = |lines| {
-                let state = State::Contract(Box::new(full(&clauses, lines, rules)));
+                let state = State::Contract(Box::new(worst_case_contract(&clauses, lines, rules)));
                 let bytes = state.to_canonical();
                 assert_eq!(State::parse(&bytes).unwrap(), state);
                 bytes.len()
             };
-            most = most.max(lines.map_or(0, size));
+            max_bytes = max_bytes.max(lines.map_or(0, size));
         }
     }
-    most
+    max_bytes
 }

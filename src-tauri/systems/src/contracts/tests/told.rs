@@ -1,17 +1,18 @@
-//! Stories: what is offered, accepted, claimed, disputed and settled, each judged by the rules.
+//! Scenarios that run offers, acceptances, claims, disputes and settlements through the rules, with their step
+//! builders.
 
 use crate::State;
 use crate::contracts::state::ContractState;
 use crate::contracts::view::{ClaimStage, ContractView};
-use crate::shared::context::Told;
-use crate::shared::stand::Stand;
-use crate::testing::trade::{self, BY, ORDER, SHIPMENT, covers};
-use crate::testing::{Step, Story, World, amount, day, party, place, tell_in};
+use crate::shared::context::CommittedRecord;
+use crate::shared::stand::SubjectState;
+use crate::testing::trade::{self, DEADLINE, ORDER, SHIPMENT, covers};
+use crate::testing::{Scenario, Step, World, amount, day, party, place, run_scenario_in};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 pub(super) const CONTRACT: &str = "contract:@B:K1";
-/// The last day of February: stories are told on the day after.
+/// The last day of February; scenarios run on the day after.
 const AS_OF: &str = "2026-02-28T12:00:00.000Z";
 
 /// 0.5 % a day, at most 5 %.
@@ -36,11 +37,11 @@ pub(super) fn deposit() -> Value {
 
 pub(super) fn offer(clauses: &Value) -> Value {
     json!({"number": "K1", "order": ORDER, "buyer": "@B", "seller": "@M", "lines": covers(20), "incoterm": "DAP",
-        "place": place("DEDUI"), "by": BY,
+        "place": place("DEDUI"), "by": DEADLINE,
         "clauses": clauses, "dispute_days": 10, "law": "DE", "forum": "Landgericht Duisburg"})
 }
 
-fn but(mut body: Value, member: &str, value: Value) -> Value {
+fn with_member(mut body: Value, member: &str, value: Value) -> Value {
     body[member] = value;
     body
 }
@@ -66,7 +67,7 @@ fn accept(who: &'static str, rule: &'static str) -> Step {
 }
 
 /// B has offered M a contract with these clauses, and M has accepted.
-pub(super) fn bound(clauses: Value) -> Vec<Step> {
+pub(super) fn accepted_contract(clauses: Value) -> Vec<Step> {
     let mut steps = trade::agreed();
     steps.push(step("", "B", "contracts.offered", offer(&clauses), ""));
     steps.push(accept("M", ""));
@@ -89,7 +90,7 @@ pub(super) fn carried_by_c(on: u32) -> Vec<Step> {
     steps
 }
 
-pub(super) fn corrected(who: &'static str, on: u32) -> Step {
+pub(super) fn arrival_correction(who: &'static str, on: u32) -> Step {
     let body = json!({"shipment": SHIPMENT, "record": "#arrived", "reason": "incorrect-entry", "at": day(on), "note": "typed wrongly"});
     step("", who, "logistics.corrected", body, "")
 }
@@ -104,12 +105,17 @@ pub(super) fn dispute(who: &'static str, claim: &str, rule: &'static str) -> Ste
     step("", who, "contracts.disputed", body, rule)
 }
 
-pub(super) fn settle(label: &'static str, who: &'static str, (claim, share): (&str, u32), rule: &'static str) -> Step {
+pub(super) fn offer_settlement(
+    label: &'static str,
+    who: &'static str,
+    (claim, share): (&str, u32),
+    rule: &'static str,
+) -> Step {
     let body = json!({"contract": CONTRACT, "claim": format!("#{claim}"), "share": share});
     step(label, who, "contracts.settlement-offered", body, rule)
 }
 
-pub(super) fn agree(who: &'static str, offer: &str, rule: &'static str) -> Step {
+pub(super) fn accept_settlement(who: &'static str, offer: &str, rule: &'static str) -> Step {
     let body = json!({"contract": CONTRACT, "offer": format!("#{offer}")});
     step("", who, "contracts.settlement-accepted", body, rule)
 }
@@ -124,42 +130,45 @@ fn met(who: &'static str, clause: u8, rule: &'static str) -> Step {
     )
 }
 
-pub(super) fn pass(days: u32) -> Step {
+pub(super) fn advance_days(days: u32) -> Step {
     step("", "", "days-pass", json!(days), "")
 }
 
-pub(super) fn story(promise: &'static str, parts: Vec<Vec<Step>>) -> Story {
-    Story(promise, parts.into_iter().flatten().collect())
+pub(super) fn scenario_from_parts(description: &'static str, parts: Vec<Vec<Step>>) -> Scenario {
+    Scenario(description, parts.into_iter().flatten().collect())
 }
 
-pub(crate) fn stories() -> Vec<Story> {
+pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
-        forms(),
-        concluded(),
-        too_late(),
-        claimed(),
-        settled(),
-        certified(),
+        invalid_offers(),
+        offer_and_acceptance(),
+        acceptance_after_delivery(),
+        claims_and_disputes(),
+        settlements(),
+        certificates_in_time(),
         obligations(),
-        super::chain::held(),
+        super::chain::customs_hold(),
         super::chain::paid_late(),
     ]
 }
 
-fn forms() -> Story {
+fn invalid_offers() -> Scenario {
     let tried = |clauses: Value, rule| step("", "B", "contracts.offered", offer(&clauses), rule);
     let with = |member: &str, value: Value, rule| {
         step(
             "",
             "B",
             "contracts.offered",
-            but(offer(&json!([late(0)])), member, value),
+            with_member(offer(&json!([late(0)])), member, value),
             rule,
         )
     };
     let per_day = json!({"per-day": {"share": 50, "cap": 500}});
-    let long = once(json!({"uncertified": {"standard": "标".repeat(100), "by": BY}}), 100);
-    story(
+    let long = once(
+        json!({"uncertified": {"standard": "标".repeat(100), "by": DEADLINE}}),
+        100,
+    );
+    scenario_from_parts(
         "a contract has clauses that make sense, and says what its order says",
         vec![
             trade::agreed(),
@@ -189,8 +198,8 @@ fn forms() -> Story {
     )
 }
 
-fn concluded() -> Story {
-    let second = but(offer(&json!([late(0)])), "number", json!("K2"));
+fn offer_and_acceptance() -> Scenario {
+    let second = with_member(offer(&json!([late(0)])), "number", json!("K2"));
     let decline = |who, rule| {
         step(
             "",
@@ -204,7 +213,7 @@ fn concluded() -> Story {
     let answer = json!({"order": ORDER, "offer": "#cancel", "agreed": {"cancel": {}}});
     let mut early = trade::agreed();
     let accepted = early.pop().unwrap();
-    story(
+    scenario_from_parts(
         "both conclude a contract, once for an order that binds them",
         vec![
             early,
@@ -228,10 +237,10 @@ fn concluded() -> Story {
                 ),
                 decline("M", ""),
                 decline("M", "contracts.stage"),
-                // What had run up until both let the order go is owed, the deposit is not.
+                // The penalty accrued before mutual cancellation is owed; the deposit is not.
                 step("cancel", "B", "marketplace.change-offered", change, ""),
                 step("", "M", "marketplace.change-answered", answer, ""),
-                pass(1),
+                advance_days(1),
                 claim("", "M", (1, 2_000), "contracts.reckoned"),
                 claim("", "B", (0, 500), ""),
             ],
@@ -239,14 +248,14 @@ fn concluded() -> Story {
     )
 }
 
-fn too_late() -> Story {
+fn acceptance_after_delivery() -> Scenario {
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(26)});
-    story(
+    scenario_from_parts(
         "a contract is concluded before the goods are there",
         vec![
             trade::packed(),
-            trade::carried(25),
+            trade::transported(25),
             trade::delivered(26),
             vec![
                 step("", "B", "contracts.offered", offer(&json!([late(0)])), ""),
@@ -258,30 +267,30 @@ fn too_late() -> Story {
 }
 
 /// Goods came on the 25th, five days late; a second clause is owed once after two days.
-fn claimed() -> Story {
+fn claims_and_disputes() -> Scenario {
     let two = json!([late(0), once(json!({"late": {"grace": 2, "held_apart": false}}), 100)]);
-    let ahead = json!({"contract": CONTRACT, "clause": 0, "as_of": "2026-03-02T12:00:00.000Z", "share": 250});
-    story(
+    let future_claim = json!({"contract": CONTRACT, "clause": 0, "as_of": "2026-03-02T12:00:00.000Z", "share": 250});
+    scenario_from_parts(
         "a claim is what every validator reckons, and can be disputed in time",
         vec![
-            bound(two),
+            accepted_contract(two),
             carried_by_c(25),
             vec![
                 claim("", "B", (0, 300), "contracts.reckoned"),
                 claim("", "M", (0, 250), "contracts.not-creditor"),
                 claim("", "C", (0, 250), "contracts.stranger"),
                 claim("", "B", (2, 250), "contracts.no-such-clause"),
-                step("", "B", "contracts.claimed", ahead, "contracts.ahead"),
+                step("", "B", "contracts.claimed", future_claim, "contracts.ahead"),
                 met("B", 0, "contracts.nothing-due"),
                 claim("five", "B", (0, 250), ""),
                 step("", "", "same-block", json!(null), ""),
                 claim("once", "B", (1, 100), ""),
                 claim("", "B", (0, 250), "contracts.claim-stands"),
                 dispute("B", "five", "contracts.not-debtor"),
-                pass(10),
+                advance_days(10),
                 dispute("M", "five", ""),
                 dispute("M", "five", "contracts.claim-gone"),
-                pass(1),
+                advance_days(1),
                 dispute("M", "once", "contracts.dispute-late"),
                 met("M", 1, "contracts.not-creditor"),
                 met("B", 1, ""),
@@ -291,23 +300,23 @@ fn claimed() -> Story {
     )
 }
 
-fn settled() -> Story {
-    story(
+fn settlements() -> Scenario {
+    scenario_from_parts(
         "a claim follows a correction, and ends with what both settle on",
         vec![
-            bound(json!([late(0)])),
+            accepted_contract(json!([late(0)])),
             carried_by_c(25),
             vec![
                 claim("five", "B", (0, 250), ""),
                 dispute("M", "five", ""),
-                corrected("C", 23),
+                arrival_correction("C", 23),
                 claim("three", "B", (0, 150), "contracts.claim-stands"),
-                settle("", "C", ("five", 100), "contracts.stranger"),
-                settle("low", "M", ("five", 50), ""),
-                settle("fair", "M", ("five", 100), ""),
-                agree("B", "low", "contracts.offer-gone"),
-                agree("M", "fair", "contracts.own-offer"),
-                agree("B", "fair", ""),
+                offer_settlement("", "C", ("five", 100), "contracts.stranger"),
+                offer_settlement("low", "M", ("five", 50), ""),
+                offer_settlement("fair", "M", ("five", 100), ""),
+                accept_settlement("B", "low", "contracts.offer-gone"),
+                accept_settlement("M", "fair", "contracts.own-offer"),
+                accept_settlement("B", "fair", ""),
                 claim("", "B", (0, 150), "contracts.settled"),
                 dispute("M", "five", "contracts.claim-gone"),
                 met("B", 0, ""),
@@ -316,7 +325,7 @@ fn settled() -> Story {
     )
 }
 
-fn certified() -> Story {
+fn certificates_in_time() -> Scenario {
     let by = "2026-03-05T00:00:00.000Z";
     let clause = once(json!({"uncertified": {"standard": "EN 71-3", "by": by}}), 300);
     let issued = |number: &str, standard: &str, product: &str| {
@@ -329,10 +338,10 @@ fn certified() -> Story {
             json!({"contract": CONTRACT, "clause": clause, "certificates": [format!("certificate:@T:{certificate}")]});
         step("", who, "contracts.shown", body, rule)
     };
-    story(
+    scenario_from_parts(
         "certificates of all goods are shown in time",
         vec![
-            bound(json!([clause, late(0)])),
+            accepted_contract(json!([clause, late(0)])),
             vec![
                 issued("COVERS", "EN 71-3", "COVER"),
                 issued("YARN", "EN 71-3", "YARN"),
@@ -342,7 +351,7 @@ fn certified() -> Story {
                 show("M", (0, "ORGANIC"), "contracts.certificate"),
                 show("M", (0, "YARN"), "contracts.uncovered"),
                 show("M", (0, "COVERS"), ""),
-                pass(5),
+                advance_days(5),
                 show("M", (0, "COVERS"), "contracts.shown-late"),
                 claim("", "B", (0, 300), "contracts.reckoned"),
             ],
@@ -350,11 +359,11 @@ fn certified() -> Story {
     )
 }
 
-fn obligations() -> Story {
-    story(
+fn obligations() -> Scenario {
+    scenario_from_parts(
         "a deposit is met by the creditor's word, before or after it is claimed",
         vec![
-            bound(json!([deposit(), deposit(), short()])),
+            accepted_contract(json!([deposit(), deposit(), short()])),
             vec![
                 met("B", 0, "contracts.not-creditor"),
                 met("M", 0, ""),
@@ -367,8 +376,8 @@ fn obligations() -> Story {
     )
 }
 
-pub(super) fn tell_all(story: Story) -> World {
-    tell_in(World::with(&["M", "C", "B"]), story)
+pub(super) fn run_contract_scenario(scenario: Scenario) -> World {
+    run_scenario_in(World::with_parties(&["M", "C", "B"]), scenario)
 }
 
 pub(super) fn contract(world: &World) -> &ContractState {
@@ -379,41 +388,41 @@ pub(super) fn contract(world: &World) -> &ContractState {
 }
 
 #[test]
-fn every_rule_refuses_something_in_a_story() {
-    let worlds = super::stories().into_iter().map(tell_all);
+fn every_rule_is_triggered_by_a_scenario() {
+    let worlds = super::scenarios().into_iter().map(run_contract_scenario);
     let refused: BTreeSet<&str> = worlds.flat_map(|world| world.rules_seen).collect();
     let rules = crate::contracts::rules::RULES.iter().map(|rule| rule.code);
     let never: Vec<&str> = rules.filter(|rule| !refused.contains(rule)).collect();
     assert!(never.is_empty(), "{never:?}");
 }
 
-/// What a guarantor must know: who owes how much, from when on.
+/// A guarantor needs to know the debtor, the amount and the due date.
 #[test]
-fn what_is_due_is_told_to_other_rooms() {
+fn amount_due_is_exposed_to_other_systems() {
     let steps = vec![
-        bound(json!([late(0)])),
+        accepted_contract(json!([late(0)])),
         carried_by_c(25),
         vec![claim("five", "B", (0, 250), "")],
     ];
-    let world = tell_all(story("claimed", steps));
+    let world = run_contract_scenario(scenario_from_parts("claimed", steps));
     let contract = contract(&world);
     let facts = contract.contract().unwrap();
     let days = |days: i64| World::now().plus_millis(days * 24 * 60 * 60 * 1000);
     assert_eq!(facts.due(0, days(9)), None);
     let due = facts.due(0, days(10)).unwrap();
     assert_eq!((due.debtor, due.share.0), (party("M"), 250));
-    assert_eq!(contract.tells(), std::slice::from_ref(&world.subject(ORDER)));
+    assert_eq!(contract.subscribers(), std::slice::from_ref(&world.subject(ORDER)));
 }
 
-/// The view of the contract as it stands, with all that was said about it.
-fn seen(world: &World) -> ContractView {
+/// The current view of the contract, built from its full history.
+fn current_view(world: &World) -> ContractView {
     let subject = world.subject(CONTRACT);
     let about = world
-        .told
+        .history
         .iter()
         .filter(|(record, ..)| record.subjects().contains(&subject));
-    let told: Vec<Told<'_>> = about
-        .map(|(record, payload, height)| Told {
+    let history: Vec<CommittedRecord<'_>> = about
+        .map(|(record, payload, height)| CommittedRecord {
             record,
             payload,
             height: *height,
@@ -422,24 +431,27 @@ fn seen(world: &World) -> ContractView {
         .collect();
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let entry = &world.entries[&subject];
-    let row = crate::view::row(&subject, entry, told[0].record, &lookup).read_by(&party("M"));
-    assert_eq!((row.name.en.as_deref(), row.due.as_deref()), (Some("B"), Some(BY)));
-    crate::view::contract(&subject, entry, &told, world.time(), &lookup).unwrap()
+    let row = crate::view::row(&subject, entry, history[0].record, &lookup).for_reader(&party("M"));
+    assert_eq!(
+        (row.name.en.as_deref(), row.due.as_deref()),
+        (Some("B"), Some(DEADLINE))
+    );
+    crate::view::contract(&subject, entry, &history, world.time(), &lookup).unwrap()
 }
 
-/// What was claimed first, what the carrier corrected and what is left of the claim are seen together.
+/// The view shows the original claim, the carrier's correction and the remaining amount together.
 #[test]
-fn a_corrected_claim_keeps_its_history() {
+fn corrected_claim_keeps_its_history() {
     let steps = vec![
-        bound(json!([late(0), deposit()])),
+        accepted_contract(json!([late(0), deposit()])),
         carried_by_c(27),
         vec![
             claim("seven", "B", (0, 350), ""),
-            corrected("C", 25),
+            arrival_correction("C", 25),
             claim("five", "B", (0, 250), "contracts.claim-stands"),
         ],
     ];
-    let view = seen(&tell_all(story("corrected", steps)));
+    let view = current_view(&run_contract_scenario(scenario_from_parts("corrected", steps)));
     let [late, deposit] = &view.clauses[..] else {
         panic!("{view:#?}")
     };
@@ -459,7 +471,7 @@ fn a_corrected_claim_keeps_its_history() {
         (deposit.now.outcome.share.0, deposit.debtor.as_str()),
         (2_000, view.buyer.as_str())
     );
-    // The claim is for all there is; on the deposit nothing is claimed yet.
+    // The claim covers the whole amount; nothing is claimed on the deposit yet.
     let a_minute_ago = World::now().plus_millis(-60_000).to_string();
     assert_eq!(late.now.claim_as_of, None);
     assert_eq!(deposit.now.claim_as_of, Some(a_minute_ago));

@@ -1,42 +1,42 @@
-//! Every clause is a sentence, every step a line, in three languages.
+//! Snapshot tests of the text of every clause template and calculation step, in three languages.
 
-use super::heard::Listener;
+use super::heard::ContractHarness;
 use crate::contracts::records::{Clause, Condition};
 use crate::contracts::templates::templates;
 use crate::contracts::wording::{self, Delivery};
 use crate::shared::goods::LocalText;
 use crate::testing::{World, party};
 
-fn said(text: LocalText) -> [String; 3] {
+fn translations(text: LocalText) -> [String; 3] {
     [text.en.unwrap(), text.zh.unwrap(), text.de.unwrap()]
 }
 
 #[test]
-fn templates_are_clauses_that_can_be_offered_and_read() {
-    let world = World::with(&["T"]);
+fn templates_are_valid_and_render_as_expected() {
+    let world = World::with_parties(&["T"]);
     let by = "2026-03-20T23:59:59.000Z".parse().unwrap();
     let lookup = |subject: &ledger::Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-    let (mut read, mut titles) = (String::new(), Vec::new());
+    let (mut rendered, mut titles) = (String::new(), Vec::new());
     for template in templates(World::now(), by, party("T")) {
-        titles.push(said(wording::title(&template.clause.when)));
+        titles.push(translations(wording::title(&template.clause.when)));
         let clause = serde_json::to_value(&template.clause).unwrap();
-        // It has the form that a contract demands.
-        let listener = Listener::with(&clause);
+        // The template passes contract validation.
+        let harness = ContractHarness::with_clause(&clause);
         let delivery = Delivery {
             by,
-            place: &listener.contract.place,
+            place: &harness.contract.place,
         };
-        let [en, zh, de] = said(wording::clause(&template.clause, &delivery, &lookup));
-        read.push_str(&format!("{en}\n{zh}\n{de}\n\n"));
+        let [en, zh, de] = translations(wording::clause(&template.clause, &delivery, &lookup));
+        rendered.push_str(&format!("{en}\n{zh}\n{de}\n\n"));
     }
-    assert_eq!(read, include_str!("clauses.txt"));
+    assert_eq!(rendered, include_str!("clauses.txt"));
     // Three of them are about late delivery.
     titles.dedup();
     assert_eq!(titles.len(), 7, "{titles:?}");
 }
 
 #[test]
-fn every_step_has_words() {
+fn every_step_renders_in_three_languages() {
     use crate::contracts::reckon::Step::{By, Came, Cancelled, Cap, Days, Each, Held, Met, Open, Part, Uncounted};
     use crate::shared::money::Bps;
     let at = World::now();
@@ -71,17 +71,17 @@ fn every_step_has_words() {
         share: Bps(12_000),
         makes: Bps(1_500),
     };
-    let mut read = String::new();
+    let mut rendered = String::new();
     for (when, step) in steps.iter().map(|step| (&late, step)).chain([(&short, &part)]) {
-        let [en, zh, de] = said(wording::step(when, step));
-        read.push_str(&format!("{en} | {zh} | {de}\n"));
+        let [en, zh, de] = translations(wording::step(when, step));
+        rendered.push_str(&format!("{en} | {zh} | {de}\n"));
     }
-    assert_eq!(read, include_str!("steps.txt"));
+    assert_eq!(rendered, include_str!("steps.txt"));
 }
 
-/// The debtor follows from the condition: nobody can write a clause by which the buyer owes for goods that come late.
+/// The debtor follows from the condition, so no clause can make the buyer owe for late goods.
 #[test]
-fn a_clause_says_who_owes() {
+fn condition_determines_debtor() {
     let clauses = templates(World::now(), World::now(), party("T"));
     let debtors: Vec<_> = clauses
         .iter()

@@ -1,7 +1,7 @@
-//! The closed forms against sums that are added up period by period.
+//! Checks the deposit model's closed forms against payoffs summed period by period.
 
-use super::wording::PRINTED;
-use super::{Dragged, Trade, WHOLE, curve, propose};
+use super::wording::NOTE_CASE_COUNTS;
+use super::{CurveParameter, Trade, WHOLE, curve, propose};
 
 const CERTAIN: Trade = Trade {
     worth: 3,
@@ -11,11 +11,11 @@ const CERTAIN: Trade = Trade {
     detection: WHOLE,
 };
 
-/// A plain generator, so that every run tries the same cases.
-struct Draw(u64);
+/// A deterministic linear congruential generator.
+struct Lcg(u64);
 
-impl Draw {
-    fn among(&mut self, from: i64, to: i64) -> i64 {
+impl Lcg {
+    fn in_range(&mut self, from: i64, to: i64) -> i64 {
         self.0 = self
             .0
             .wrapping_mul(6_364_136_223_846_793_005)
@@ -24,8 +24,8 @@ impl Draw {
     }
 }
 
-/// What keeping the promise for ever brings, and what breaking it once with this deposit does, added up period by period.
-fn direct(trade: &Trade, deposit: i64) -> (f64, f64) {
+/// The payoffs of always performing and of one breach with this deposit, summed period by period.
+fn summed_payoffs(trade: &Trade, deposit: i64) -> (f64, f64) {
     let share = |millionths: i64| millionths as f64 / WHOLE as f64;
     let (worth, cost) = (trade.worth as f64, trade.cost as f64);
     let factor = share(trade.survival) / (1.0 + share(trade.discount));
@@ -43,12 +43,12 @@ fn direct(trade: &Trade, deposit: i64) -> (f64, f64) {
 }
 
 #[test]
-fn at_three_two_and_one_the_promise_is_broken() {
+fn worked_example_needs_a_deposit() {
     let proposal = propose(&CERTAIN).unwrap();
     assert!(!proposal.keeps);
     // 3/2 − 1/2 = 1 makes both alike; anything above it decides.
     assert_eq!((proposal.threshold, proposal.deposit), (333_334, 2));
-    let (keeping, breaking) = direct(&CERTAIN, 0);
+    let (keeping, breaking) = summed_payoffs(&CERTAIN, 0);
     assert!(
         (keeping - 1.0).abs() < 1e-9 && (breaking - 2.0).abs() < 1e-9,
         "{keeping} {breaking}"
@@ -61,36 +61,36 @@ fn at_three_two_and_one_the_promise_is_broken() {
 }
 
 #[test]
-fn direct_sums_agree_in_two_hundred_thousand_cases() {
-    let mut draw = Draw(1);
+fn closed_form_matches_direct_sums_on_random_cases() {
+    let mut rng = Lcg(1);
     let (mut wrong, mut silent) = (0, 0);
-    for case in 0..PRINTED[0] {
-        let worth = draw.among(2, 1_000_000);
-        let chance = |draw: &mut Draw| {
+    for case in 0..NOTE_CASE_COUNTS[0] {
+        let worth = rng.in_range(2, 1_000_000);
+        let chance = |rng: &mut Lcg| {
             if case % 2 == 0 {
                 WHOLE
             } else {
-                draw.among(WHOLE / 10, WHOLE)
+                rng.in_range(WHOLE / 10, WHOLE)
             }
         };
         let trade = Trade {
             worth,
-            cost: draw.among(1, worth - 1),
-            discount: draw.among(20_000, 3 * WHOLE),
-            survival: chance(&mut draw),
-            detection: chance(&mut draw),
+            cost: rng.in_range(1, worth - 1),
+            discount: rng.in_range(20_000, 3 * WHOLE),
+            survival: chance(&mut rng),
+            detection: chance(&mut rng),
         };
         let proposal = propose(&trade).unwrap();
         assert_eq!(proposal.keeps, trade.discount < proposal.threshold, "{trade:?}");
         assert_eq!(proposal.keeps, proposal.deposit == 0, "{trade:?}");
-        let (keeping, breaking) = direct(&trade, proposal.deposit);
+        let (keeping, breaking) = summed_payoffs(&trade, proposal.deposit);
         let least = worth as f64 * 1e-9;
         assert!(keeping > breaking - least, "{trade:?} {proposal:?}");
         if !proposal.keeps {
-            let (keeping, breaking) = direct(&trade, proposal.deposit - 1);
+            let (keeping, breaking) = summed_payoffs(&trade, proposal.deposit - 1);
             assert!(keeping < breaking + least, "{trade:?} {proposal:?}");
         }
-        // What the paper prints, on the game that it describes: a breach is always found out, and firms live for ever.
+        // The paper's thresholds, on its own game: a breach is always detected, and firms never exit.
         let plain = Trade {
             survival: WHOLE,
             detection: WHOLE,
@@ -98,18 +98,18 @@ fn direct_sums_agree_in_two_hundred_thousand_cases() {
         };
         let (worth, cost) = (i128::from(trade.worth) * i128::from(WHOLE), i128::from(trade.cost));
         let discount = i128::from(trade.discount);
-        let says_keep = discount * cost < worth;
-        let says_break = (discount - i128::from(WHOLE)) * cost > worth;
+        let predicts_keep = discount * cost < worth;
+        let predicts_break = (discount - i128::from(WHOLE)) * cost > worth;
         match propose(&plain).unwrap().keeps {
-            _ if !says_keep && !says_break => silent += 1,
-            keeps => wrong += u32::from(keeps != says_keep),
+            _ if !predicts_keep && !predicts_break => silent += 1,
+            keeps => wrong += u32::from(keeps != predicts_keep),
         }
     }
-    assert_eq!([PRINTED[0], wrong, silent], PRINTED);
+    assert_eq!([NOTE_CASE_COUNTS[0], wrong, silent], NOTE_CASE_COUNTS);
 }
 
 #[test]
-fn short_lives_and_blind_eyes_need_deposits() {
+fn low_survival_or_detection_raises_deposit() {
     let trade = Trade {
         worth: 10_000,
         cost: 2_000,
@@ -132,8 +132,8 @@ fn short_lives_and_blind_eyes_need_deposits() {
 }
 
 #[test]
-fn numbers_out_of_range_have_no_answer_and_the_greatest_have_one() {
-    let most = crate::shared::check::MOST;
+fn rejects_out_of_range_parameters_and_handles_extremes() {
+    let most = crate::shared::check::MAX_MILLIONTHS;
     for bad in [
         Trade { worth: 0, ..CERTAIN },
         Trade { cost: -1, ..CERTAIN },
@@ -160,16 +160,16 @@ fn numbers_out_of_range_have_no_answer_and_the_greatest_have_one() {
 }
 
 #[test]
-fn the_curve_falls_as_breaches_are_found_out() {
-    let points = curve(&CERTAIN, Dragged::Detection, (0, WHOLE), 4);
+fn deposit_falls_as_detection_rises() {
+    let points = curve(&CERTAIN, CurveParameter::Detection, (0, WHOLE), 4);
     let found: Vec<(i64, i64)> = points.iter().map(|point| (point.at, point.deposit)).collect();
     // P* = 3/2p − 1/2; at 0 there is none.
     assert_eq!(found, [(250_000, 6), (500_000, 3), (750_000, 2), (1_000_000, 2)]);
-    assert_eq!(curve(&CERTAIN, Dragged::Cost, (0, 3), 3).len(), 4);
+    assert_eq!(curve(&CERTAIN, CurveParameter::Cost, (0, 3), 3).len(), 4);
 }
 
 #[test]
-fn words_are_there_in_three_languages() {
+fn explanations_exist_in_three_languages() {
     let cheap = Trade {
         discount: 100_000,
         ..CERTAIN
@@ -186,11 +186,11 @@ fn words_are_there_in_three_languages() {
         explanation.contains(" 50\u{A0}%") && explanation.contains("166,6\u{A0}%"),
         "{explanation}"
     );
-    // Said here too, the deposit would be rounded in two ways on one screen.
+    // The explanation omits the deposit, which would otherwise be rounded in two ways on one screen.
     let explanation = propose(&CERTAIN).unwrap().explanation.de.unwrap();
-    let said = (
+    let found = (
         explanation.matches('%').count(),
         explanation.contains("einer Anzahlung"),
     );
-    assert_eq!(said, (2, true), "{explanation}");
+    assert_eq!(found, (2, true), "{explanation}");
 }

@@ -1,12 +1,13 @@
-//! The promise in words.
+//! Explanatory text of the deposit model, in three languages.
 
 use super::WHOLE;
 use crate::shared::goods::LocalText;
 
-/// Random cases tried for [`note`], and in how many of them the paper's thresholds were wrong, and silent. A test counts them again.
-pub(super) const PRINTED: [u32; 3] = [200_000, 107_102, 39_958];
+/// Counts quoted by [`note`]: random cases tried, cases the paper's thresholds get wrong, and cases they leave
+/// undecided. A test recounts them.
+pub(super) const NOTE_CASE_COUNTS: [u32; 3] = [200_000, 107_102, 39_958];
 
-fn words(en: String, zh: String, de: String) -> LocalText {
+fn local_text(en: String, zh: String, de: String) -> LocalText {
     LocalText {
         en: Some(en),
         zh: Some(zh),
@@ -14,7 +15,7 @@ fn words(en: String, zh: String, de: String) -> LocalText {
     }
 }
 
-/// Millionths as a percentage with at most one digit behind the point: in English and Chinese, and in German.
+/// Formats millionths as a percentage with at most one decimal: for English and Chinese, and for German.
 fn percent(millionths: i64) -> [String; 2] {
     let tenths = millionths / 1_000;
     let number = match (tenths / 10, tenths % 10) {
@@ -24,12 +25,12 @@ fn percent(millionths: i64) -> [String; 2] {
     [format!("{number}%"), format!("{}\u{A0}%", number.replace('.', ","))]
 }
 
-/// Why it is kept or broken. `at_risk` is later trade, in millionths of what one trade is worth. How much the deposit is stands beside it on
-/// every screen.
+/// Explains whether a deposit is needed. `at_risk` is future trade, in millionths of one trade's value. The UI shows
+/// the deposit itself separately.
 pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
     let ([half, half_de], [later, later_de]) = (percent(WHOLE / 2), percent(at_risk.max(0)));
     if keeps {
-        return words(
+        return local_text(
             format!(
                 "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth {later} of it at risk. It will be kept without a deposit."
             ),
@@ -39,7 +40,7 @@ pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
             ),
         );
     }
-    words(
+    local_text(
         format!(
             "Breaking the promise wins {half} of a trade's worth at once and puts later trade worth only {later} of it at risk. Only a deposit makes it worth keeping."
         ),
@@ -52,17 +53,17 @@ pub(super) fn explanation(at_risk: i64, keeps: bool) -> LocalText {
     )
 }
 
-/// To those who know the founding paper: its printed thresholds do not follow from its payoffs.
+/// A note for readers of the founding paper: its printed thresholds do not follow from its payoffs.
 #[must_use]
 pub fn note() -> LocalText {
-    let [cases, wrong, silent] = PRINTED.map(|count| {
+    let [cases, wrong, silent] = NOTE_CASE_COUNTS.map(|count| {
         let thousands = count / 1_000;
         [
             format!("{thousands},{:03}", count % 1_000),
             format!("{thousands}.{:03}", count % 1_000),
         ]
     });
-    words(
+    local_text(
         format!(
             "The founding paper prints other thresholds: keep below U/C, break above 1 + U/C. They do not follow from its own payoffs. Of {} random cases they judge {} wrongly and say nothing on {}. With U = 3, C = 2 and a discount rate of 100% they say \"keep\", but breaking pays twice as much.",
             cases[0], wrong[0], silent[0]

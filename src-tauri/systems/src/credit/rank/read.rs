@@ -1,8 +1,8 @@
-//! Ratings as a table: `source,target,rating,time` without a head, as the Bitcoin OTC ratings come.
+//! Parses ratings from CSV: `source,target,rating,time` without a header, the format of the Bitcoin OTC data set.
 
 use super::Rating;
 
-/// A line that is no rating.
+/// A line that is not a valid rating.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: not of the form source,target,rating,time with a rating from -10 to 10")]
 pub struct BadLine {
@@ -10,22 +10,22 @@ pub struct BadLine {
     pub line: usize,
 }
 
-/// Reads a table; empty lines are passed over.
+/// Parses all ratings, skipping empty lines.
 ///
 /// # Errors
-/// The first line that is no rating.
+/// The first invalid line.
 pub fn read(text: &str) -> Result<Vec<Rating<'_>>, BadLine> {
     let lines = text.trim_start_matches('\u{feff}').lines().enumerate();
     let filled = lines.filter(|(_, line)| !line.trim().is_empty());
     filled
-        .map(|(before, line)| rating(line).ok_or(BadLine { line: before + 1 }))
+        .map(|(before, line)| parse_rating(line).ok_or(BadLine { line: before + 1 }))
         .collect()
 }
 
-fn rating(line: &str) -> Option<Rating<'_>> {
+fn parse_rating(line: &str) -> Option<Rating<'_>> {
     let mut fields = line.split(',').map(|field| field.trim().trim_matches('"'));
     let (source, target) = (fields.next()?, fields.next()?);
-    let (rating, time) = (millionths(fields.next()?)?, millionths(fields.next()?)?);
+    let (rating, time) = (parse_millionths(fields.next()?)?, parse_millionths(fields.next()?)?);
     let whole = fields.next().is_none() && !source.is_empty() && !target.is_empty();
     (whole && rating.abs() <= 10_000_000).then_some(Rating {
         source,
@@ -35,8 +35,8 @@ fn rating(line: &str) -> Option<Rating<'_>> {
     })
 }
 
-/// A decimal number in millionths; more digits than six behind the point are cut off.
-fn millionths(text: &str) -> Option<i64> {
+/// Parses a decimal number into millionths, truncating after six decimals.
+fn parse_millionths(text: &str) -> Option<i64> {
     let (negative, digits) = match text.strip_prefix('-') {
         Some(digits) => (true, digits),
         None => (false, text.strip_prefix('+').unwrap_or(text)),

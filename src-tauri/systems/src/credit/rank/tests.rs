@@ -1,21 +1,21 @@
-//! Stories of small towns; the real one is in `tests/trust_corpus.rs`.
+//! Tests the trust ranking on small synthetic graphs; `tests/trust_corpus.rs` uses real data.
 
 use super::{Rating, rank, read};
 use std::collections::BTreeMap;
 
-/// Neighbours in a town: each trusts the three next ones, and is trusted by them.
-fn town(name: &'static str, houses: usize) -> Vec<(String, String, i64)> {
-    let house = |number: usize| format!("{name}{}", number % houses);
+/// A community in which each member has mutual trust with the members 1, 2 and 5 positions on.
+fn community(name: &'static str, size: usize) -> Vec<(String, String, i64)> {
+    let member = |number: usize| format!("{name}{}", number % size);
     let steps = [1, 2, 5];
-    let pairs = (0..houses).flat_map(|from| steps.map(|step| (house(from), house(from + step))));
+    let pairs = (0..size).flat_map(|from| steps.map(|step| (member(from), member(from + step))));
     pairs
         .flat_map(|(a, b)| [(a.clone(), b.clone(), 3), (b, a, 3)])
         .collect()
 }
 
 /// Scores by name, in thousandths.
-fn scores(said: &[(String, String, i64)]) -> BTreeMap<String, i64> {
-    let ratings: Vec<Rating<'_>> = said
+fn scores(edges: &[(String, String, i64)]) -> BTreeMap<String, i64> {
+    let ratings: Vec<Rating<'_>> = edges
         .iter()
         .enumerate()
         .map(|(time, (source, target, rating))| Rating {
@@ -32,40 +32,40 @@ fn scores(said: &[(String, String, i64)]) -> BTreeMap<String, i64> {
         .collect()
 }
 
-fn say(said: &mut Vec<(String, String, i64)>, source: &str, target: &str, rating: i64) {
-    said.push((source.to_owned(), target.to_owned(), rating));
+fn rate(edges: &mut Vec<(String, String, i64)>, source: &str, target: &str, rating: i64) {
+    edges.push((source.to_owned(), target.to_owned(), rating));
 }
 
 #[test]
-fn those_whom_many_trust_stand_above_strangers_and_above_the_distrusted() {
-    let mut said = town("h", 40);
-    say(&mut said, "stranger", "h0", 10);
-    say(&mut said, "h1", "thief", -10);
-    say(&mut said, "h2", "thief", -1);
-    let scores = scores(&said);
+fn trusted_parties_rank_above_unknown_and_distrusted() {
+    let mut edges = community("h", 40);
+    rate(&mut edges, "stranger", "h0", 10);
+    rate(&mut edges, "h1", "thief", -10);
+    rate(&mut edges, "h2", "thief", -1);
+    let scores = scores(&edges);
     assert!(scores["h7"] > 500, "{scores:?}");
     assert_eq!(scores["stranger"], 0);
     assert!(scores["thief"] < -500, "{scores:?}");
 }
 
 #[test]
-fn a_ring_that_nobody_else_trusts_has_nothing_however_it_is_built() {
-    let honest = scores(&town("h", 60));
-    let mut rings = vec![town("ring", 29), Vec::new(), Vec::new()];
+fn isolated_ring_scores_zero_in_any_topology() {
+    let honest = scores(&community("h", 60));
+    let mut rings = vec![community("ring", 29), Vec::new(), Vec::new()];
     for a in 0..29 {
         (0..29)
             .filter(|b| *b != a)
-            .for_each(|b| say(&mut rings[1], &format!("ring{a}"), &format!("ring{b}"), 10));
-        say(&mut rings[2], &format!("ring{a}"), "ring", 10);
-        say(&mut rings[2], "ring", &format!("ring{a}"), 10);
+            .for_each(|b| rate(&mut rings[1], &format!("ring{a}"), &format!("ring{b}"), 10));
+        rate(&mut rings[2], &format!("ring{a}"), "ring", 10);
+        rate(&mut rings[2], "ring", &format!("ring{a}"), 10);
     }
     for ring in rings {
-        let mut said = town("h", 60);
-        // They praise and blame the honest as they like.
-        ring.iter().for_each(|(member, ..)| say(&mut said, member, "h3", -10));
-        ring.iter().for_each(|(member, ..)| say(&mut said, member, "h4", 10));
-        said.extend(ring);
-        for (name, score) in scores(&said) {
+        let mut edges = community("h", 60);
+        // Ring members rate honest parties at will.
+        ring.iter().for_each(|(member, ..)| rate(&mut edges, member, "h3", -10));
+        ring.iter().for_each(|(member, ..)| rate(&mut edges, member, "h4", 10));
+        edges.extend(ring);
+        for (name, score) in scores(&edges) {
             let expected = honest.get(&name).copied().unwrap_or_default();
             assert_eq!(score, expected, "{name}");
         }
@@ -73,14 +73,14 @@ fn a_ring_that_nobody_else_trusts_has_nothing_however_it_is_built() {
 }
 
 #[test]
-fn who_is_bribed_lifts_one_of_a_ring_no_higher_than_any_new_neighbour() {
-    let mut said = town("h", 60);
-    say(&mut said, "h9", "newcomer", 3);
-    say(&mut said, "newcomer", "h9", 3);
-    said.extend(town("ring", 40));
-    say(&mut said, "h3", "ring0", 10);
-    say(&mut said, "ring0", "h3", 10);
-    let scores = scores(&said);
+fn bribed_link_lifts_ring_no_higher_than_newcomer() {
+    let mut edges = community("h", 60);
+    rate(&mut edges, "h9", "newcomer", 3);
+    rate(&mut edges, "newcomer", "h9", 3);
+    edges.extend(community("ring", 40));
+    rate(&mut edges, "h3", "ring0", 10);
+    rate(&mut edges, "ring0", "h3", 10);
+    let scores = scores(&edges);
     let ring = || scores.iter().filter(|(name, _)| name.starts_with("ring"));
     let best = ring().map(|(_, score)| *score).max().unwrap();
     assert!(best <= scores["newcomer"] + 50, "{scores:?}");
@@ -89,19 +89,19 @@ fn who_is_bribed_lifts_one_of_a_ring_no_higher_than_any_new_neighbour() {
 }
 
 #[test]
-fn a_new_name_is_a_stranger_again() {
-    let mut said = town("h", 40);
+fn new_identity_scores_zero() {
+    let mut edges = community("h", 40);
     ["h1", "h2", "h3"]
         .iter()
-        .for_each(|from| say(&mut said, from, "thief", -10));
-    say(&mut said, "thief", "thief2", 10);
-    say(&mut said, "thief2", "thief", 10);
-    let scores = scores(&said);
+        .for_each(|from| rate(&mut edges, from, "thief", -10));
+    rate(&mut edges, "thief", "thief2", 10);
+    rate(&mut edges, "thief2", "thief", 10);
+    let scores = scores(&edges);
     assert_eq!(scores["thief2"], 0);
 }
 
 #[test]
-fn the_last_word_counts_and_the_order_of_lines_does_not() {
+fn latest_rating_counts_regardless_of_line_order() {
     let text = "a,b,10,1\nb,a,10,1\na,b,-10,2.5\nc,a,1,1\na,c,1,1\nc,b,1,1\nb,c,1,1\na,a,10,9\n";
     let ratings = read(text).unwrap();
     let mut turned = ratings.clone();
@@ -113,7 +113,7 @@ fn the_last_word_counts_and_the_order_of_lines_does_not() {
 }
 
 #[test]
-fn tables_are_read_as_they_come() {
+fn parses_csv_variants_and_rejects_bad_lines() {
     let read_one = |line: &str| read(line).map(|ratings| ratings.first().map(|found| (found.rating, found.time)));
     assert_eq!(
         read_one("6,2,4,1289241911.72836\r\n"),

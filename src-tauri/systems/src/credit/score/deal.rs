@@ -1,15 +1,15 @@
-//! One order as a credit file sees it: what was promised, and what each side and others say became of it.
+//! One order in a credit file: its agreed terms, and the events that either side or third parties reported.
 
 use super::Side;
 use crate::Payload;
-use crate::contracts::records::Claimed;
+use crate::contracts::records::ContractClaimed;
 use crate::customs::records::Decision;
 use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
 use crate::marketplace::records::{Change, Delivery, Incoterm, ReturnReason};
-use crate::shared::context::Told;
-use crate::shared::goods::{Place, Who};
-use crate::shared::standing::Spot;
-use crate::shared::statement::own;
+use crate::shared::context::CommittedRecord;
+use crate::shared::goods::{PartyRef, Place};
+use crate::shared::standing::StoredPlace;
+use crate::shared::statement::own_subject;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,92 +20,93 @@ mod goods;
 mod quarrel;
 mod verdict;
 
-pub(super) use verdict::{Found, Mark, Says};
+pub(super) use verdict::{DealMark, Mark, MarkEffect};
 
-/// An order that binds both.
+/// An order that binds both sides, with its events.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Deal {
     buyer: Party,
     seller: Party,
-    /// The record that bound the second of them.
+    /// The record that made it binding.
     record: Hash,
-    /// Where the goods are to be …
-    place: Spot,
-    /// … until when …
+    /// The place of delivery.
+    place: StoredPlace,
+    /// The delivery deadline.
     by: Time,
-    /// … and who takes them there.
+    /// The delivery terms.
     incoterm: Incoterm,
-    /// Both let it go.
+    /// Whether both sides agreed to cancel it.
     cancelled: bool,
-    /// One side had entered it for the other: what came before that one confirmed it stands in no file.
+    /// Whether one side entered it for the other. Events before its confirmation are in no credit file.
     entered: bool,
-    /// What was said since, by record. What commutes on the ledger commutes here.
-    said: BTreeMap<Hash, Said>,
+    /// Later events by RecordId, so that records that commute on the ledger commute here.
+    said: BTreeMap<Hash, DealEvent>,
 }
 
-/// Something that was said of a deal.
+/// An event of a deal, with its time and reporter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Said {
-    /// Witnessed time: nobody can put it back.
+struct DealEvent {
+    /// Witnessed time, which cannot be backdated.
     time: Time,
-    voice: Voice,
-    word: Word,
+    voice: Reporter,
+    word: DealEventKind,
 }
 
-/// Who says it.
+/// The author of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Voice {
-    /// One of the two.
+enum Reporter {
+    /// The buyer or the seller.
     Side(Side),
-    /// Neither: a carrier, a terminal, an authority, a lender.
+    /// A third party: a carrier, terminal, authority or lender.
     Other(Party),
 }
 
-/// What is said.
+/// The kinds of event that affect a credit score.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Word {
-    /// The shipment takes goods back to the seller.
+enum DealEventKind {
+    /// The shipment returns goods to the seller.
     Back(Subject),
-    /// The shipment was where the goods are to be.
+    /// The shipment was at the place of delivery.
     There { shipment: Subject, at: Time },
-    /// The buyer has counted what came with the shipment: so much more than until then, in millionths of all units together. It has taken some.
+    /// A goods receipt. `more` is the change in quantity, in millionths summed over all units; `taken` is whether the
+    /// buyer accepted any.
     Counted {
         shipment: Subject,
         at: Time,
         more: i64,
         taken: bool,
     },
-    /// The seller asks for money.
+    /// The seller issued an invoice.
     Billed { invoice: Subject, due: Time },
-    /// The buyer owes it, or not.
+    /// The buyer acknowledged or denied an invoice.
     Owed { invoice: Subject, owed: bool },
-    /// The buyer has paid.
+    /// The buyer reported payment.
     Paid { invoice: Subject, at: Time },
-    /// Nothing is left to pay; both say so, or the payee alone.
+    /// The payee confirmed full payment; `both` is whether the buyer reported it too.
     Settled { invoice: Subject, at: Time, both: bool },
-    /// Goods shall go back: the buyer has thought again, or something is wrong with them.
+    /// A return request, because the buyer withdraws or the goods are faulty.
     Return { withdrawn: bool },
-    /// They may, or not.
+    /// The return was approved or refused.
     ReturnAnswered { request: Hash, agreed: bool },
-    /// Money went back for them.
+    /// The seller refunded the return.
     Refunded { request: Hash },
-    /// The buyer has it, or not.
+    /// The buyer confirmed or denied receiving the refund.
     RefundAnswered { request: Hash, came: bool },
-    /// It is let go because nothing has come.
+    /// The order was cancelled for non-delivery.
     InVain,
-    /// A clause of the contract has come to something, in the view of who is owed it.
+    /// The creditor made a claim under a contract clause.
     Claimed { clause: u8 },
     /// The other side disputes it.
     Disputed { claim: Hash },
-    /// Both have agreed on what the claim comes to: something, or nothing.
+    /// Both sides settled the claim, for an amount or for nothing.
     Agreed { claim: Hash, something: bool },
-    /// What was due on a clause is paid, or let go.
+    /// The amount due on a clause was paid or waived.
     Met { clause: u8 },
-    /// An authority lets the goods go on, or not; an appeal may have found since then that it was wrong.
+    /// A customs decision; `undone` is when an appeal overturned it.
     Decided {
         filing: Subject,
         at: Time,
@@ -113,29 +114,29 @@ enum Word {
         at_fault: bool,
         undone: Option<Time>,
     },
-    /// A lender has its advance back from the seller.
+    /// The seller repaid a lender's advance.
     Repaid,
 }
 
 impl Deal {
-    /// As both are bound; `agreed` is what the record accepts or confirms.
-    pub(super) fn begin(order: &Subject, told: &Told<'_>, agreed: &Payload) -> Option<Self> {
-        let speaker = *told.record.party();
-        // A partner without a key was named by the other side; now it speaks for itself.
-        let party = |who: &Who| match who {
-            Who::Party(party) => *party,
-            Who::Partner(_) => speaker,
+    /// Creates a deal from the record that makes an order binding; `agreed` is the order that it accepts or confirms.
+    pub(super) fn from_acceptance(order: &Subject, committed: &CommittedRecord<'_>, agreed: &Payload) -> Option<Self> {
+        let author = *committed.record.party();
+        // A partner without a key was named by the other side; it is the author of this record.
+        let party = |who: &PartyRef| match who {
+            PartyRef::Party(party) => *party,
+            PartyRef::Partner(_) => author,
         };
         let (buyer, seller, delivery): (Party, Party, &Delivery) = match agreed {
-            Payload::Ordered(ordered) => (order.owner()?, speaker, &ordered.delivery),
+            Payload::Ordered(ordered) => (order.owner()?, author, &ordered.delivery),
             Payload::OrderEntered(entered) => (party(&entered.buyer), party(&entered.seller), &entered.delivery),
             _ => return None,
         };
         Some(Self {
             buyer,
             seller,
-            record: told.record.id(),
-            place: Spot::of(&delivery.place),
+            record: committed.record.id(),
+            place: StoredPlace::from_place(&delivery.place),
             by: delivery.by,
             incoterm: delivery.incoterm,
             cancelled: false,
@@ -144,7 +145,7 @@ impl Deal {
         })
     }
 
-    /// As what a party takes part in it.
+    /// The party's side in this deal, if it has exactly one.
     pub(super) fn side(&self, party: &Party) -> Option<Side> {
         match (*party == self.seller, *party == self.buyer) {
             (true, false) => Some(Side::Seller),
@@ -153,158 +154,173 @@ impl Deal {
         }
     }
 
-    /// The other side.
-    pub(super) const fn other(&self, side: Side) -> Party {
+    /// The party on the opposite side.
+    pub(super) const fn counterparty(&self, side: Side) -> Party {
         match side {
             Side::Seller => self.buyer,
             Side::Buyer => self.seller,
         }
     }
 
-    /// Who is on this side.
-    const fn who(&self, side: Side) -> Party {
+    /// The party on this side.
+    const fn party_on(&self, side: Side) -> Party {
         match side {
             Side::Seller => self.seller,
             Side::Buyer => self.buyer,
         }
     }
 
-    /// Both let it go.
+    /// Whether both sides agreed to cancel it.
     pub(super) const fn is_cancelled(&self) -> bool {
         self.cancelled
     }
 
-    /// After one more record about the order; `answered` is what it answers, for those kinds that do not repeat it.
-    pub(super) fn hear(&mut self, told: &Told<'_>, answered: Option<&Payload>) {
-        match told.payload {
+    /// Applies one more record about the order; `answered` is the record it answers, for kinds that do not repeat it.
+    pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>) {
+        match committed.payload {
             Payload::ChangeAnswered(record) => match &record.agreed {
                 Some(Change::Delivery(delivery)) => self.redirect(delivery),
                 Some(Change::Cancel {}) => self.cancelled = true,
                 Some(Change::Lines(_)) | None => {}
             },
-            Payload::ShipmentCorrected(record) => self.corrected(record),
+            Payload::ShipmentCorrected(record) => self.apply_correction(record),
             Payload::AppealAnswered(record) if record.upheld => {
-                let decided = self.said.get_mut(&record.decision).map(|said| &mut said.word);
-                if let Some(Word::Decided { undone, .. }) = decided {
-                    *undone = Some(told.time);
+                let decided = self.said.get_mut(&record.decision).map(|event| &mut event.word);
+                if let Some(DealEventKind::Decided { undone, .. }) = decided {
+                    *undone = Some(committed.time);
                 }
             }
             _ => {
-                if let Some(word) = self.word(told, answered) {
-                    let party = told.record.party();
-                    let voice = self.side(party).map_or(Voice::Other(*party), Voice::Side);
-                    let time = told.time;
-                    self.said.insert(told.record.id(), Said { time, voice, word });
+                if let Some(kind) = self.event_kind(committed, answered) {
+                    let party = committed.record.party();
+                    let reporter = self.side(party).map_or(Reporter::Other(*party), Reporter::Side);
+                    let time = committed.time;
+                    self.said.insert(
+                        committed.record.id(),
+                        DealEvent {
+                            time,
+                            voice: reporter,
+                            word: kind,
+                        },
+                    );
                 }
             }
         }
     }
 
-    /// Goods that the buyer has not found have a way to go yet if they are to come to another place.
+    /// Applies new delivery terms. If the place changes, arrivals of shipments without counted goods no longer count.
     fn redirect(&mut self, delivery: &Delivery) {
-        let place = Spot::of(&delivery.place);
-        if !self.place.is(&place) {
-            let found = self.counted().into_iter().filter(|(_, found)| *found > 0);
+        let place = StoredPlace::from_place(&delivery.place);
+        if !self.place.is_same(&place) {
+            let found = self.counted_quantities().into_iter().filter(|(_, found)| *found > 0);
             let found: BTreeSet<Subject> = found.map(|(shipment, _)| shipment.clone()).collect();
-            let stays = |word: &Word| !matches!(word, Word::There { shipment, .. } if !found.contains(shipment));
-            self.said.retain(|_, said| stays(&said.word));
+            let stays = |kind: &DealEventKind| !matches!(kind, DealEventKind::There { shipment, .. } if !found.contains(shipment));
+            self.said.retain(|_, event| stays(&event.word));
         }
         (self.place, self.by, self.incoterm) = (place, delivery.by, delivery.incoterm);
     }
 
-    /// What a record says of the deal, if it is one that can be kept as it is.
-    fn word(&self, told: &Told<'_>, answered: Option<&Payload>) -> Option<Word> {
-        Some(match told.payload {
-            Payload::ShipmentPlanned(record) => return self.back(told.record.party(), record),
-            // Goods that the buyer takes over where they leave were there.
-            Payload::Departed(record) => return self.there(&record.shipment, &record.place, record.at.time),
-            Payload::Arrived(record) => return self.there(&record.shipment, &record.place, record.at.time),
-            Payload::Delivered(record) => return self.there(&record.shipment, &record.place, record.at.time),
-            Payload::GoodsReceived(record) => Word::Counted {
+    /// Converts a record to an event, if it is relevant to the score.
+    fn event_kind(&self, committed: &CommittedRecord<'_>, answered: Option<&Payload>) -> Option<DealEventKind> {
+        Some(match committed.payload {
+            Payload::ShipmentPlanned(record) => return self.return_shipment(committed.record.party(), record),
+            // A departure from the place of delivery counts too: the buyer may take the goods over there.
+            Payload::Departed(record) => {
+                return self.arrival_at_destination(&record.shipment, &record.place, record.at.time);
+            }
+            Payload::Arrived(record) => {
+                return self.arrival_at_destination(&record.shipment, &record.place, record.at.time);
+            }
+            Payload::Delivered(record) => {
+                return self.arrival_at_destination(&record.shipment, &record.place, record.at.time);
+            }
+            Payload::GoodsReceived(record) => DealEventKind::Counted {
                 shipment: record.shipment.clone(),
                 at: record.at.time,
-                more: record.more(),
+                more: record.total_delta(),
                 taken: record.lines.iter().any(|line| {
                     let rejected = line.rejected.as_ref().and_then(|rejected| rejected.millionths());
                     line.received.millionths() > Some(rejected.unwrap_or_default())
                 }),
             },
-            Payload::Invoiced(record) => Word::Billed {
-                invoice: own("invoice", told.record.party(), &record.number).ok()?,
+            Payload::Invoiced(record) => DealEventKind::Billed {
+                invoice: own_subject("invoice", committed.record.party(), &record.number).ok()?,
                 due: record.due,
             },
-            Payload::InvoiceAnswered(record) => Word::Owed {
+            Payload::InvoiceAnswered(record) => DealEventKind::Owed {
                 invoice: record.invoice.clone(),
                 owed: record.owed,
             },
-            Payload::InvoicePaid(record) => Word::Paid {
+            Payload::InvoicePaid(record) => DealEventKind::Paid {
                 invoice: record.invoice.clone(),
                 at: record.at.time,
             },
-            Payload::PaymentConfirmed(record) if record.whole => Word::Settled {
+            Payload::PaymentConfirmed(record) if record.whole => DealEventKind::Settled {
                 invoice: record.invoice.clone(),
                 at: record.at.time,
                 both: record.payment.is_some(),
             },
-            Payload::ReturnAsked(record) => Word::Return {
+            Payload::ReturnAsked(record) => DealEventKind::Return {
                 withdrawn: record.reason == ReturnReason::Withdrawal,
             },
-            Payload::ReturnAnswered(record) => Word::ReturnAnswered {
+            Payload::ReturnAnswered(record) => DealEventKind::ReturnAnswered {
                 request: record.request,
                 agreed: record.agreed,
             },
-            Payload::ReturnClosed(record) if record.refund.0 > 0 => Word::Refunded {
+            Payload::ReturnClosed(record) if record.refund.0 > 0 => DealEventKind::Refunded {
                 request: record.request,
             },
-            Payload::RefundAnswered(record) => Word::RefundAnswered {
+            Payload::RefundAnswered(record) => DealEventKind::RefundAnswered {
                 request: record.request,
                 came: record.came,
             },
-            Payload::OrderDeclined(_) => Word::InVain,
-            Payload::ContractClaimed(Claimed { clause, .. }) => Word::Claimed { clause: *clause },
-            Payload::ClaimDisputed(record) => Word::Disputed { claim: record.claim },
+            Payload::OrderDeclined(_) => DealEventKind::InVain,
+            Payload::ContractClaimed(ContractClaimed { clause, .. }) => DealEventKind::Claimed { clause: *clause },
+            Payload::ClaimDisputed(record) => DealEventKind::Disputed { claim: record.claim },
             Payload::SettlementAccepted(_) => match answered? {
-                Payload::SettlementOffered(offered) => Word::Agreed {
+                Payload::SettlementOffered(offered) => DealEventKind::Agreed {
                     claim: offered.claim,
                     something: offered.share.0 > 0,
                 },
                 _ => return None,
             },
-            Payload::ObligationMet(record) => Word::Met { clause: record.clause },
-            Payload::CustomsDecided(record) => Word::Decided {
+            Payload::ObligationMet(record) => DealEventKind::Met { clause: record.clause },
+            Payload::CustomsDecided(record) => DealEventKind::Decided {
                 filing: record.filing.clone(),
                 at: record.at.time,
                 decision: record.decision,
                 at_fault: record.at_fault,
                 undone: None,
             },
-            Payload::FinanceRepaid(_) => Word::Repaid,
+            Payload::FinanceRepaid(_) => DealEventKind::Repaid,
             _ => return None,
         })
     }
 
-    /// Returned goods travel as all others do; that they arrive at the seller's is no delivery.
-    fn back(&self, planner: &Party, record: &ShipmentPlanned) -> Option<Word> {
-        let back = record.consignor == Who::Party(self.buyer);
-        let shipment = own("shipment", planner, &record.number).ok()?;
-        back.then_some(Word::Back(shipment))
+    /// Flags a return shipment, whose arrival at the seller's is not a delivery.
+    fn return_shipment(&self, planner: &Party, record: &ShipmentPlanned) -> Option<DealEventKind> {
+        let back = record.consignor == PartyRef::Party(self.buyer);
+        let shipment = own_subject("shipment", planner, &record.number).ok()?;
+        back.then_some(DealEventKind::Back(shipment))
     }
 
-    fn there(&self, shipment: &Subject, place: &Place, at: Time) -> Option<Word> {
+    fn arrival_at_destination(&self, shipment: &Subject, place: &Place, at: Time) -> Option<DealEventKind> {
         let shipment = shipment.clone();
-        self.place.is(&Spot::of(place)).then_some(Word::There { shipment, at })
+        self.place
+            .is_same(&StoredPlace::from_place(place))
+            .then_some(DealEventKind::There { shipment, at })
     }
 
-    /// An arrival was elsewhere, at another time, or not at all.
-    fn corrected(&mut self, record: &Corrected) {
+    /// Corrects the place or time of an arrival, or removes it.
+    fn apply_correction(&mut self, record: &Corrected) {
         let elsewhere = record
             .place
             .as_ref()
-            .is_some_and(|place| !self.place.is(&Spot::of(place)));
+            .is_some_and(|place| !self.place.is_same(&StoredPlace::from_place(place)));
         if elsewhere || record.reason == CorrectionReason::DidNotOccur {
             self.said.remove(&record.record);
-        } else if let (Some(said), Some(right)) = (self.said.get_mut(&record.record), &record.at)
-            && let Word::There { at, .. } = &mut said.word
+        } else if let (Some(event), Some(right)) = (self.said.get_mut(&record.record), &record.at)
+            && let DealEventKind::There { at, .. } = &mut event.word
         {
             *at = right.time;
         }

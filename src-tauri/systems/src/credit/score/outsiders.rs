@@ -1,117 +1,120 @@
-//! Which partners of a firm are borne out by others.
+//! Finds which partners of a firm are corroborated, by vertex-disjoint paths in the trade graph.
 //!
-//! A partner is borne out if settled trade leads from it, firm by firm and past the one that is scored, to a party that governs the ledger; and
-//! no firm on the way is used twice, so that each partner that counts has outsiders of its own. By Menger's theorem a ring has then no more
-//! partners that count than there are outsiders that traded with it, however many firms it founds: that is what makes them useless.
+//! A partner is corroborated if a path of settled trade leads from it to a validator's operator without passing the
+//! scored firm, and no firm is on two paths. By Menger's theorem a ring then has no more counting partners than
+//! outsiders that traded with it, however many firms it founds.
 //!
-//! The ways are found one after the other, each by a search that may lead earlier ones over other firms (Ford and Fulkerson, 1956): a partner
-//! that was found to count keeps counting. Where a search has failed no later one need look.
+//! Paths are found one at a time by augmenting searches that may reroute earlier ones (Ford and Fulkerson, 1956), so a
+//! corroborated partner stays corroborated. Later searches skip the vertices of a failed one.
 
-use super::Around;
+use super::TradeGraph;
 use ledger::Party;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// A firm as a way comes into it (`false`) or leaves it (`true`).
-type Door = (Party, bool);
+/// A firm's entry vertex (`false`) or exit vertex (`true`) in the split graph.
+type Vertex = (Party, bool);
 
-struct Ways<'a> {
-    around: &'a Around<'a>,
-    /// The firm that is scored: no way leads over it.
-    us: &'a Party,
+struct DisjointPaths<'a> {
+    graph: &'a TradeGraph<'a>,
+    /// The scored firm, which no path may pass.
+    scored_party: &'a Party,
     partners: BTreeMap<Party, Vec<Party>>,
-    /// For each firm on a way the next one …
-    next: BTreeMap<Party, Party>,
-    /// … and the one before it.
-    before: BTreeMap<Party, Party>,
-    /// Doors from which nobody who governs can be reached.
-    closed: BTreeSet<Door>,
+    /// The successor of each firm on a path.
+    successor: BTreeMap<Party, Party>,
+    /// The predecessor of each firm on a path.
+    predecessor: BTreeMap<Party, Party>,
+    /// Vertices from which no operator can be reached.
+    dead_ends: BTreeSet<Vertex>,
 }
 
-/// Those of the partners that are borne out, each beside all before it.
-pub(super) fn borne_out<'a>(
-    us: &Party,
+/// The corroborated partners; earlier ones take priority.
+pub(super) fn corroborated_partners<'a>(
+    scored_party: &Party,
     partners: impl Iterator<Item = &'a Party>,
-    around: &Around<'_>,
+    graph: &TradeGraph<'_>,
 ) -> BTreeSet<Party> {
-    let mut ways = Ways {
-        around,
-        us,
+    let mut paths = DisjointPaths {
+        graph,
+        scored_party,
         partners: BTreeMap::new(),
-        next: BTreeMap::new(),
-        before: BTreeMap::new(),
-        closed: BTreeSet::new(),
+        successor: BTreeMap::new(),
+        predecessor: BTreeMap::new(),
+        dead_ends: BTreeSet::new(),
     };
-    partners.filter(|partner| ways.finds_one(partner)).copied().collect()
+    partners
+        .filter(|partner| paths.try_add_path(partner))
+        .copied()
+        .collect()
 }
 
-impl Ways<'_> {
-    fn finds_one(&mut self, partner: &Party) -> bool {
-        if (self.around.governs)(partner) {
+impl DisjointPaths<'_> {
+    fn try_add_path(&mut self, partner: &Party) -> bool {
+        if (self.graph.is_operator)(partner) {
             return true;
         }
         let start = (*partner, false);
         let mut from = BTreeMap::from([(start, start)]);
         let mut open = VecDeque::from([start]);
         while let Some(here) = open.pop_front() {
-            for door in self.doors(here) {
-                if !door.1 && (self.around.governs)(&door.0) {
-                    self.lead(&from, here, door.0);
+            for vertex in self.residual_edges(here) {
+                if !vertex.1 && (self.graph.is_operator)(&vertex.0) {
+                    self.augment(&from, here, vertex.0);
                     return true;
                 }
-                if !self.closed.contains(&door) && !from.contains_key(&door) {
-                    from.insert(door, here);
-                    open.push_back(door);
+                if !self.dead_ends.contains(&vertex) && !from.contains_key(&vertex) {
+                    from.insert(vertex, here);
+                    open.push_back(vertex);
                 }
             }
         }
-        self.closed.extend(from.into_keys());
+        self.dead_ends.extend(from.into_keys());
         false
     }
 
-    /// Where a search can go on from a door.
-    fn doors(&mut self, (firm, leaving): Door) -> Vec<Door> {
-        let taken = self.next.contains_key(&firm);
+    /// The successors of a vertex in the residual graph.
+    fn residual_edges(&mut self, (firm, leaving): Vertex) -> Vec<Vertex> {
+        let taken = self.successor.contains_key(&firm);
         if !leaving {
-            // Another way leads over this firm: that one can be sent elsewhere from the firm before.
-            let before = self.before.get(&firm).map(|before| (*before, true));
+            // If another path uses this firm, it can be rerouted from its predecessor.
+            let before = self.predecessor.get(&firm).map(|before| (*before, true));
             return if taken {
                 before.into_iter().collect()
             } else {
                 vec![(firm, true)]
             };
         }
-        let (us, next) = (self.us, self.next.get(&firm));
+        let (scored_party, next) = (self.scored_party, self.successor.get(&firm));
         let partners = self
             .partners
             .entry(firm)
-            .or_insert_with(|| (self.around.partners)(&firm));
+            .or_insert_with(|| (self.graph.partners)(&firm));
         let others = partners
             .iter()
-            .filter(|partner| *partner != us && Some(*partner) != next);
-        let mut doors: Vec<Door> = others.map(|partner| (*partner, false)).collect();
-        doors.extend(taken.then_some((firm, false)));
-        doors
+            .filter(|partner| *partner != scored_party && Some(*partner) != next);
+        let mut vertices: Vec<Vertex> = others.map(|partner| (*partner, false)).collect();
+        vertices.extend(taken.then_some((firm, false)));
+        vertices
     }
 
-    /// Makes the way that a search has found: what it went back over is given up, the rest is added.
-    fn lead(&mut self, from: &BTreeMap<Door, Door>, last: Door, governor: Party) {
-        let mut new = vec![(last.0, governor)];
+    /// Applies an augmenting path: edges traversed backwards are removed, the others added.
+    fn augment(&mut self, from: &BTreeMap<Vertex, Vertex>, last: Vertex, operator: Party) {
+        let mut new = vec![(last.0, operator)];
         let mut here = last;
-        while let Some(came) = from.get(&here).filter(|came| **came != here) {
-            match (came.0 == here.0, here.1) {
+        while let Some(parent) = from.get(&here).filter(|parent| **parent != here) {
+            match (parent.0 == here.0, here.1) {
                 (true, _) => {}
-                (false, false) => new.push((came.0, here.0)),
+                (false, false) => new.push((parent.0, here.0)),
                 (false, true) => {
-                    self.next.remove(&here.0);
-                    self.before.remove(&came.0);
+                    self.successor.remove(&here.0);
+                    self.predecessor.remove(&parent.0);
                 }
             }
-            here = *came;
+            here = *parent;
         }
         for (firm, next) in new {
-            self.next.insert(firm, next);
-            if next != governor {
-                self.before.insert(next, firm);
+            self.successor.insert(firm, next);
+            if next != operator {
+                self.predecessor.insert(next, firm);
             }
         }
     }

@@ -1,16 +1,17 @@
-//! The credit file of a party, folded record by record. It can be kept and gone on with; nothing that was said is reckoned twice.
+//! Folds a party's credit file into its deals, record by record. The result can be saved and resumed, so no record is
+//! processed twice.
 
-use super::deal::{Deal, Found, Mark, Says};
-use super::{FORGIVEN, Side};
+use super::deal::{Deal, DealMark, Mark, MarkEffect};
+use super::{FAULT_RETENTION, Side};
 use crate::Payload;
-use crate::shared::context::{Told, type_of};
+use crate::shared::context::{CommittedRecord, type_of};
 use crate::shared::money::Bps;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use ts_rs::TS;
 
-/// What a party promised and what became of it, as of the last record that was added.
+/// A party's deals and their events, as of the last record added.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Profile {
@@ -18,22 +19,22 @@ pub struct Profile {
     deals: BTreeMap<Subject, Deal>,
 }
 
-/// A record that another one answers is not at hand: without it the file would say something else here than elsewhere.
+/// A referenced record is not available; without it the profile would differ from that of other nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("record {0} is needed and not at hand")]
-pub struct Missing(pub Hash);
+pub struct MissingRecord(pub Hash);
 
-/// What a firm has done as a seller or as a buyer, in numbers. What speaks against it is counted for five years.
+/// Statistics of a firm as a seller or as a buyer. Negative events count for five years.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[ts(rename = "CreditFacts")]
-pub struct Facts {
+pub struct CreditFacts {
     /// Orders that both sides signed and did not cancel.
     pub orders: u32,
-    /// Of these still open: not delivered by a seller, not paid by a buyer. What the firm is exposed with.
+    /// Those still open: not delivered by a seller, or not paid by a buyer. This is the firm's exposure.
     pub open: u32,
-    /// Orders delivered, or invoices paid, as both sides say.
+    /// Orders delivered or invoices paid, as confirmed by both sides.
     pub settled: u32,
-    /// The part in time of all that is known to have been in time or late.
+    /// The on-time share of those known to be on time or late.
     pub in_time: Option<Bps>,
     /// Late deliveries, or late and missing payments.
     pub late: u32,
@@ -47,9 +48,9 @@ pub struct Facts {
     pub partners: u32,
 }
 
-/// The code that folds a [`Profile`]: with what another code has folded nobody goes on.
+/// A hash of the code that folds a [`Profile`]. Snapshots made by other code are discarded.
 #[must_use]
-pub fn code() -> String {
+pub fn code_hash() -> String {
     let code = concat!(
         env!("CARGO_PKG_VERSION"),
         include_str!("profile.rs"),
@@ -64,7 +65,7 @@ pub fn code() -> String {
 }
 
 impl Profile {
-    /// An empty file.
+    /// An empty profile.
     #[must_use]
     pub const fn new(party: Party) -> Self {
         Self {
@@ -73,60 +74,69 @@ impl Profile {
         }
     }
 
-    /// Whose file it is.
+    /// The party that it describes.
     #[must_use]
     pub const fn party(&self) -> &Party {
         &self.party
     }
 
-    /// Adds the next record of the subject `credit:PARTY:self`. `record` looks up what another one says: an acceptance does not repeat what it
-    /// accepts, and that need not stand in the file itself.
+    /// Adds the next record of the subject `credit:PARTY:self`. `record` looks up a referenced payload: an acceptance
+    /// does not repeat the offer, which need not be in the file.
     ///
     /// # Errors
-    /// If a record that this one answers is not at hand; then nothing has changed.
-    pub fn add(&mut self, told: &Told<'_>, record: impl Fn(&Hash) -> Option<Payload>) -> Result<(), Missing> {
-        let answers = match told.payload {
+    /// A referenced record is not available; the profile is then unchanged.
+    pub fn add(
+        &mut self,
+        committed: &CommittedRecord<'_>,
+        record: impl Fn(&Hash) -> Option<Payload>,
+    ) -> Result<(), MissingRecord> {
+        let answers = match committed.payload {
             Payload::OrderAccepted(accepted) => Some(accepted.offer),
             Payload::OrderConfirmed(confirmed) => Some(confirmed.record),
             Payload::SettlementAccepted(accepted) => Some(accepted.offer),
             _ => None,
         };
-        let answered = answers.map(|id| record(&id).ok_or(Missing(id))).transpose()?;
-        let orders = told
+        let answered = answers.map(|id| record(&id).ok_or(MissingRecord(id))).transpose()?;
+        let orders = committed
             .record
             .subjects()
             .iter()
             .filter(|subject| type_of(subject) == "order");
         for order in orders {
             if let Some(deal) = self.deals.get_mut(order) {
-                deal.hear(told, answered.as_ref());
-            } else if let Some(deal) = answered.as_ref().and_then(|agreed| Deal::begin(order, told, agreed)) {
-                let ours = deal.side(&self.party).map(|_| (order.clone(), deal));
-                self.deals.extend(ours);
+                deal.apply(committed, answered.as_ref());
+            } else if let Some(deal) = answered
+                .as_ref()
+                .and_then(|agreed| Deal::from_acceptance(order, committed, agreed))
+            {
+                let own_deal = deal.side(&self.party).map(|_| (order.clone(), deal));
+                self.deals.extend(own_deal);
             }
         }
         Ok(())
     }
 
-    /// With whom the party has settled trade: who took its goods, and with whom it speaks of the same money.
+    /// The party's partners in settled trade: those that accepted its goods or confirmed the same payment.
     #[must_use]
     pub fn partners(&self) -> Vec<Party> {
         let settled = self.deals.values().flat_map(|deal| deal.settled_with(&self.party));
         settled.collect::<BTreeSet<Party>>().into_iter().collect()
     }
 
-    /// What is known of its promises on one side. What would speak against it for longer than five years is not.
-    pub(super) fn found(&self, side: Side, now: Time) -> Vec<Found> {
+    /// The marks of its deals on one side, without negative marks older than five years.
+    pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
         let deals = self.deals.values().filter(|deal| deal.side(&self.party) == Some(side));
-        let mut found: Vec<Found> = deals.flat_map(|deal| deal.found(side, now)).collect();
-        found.retain(|found| found.mark.says() == Says::Kept || now.millis() - found.time.millis() < FORGIVEN);
+        let mut found: Vec<DealMark> = deals.flat_map(|deal| deal.marks(side, now)).collect();
+        found.retain(|found| {
+            found.mark.effect() == MarkEffect::Honoured || now.millis() - found.time.millis() < FAULT_RETENTION
+        });
         found
     }
 
-    /// The file in numbers.
+    /// Computes the statistics for one side.
     #[must_use]
-    pub fn facts(&self, side: Side, now: Time) -> Facts {
-        let found = self.found(side, now);
+    pub fn facts(&self, side: Side, now: Time) -> CreditFacts {
+        let found = self.marks(side, now);
         let count = |marks: &[Mark]| {
             let found = found.iter().filter(|found| marks.contains(&found.mark));
             u32::try_from(found.count()).unwrap_or(u32::MAX)
@@ -141,16 +151,21 @@ impl Profile {
             count(&[Mark::Late, Mark::PaidLate, Mark::Overdue]),
         );
         let share = (u64::from(in_time) * 10_000).checked_div(u64::from(in_time) + u64::from(late));
-        Facts {
+        CreditFacts {
             orders: many(deals().count()),
             open: many(deals().filter(|deal| deal.is_open(side)).count()),
             settled: count(&[Mark::Delivered, Mark::Paid]),
             in_time: share.and_then(|share| u32::try_from(share).ok()).map(Bps),
             late,
-            made_good: count(&[Mark::MadeGood]),
+            made_good: count(&[Mark::Remedied]),
             held: count(&[Mark::Held]),
-            disputed: count(&[Mark::AtOdds]),
-            partners: many(deals().map(|deal| deal.other(side)).collect::<BTreeSet<_>>().len()),
+            disputed: count(&[Mark::Disputed]),
+            partners: many(
+                deals()
+                    .map(|deal| deal.counterparty(side))
+                    .collect::<BTreeSet<_>>()
+                    .len(),
+            ),
         }
     }
 }

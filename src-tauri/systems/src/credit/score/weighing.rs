@@ -1,94 +1,109 @@
-//! How much each promise counts, by whom it was made to.
+//! Weights a firm's marks by their age and counterparty, and sums them per reason.
 
-use super::deal::{Found, Mark, Says};
-use super::{Around, CAP, Profile, Reason, Side, left, outsiders};
-use crate::credit::share;
+use super::deal::{DealMark, Mark, MarkEffect};
+use super::{MAX_PARTNER_WEIGHT, Profile, Reason, Side, TradeGraph, decayed_weight, outsiders};
+use crate::credit::mul_div;
 use ledger::{Hash, Party, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What there is for one reason.
+/// The totals for one reason.
 #[derive(Default)]
-pub(super) struct Sum {
-    /// How much it counts.
+pub(super) struct ReasonTotal {
+    /// The total weight.
     pub(super) weight: i64,
-    /// How often it was so.
+    /// The number of marks.
     pub(super) times: u32,
-    /// What says so.
+    /// The supporting records.
     pub(super) records: Vec<Hash>,
 }
 
-/// One promise, and how much is left of it.
-struct Weighed {
-    found: Found,
+/// A mark with its weight after decay.
+struct WeightedMark {
+    found: DealMark,
     weight: i64,
 }
 
-/// All that speaks for or against a firm on one side of its deals.
-pub(super) fn sums(profile: &Profile, side: Side, around: &Around<'_>, now: Time) -> BTreeMap<Reason, Sum> {
-    let weighed = weighed(profile, side, now);
-    let mut said: BTreeMap<Party, i64> = BTreeMap::new();
-    for promise in &weighed {
-        let counts = matches!(promise.found.mark.says(), Says::Kept | Says::Broken);
-        *said.entry(promise.found.with).or_default() += if counts { promise.weight } else { 0 };
+/// Sums the weighted marks of a firm on one side of its deals.
+pub(super) fn totals_by_reason(
+    profile: &Profile,
+    side: Side,
+    graph: &TradeGraph<'_>,
+    now: Time,
+) -> BTreeMap<Reason, ReasonTotal> {
+    let weighted = weighted_marks(profile, side, now);
+    let mut weight_by_partner: BTreeMap<Party, i64> = BTreeMap::new();
+    for promise in &weighted {
+        let counts = matches!(promise.found.mark.effect(), MarkEffect::Honoured | MarkEffect::Broken);
+        *weight_by_partner.entry(promise.found.counterparty).or_default() += if counts { promise.weight } else { 0 };
     }
-    let counted = counted(profile.party(), &said, around);
-    let strangers = weighed.iter().filter(|promise| !counted.contains(&promise.found.with));
-    let strangers = strangers.filter(|promise| promise.found.mark.says() == Says::Broken);
-    let strangers: i64 = strangers.map(|promise| promise.weight).sum();
-    let quarrels = quarrels(&weighed, &counted);
+    let counted = counting_partners(profile.party(), &weight_by_partner, graph);
+    let uncorroborated = weighted
+        .iter()
+        .filter(|promise| !counted.contains(&promise.found.counterparty));
+    let uncorroborated = uncorroborated.filter(|promise| promise.found.mark.effect() == MarkEffect::Broken);
+    let uncorroborated: i64 = uncorroborated.map(|promise| promise.weight).sum();
+    let disputes = dispute_weight(&weighted, &counted);
 
-    let mut sums: BTreeMap<Reason, Sum> = BTreeMap::new();
-    for Weighed { found, weight } in weighed {
-        let of = |all: i64| if all > CAP { share(weight, CAP, all) } else { weight };
-        let borne_out = counted.contains(&found.with);
-        let (reason, weight) = match (found.mark.says(), borne_out) {
-            (Says::Kept | Says::Broken, true) => (Reason::Mark(found.mark), of(said[&found.with])),
-            // All whom nobody bears out count as one partner does, and only against the firm: what it admits, it admits.
-            (Says::Broken, false) => (Reason::Mark(found.mark), of(strangers)),
-            (Says::Kept, false) => (Reason::Unborne, 0),
-            (Says::Neither, _) => (Reason::Mark(found.mark), 0),
-            (Says::AtOdds, true) => (Reason::Mark(found.mark), 0),
-            (Says::AtOdds, false) => continue,
+    let mut sums: BTreeMap<Reason, ReasonTotal> = BTreeMap::new();
+    for WeightedMark { found, weight } in weighted {
+        let of = |all: i64| {
+            if all > MAX_PARTNER_WEIGHT {
+                mul_div(weight, MAX_PARTNER_WEIGHT, all)
+            } else {
+                weight
+            }
+        };
+        let corroborated = counted.contains(&found.counterparty);
+        let (reason, weight) = match (found.mark.effect(), corroborated) {
+            (MarkEffect::Honoured | MarkEffect::Broken, true) => {
+                (Reason::Mark(found.mark), of(weight_by_partner[&found.counterparty]))
+            }
+            // All uncorroborated partners together count as one, and only against the firm.
+            (MarkEffect::Broken, false) => (Reason::Mark(found.mark), of(uncorroborated)),
+            (MarkEffect::Honoured, false) => (Reason::Uncorroborated, 0),
+            (MarkEffect::Neutral, _) => (Reason::Mark(found.mark), 0),
+            (MarkEffect::Disputed, true) => (Reason::Mark(found.mark), 0),
+            (MarkEffect::Disputed, false) => continue,
         };
         let sum = sums.entry(reason).or_default();
         sum.weight += weight;
         sum.times += 1;
         sum.records.extend(found.records);
     }
-    if let Some(sum) = sums.get_mut(&Reason::Mark(Mark::AtOdds)) {
-        sum.weight = quarrels;
+    if let Some(sum) = sums.get_mut(&Reason::Mark(Mark::Disputed)) {
+        sum.weight = disputes;
     }
     sums
 }
 
-/// What is left of each promise; what would speak against the firm for longer than five years is forgotten.
-fn weighed(profile: &Profile, side: Side, now: Time) -> Vec<Weighed> {
-    let found = profile.found(side, now).into_iter();
+/// The marks with their decayed weights; negative ones older than five years are dropped.
+fn weighted_marks(profile: &Profile, side: Side, now: Time) -> Vec<WeightedMark> {
+    let found = profile.marks(side, now).into_iter();
     found
-        .map(|found| Weighed {
-            // What went wrong in one deal counts once, in however many ways it did.
-            weight: left(found.time, now) / found.among,
+        .map(|found| WeightedMark {
+            // The faults of one deal share one weight.
+            weight: decayed_weight(found.time, now) / found.shared_by,
             found,
         })
         .collect()
 }
 
-/// The partners that count: those with whom most was settled are looked at first, so that none takes the place of a better one.
-fn counted(us: &Party, said: &BTreeMap<Party, i64>, around: &Around<'_>) -> BTreeSet<Party> {
-    let mut partners: Vec<(&Party, &i64)> = said.iter().collect();
+/// The corroborated partners. Those with the highest weight are tried first, so that none displaces a better one.
+fn counting_partners(us: &Party, weight_by_partner: &BTreeMap<Party, i64>, graph: &TradeGraph<'_>) -> BTreeSet<Party> {
+    let mut partners: Vec<(&Party, &i64)> = weight_by_partner.iter().collect();
     partners.sort_by_key(|(party, weight)| (-**weight, **party));
-    outsiders::borne_out(us, partners.into_iter().map(|(party, _)| party), around)
+    outsiders::corroborated_partners(us, partners.into_iter().map(|(party, _)| party), graph)
 }
 
-/// With how many partners the firm is at odds, the loudest left out: one alone may well be the one who is wrong.
-fn quarrels(weighed: &[Weighed], counted: &BTreeSet<Party>) -> i64 {
-    let mut loudest: BTreeMap<&Party, i64> = BTreeMap::new();
-    for Weighed { found, weight } in weighed {
-        if found.mark.says() == Says::AtOdds && counted.contains(&found.with) {
-            let known = loudest.entry(&found.with).or_default();
+/// The weight of disputes, once per partner and without the heaviest: a single partner may itself be in the wrong.
+fn dispute_weight(weighted: &[WeightedMark], counted: &BTreeSet<Party>) -> i64 {
+    let mut heaviest: BTreeMap<&Party, i64> = BTreeMap::new();
+    for WeightedMark { found, weight } in weighted {
+        if found.mark.effect() == MarkEffect::Disputed && counted.contains(&found.counterparty) {
+            let known = heaviest.entry(&found.counterparty).or_default();
             *known = (*known).max(*weight);
         }
     }
-    let (all, most) = (loudest.values().sum::<i64>(), loudest.values().max());
+    let (all, most) = (heaviest.values().sum::<i64>(), heaviest.values().max());
     all - most.copied().unwrap_or_default()
 }

@@ -1,10 +1,10 @@
-//! Reasons in three languages. Each is a heading with a number, so that it reads well for one and for many.
+//! The reasons of a credit score in three languages. Each is a heading plus a count, which avoids plural forms.
 
 use super::Reason;
 use super::deal::Mark;
 use crate::shared::goods::LocalText;
 
-fn words(en: String, zh: String, de: String) -> LocalText {
+fn local_text(en: String, zh: String, de: String) -> LocalText {
     LocalText {
         en: Some(en),
         zh: Some(zh),
@@ -12,19 +12,19 @@ fn words(en: String, zh: String, de: String) -> LocalText {
     }
 }
 
-/// Of the points with which everybody begins.
-pub(super) fn start() -> LocalText {
-    words(
+/// The reason for the base points.
+pub(super) fn base_reason() -> LocalText {
+    local_text(
         "Where every firm begins".to_owned(),
         "每家企业的起始分".to_owned(),
         "Damit beginnt jede Firma".to_owned(),
     )
 }
 
-/// Of a part that rests on so many orders or invoices.
+/// The reason for a component based on `times` orders or invoices.
 pub(super) fn reason(reason: Reason, times: u32) -> LocalText {
     let [en, zh, de] = heading(reason);
-    words(
+    local_text(
         format!("{en}: {times}"),
         format!("{zh}：{times}"),
         format!("{de}: {times}"),
@@ -33,8 +33,8 @@ pub(super) fn reason(reason: Reason, times: u32) -> LocalText {
 
 const fn heading(reason: Reason) -> [&'static str; 3] {
     match reason {
-        Reason::Mark(mark) => marked(mark),
-        Reason::Unborne => [
+        Reason::Mark(mark) => mark_heading(mark),
+        Reason::Uncorroborated => [
             "Promises kept to partners that no outsider bears out; they count once these have traded with others",
             "对尚无第三方佐证的伙伴履行的承诺；待其与他人完成交易后计分",
             "Zusagen an Partner gehalten, für die kein Außenstehender steht; sie zählen, sobald diese mit anderen gehandelt haben",
@@ -42,7 +42,7 @@ const fn heading(reason: Reason) -> [&'static str; 3] {
     }
 }
 
-const fn marked(mark: Mark) -> [&'static str; 3] {
+const fn mark_heading(mark: Mark) -> [&'static str; 3] {
     match mark {
         Mark::Delivered => [
             "Orders delivered and taken by the buyer",
@@ -69,7 +69,7 @@ const fn marked(mark: Mark) -> [&'static str; 3] {
             "已向出资方偿还的预付款",
             "Vorschüsse an Geldgeber zurückgezahlt",
         ],
-        Mark::MadeGood => [
+        Mark::Remedied => [
             "Made good between the two sides; counts neither way",
             "双方已协商解决，不加分也不扣分",
             "Zwischen beiden Seiten bereinigt; zählt weder dafür noch dagegen",
@@ -90,7 +90,7 @@ const fn marked(mark: Mark) -> [&'static str; 3] {
             "企业承认所欠、已逾期未付的发票",
             "Rechnungen, die die Firma anerkannt und trotz Fälligkeit nicht bezahlt hat",
         ],
-        Mark::AtOdds => [
+        Mark::Disputed => [
             "Orders in dispute; one partner alone does not count",
             "存在争议的订单；仅与一家伙伴有争议时不扣分",
             "Strittige Aufträge; ein Partner allein zählt nicht",

@@ -1,60 +1,64 @@
-//! What a stranger can read of a party at one glance.
+//! The ledger state of a credit file: a small public summary, and the open inquiries.
 
 use crate::Payload;
-use crate::shared::context::{At, Said, owned_by, type_of};
-use crate::shared::stand::Stand;
+use crate::shared::context::{BlockContext, RecordMeta, owned_by, type_of};
+use crate::shared::stand::SubjectState;
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
-/// Open inquiries remembered: the newest. Who asks under more names than that can ask again before it is answered.
-const ASKED: usize = 32;
-/// Whoever asks waits so long before it asks again, however little time it gives.
+/// Maximum number of open inquiries stored; the oldest are dropped. An attacker with more identities than this can
+/// repeat an unanswered inquiry.
+const MAX_OPEN_INQUIRIES: usize = 32;
+/// The minimum wait before an unanswered inquirer may ask again, however short its deadline.
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 
-/// A credit file: `credit:…:self`. It keeps nothing that speaks against its party: a sum could not forget, and after five years it must.
+/// A credit file: `credit:…:self`. It stores nothing negative, because a running total could not expire after five
+/// years as required.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CreditState {
-    /// Who waits for an answer; at most 32.
-    pub asked: Vec<Asked>,
+    /// The open inquiries; at most 32.
+    pub asked: Vec<OpenInquiry>,
     /// The party.
     pub links: Vec<Subject>,
-    /// How many invoices of its trades were paid in whole, as both sides say. It tells how long the file is, not how good: two friends can
-    /// pay each other as often as they like.
+    /// The number of its invoices that both sides confirm as fully paid. This measures the file's length, not its
+    /// quality, since two friends can pay each other at will.
     pub settled: u64,
-    /// Witnessed time of the first order that bound it; nobody can put it back.
+    /// Witnessed time of its first binding order, which cannot be backdated.
     pub since: Option<Time>,
 }
 
-/// Somebody who waits for an answer.
+/// An inquiry that awaits an answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Asked {
-    /// Who.
+pub struct OpenInquiry {
+    /// The inquirer.
     pub by: Party,
-    /// Witnessed time until which it does not ask again.
+    /// Witnessed time until which it may not ask again.
     pub until: Time,
 }
 
 impl CreditState {
-    /// Whether a party has asked and still waits.
-    pub(in crate::credit) fn is_asked(&self, by: &Party, now: Time) -> bool {
-        self.asked.iter().any(|asked| asked.by == *by && now <= asked.until)
+    /// Whether a party has an open inquiry.
+    pub(in crate::credit) fn has_open_inquiry(&self, by: &Party, now: Time) -> bool {
+        self.asked
+            .iter()
+            .any(|inquiry| inquiry.by == *by && now <= inquiry.until)
     }
 
-    fn inquired(&mut self, by: &Party, until: Time, now: Time) {
-        self.asked.retain(|asked| now <= asked.until);
-        self.asked.push(Asked {
+    fn add_inquiry(&mut self, by: &Party, until: Time, now: Time) {
+        self.asked.retain(|inquiry| now <= inquiry.until);
+        self.asked.push(OpenInquiry {
             by: *by,
             until: until.max(now.plus_millis(DAY_MILLIS)),
         });
-        let more = self.asked.len().saturating_sub(ASKED);
+        let more = self.asked.len().saturating_sub(MAX_OPEN_INQUIRIES);
         self.asked.drain(..more);
     }
 }
 
-impl Stand for CreditState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Option<Self> {
+impl SubjectState for CreditState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Option<Self> {
         let party = subject.owner().filter(|_| type_of(subject) == "credit")?;
         let file = Self {
             asked: Vec::new(),
@@ -62,14 +66,14 @@ impl Stand for CreditState {
             settled: 0,
             since: None,
         };
-        Some(file.hear(subject, said, payload, at))
+        Some(file.apply(subject, meta, payload, at))
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         match payload {
-            Payload::CreditInquired(record) => next.inquired(said.party, record.until, at.time),
-            Payload::CreditAnswered(record) => next.asked.retain(|asked| !owned_by(&record.inquiry, &asked.by)),
+            Payload::CreditInquired(record) => next.add_inquiry(meta.party, record.until, at.time),
+            Payload::CreditAnswered(record) => next.asked.retain(|inquiry| !owned_by(&record.inquiry, &inquiry.by)),
             Payload::OrderAccepted(_) | Payload::OrderConfirmed(_) => next.since = next.since.or(Some(at.time)),
             Payload::PaymentConfirmed(record) if record.whole && record.payment.is_some() => next.settled += 1,
             _ => {}
@@ -81,7 +85,7 @@ impl Stand for CreditState {
         &self.links
     }
 
-    fn gist(&self, _now: Time) -> Option<(&'static str, i64)> {
+    fn summary(&self, _now: Time) -> Option<(&'static str, i64)> {
         Some(("settled", i64::try_from(self.settled).unwrap_or(i64::MAX)))
     }
 }

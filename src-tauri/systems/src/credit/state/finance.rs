@@ -1,57 +1,57 @@
-//! Where a loan on an invoice stands.
+//! The ledger state and transitions of invoice financing.
 
 use crate::Payload;
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::money::Bps;
-use crate::shared::stand::Stand;
-use crate::shared::standing::link;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::insert_link;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// How far a loan is.
+/// The stage of a financing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum FinanceStage {
-    /// Lenders are asked.
+    /// The seller has requested offers.
     Asked,
-    /// The seller has taken an offer, and the invoice is the lender's.
+    /// The seller has accepted an offer, and the invoice is pledged to the lender.
     Pledged,
-    /// The lender says that it has paid the advance.
+    /// The lender reports having paid the advance.
     Sent,
-    /// The seller has it.
+    /// The seller has confirmed receiving the advance.
     Drawn,
-    /// The lender has it back: from the seller, or because the buyer has paid the invoice.
+    /// The lender was repaid, by the seller or by the buyer's payment of the invoice.
     Repaid,
-    /// Nothing came of it.
+    /// It was cancelled.
     Ended,
 }
 
-/// A request for money on an invoice: `finance:…`.
+/// A request to finance an invoice: `finance:…`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceState {
-    /// The invoice; it hears what happens while it is pledged.
+    /// The invoice; it subscribes to this subject while pledged.
     pub invoice: Subject,
-    /// Who are asked.
+    /// The lenders asked.
     pub lenders: Vec<Party>,
     /// The invoice and the lenders.
     pub links: Vec<Subject>,
-    /// The newest offer of each lender; once one is taken, that one alone.
+    /// The newest offer of each lender; only the accepted one after acceptance.
     pub offers: Vec<FinanceOffer>,
-    /// How far it is.
+    /// Its stage.
     pub stage: FinanceStage,
 }
 
-/// An offer.
+/// A lender's offer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceOffer {
     /// How much of the invoice is advanced.
     pub advance: Bps,
-    /// What it costs, of the invoice.
+    /// The fee, as a share of the invoice.
     pub fee: Bps,
-    /// Who offers.
+    /// The lender.
     pub lender: Party,
     /// RecordId.
     pub record: Hash,
@@ -66,20 +66,20 @@ impl FinanceState {
         self.stage != FinanceStage::Asked && self.offers.iter().any(taken)
     }
 
-    fn offered(&mut self, offer: FinanceOffer) {
+    fn replace_offer(&mut self, offer: FinanceOffer) {
         self.offers.retain(|known| known.lender != offer.lender);
         self.offers.push(offer);
     }
 }
 
-impl Stand for FinanceState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for FinanceState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         let Payload::FinanceAsked(record) = payload else {
             return None;
         };
         let mut links = vec![record.invoice.clone()];
         let lenders = record.lenders.iter().map(Subject::party);
-        lenders.for_each(|lender| link(&mut links, lender));
+        lenders.for_each(|lender| insert_link(&mut links, lender));
         (type_of(subject) == "finance").then(|| Self {
             invoice: record.invoice.clone(),
             lenders: record.lenders.clone(),
@@ -89,21 +89,21 @@ impl Stand for FinanceState {
         })
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         match payload {
-            Payload::FinanceOffered(record) => next.offered(FinanceOffer {
+            Payload::FinanceOffered(record) => next.replace_offer(FinanceOffer {
                 advance: record.advance,
                 fee: record.fee,
-                lender: *said.party,
-                record: said.id,
+                lender: *meta.party,
+                record: meta.id,
                 until: record.until,
             }),
             Payload::FinanceAccepted(record) => {
                 next.offers.retain(|offer| offer.record == record.offer);
                 next.stage = FinanceStage::Pledged;
             }
-            Payload::FinanceDrawn(_) if self.is_lender(said.party) => next.stage = FinanceStage::Sent,
+            Payload::FinanceDrawn(_) if self.is_lender(meta.party) => next.stage = FinanceStage::Sent,
             Payload::FinanceDrawn(_) => next.stage = FinanceStage::Drawn,
             Payload::FinanceRepaid(_) => next.stage = FinanceStage::Repaid,
             Payload::PaymentConfirmed(record) if record.whole => next.stage = FinanceStage::Repaid,
@@ -117,7 +117,7 @@ impl Stand for FinanceState {
         &self.links
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         match self.stage {
             FinanceStage::Pledged | FinanceStage::Sent | FinanceStage::Drawn => std::slice::from_ref(&self.invoice),
             _ => &[],

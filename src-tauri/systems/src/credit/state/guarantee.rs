@@ -1,26 +1,26 @@
-//! Where a guarantee stands.
+//! The ledger state and transitions of a guarantee.
 
 use crate::Payload;
 use crate::credit::records::GuaranteeCalled;
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::money::Bps;
-use crate::shared::stand::Stand;
-use crate::shared::standing::link;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::insert_link;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// How far a guarantee is.
+/// The stage of a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum GuaranteeStage {
-    /// Who is to be guaranteed has not answered.
+    /// The beneficiary has not answered.
     Offered,
-    /// It came to nothing before it was accepted.
+    /// It was declined or withdrawn before acceptance.
     Declined,
-    /// The guarantor stands in.
+    /// It is in force.
     Standing,
-    /// Who was guaranteed wants nothing more of it.
+    /// The beneficiary has released it.
     Released,
 }
 
@@ -28,57 +28,57 @@ pub enum GuaranteeStage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GuaranteeState {
-    /// What was called, clause by clause.
-    pub calls: Vec<Call>,
-    /// At most so much of the contract's value, in all.
+    /// The calls, one per clause.
+    pub calls: Vec<GuaranteeCall>,
+    /// The maximum total, as a share of the contract's value.
     pub cap: Bps,
-    /// The contract; it hears what happens once the guarantee stands.
+    /// The contract; it subscribes to the guarantee while that is in force.
     pub contract: Subject,
-    /// Who is guaranteed.
+    /// The beneficiary.
     pub creditor: Party,
-    /// For whom the guarantor stands in.
+    /// The party whose debts are guaranteed.
     pub debtor: Party,
     /// The contract and its sides.
     pub links: Vec<Subject>,
-    /// How far it is.
+    /// Its stage.
     pub stage: GuaranteeStage,
     /// Last moment to call it.
     pub until: Time,
 }
 
-/// What the guarantor has come to owe for a clause.
+/// The total called on one clause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Call {
-    /// Place of the clause, from 0.
+pub struct GuaranteeCall {
+    /// Index of the clause, from 0.
     pub clause: u8,
     /// The newest record that called.
     pub record: Hash,
     /// Of the contract's value, in all.
     pub share: Bps,
-    /// How far what the clause has come to is called, with what was met of it before.
+    /// The level up to which the clause's amount is covered: called, or met before the call.
     pub upto: Bps,
 }
 
 impl GuaranteeState {
-    /// What can still be called of the cap.
-    pub(in crate::credit) fn left(&self) -> Bps {
+    /// The part of the cap not yet called.
+    pub(in crate::credit) fn remaining_cap(&self) -> Bps {
         let called: u32 = self.calls.iter().map(|call| call.share.0).sum();
         Bps(self.cap.0.saturating_sub(called))
     }
 
-    /// How far what a clause has come to is called or met: only what is above it can be called.
-    pub(in crate::credit) fn reached(&self, clause: u8, met: Bps) -> Bps {
+    /// The level up to which a clause's amount is called or met; only the excess can be called.
+    pub(in crate::credit) fn covered_up_to(&self, clause: u8, met: Bps) -> Bps {
         let call = self.calls.iter().find(|call| call.clause == clause);
         call.map_or(met, |call| call.upto.max(met))
     }
 
-    fn call(&mut self, record: Hash, called: &GuaranteeCalled) {
+    fn apply_call(&mut self, record: Hash, called: &GuaranteeCalled) {
         let (clause, share) = (called.clause, called.share);
-        let upto = Bps(self.reached(clause, called.met).0.saturating_add(share.0));
+        let upto = Bps(self.covered_up_to(clause, called.met).0.saturating_add(share.0));
         let before = self.calls.iter().position(|call| call.clause == clause);
         let before = before.map_or(Bps(0), |place| self.calls.remove(place).share);
-        self.calls.push(Call {
+        self.calls.push(GuaranteeCall {
             clause,
             record,
             share: Bps(before.0.saturating_add(share.0)),
@@ -87,14 +87,14 @@ impl GuaranteeState {
     }
 }
 
-impl Stand for GuaranteeState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for GuaranteeState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         let Payload::GuaranteeOffered(record) = payload else {
             return None;
         };
         let mut links = vec![record.contract.clone()];
-        link(&mut links, Subject::party(&record.creditor));
-        link(&mut links, Subject::party(&record.debtor));
+        insert_link(&mut links, Subject::party(&record.creditor));
+        insert_link(&mut links, Subject::party(&record.debtor));
         (type_of(subject) == "guarantee").then(|| Self {
             calls: Vec::new(),
             cap: record.cap,
@@ -107,11 +107,11 @@ impl Stand for GuaranteeState {
         })
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         match payload {
             Payload::GuaranteeAccepted(_) => next.stage = GuaranteeStage::Standing,
-            Payload::GuaranteeCalled(record) => next.call(said.id, record),
+            Payload::GuaranteeCalled(record) => next.apply_call(meta.id, record),
             Payload::GuaranteeReleased(_) if self.stage == GuaranteeStage::Offered => {
                 next.stage = GuaranteeStage::Declined;
             }
@@ -125,8 +125,8 @@ impl Stand for GuaranteeState {
         &self.links
     }
 
-    /// An offer concerns nobody but who gets it: else strangers could fill the contract's history.
-    fn tells(&self) -> &[Subject] {
+    /// Only a guarantee in force propagates, or third parties could fill the contract's history with offers.
+    fn subscribers(&self) -> &[Subject] {
         match self.stage {
             GuaranteeStage::Standing => std::slice::from_ref(&self.contract),
             _ => &[],

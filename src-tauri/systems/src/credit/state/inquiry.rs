@@ -1,24 +1,24 @@
-//! Where an inquiry stands.
+//! The ledger state and transitions of a credit inquiry.
 
 use crate::Payload;
-use crate::shared::context::{At, Said, owned_by, type_of};
-use crate::shared::stand::Stand;
-use crate::shared::statement::own;
+use crate::shared::context::{BlockContext, RecordMeta, owned_by, type_of};
+use crate::shared::stand::SubjectState;
+use crate::shared::statement::own_subject;
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// How far an inquiry is.
+/// The stage of an inquiry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum InquiryStage {
-    /// Nobody has answered.
+    /// It is unanswered.
     Asked,
     /// A sealed report was given.
     Consented,
-    /// There will be none.
+    /// The report was refused.
     Refused,
-    /// Who asked has read the report.
+    /// The inquirer has read the report.
     Read,
 }
 
@@ -26,29 +26,29 @@ pub enum InquiryStage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InquiryState {
-    /// The credit file of who is asked; it hears what happens.
+    /// The credit file of the party asked; it subscribes to the inquiry.
     pub file: Subject,
-    /// Who is asked.
+    /// The party asked.
     pub links: Vec<Subject>,
-    /// How far it is.
+    /// Its stage.
     pub stage: InquiryStage,
     /// Last moment to answer.
     pub until: Time,
 }
 
 impl InquiryState {
-    /// Whether this party is asked.
-    pub(in crate::credit) fn asks(&self, party: &Party) -> bool {
+    /// Whether the inquiry is addressed to this party.
+    pub(in crate::credit) fn is_addressed_to(&self, party: &Party) -> bool {
         owned_by(&self.file, party)
     }
 }
 
-impl Stand for InquiryState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for InquiryState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         let Payload::CreditInquired(record) = payload else {
             return None;
         };
-        let file = own("credit", &record.about, "self").ok()?;
+        let file = own_subject("credit", &record.about, "self").ok()?;
         (type_of(subject) == "inquiry").then(|| Self {
             file,
             links: vec![Subject::party(&record.about)],
@@ -57,7 +57,7 @@ impl Stand for InquiryState {
         })
     }
 
-    fn hear(&self, _subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         next.stage = match payload {
             Payload::CreditAnswered(record) if record.consent => InquiryStage::Consented,
@@ -72,7 +72,7 @@ impl Stand for InquiryState {
         &self.links
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         std::slice::from_ref(&self.file)
     }
 }

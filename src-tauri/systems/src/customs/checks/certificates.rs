@@ -1,31 +1,38 @@
-//! Certificates: those that the goods need, those that the declaration names, and those that it leaves out.
+//! Checks certificates: those that the goods require, those that the declaration lists, and those that it omits.
 
-use super::pairs::number;
-use super::text::{says, words};
-use super::{Case, Desk};
+use super::pairs::line_number;
+use super::text::{contains_phrase, tokenize};
+use super::{Checker, DeclarationContext};
 use crate::customs::packs::CertificateNeeded;
 use crate::customs::papers::{Certificate, Day, DeclaredLine};
 
-/// A certificate that goods of that tariff code need.
-pub(super) fn needed(desk: &mut Desk<'_>, Case { declaration, day, .. }: Case<'_>) {
-    let packs = desk.packs;
+/// Reports certificates that a line's tariff code requires and that are missing.
+pub(super) fn check_required(
+    checker: &mut Checker<'_>,
+    DeclarationContext { declaration, day, .. }: DeclarationContext<'_>,
+) {
+    let packs = checker.packs;
     for (at, line) in declaration.lines.iter().enumerate() {
         let Some(code) = &line.tariff else { continue };
         let wants = |need: &&CertificateNeeded| {
-            need.rule.holds(day) && need.tariff.iter().any(|prefix| code.starts_with(prefix.as_str()))
+            need.rule.is_in_force(day) && need.tariff.iter().any(|prefix| code.starts_with(prefix.as_str()))
         };
         for need in packs.eu.certificates.iter().filter(wants) {
-            let does = |certificate: &Certificate| {
-                let standard = words(certificate.standard.as_deref().unwrap_or_default());
-                certificate.holds(day)
+            let satisfies = |certificate: &Certificate| {
+                let standard = tokenize(certificate.standard.as_deref().unwrap_or_default());
+                certificate.is_valid_on(day)
                     && covers(certificate, line)
-                    && need.standards.iter().any(|name| says(&standard, &words(name)))
+                    && need
+                        .standards
+                        .iter()
+                        .any(|name| contains_phrase(&standard, &tokenize(name)))
             };
-            if !desk.papers.certificates.iter().any(does) {
-                desk.missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
-                    .by(&need.rule.id)
-                    .with("line", number(line.number, at))
-                    .with_words("needed", need.name.clone());
+            if !checker.documents.certificates.iter().any(satisfies) {
+                checker
+                    .missing("certificate.missing", format!("declaration.lines.{at}.certificates"))
+                    .rule_id(&need.rule.id)
+                    .with("line", line_number(line.number, at))
+                    .with_text("needed", need.name.clone());
             }
         }
     }
@@ -35,7 +42,7 @@ fn covers(certificate: &Certificate, line: &DeclaredLine) -> bool {
     certificate.covers.is_empty() || line.item.as_ref().is_none_or(|item| certificate.covers.contains(item))
 }
 
-fn invalid(certificate: &Certificate, day: Day) -> Option<&'static str> {
+fn invalidity_code(certificate: &Certificate, day: Day) -> Option<&'static str> {
     if certificate.revoked == Some(true) {
         Some("certificate.revoked")
     } else if certificate.until.is_some_and(|until| until < day) {
@@ -47,32 +54,39 @@ fn invalid(certificate: &Certificate, day: Day) -> Option<&'static str> {
     }
 }
 
-/// The certificates that a line names hold, and are for its goods.
-pub(super) fn named(desk: &mut Desk<'_>, Case { declaration, day, .. }: Case<'_>) {
-    let papers = desk.papers;
+/// Checks that the certificates a line lists are valid and cover its goods.
+pub(super) fn check_listed(
+    checker: &mut Checker<'_>,
+    DeclarationContext { declaration, day, .. }: DeclarationContext<'_>,
+) {
+    let documents = checker.documents;
     for (at, line) in declaration.lines.iter().enumerate() {
         for (place, name) in line.certificates.iter().enumerate() {
-            let known = papers
+            let known = documents
                 .certificates
                 .iter()
                 .position(|certificate| certificate.number.as_ref() == Some(name));
             let Some(which) = known else { continue };
-            let certificate = &papers.certificates[which];
+            let certificate = &documents.certificates[which];
             let other = (!covers(certificate, line)).then_some("certificate.scope");
-            if let Some(sentence) = invalid(certificate, day).or(other) {
-                let call = certificate.standard.as_ref().unwrap_or(name);
-                desk.wrong(sentence, format!("declaration.lines.{at}.certificates.{place}"))
+            if let Some(message_key) = invalidity_code(certificate, day).or(other) {
+                let label = certificate.standard.as_ref().unwrap_or(name);
+                checker
+                    .contradiction(message_key, format!("declaration.lines.{at}.certificates.{place}"))
                     .against(format!("certificates.{which}"))
-                    .with("line", number(line.number, at))
-                    .with("certificate", call);
+                    .with("line", line_number(line.number, at))
+                    .with("certificate", label);
             }
         }
     }
 }
 
-/// Leaving a certificate out of the declaration does not hide that it was revoked, or expired without a successor.
-pub(super) fn unnamed(desk: &mut Desk<'_>, Case { declaration, day, .. }: Case<'_>) {
-    let certificates = &desk.papers.certificates;
+/// Reports omitted certificates that were revoked, or expired without a successor.
+pub(super) fn check_omitted(
+    checker: &mut Checker<'_>,
+    DeclarationContext { declaration, day, .. }: DeclarationContext<'_>,
+) {
+    let certificates = &checker.documents.certificates;
     for (at, line) in declaration.lines.iter().enumerate() {
         for (which, certificate) in certificates.iter().enumerate() {
             let named = certificate
@@ -84,19 +98,19 @@ pub(super) fn unnamed(desk: &mut Desk<'_>, Case { declaration, day, .. }: Case<'
             }
             let renewed = certificates
                 .iter()
-                .any(|other| other.standard == certificate.standard && other.holds(day) && covers(other, line));
+                .any(|other| other.standard == certificate.standard && other.is_valid_on(day) && covers(other, line));
             let field = format!("declaration.lines.{at}.certificates");
-            let draft = match (invalid(certificate, day), renewed) {
-                (Some(sentence @ "certificate.revoked"), true) => desk.look(sentence, field),
-                (Some(sentence @ ("certificate.revoked" | "certificate.expired")), false) => {
-                    desk.missing(sentence, field)
+            let draft = match (invalidity_code(certificate, day), renewed) {
+                (Some(message_key @ "certificate.revoked"), true) => checker.warning(message_key, field),
+                (Some(message_key @ ("certificate.revoked" | "certificate.expired")), false) => {
+                    checker.missing(message_key, field)
                 }
                 _ => continue,
             };
             let name = certificate.standard.as_ref().or(certificate.number.as_ref());
             draft
                 .against(format!("certificates.{which}"))
-                .with("line", number(line.number, at))
+                .with("line", line_number(line.number, at))
                 .with("certificate", name.map_or("", String::as_str));
         }
     }

@@ -1,18 +1,18 @@
-//! Order, payment, waybill and declaration against each other: do they speak of the same sale?
+//! Checks that order, payment, waybill and declaration have matching reference numbers and parties.
 
-use super::text::{Likeness, likeness, same_number};
-use super::{Desk, Level};
+use super::text::{NameMatch, compare_names, same_number};
+use super::{Checker, FindingLevel};
 use crate::customs::papers::Named;
 use crate::customs::records::Regime;
 
-pub(super) fn check(desk: &mut Desk<'_>) {
-    numbers(desk);
-    parties(desk);
+pub(super) fn check(checker: &mut Checker<'_>) {
+    check_references(checker);
+    check_parties(checker);
 }
 
-fn numbers(desk: &mut Desk<'_>) {
-    let papers = desk.papers;
-    let (waybill, declaration) = (papers.waybill.as_ref(), papers.declaration.as_ref());
+fn check_references(checker: &mut Checker<'_>) {
+    let documents = checker.documents;
+    let (waybill, declaration) = (documents.waybill.as_ref(), documents.declaration.as_ref());
     let mut named = vec![
         ("waybill.order".to_owned(), waybill.and_then(|it| it.order.as_ref())),
         (
@@ -20,15 +20,15 @@ fn numbers(desk: &mut Desk<'_>) {
             declaration.and_then(|it| it.order.as_ref()),
         ),
     ];
-    let payments = papers.payments.iter().enumerate();
+    let payments = documents.payments.iter().enumerate();
     named.extend(payments.map(|(at, payment)| (format!("payments.{at}.order"), payment.order.as_ref())));
-    let orders: Vec<&String> = papers.orders.iter().filter_map(|it| it.number.as_ref()).collect();
+    let orders: Vec<&String> = documents.orders.iter().filter_map(|it| it.number.as_ref()).collect();
     for (field, found) in named {
         let (Some(found), Some(order)) = (found, orders.first()) else {
             continue;
         };
         if !orders.iter().any(|order| same_number(order, found)) {
-            let draft = desk.wrong("number.order", field).against("orders.0.number");
+            let draft = checker.contradiction("number.order", field).against("orders.0.number");
             draft.with("order", order).with("found", found);
         }
     }
@@ -37,18 +37,18 @@ fn numbers(desk: &mut Desk<'_>) {
     if let (Some(carried), Some(declared)) = (carried, declared)
         && !same_number(carried, declared)
     {
-        let draft = desk
-            .wrong("number.transport", "declaration.transport_document")
+        let draft = checker
+            .contradiction("number.transport", "declaration.transport_document")
             .against("waybill.number");
         draft.with("waybill", carried).with("declared", declared);
     }
 }
 
-/// China's customs match the parties of all papers; elsewhere others may pay and send.
-fn parties(desk: &mut Desk<'_>) {
-    let papers = desk.papers;
-    let (order, payment) = (papers.orders.first(), papers.payments.first());
-    let (waybill, declaration) = (papers.waybill.as_ref(), papers.declaration.as_ref());
+/// China's customs matches the parties on all documents; elsewhere third parties may pay and ship.
+fn check_parties(checker: &mut Checker<'_>) {
+    let documents = checker.documents;
+    let (order, payment) = (documents.orders.first(), documents.payments.first());
+    let (waybill, declaration) = (documents.waybill.as_ref(), documents.declaration.as_ref());
     let consignees = [
         ("orders.0.consignee", order.and_then(|it| it.consignee.as_ref())),
         ("waybill.consignee", waybill.and_then(|it| it.consignee.as_ref())),
@@ -57,56 +57,64 @@ fn parties(desk: &mut Desk<'_>) {
             declaration.and_then(|it| it.consignee.as_ref()),
         ),
     ];
-    same_party(desk, Level::Contradiction, "party.consignee", &consignees);
-    if declaration.and_then(|it| it.regime).is_some_and(chinese) {
+    check_same_party(checker, FindingLevel::Contradiction, "party.consignee", &consignees);
+    if declaration.and_then(|it| it.regime).is_some_and(is_chinese_regime) {
         let sellers = [
             ("orders.0.seller", order.and_then(|it| it.seller.as_ref())),
             ("payments.0.payee", payment.and_then(|it| it.payee.as_ref())),
             ("waybill.sender", waybill.and_then(|it| it.sender.as_ref())),
             ("declaration.exporter", declaration.and_then(|it| it.exporter.as_ref())),
         ];
-        same_party(desk, Level::Contradiction, "party.seller", &sellers);
+        check_same_party(checker, FindingLevel::Contradiction, "party.seller", &sellers);
         let buyers = [
             ("orders.0.buyer", order.and_then(|it| it.buyer.as_ref())),
             ("payments.0.payer", payment.and_then(|it| it.payer.as_ref())),
         ];
-        same_party(desk, Level::Look, "party.payer", &buyers);
+        check_same_party(checker, FindingLevel::Look, "party.payer", &buyers);
     }
 }
 
-/// Each paper names the party that the paper before it names.
-fn same_party(desk: &mut Desk<'_>, level: Level, code: &'static str, parties: &[(&str, Option<&Named>)]) {
+/// Checks that each document names the same party as the previous one.
+fn check_same_party(
+    checker: &mut Checker<'_>,
+    level: FindingLevel,
+    code: &'static str,
+    parties: &[(&str, Option<&Named>)],
+) {
     let named = parties.iter().filter_map(|(field, party)| Some((*field, (*party)?)));
     let next = named.clone().skip(1);
     for ((before, one), (field, other)) in named.zip(next) {
-        let draft = match alike(one, other) {
-            Likeness::Same => continue,
-            Likeness::Partly => desk.look("party.partly", field),
-            Likeness::Different => desk.add(level, code, field),
+        let draft = match compare_parties(one, other) {
+            NameMatch::Same => continue,
+            NameMatch::Partly => checker.warning("party.partly", field),
+            NameMatch::Different => checker.add(level, code, field),
         };
-        let call = |party: &Named| party.name.clone().or_else(|| party.number.clone()).unwrap_or_default();
-        draft.against(before).with("one", call(one)).with("other", call(other));
+        let label = |party: &Named| party.name.clone().or_else(|| party.number.clone()).unwrap_or_default();
+        draft
+            .against(before)
+            .with("one", label(one))
+            .with("other", label(other));
     }
 }
 
-/// Whether two papers may mean the same party. One register's number decides, since names are written in many ways.
-pub(super) fn alike(one: &Named, other: &Named) -> Likeness {
+/// Whether two documents may mean the same party. Numbers from the same register decide, since names vary in spelling.
+pub(super) fn compare_parties(one: &Named, other: &Named) -> NameMatch {
     let shape = |number: &str| (number.len(), number.starts_with(|c: char| c.is_ascii_digit()));
     if let (Some(one), Some(other)) = (&one.number, &other.number)
         && shape(one) == shape(other)
     {
         return if same_number(one, other) {
-            Likeness::Same
+            NameMatch::Same
         } else {
-            Likeness::Different
+            NameMatch::Different
         };
     }
     match (&one.name, &other.name) {
-        (Some(one), Some(other)) => likeness(one, other),
-        _ => Likeness::Same,
+        (Some(one), Some(other)) => compare_names(one, other),
+        _ => NameMatch::Same,
     }
 }
 
-pub(super) const fn chinese(regime: Regime) -> bool {
+pub(super) const fn is_chinese_regime(regime: Regime) -> bool {
     matches!(regime, Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810)
 }

@@ -1,10 +1,11 @@
-//! What a filing could not be compared with. A check without a finding then means that both sides were there and agree.
+//! Reports the data that a filing could not be compared with, so that a check without findings means both sides were
+//! present and agree.
 
-use super::pairs::{amounts, counted, number, sum};
-use super::{Desk, Finding};
+use super::pairs::{amounts, convert_quantity, line_number, sum_quantities};
+use super::{Checker, Finding};
 use crate::customs::papers::{Declared, Papers};
 
-/// What is compared, and the checks that compare it.
+/// Each compared aspect, with the checks that compare it.
 const ASPECTS: [(&str, &[&str]); 6] = [
     ("value", &["amount", "currency"]),
     ("quantity", &["quantity"]),
@@ -14,85 +15,98 @@ const ASPECTS: [(&str, &[&str]); 6] = [
     ("transport", &["number", "transport"]),
 ];
 
-/// What was compared and agrees, given the findings of [`check_filing`](super::check_filing).
+/// The aspects that were compared and agree, given the findings of [`check_filing`](super::check_filing).
 #[must_use]
-pub fn agreed<'a>(papers: &Papers, findings: impl Iterator<Item = &'a Finding> + Clone) -> Vec<&'static str> {
-    let declared = papers.declaration.as_ref().is_some_and(|paper| !paper.lines.is_empty());
+pub fn verified_aspects<'a>(
+    documents: &Papers,
+    findings: impl Iterator<Item = &'a Finding> + Clone,
+) -> Vec<&'static str> {
+    let declared = documents
+        .declaration
+        .as_ref()
+        .is_some_and(|document| !document.lines.is_empty());
     let clean = |checks: &[&str]| !findings.clone().any(|finding| checks.contains(&finding.check));
     let aspects = ASPECTS.iter().filter(|(_, checks)| declared && clean(checks));
     aspects.map(|(aspect, _)| *aspect).collect()
 }
 
-pub(super) fn check(desk: &mut Desk<'_>) {
-    let papers = desk.papers;
-    let Some(declaration) = &papers.declaration else { return };
-    value(desk, declaration);
-    goods(desk, declaration);
-    let waybill = papers.waybill.clone().unwrap_or_default();
+pub(super) fn check(checker: &mut Checker<'_>) {
+    let documents = checker.documents;
+    let Some(declaration) = &documents.declaration else {
+        return;
+    };
+    check_value_coverage(checker, declaration);
+    check_goods_coverage(checker, declaration);
+    let waybill = documents.waybill.clone().unwrap_or_default();
     if waybill.gross.is_none() || declaration.gross.is_none() {
-        desk.look("mass.uncompared", "declaration.gross");
+        checker.warning("mass.uncompared", "declaration.gross");
     }
     if waybill.packages.is_none() || declaration.packages.is_none() {
-        desk.look("packages.uncompared", "declaration.packages");
+        checker.warning("packages.uncompared", "declaration.packages");
     }
     if waybill.number.is_none() {
-        desk.look("number.uncompared", "declaration.transport_document");
+        checker.warning("number.uncompared", "declaration.transport_document");
     }
     for (at, line) in declaration.lines.iter().enumerate() {
         let known = |name: &String| {
-            papers
+            documents
                 .certificates
                 .iter()
-                .any(|paper| paper.number.as_ref() == Some(name))
+                .any(|document| document.number.as_ref() == Some(name))
         };
         if let Some(place) = line.certificates.iter().position(|name| !known(name)) {
-            desk.missing(
-                "certificate.unknown",
-                format!("declaration.lines.{at}.certificates.{place}"),
-            )
-            .with("line", number(line.number, at));
+            checker
+                .missing(
+                    "certificate.unknown",
+                    format!("declaration.lines.{at}.certificates.{place}"),
+                )
+                .with("line", line_number(line.number, at));
         }
     }
 }
 
-fn value(desk: &mut Desk<'_>, declaration: &Declared) {
-    let orders = &desk.papers.orders;
+fn check_value_coverage(checker: &mut Checker<'_>, declaration: &Declared) {
+    let orders = &checker.documents.orders;
     if orders.is_empty() {
-        desk.missing("amount.no-order", "declaration.goods");
+        checker.missing("amount.no-order", "declaration.goods");
     } else if declaration.goods.is_none() {
-        desk.missing("amount.no-values", "declaration.goods");
+        checker.missing("amount.no-values", "declaration.goods");
     } else if let Some(at) = orders.iter().position(|order| order.goods.is_none()) {
-        desk.missing("amount.no-prices", "declaration.goods")
+        checker
+            .missing("amount.no-prices", "declaration.goods")
             .against(format!("orders.{at}.goods"));
     } else {
         for (at, line) in declaration.lines.iter().enumerate() {
             let mut ordered = orders.iter().flat_map(|order| &order.lines);
             let priced = ordered.any(|other| other.item == line.item && other.total.is_some());
             if !priced || line.total.is_none() {
-                desk.missing("amount.no-line", format!("declaration.lines.{at}.total"))
-                    .with("line", number(line.number, at));
+                checker
+                    .missing("amount.no-line", format!("declaration.lines.{at}.total"))
+                    .with("line", line_number(line.number, at));
             }
         }
     }
 }
 
-fn goods(desk: &mut Desk<'_>, declaration: &Declared) {
-    let packed = &desk.papers.packed;
+fn check_goods_coverage(checker: &mut Checker<'_>, declaration: &Declared) {
+    let packed = &checker.documents.packed;
     if packed.is_empty() {
-        desk.look("quantity.unpacked", "declaration.lines");
-        desk.look("origin.unpacked", "declaration.lines");
+        checker.warning("quantity.unpacked", "declaration.lines");
+        checker.warning("origin.unpacked", "declaration.lines");
         return;
     }
     for (at, line) in declaration.lines.iter().enumerate() {
         let same = || packed.iter().filter(|goods| goods.item == line.item);
-        let both = sum(amounts!(same())).zip(line.quantity);
-        if both.is_none_or(|((quantity, unit), _)| counted(quantity, unit, line.unit.as_deref()).is_none()) {
-            desk.look("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
-                .with("line", number(line.number, at));
+        let both = sum_quantities(amounts!(same())).zip(line.quantity);
+        if both.is_none_or(|((quantity, unit), _)| convert_quantity(quantity, unit, line.unit.as_deref()).is_none()) {
+            checker
+                .warning("quantity.uncompared", format!("declaration.lines.{at}.quantity"))
+                .with("line", line_number(line.number, at));
         }
         if line.origin.is_none() || same().next().is_none() || same().any(|goods| goods.origin.is_none()) {
-            desk.look("origin.uncompared", format!("declaration.lines.{at}.origin"))
-                .with("line", number(line.number, at));
+            checker
+                .warning("origin.uncompared", format!("declaration.lines.{at}.origin"))
+                .with("line", line_number(line.number, at));
         }
     }
 }

@@ -1,43 +1,52 @@
-//! This declaration against those made before.
+//! Checks a declaration against earlier ones, for reused transport documents and split consignments.
 
-use super::Desk;
-use super::compare::{alike, chinese};
-use super::money::{goods, money};
-use super::text::{Likeness, likeness, same_number};
+use super::Checker;
+use super::compare::{compare_parties, is_chinese_regime};
+use super::money::{declared_currency, declared_value};
+use super::text::{NameMatch, compare_names, same_number};
 use crate::customs::papers::{Decimal, Declared, Earlier, Named};
 
-/// A number of a transport document may come again after half a year (China: six months; postal numbers: a year).
-const USED_DAYS: u64 = 183;
+/// A transport document number may be reused after half a year (China: six months; postal numbers: a year).
+const REUSE_AFTER_DAYS: u64 = 183;
 
-pub(super) fn check(desk: &mut Desk<'_>) {
-    let papers = desk.papers;
-    let Some(declaration) = &papers.declaration else { return };
+pub(super) fn check(checker: &mut Checker<'_>) {
+    let documents = checker.documents;
+    let Some(declaration) = &documents.declaration else {
+        return;
+    };
     let own = |earlier: &Earlier| earlier.number.is_some() && earlier.number == declaration.number;
-    let earlier = || papers.earlier.iter().enumerate().filter(|(_, earlier)| !own(earlier));
+    let earlier = || {
+        documents
+            .earlier
+            .iter()
+            .enumerate()
+            .filter(|(_, earlier)| !own(earlier))
+    };
     match &declaration.transport_document {
         Some(document) => {
             let again = earlier().find(|(_, earlier)| {
-                let near = apart(declaration, earlier).is_none_or(|days| days < USED_DAYS);
+                let near = days_apart(declaration, earlier).is_none_or(|days| days < REUSE_AFTER_DAYS);
                 near && earlier
                     .transport_document
                     .as_deref()
-                    .is_some_and(|other| plain(other) == plain(document))
+                    .is_some_and(|other| normalise(other) == normalise(document))
             });
             if let Some((at, used)) = again {
-                desk.wrong("transport.used", "declaration.transport_document")
+                checker
+                    .contradiction("transport.used", "declaration.transport_document")
                     .against(format!("earlier.{at}.transport_document"))
                     .with("document", document)
                     .with("earlier", used.number.as_deref().unwrap_or("?"));
             }
         }
         None => {
-            desk.missing("transport.missing", "declaration.transport_document");
+            checker.missing("transport.missing", "declaration.transport_document");
         }
     }
-    split(desk, declaration, &earlier().collect::<Vec<_>>());
+    check_split(checker, declaration, &earlier().collect::<Vec<_>>());
 }
 
-fn plain(number: &str) -> String {
+fn normalise(number: &str) -> String {
     number
         .chars()
         .filter(char::is_ascii_alphanumeric)
@@ -45,24 +54,34 @@ fn plain(number: &str) -> String {
         .to_ascii_uppercase()
 }
 
-fn apart(declaration: &Declared, earlier: &Earlier) -> Option<u64> {
-    Some(declaration.date?.apart(earlier.date?))
+fn days_apart(declaration: &Declared, earlier: &Earlier) -> Option<u64> {
+    Some(declaration.date?.days_between(earlier.date?))
 }
 
-/// Consignments to one buyer, each of low value and together not. It may be chance: people order twice.
-fn split(desk: &mut Desk<'_>, declaration: &Declared, earlier: &[(usize, &Earlier)]) {
-    let Some(case) = desk.case().filter(|case| !chinese(case.regime)) else {
+/// Warns of consignments to one buyer that are each below the low-value limit but together above it. This may be
+/// innocent: people order twice.
+fn check_split(checker: &mut Checker<'_>, declaration: &Declared, earlier: &[(usize, &Earlier)]) {
+    let Some(case) = checker
+        .declaration_context()
+        .filter(|case| !is_chinese_regime(case.regime))
+    else {
         return;
     };
-    let limit = desk.packs.eu.low_value.iter().find(|limit| limit.rule.holds(case.day));
-    let (Some(limit), Some(euros), Some(consignee)) = (limit, euros(declaration), &declaration.consignee) else {
+    let limit = checker
+        .packs
+        .eu
+        .low_value
+        .iter()
+        .find(|limit| limit.rule.is_in_force(case.day));
+    let (Some(limit), Some(euros), Some(consignee)) = (limit, value_in_euros(declaration), &declaration.consignee)
+    else {
         return;
     };
-    let most = Decimal::of_minor(limit.cents, 2);
+    let threshold = Decimal::from_minor(limit.cents, 2);
     let near: Vec<&(usize, &Earlier)> = earlier
         .iter()
-        .filter(|(_, earlier)| earlier.euros.is_some_and(|euros| euros <= most))
-        .filter(|(_, earlier)| apart(declaration, earlier).is_some_and(|days| days <= limit.days))
+        .filter(|(_, earlier)| earlier.euros.is_some_and(|euros| euros <= threshold))
+        .filter(|(_, earlier)| days_apart(declaration, earlier).is_some_and(|days| days <= limit.days))
         .filter(|(_, earlier)| {
             earlier
                 .consignee
@@ -71,36 +90,36 @@ fn split(desk: &mut Desk<'_>, declaration: &Declared, earlier: &[(usize, &Earlie
         })
         .collect();
     let sum = euros + near.iter().filter_map(|(_, earlier)| earlier.euros).sum::<Decimal>();
-    if let Some((at, first)) = near.first().filter(|_| euros <= most && sum > most) {
+    if let Some((at, first)) = near.first().filter(|_| euros <= threshold && sum > threshold) {
         let orders = declaration.order.as_deref().zip(first.order.as_deref());
         let code = if orders.is_some_and(|(one, other)| same_number(one, other)) {
             "split.order"
         } else {
             "split.buyer"
         };
-        desk.look(code, "declaration.goods")
+        checker
+            .warning(code, "declaration.goods")
             .against(format!("earlier.{at}.euros"))
-            .by(&limit.rule.id)
+            .rule_id(&limit.rule.id)
             .with("count", near.len() + 1)
             .with_figure("sum", sum)
-            .with_figure("most", most)
+            .with_figure("most", threshold)
             .with("days", limit.days);
     }
 }
 
-/// Many people are called alike: the address or telephone must agree too, where both are known.
+/// Names are not unique, so the address or telephone must match too, where both are known.
 fn same_buyer(one: &Named, other: &Named) -> bool {
     let known = one.name.is_some() || one.number.is_some();
-    let moved =
-        matches!((&one.address, &other.address), (Some(one), Some(other)) if likeness(one, other) != Likeness::Same);
-    let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if plain(one) == plain(other));
-    known && alike(one, other) == Likeness::Same && (reached || !moved)
+    let moved = matches!((&one.address, &other.address), (Some(one), Some(other)) if compare_names(one, other) != NameMatch::Same);
+    let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if normalise(one) == normalise(other));
+    known && compare_parties(one, other) == NameMatch::Same && (reached || !moved)
 }
 
-/// The value of all goods, if it is declared in euros or with their rate.
-pub(super) fn euros(declaration: &Declared) -> Option<Decimal> {
-    match money(declaration).as_deref() {
-        Some("EUR") => goods(declaration),
-        _ => declaration.in_euros(goods(declaration)?),
+/// The value of all goods in euros, if declared in euros or with an exchange rate.
+pub(super) fn value_in_euros(declaration: &Declared) -> Option<Decimal> {
+    match declared_currency(declaration).as_deref() {
+        Some("EUR") => declared_value(declaration),
+        _ => declaration.in_euros(declared_value(declaration)?),
     }
 }

@@ -1,27 +1,27 @@
-//! The goods themselves: how many, how heavy, in how many packages, from where.
+//! Checks the declared quantity, mass, package count and origin of the goods.
 
-use super::Desk;
-use super::compare::chinese;
-use super::pairs::{Pair, amounts, counted, number, sum};
+use super::Checker;
+use super::compare::is_chinese_regime;
+use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
 use crate::customs::papers::{Decimal, Declared};
 
-pub(super) fn check(desk: &mut Desk<'_>) {
-    let Some(declaration) = &desk.papers.declaration else {
+pub(super) fn check(checker: &mut Checker<'_>) {
+    let Some(declaration) = &checker.documents.declaration else {
         return;
     };
-    masses(desk, declaration);
-    carried(desk, declaration);
+    check_masses(checker, declaration);
+    check_against_waybill(checker, declaration);
     if !declaration.lines.is_empty() {
-        for pair in desk.pairs {
-            quantity(desk, declaration, pair);
-            origin(desk, declaration, pair);
+        for pair in checker.pairs {
+            check_quantity(checker, declaration, pair);
+            check_origin(checker, declaration, pair);
         }
     }
-    measures(desk, declaration);
+    check_measures(checker, declaration);
 }
 
-/// Net is never more than gross, nor a part more than the whole.
-fn masses(desk: &mut Desk<'_>, declaration: &Declared) {
+/// Checks that net mass does not exceed gross, nor the lines the total.
+fn check_masses(checker: &mut Checker<'_>, declaration: &Declared) {
     let whole = ("declaration".to_owned(), declaration.net, declaration.gross);
     let lines = declaration.lines.iter().enumerate();
     let lines = lines.map(|(at, line)| (format!("declaration.lines.{at}"), line.net, line.gross));
@@ -29,8 +29,8 @@ fn masses(desk: &mut Desk<'_>, declaration: &Declared) {
         if let (Some(net), Some(gross)) = (net, gross)
             && net > gross
         {
-            let draft = desk
-                .wrong("mass.net", format!("{path}.net"))
+            let draft = checker
+                .contradiction("mass.net", format!("{path}.net"))
                 .against(format!("{path}.gross"));
             draft.with_figure("net", net).with_figure("gross", gross);
         }
@@ -42,9 +42,10 @@ fn masses(desk: &mut Desk<'_>, declaration: &Declared) {
         ("gross", gross(), declaration.gross),
     ] {
         let Some(whole) = whole else { continue };
-        // Lines are weighed and rounded by themselves.
-        if sum > whole + whole.share(1.into(), 20.into()) + Decimal::of_minor(10, 3) {
-            desk.wrong("mass.sum", format!("declaration.{field}"))
+        // Allow for lines being weighed and rounded separately.
+        if sum > whole + whole.share(1.into(), 20.into()) + Decimal::from_minor(10, 3) {
+            checker
+                .contradiction("mass.sum", format!("declaration.{field}"))
                 .with_figure("sum", sum)
                 .with_figure("whole", whole);
             return;
@@ -52,25 +53,28 @@ fn masses(desk: &mut Desk<'_>, declaration: &Declared) {
     }
 }
 
-/// Scales and carriers' rounding: five percent, and half a kilogram for parcels.
-fn slack(mass: Decimal) -> Decimal {
-    mass.share(1.into(), 20.into()).max(Decimal::of_minor(500, 3).min(mass))
+/// Tolerance for scales and carriers' rounding: five percent, or half a kilogram for parcels.
+fn mass_tolerance(mass: Decimal) -> Decimal {
+    mass.share(1.into(), 20.into())
+        .max(Decimal::from_minor(500, 3).min(mass))
 }
 
-/// Mass and packages as the carrier has them.
-fn carried(desk: &mut Desk<'_>, declaration: &Declared) {
-    let Some(waybill) = &desk.papers.waybill else { return };
+/// Compares mass and package count with the waybill.
+fn check_against_waybill(checker: &mut Checker<'_>, declaration: &Declared) {
+    let Some(waybill) = &checker.documents.waybill else {
+        return;
+    };
     if let (Some(carried), Some(declared)) = (waybill.gross, declaration.gross)
         && carried != declared
     {
-        let far = carried.apart(declared) > slack(carried.max(declared));
-        // China's customs compare the two by machine, to the gram.
-        let exact = declaration.regime.is_some_and(chinese);
+        let far = carried.abs_diff(declared) > mass_tolerance(carried.max(declared));
+        // China's customs compares the two automatically, to the gram.
+        let exact = declaration.regime.is_some_and(is_chinese_regime);
         if far || exact {
             let draft = if far {
-                desk.wrong("mass.waybill", "declaration.gross")
+                checker.contradiction("mass.waybill", "declaration.gross")
             } else {
-                desk.look("mass.waybill", "declaration.gross")
+                checker.warning("mass.waybill", "declaration.gross")
             };
             draft
                 .against("waybill.gross")
@@ -85,7 +89,8 @@ fn carried(desk: &mut Desk<'_>, declaration: &Declared) {
         && carried != declared
         && !other_kinds
     {
-        desk.wrong("packages.waybill", "declaration.packages")
+        checker
+            .contradiction("packages.waybill", "declaration.packages")
             .against("waybill.packages")
             .with("waybill", carried)
             .with("declared", declared);
@@ -94,44 +99,46 @@ fn carried(desk: &mut Desk<'_>, declaration: &Declared) {
 
 type Amount<'a> = Option<(Decimal, Option<&'a str>)>;
 
-/// Both numbers, if they differ and can be said in the unit of the first.
+/// Both quantities, if they differ and can be converted to the unit of the first.
 fn differ(one: Amount<'_>, other: Amount<'_>) -> Option<(Decimal, Decimal)> {
     let ((one, unit), (other, other_unit)) = (one?, other?);
-    let other = counted(other, other_unit.or(unit), unit.or(other_unit))?;
+    let other = convert_quantity(other, other_unit.or(unit), unit.or(other_unit))?;
     (one != other).then_some((one, other))
 }
 
-/// What is in the packages is declared, no more and no less. Only where nobody knows what is in them the order has a say.
-fn quantity(desk: &mut Desk<'_>, declaration: &Declared, pair: &Pair) {
-    let papers = desk.papers;
-    let declared = sum(amounts!(pair.declared.iter().map(|at| &declaration.lines[*at])));
+/// Compares declared with packed quantities, or with ordered ones if the packing is unknown.
+fn check_quantity(checker: &mut Checker<'_>, declaration: &Declared, pair: &LineMatch) {
+    let documents = checker.documents;
+    let declared = sum_quantities(amounts!(pair.declared.iter().map(|at| &declaration.lines[*at])));
     let Some(at) = pair.declared.first() else {
-        return undeclared(desk, pair);
+        return report_undeclared(checker, pair);
     };
     let field = format!("declaration.lines.{at}.quantity");
-    let line = number(declaration.lines[*at].number, *at);
+    let line = line_number(declaration.lines[*at].number, *at);
     if let Some(lot) = pair.packed.first() {
-        let packed = sum(amounts!(pair.packed.iter().map(|at| &papers.packed[*at])));
+        let packed = sum_quantities(amounts!(pair.packed.iter().map(|at| &documents.packed[*at])));
         if let Some((declared, packed)) = differ(declared, packed) {
-            let draft = desk
-                .wrong("quantity.packed", field)
+            let draft = checker
+                .contradiction("quantity.packed", field)
                 .against(format!("packed.{lot}.quantity"));
             draft
                 .with("line", line)
                 .with_figure("declared", declared)
                 .with_figure("packed", packed);
         }
-    } else if !papers.packed.is_empty() && !pair.item.is_empty() {
-        desk.wrong("quantity.absent", field).with("line", line);
+    } else if !documents.packed.is_empty() && !pair.item.is_empty() {
+        checker.contradiction("quantity.absent", field).with("line", line);
     } else if let Some((order, at)) = pair.ordered.first() {
-        let ordered = sum(amounts!(
-            pair.ordered.iter().map(|(order, at)| &papers.orders[*order].lines[*at])
+        let ordered = sum_quantities(amounts!(
+            pair.ordered
+                .iter()
+                .map(|(order, at)| &documents.orders[*order].lines[*at])
         ));
         if let Some((declared, ordered)) = differ(declared, ordered) {
             let draft = if declared > ordered {
-                desk.wrong("quantity.more", field)
+                checker.contradiction("quantity.more", field)
             } else {
-                desk.look("quantity.less", field)
+                checker.warning("quantity.less", field)
             };
             let draft = draft.against(format!("orders.{order}.lines.{at}.quantity"));
             draft
@@ -142,13 +149,16 @@ fn quantity(desk: &mut Desk<'_>, declaration: &Declared, pair: &Pair) {
     }
 }
 
-/// Goods that no line names: hidden if they are in the packages; if they were only ordered, they may come later.
-fn undeclared(desk: &mut Desk<'_>, pair: &Pair) {
+/// Reports goods without a declaration line: a contradiction if they are packed, a warning if only ordered, since they
+/// may follow later.
+fn report_undeclared(checker: &mut Checker<'_>, pair: &LineMatch) {
     let draft = if let Some(lot) = pair.packed.first() {
-        desk.wrong("quantity.hidden", "declaration.lines")
+        checker
+            .contradiction("quantity.hidden", "declaration.lines")
             .against(format!("packed.{lot}.quantity"))
-    } else if let Some((order, at)) = pair.ordered.first().filter(|_| desk.papers.packed.is_empty()) {
-        desk.look("quantity.left", "declaration.lines")
+    } else if let Some((order, at)) = pair.ordered.first().filter(|_| checker.documents.packed.is_empty()) {
+        checker
+            .warning("quantity.left", "declaration.lines")
             .against(format!("orders.{order}.lines.{at}.quantity"))
     } else {
         return;
@@ -156,51 +166,51 @@ fn undeclared(desk: &mut Desk<'_>, pair: &Pair) {
     draft.with("item", &pair.item);
 }
 
-/// Goods come from where they were made, whatever they are sent from.
-fn origin(desk: &mut Desk<'_>, declaration: &Declared, pair: &Pair) {
-    let papers = desk.papers;
+/// Compares the declared origin with where the lots were made, regardless of the country of dispatch.
+fn check_origin(checker: &mut Checker<'_>, declaration: &Declared, pair: &LineMatch) {
+    let documents = checker.documents;
     let lots = pair
         .packed
         .iter()
-        .filter_map(|at| Some((*at, papers.packed[*at].origin.as_ref()?)));
+        .filter_map(|at| Some((*at, documents.packed[*at].origin.as_ref()?)));
     let traced: Vec<(usize, &String)> = lots.collect();
-    let from = papers.waybill.as_ref().and_then(|waybill| waybill.from.as_ref());
+    let from = documents.waybill.as_ref().and_then(|waybill| waybill.from.as_ref());
     for at in &pair.declared {
         let line = &declaration.lines[*at];
         let Some(declared) = &line.origin else { continue };
-        let known = traced.iter().any(|(_, made)| *made == declared);
-        let other = traced.iter().find(|(_, made)| *made != declared);
+        let known = traced.iter().any(|(_, lot_origin)| *lot_origin == declared);
+        let other = traced.iter().find(|(_, lot_origin)| *lot_origin != declared);
         let field = format!("declaration.lines.{at}.origin");
         let draft = match other {
-            Some((lot, made)) if !known => {
-                let draft = desk
-                    .wrong("origin.traced", field)
+            Some((lot, lot_origin)) if !known => {
+                let draft = checker
+                    .contradiction("origin.traced", field)
                     .against(format!("packed.{lot}.origin"));
-                draft.with_country("traced", made)
+                draft.with_country("traced", lot_origin)
             }
-            // Lots of two countries in one line; in two lines each has its own.
-            Some((lot, made)) if pair.declared.len() == 1 => {
-                let draft = desk
-                    .wrong("origin.mixed", field)
+            // Lots from two countries need separate lines.
+            Some((lot, lot_origin)) if pair.declared.len() == 1 => {
+                let draft = checker
+                    .contradiction("origin.mixed", field)
                     .against(format!("packed.{lot}.origin"));
-                draft.with_country("other", made)
+                draft.with_country("other", lot_origin)
             }
             _ => match from.filter(|from| traced.is_empty() && *from != declared) {
-                Some(from) => desk
-                    .look("origin.dispatch", field)
+                Some(from) => checker
+                    .warning("origin.dispatch", field)
                     .against("waybill.from")
                     .with_country("from", from),
                 None => continue,
             },
         };
         draft
-            .with("line", number(line.number, *at))
+            .with("line", line_number(line.number, *at))
             .with_country("declared", declared);
     }
 }
 
-/// The same goods in the same unit are as many, however often the form asks.
-fn measures(desk: &mut Desk<'_>, declaration: &Declared) {
+/// Checks that a line's quantities in the same unit are equal.
+fn check_measures(checker: &mut Checker<'_>, declaration: &Declared) {
     for (at, line) in declaration.lines.iter().enumerate() {
         let mut known = vec![(line.quantity, line.unit.as_deref())];
         for (place, next) in amounts!(line.measures.iter()).enumerate() {
@@ -208,15 +218,16 @@ fn measures(desk: &mut Desk<'_>, declaration: &Declared) {
             if let (Some((Some(one), Some(unit))), Some(other)) = (earlier, next.0)
                 && *one != other
             {
-                desk.wrong(
-                    "quantity.unit",
-                    format!("declaration.lines.{at}.measures.{place}.quantity"),
-                )
-                .against(format!("declaration.lines.{at}.quantity"))
-                .with("line", number(line.number, at))
-                .with_figure("one", one)
-                .with_figure("other", other)
-                .with("unit", unit);
+                checker
+                    .contradiction(
+                        "quantity.unit",
+                        format!("declaration.lines.{at}.measures.{place}.quantity"),
+                    )
+                    .against(format!("declaration.lines.{at}.quantity"))
+                    .with("line", line_number(line.number, at))
+                    .with_figure("one", one)
+                    .with_figure("other", other)
+                    .with("unit", unit);
             }
             known.push(next);
         }

@@ -1,57 +1,57 @@
-//! What descriptions say, by the words of the packs.
+//! Classifies goods descriptions with the keyword lists of the rule packs: vague terms, kinds of goods and materials.
 
-use super::text::{SIGNS, head, is, says, words};
-use crate::customs::packs::{Dated, MaterialCodes, Words};
+use super::text::{SEPARATORS, contains_phrase, head_matches, head_phrase, tokenize};
+use crate::customs::packs::{KeywordRules, MaterialCodes, RuleInfo};
 use crate::marketplace::records::Material;
 use std::collections::BTreeSet;
 
 type Phrases = Vec<Vec<String>>;
 
-/// Words that name goods or a kind of them, and where the tariff has those.
-struct Names<'a> {
-    rule: &'a Dated,
-    names: Phrases,
+/// Keywords for a kind of goods, with its tariff prefixes.
+struct KeywordRule<'a> {
+    rule: &'a RuleInfo,
+    keywords: Phrases,
     unless: Phrases,
-    /// The thing itself must be called so, not only something in the description.
-    thing: bool,
+    /// Whether the keyword must be the description's head noun, rather than any word in it.
+    head_only: bool,
     never: &'a [String],
     except: &'a [String],
     tariff: &'a [String],
 }
 
-/// The words of the packs, folded once for all lines.
+/// The keywords of the rule packs, normalised once for all lines.
 pub(super) struct Lexicon<'a> {
     vague: BTreeSet<String>,
     fillers: BTreeSet<String>,
-    names: Vec<Names<'a>>,
+    keyword_rules: Vec<KeywordRule<'a>>,
     materials: Vec<(Phrases, &'a MaterialCodes)>,
     mixed: Phrases,
 }
 
-/// A tariff code for goods of another material.
-pub(super) struct OfAnother<'a> {
-    /// What they are mostly made of.
+/// A tariff code that is for a different material than the goods.
+pub(super) struct MaterialMismatch<'a> {
+    /// The goods' main material.
     pub(super) found: &'a MaterialCodes,
-    /// What the code is for; `None`: anything but that.
+    /// The material that the code is for; `None` if it is for any material but this one.
     pub(super) wanted: Option<&'a MaterialCodes>,
-    /// Known from their making, not from a word in the description.
+    /// Whether the material is known from production records, rather than from the description.
     pub(super) known: bool,
 }
 
 fn phrases(texts: &[String]) -> Phrases {
-    texts.iter().map(|text| plain(text)).collect()
+    texts.iter().map(|text| singular_tokens(text)).collect()
 }
 
-/// The words of a text.
-fn plain(text: &str) -> Vec<String> {
-    singular(words(text))
+/// The normalised words of a text.
+fn singular_tokens(text: &str) -> Vec<String> {
+    singular(tokenize(text))
 }
 
-fn begins(code: &str, prefixes: &[String]) -> bool {
+fn has_prefix(code: &str, prefixes: &[String]) -> bool {
     prefixes.iter().any(|prefix| code.starts_with(prefix.as_str()))
 }
 
-/// The words without the `s` of the English plural: no list has to name both.
+/// Strips the English plural `s`, so that lists need only one form.
 fn singular(mut words: Vec<String>) -> Vec<String> {
     for word in words.iter_mut().filter(|word| word.len() > 2 && word.ends_with('s')) {
         word.pop();
@@ -60,22 +60,27 @@ fn singular(mut words: Vec<String>) -> Vec<String> {
 }
 
 impl<'a> Lexicon<'a> {
-    pub(super) fn of(rules: &'a Words) -> Self {
-        let folded = |texts: &[String]| texts.iter().map(|text| plain(text).join(" ")).collect::<Vec<_>>();
-        let goods = rules.goods.iter().map(|rule| Names {
+    pub(super) fn from_rules(rules: &'a KeywordRules) -> Self {
+        let folded = |texts: &[String]| {
+            texts
+                .iter()
+                .map(|text| singular_tokens(text).join(" "))
+                .collect::<Vec<_>>()
+        };
+        let goods = rules.goods.iter().map(|rule| KeywordRule {
             rule: &rule.rule,
-            names: phrases(&rule.words),
+            keywords: phrases(&rule.words),
             unless: phrases(&rule.unless),
-            thing: true,
+            head_only: true,
             never: &[],
             except: &[],
             tariff: &rule.tariff,
         });
-        let kinds = rules.kinds.iter().map(|rule| Names {
+        let kinds = rules.kinds.iter().map(|rule| KeywordRule {
             rule: &rule.rule,
-            names: phrases(&rule.words),
+            keywords: phrases(&rule.words),
             unless: phrases(&rule.unless),
-            thing: false,
+            head_only: false,
             never: &rule.never,
             except: &rule.except,
             tariff: &rule.tariff,
@@ -83,7 +88,7 @@ impl<'a> Lexicon<'a> {
         Self {
             vague: rules.vague.iter().flat_map(|rule| folded(&rule.words)).collect(),
             fillers: rules.vague.iter().flat_map(|rule| folded(&rule.fillers)).collect(),
-            names: goods.chain(kinds).collect(),
+            keyword_rules: goods.chain(kinds).collect(),
             materials: rules
                 .materials
                 .iter()
@@ -93,15 +98,15 @@ impl<'a> Lexicon<'a> {
         }
     }
 
-    /// Whether no part of a description, taken by itself, tells what the goods are.
-    pub(super) fn says_nothing(&self, text: &str) -> bool {
-        let whole = plain(text);
+    /// Whether no part of a description identifies the goods.
+    pub(super) fn is_vague(&self, text: &str) -> bool {
+        let whole = singular_tokens(text);
         if whole.concat().len() < 2 || self.vague.contains(&whole.join(" ")) {
             return true;
         }
         let number = |word: &String| word.bytes().all(|byte| byte.is_ascii_digit());
-        text.split(SIGNS).all(|part| {
-            let words = plain(part);
+        text.split(SEPARATORS).all(|part| {
+            let words = singular_tokens(part);
             let parts = words.split(|word| number(word) || self.fillers.contains(word));
             parts
                 .into_iter()
@@ -109,40 +114,48 @@ impl<'a> Lexicon<'a> {
         })
     }
 
-    /// Where the tariff has goods of that name or kind, if that is not where `code` stands; with the rule.
-    pub(super) fn elsewhere(&self, text: &str, code: &str) -> Option<(&'a [String], &'a Dated)> {
-        let (all, thing) = (plain(text), singular(head(text)));
-        let named = |names: &Names<'_>| {
-            let said = |phrase: &Vec<String>| {
-                if names.thing {
-                    is(&thing, phrase)
+    /// The expected tariff prefixes and their rule, if `code` does not fit the described goods.
+    pub(super) fn tariff_mismatch(&self, text: &str, code: &str) -> Option<(&'a [String], &'a RuleInfo)> {
+        let (all, head_noun) = (singular_tokens(text), singular(head_phrase(text)));
+        let named = |names: &KeywordRule<'_>| {
+            let mentioned = |phrase: &Vec<String>| {
+                if names.head_only {
+                    head_matches(&head_noun, phrase)
                 } else {
-                    says(&all, phrase)
+                    contains_phrase(&all, phrase)
                 }
             };
-            names.names.iter().any(said) && !names.unless.iter().any(|phrase| says(&all, phrase))
+            names.keywords.iter().any(mentioned) && !names.unless.iter().any(|phrase| contains_phrase(&all, phrase))
         };
-        let wrong = |names: &&Names<'_>| {
-            let shut_out = names.thing || begins(code, names.never) && !begins(code, names.except);
-            shut_out && !begins(code, names.tariff) && named(names)
+        let wrong = |names: &&KeywordRule<'_>| {
+            let excluded = names.head_only || has_prefix(code, names.never) && !has_prefix(code, names.except);
+            excluded && !has_prefix(code, names.tariff) && named(names)
         };
-        self.names.iter().find(wrong).map(|names| (names.tariff, names.rule))
+        self.keyword_rules
+            .iter()
+            .find(wrong)
+            .map(|names| (names.tariff, names.rule))
     }
 
-    /// Whether `code` is for goods of another material than these.
-    pub(super) fn of_another(&self, code: &str, made_of: &[Material], text: &str) -> Option<OfAnother<'a>> {
+    /// The mismatch, if `code` is for a different material than the goods.
+    pub(super) fn material_mismatch(
+        &self,
+        code: &str,
+        made_of: &[Material],
+        text: &str,
+    ) -> Option<MaterialMismatch<'a>> {
         let wanted = self
             .materials
             .iter()
             .map(|(_, rule)| *rule)
-            .find(|rule| begins(code, &rule.tariff));
-        let known = self.mostly(made_of);
-        let found = known.or_else(|| self.only_named(text))?;
+            .find(|rule| has_prefix(code, &rule.tariff));
+        let known = self.main_material(made_of);
+        let found = known.or_else(|| self.sole_named_material(text))?;
         let wrong = match wanted {
             Some(wanted) => wanted.rule.id != found.rule.id,
-            None => begins(code, &found.others),
+            None => has_prefix(code, &found.others),
         };
-        wrong.then_some(OfAnother {
+        wrong.then_some(MaterialMismatch {
             found,
             wanted,
             known: known.is_some(),
@@ -150,12 +163,14 @@ impl<'a> Lexicon<'a> {
     }
 
     /// The material that makes up more than half of the mass.
-    fn mostly(&self, made_of: &[Material]) -> Option<&'a MaterialCodes> {
+    fn main_material(&self, made_of: &[Material]) -> Option<&'a MaterialCodes> {
         let share = |phrases: &Phrases| -> u32 {
             let of_it = |part: &&Material| {
-                part.name
-                    .texts()
-                    .any(|name| phrases.iter().any(|phrase| says(&plain(name), phrase)))
+                part.name.texts().any(|name| {
+                    phrases
+                        .iter()
+                        .any(|phrase| contains_phrase(&singular_tokens(name), phrase))
+                })
             };
             made_of.iter().filter(of_it).map(|part| u32::from(part.percent)).sum()
         };
@@ -166,11 +181,11 @@ impl<'a> Lexicon<'a> {
     }
 
     /// The only material that a description names.
-    fn only_named(&self, text: &str) -> Option<&'a MaterialCodes> {
-        let words = plain(text);
-        let said = |phrases: &Phrases| phrases.iter().any(|phrase| says(&words, phrase));
-        let mut named = self.materials.iter().filter(|(phrases, _)| said(phrases));
+    fn sole_named_material(&self, text: &str) -> Option<&'a MaterialCodes> {
+        let words = singular_tokens(text);
+        let mentioned = |phrases: &Phrases| phrases.iter().any(|phrase| contains_phrase(&words, phrase));
+        let mut named = self.materials.iter().filter(|(phrases, _)| mentioned(phrases));
         let (_, found) = named.next()?;
-        (named.next().is_none() && !said(&self.mixed)).then_some(*found)
+        (named.next().is_none() && !mentioned(&self.mixed)).then_some(*found)
     }
 }

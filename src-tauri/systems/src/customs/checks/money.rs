@@ -1,70 +1,74 @@
-//! What was ordered, what was paid, and what is declared.
+//! Compares the ordered, paid and declared amounts.
 
-use super::compare::chinese;
-use super::pairs::{Pair, amounts, counted, number, sum};
-use super::sums::{coin, smallest};
-use super::{Desk, Draft};
+use super::compare::is_chinese_regime;
+use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
+use super::sums::{currency_code, minor_unit};
+use super::{Checker, FindingDraft};
 use crate::customs::papers::{Decimal, Declared, Order, Papers};
 
-pub(super) fn check(desk: &mut Desk<'_>) {
-    if desk.papers.orders.is_empty() {
-        unordered(desk);
+pub(super) fn check(checker: &mut Checker<'_>) {
+    if checker.documents.orders.is_empty() {
+        check_without_order(checker);
     } else {
-        paid(desk);
+        check_payment(checker);
     }
-    carriage(desk);
-    if let Some(declaration) = &desk.papers.declaration {
-        match rate(desk, declaration) {
-            Some(rate) => worth(desk, declaration, rate),
-            None => incomparable(desk, declaration),
+    check_carriage(checker);
+    if let Some(declaration) = &checker.documents.declaration {
+        match exchange_rate(checker, declaration) {
+            Some(rate) => check_declared_value(checker, declaration, rate),
+            None => report_missing_rate(checker, declaration),
         }
     }
 }
 
 /// All payments together, and their currency.
-fn payments(papers: &Papers) -> Option<(Decimal, Option<String>)> {
-    let first = papers.payments.first()?;
-    let all = papers
+fn total_paid(documents: &Papers) -> Option<(Decimal, Option<String>)> {
+    let first = documents.payments.first()?;
+    let all = documents
         .payments
         .iter()
         .map(|payment| payment.amount)
         .sum::<Option<Decimal>>()?;
-    let currency = |currency: &Option<String>| currency.as_deref().map(coin);
-    let one = papers
+    let currency = |currency: &Option<String>| currency.as_deref().map(currency_code);
+    let one = documents
         .payments
         .iter()
         .all(|payment| currency(&payment.currency) == currency(&first.currency));
     one.then(|| (all, currency(&first.currency)))
 }
 
-/// More than was ordered is a contradiction. Less is usual between firms, who pay in parts; consumers pay at once.
-fn paid(desk: &mut Desk<'_>) {
-    let papers = desk.papers;
-    let due = papers.orders.iter().map(due).sum::<Option<Decimal>>();
-    let (Some(due), Some((paid, coin_paid))) = (due, payments(papers)) else {
+/// Compares payments with the order. Overpayment is a contradiction; underpayment is normal for firms, which pay in
+/// instalments, but not for consumers.
+fn check_payment(checker: &mut Checker<'_>) {
+    let documents = checker.documents;
+    let due = documents.orders.iter().map(amount_due).sum::<Option<Decimal>>();
+    let (Some(due), Some((paid, paid_currency))) = (due, total_paid(documents)) else {
         return;
     };
-    let ordered = papers
+    let ordered = documents
         .orders
         .first()
         .and_then(|order| order.currency.as_deref())
-        .map(coin);
-    if let (Some(one), Some(other)) = (&ordered, &coin_paid)
+        .map(currency_code);
+    if let (Some(one), Some(other)) = (&ordered, &paid_currency)
         && one != other
     {
         let same = due == paid;
-        let draft = currencies_differ(desk, same.then_some(paid), "currency.paid", "payments.0.currency");
+        let draft = report_currency_mismatch(checker, same.then_some(paid), "currency.paid", "payments.0.currency");
         draft.with("one", one).with("other", other);
         return;
     }
-    let firm = papers.declaration.as_ref().is_some_and(|paper| !paper.for_consumer());
-    if paid.apart(due) <= smallest(ordered.as_deref()) || (paid < due && firm) {
+    let is_business = documents
+        .declaration
+        .as_ref()
+        .is_some_and(|document| !document.for_consumer());
+    if paid.abs_diff(due) <= minor_unit(ordered.as_deref()) || (paid < due && is_business) {
         return;
     }
     let draft = if paid > due {
-        desk.wrong("amount.paid", "payments.0.amount")
+        checker.contradiction("amount.paid", "payments.0.amount")
     } else {
-        desk.look("amount.less", "payments.0.amount")
+        checker.warning("amount.less", "payments.0.amount")
     };
     draft
         .against("orders.0.total")
@@ -72,38 +76,42 @@ fn paid(desk: &mut Desk<'_>) {
         .with_figure("due", due);
 }
 
-/// What the buyer has to pay, as far as the order says it.
-fn due(order: &Order) -> Option<Decimal> {
+/// The amount payable, if the order states it.
+fn amount_due(order: &Order) -> Option<Decimal> {
     let (tax, discount) = (order.tax.unwrap_or_default(), order.discount.unwrap_or_default());
     order
         .total
         .or_else(|| Some(order.goods? + order.freight? + tax - discount))
 }
 
-/// Without an order the payment speaks for it. Tax, duty and fees may be in it, but they are never half of the price.
-fn unordered(desk: &mut Desk<'_>) {
-    let papers = desk.papers;
-    let (Some(declaration), Some((paid, currency))) = (&papers.declaration, payments(papers)) else {
+/// Without an order, compares the declaration with the payment. That may include tax, duty and fees, but never as much
+/// as half the price.
+fn check_without_order(checker: &mut Checker<'_>) {
+    let documents = checker.documents;
+    let (Some(declaration), Some((paid, currency))) = (&documents.declaration, total_paid(documents)) else {
         return;
     };
-    let Some(goods) = goods(declaration).filter(|_| currency.is_some() && currency == money(declaration)) else {
+    let Some(goods) =
+        declared_value(declaration).filter(|_| currency.is_some() && currency == declared_currency(declaration))
+    else {
         return;
     };
     let all = goods + declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default();
     if paid > all + all.share(1.into(), 2.into()) {
-        let draft = desk
-            .wrong("amount.declared", "declaration.goods")
+        let draft = checker
+            .contradiction("amount.declared", "declaration.goods")
             .against("payments.0.amount");
         draft.with_figure("paid", paid).with_figure("declared", all);
     }
 }
 
-/// Freight and insurance of waybill and declaration: equal in China, a look elsewhere, where part of them may be left out.
-fn carriage(desk: &mut Desk<'_>) {
-    let (Some(waybill), Some(declaration)) = (&desk.papers.waybill, &desk.papers.declaration) else {
+/// Compares freight and insurance on waybill and declaration. They must be equal in China; elsewhere a difference is a
+/// warning, since part may be excluded.
+fn check_carriage(checker: &mut Checker<'_>) {
+    let (Some(waybill), Some(declaration)) = (&checker.documents.waybill, &checker.documents.declaration) else {
         return;
     };
-    if waybill.currency.as_deref().map(coin) != money(declaration) {
+    if waybill.currency.as_deref().map(currency_code) != declared_currency(declaration) {
         return;
     }
     let costs = [
@@ -116,10 +124,10 @@ fn carriage(desk: &mut Desk<'_>) {
         };
         if carried != declared {
             let field = format!("declaration.{name}");
-            let draft = if declaration.regime.is_some_and(chinese) {
-                desk.wrong("amount.carriage", field)
+            let draft = if declaration.regime.is_some_and(is_chinese_regime) {
+                checker.contradiction("amount.carriage", field)
             } else {
-                desk.look("amount.carriage", field)
+                checker.warning("amount.carriage", field)
             };
             let draft = draft.against(format!("waybill.{name}"));
             draft.with_figure("waybill", carried).with_figure("declared", declared);
@@ -128,92 +136,99 @@ fn carriage(desk: &mut Desk<'_>) {
 }
 
 /// The currency of a declaration, or of its lines where only they name one.
-pub(super) fn money(declaration: &Declared) -> Option<String> {
+pub(super) fn declared_currency(declaration: &Declared) -> Option<String> {
     let line = declaration.lines.first().and_then(|line| line.currency.as_deref());
-    declaration.currency.as_deref().or(line).map(coin)
+    declaration.currency.as_deref().or(line).map(currency_code)
 }
 
-/// The value of a line, reckoned if it is not written.
-fn value(total: Option<Decimal>, quantity: Option<Decimal>, price: Option<Decimal>) -> Option<Decimal> {
+/// The value of a line, computed from quantity and price if no total is given.
+fn line_value(total: Option<Decimal>, quantity: Option<Decimal>, price: Option<Decimal>) -> Option<Decimal> {
     total.or_else(|| Some(quantity?.times(price?)))
 }
 
 /// The declared value of all goods.
-pub(super) fn goods(declaration: &Declared) -> Option<Decimal> {
+pub(super) fn declared_value(declaration: &Declared) -> Option<Decimal> {
     let lines = declaration
         .lines
         .iter()
-        .map(|line| value(line.total, line.quantity, line.price));
+        .map(|line| line_value(line.total, line.quantity, line.price));
     let sum = || lines.sum::<Option<Decimal>>().filter(|_| !declaration.lines.is_empty());
     declaration.goods.or_else(sum)
 }
 
-/// What one unit of the orders' currency is in that of the declaration; `None` if nobody says.
-fn rate(desk: &Desk<'_>, declaration: &Declared) -> Option<Decimal> {
-    let ordered = desk
-        .papers
+/// The rate from the orders' currency to the declaration's; `None` if it is needed and not given.
+fn exchange_rate(checker: &Checker<'_>, declaration: &Declared) -> Option<Decimal> {
+    let ordered = checker
+        .documents
         .orders
         .first()
         .and_then(|order| order.currency.as_deref())
-        .map(coin);
-    let differ = matches!((&ordered, money(declaration)), (Some(one), Some(other)) if *one != other);
+        .map(currency_code);
+    let differ = matches!((&ordered, declared_currency(declaration)), (Some(one), Some(other)) if *one != other);
     if differ { declaration.rate } else { Some(1.into()) }
 }
 
-/// Order and declaration in two currencies, and no rate.
-fn incomparable(desk: &mut Desk<'_>, declaration: &Declared) {
-    let order = desk.papers.orders.first();
-    let declared = goods(declaration);
+/// Reports an order and a declaration in different currencies without a rate.
+fn report_missing_rate(checker: &mut Checker<'_>, declaration: &Declared) {
+    let order = checker.documents.orders.first();
+    let declared = declared_value(declaration);
     let same = declared.filter(|_| declared == order.and_then(|order| order.goods));
-    let ordered = order.and_then(|order| order.currency.as_deref()).map(coin);
-    let draft = currencies_differ(desk, same, "currency.rate", "declaration.currency");
+    let ordered = order.and_then(|order| order.currency.as_deref()).map(currency_code);
+    let draft = report_currency_mismatch(checker, same, "currency.rate", "declaration.currency");
     draft
         .with("one", ordered.unwrap_or_default())
-        .with("other", money(declaration).unwrap_or_default());
+        .with("other", declared_currency(declaration).unwrap_or_default());
 }
 
-/// The same number in two currencies is a slip of the pen, or worse; other numbers may well be the same money.
-fn currencies_differ<'a>(
-    desk: &'a mut Desk<'_>,
+/// The same figure in two currencies is a contradiction; different figures may be the same value, and give a warning.
+fn report_currency_mismatch<'a>(
+    checker: &'a mut Checker<'_>,
     same: Option<Decimal>,
     code: &'static str,
     field: &str,
-) -> &'a mut Draft {
+) -> &'a mut FindingDraft {
     let draft = match same {
-        Some(amount) => desk.wrong("currency.same", field).with_figure("amount", amount),
-        None => desk.look(code, field),
+        Some(amount) => checker
+            .contradiction("currency.same", field)
+            .with_figure("amount", amount),
+        None => checker.warning(code, field),
     };
     draft.against("orders.0.currency")
 }
 
-/// Goods are declared at what they were sold for.
-fn worth(desk: &mut Desk<'_>, declaration: &Declared, rate: Decimal) {
-    let papers = desk.papers;
-    let bounds = Bounds::of(papers, declaration, rate);
+/// Checks that goods are declared at their sale price.
+fn check_declared_value(checker: &mut Checker<'_>, declaration: &Declared, rate: Decimal) {
+    let documents = checker.documents;
+    let bounds = ValueBounds::new(documents, declaration, rate);
     let mut compared = false;
-    for pair in desk.pairs {
+    for pair in checker.pairs {
         let (Some(at), Some((order, line))) = (pair.declared.first(), pair.ordered.first()) else {
             continue;
         };
-        let Some((declared, ordered)) = expected(papers, declaration, pair) else {
+        let Some((declared, ordered)) = declared_and_ordered(documents, declaration, pair) else {
             continue;
         };
         compared = true;
-        if !bounds.allow(declared, ordered) {
-            desk.wrong("amount.line", format!("declaration.lines.{at}.total"))
+        if !bounds.allows(declared, ordered) {
+            checker
+                .contradiction("amount.line", format!("declaration.lines.{at}.total"))
                 .against(format!("orders.{order}.lines.{line}.total"))
-                .with("line", number(declaration.lines[*at].number, *at))
+                .with("line", line_number(declaration.lines[*at].number, *at))
                 .with_figure("declared", declared)
                 .with_figure("ordered", ordered.times(rate));
         }
     }
-    let ordered = papers.orders.iter().map(|order| order.goods).sum::<Option<Decimal>>();
-    let ordered = ordered.filter(|_| !compared && !papers.orders.is_empty());
-    if let (Some(declared), Some(ordered)) = (goods(declaration), ordered)
-        && !bounds.allow(declared, ordered)
+    let ordered = documents
+        .orders
+        .iter()
+        .map(|order| order.goods)
+        .sum::<Option<Decimal>>();
+    let ordered = ordered.filter(|_| !compared && !documents.orders.is_empty());
+    if let (Some(declared), Some(ordered)) = (declared_value(declaration), ordered)
+        && !bounds.allows(declared, ordered)
     {
-        let draft = desk
-            .wrong("amount.goods", "declaration.goods")
+        let draft = checker
+            .contradiction("amount.goods", "declaration.goods")
             .against("orders.0.goods");
         draft
             .with_figure("declared", declared)
@@ -221,51 +236,51 @@ fn worth(desk: &mut Desk<'_>, declaration: &Declared, rate: Decimal) {
     }
 }
 
-/// What is declared for these goods, and what the orders say of as many.
-fn expected(papers: &Papers, declaration: &Declared, pair: &Pair) -> Option<(Decimal, Decimal)> {
+/// The declared value of these goods, and the ordered value of the same quantity.
+fn declared_and_ordered(documents: &Papers, declaration: &Declared, pair: &LineMatch) -> Option<(Decimal, Decimal)> {
     let lines = || pair.declared.iter().map(|at| &declaration.lines[*at]);
     let orders = || {
         pair.ordered
             .iter()
-            .map(|(order, line)| &papers.orders[*order].lines[*line])
+            .map(|(order, line)| &documents.orders[*order].lines[*line])
     };
     let declared = lines()
-        .map(|line| value(line.total, line.quantity, line.price))
+        .map(|line| line_value(line.total, line.quantity, line.price))
         .sum::<Option<Decimal>>()?;
     let ordered = orders()
-        .map(|line| value(line.total, line.quantity, line.price))
+        .map(|line| line_value(line.total, line.quantity, line.price))
         .sum::<Option<Decimal>>()?;
-    let both = sum(amounts!(lines())).zip(sum(amounts!(orders())));
-    match both.and_then(|((part, one), (whole, other))| Some((part, counted(whole, other, one)?))) {
+    let both = sum_quantities(amounts!(lines())).zip(sum_quantities(amounts!(orders())));
+    match both.and_then(|((part, one), (whole, other))| Some((part, convert_quantity(whole, other, one)?))) {
         Some((part, whole)) => Some((declared, ordered.share(part, whole))),
         // Sold by the piece and declared by the kilogram: only the whole can be compared.
         None => Some((declared, ordered)),
     }
 }
 
-/// The tax that the prices of an order have in them, as shops show them: the total says whether it came on top.
-fn tax_inside(order: &Order) -> Option<Decimal> {
+/// The tax included in an order's prices, as shops show them; the total reveals whether it was included or added.
+fn included_tax(order: &Order) -> Option<Decimal> {
     let without = order.goods? + order.freight.unwrap_or_default() - order.discount.unwrap_or_default();
-    let inside = order.total?.apart(without) <= smallest(order.currency.as_deref());
+    let inside = order.total?.abs_diff(without) <= minor_unit(order.currency.as_deref());
     order.tax.filter(|_| inside)
 }
 
-/// How far a declared value may be from the ordered one: discount and tax may be left out of it, freight may be in it.
-struct Bounds {
+/// The permitted range of a declared value: it may exclude discount and tax, and include freight.
+struct ValueBounds {
     rate: Decimal,
     goods: Decimal,
-    least: Decimal,
-    most: Decimal,
-    slack: Decimal,
-    coin: Decimal,
+    min: Decimal,
+    max: Decimal,
+    tolerance: Decimal,
+    minor_unit: Decimal,
 }
 
-impl Bounds {
-    fn of(papers: &Papers, declaration: &Declared, rate: Decimal) -> Self {
-        let all = |pick: fn(&Order) -> Option<Decimal>| papers.orders.iter().filter_map(pick).sum::<Decimal>();
+impl ValueBounds {
+    fn new(documents: &Papers, declaration: &Declared, rate: Decimal) -> Self {
+        let all = |pick: fn(&Order) -> Option<Decimal>| documents.orders.iter().filter_map(pick).sum::<Decimal>();
         let goods = all(|order| order.goods);
-        // China's lists have the price without freight.
-        let freight = if declaration.regime.is_some_and(chinese) {
+        // China's declaration lists state the price without freight.
+        let freight = if declaration.regime.is_some_and(is_chinese_regime) {
             Decimal::ZERO
         } else {
             all(|order| order.freight)
@@ -274,21 +289,21 @@ impl Bounds {
         Self {
             rate,
             goods,
-            least: goods - all(tax_inside) - all(|order| order.discount),
-            most: goods + freight,
+            min: goods - all(included_tax) - all(|order| order.discount),
+            max: goods + freight,
             // Parts of a price are rounded, and rates move from day to day.
-            slack: if rate == one {
-                Decimal::of_minor(1, 3)
+            tolerance: if rate == one {
+                Decimal::from_minor(1, 3)
             } else {
-                Decimal::of_minor(2, 2)
+                Decimal::from_minor(2, 2)
             },
-            coin: smallest(declaration.currency.as_deref()),
+            minor_unit: minor_unit(declaration.currency.as_deref()),
         }
     }
 
-    fn allow(&self, declared: Decimal, ordered: Decimal) -> bool {
+    fn allows(&self, declared: Decimal, ordered: Decimal) -> bool {
         let bound = |part: Decimal| ordered.share(part, self.goods).times(self.rate);
-        let slack = ordered.times(self.rate).times(self.slack) + self.coin;
-        (bound(self.least) - slack..=bound(self.most) + slack).contains(&declared)
+        let slack = ordered.times(self.rate).times(self.tolerance) + self.minor_unit;
+        (bound(self.min) - slack..=bound(self.max) + slack).contains(&declared)
     }
 }

@@ -1,85 +1,94 @@
-//! Which lines of the papers speak of the same goods.
+//! Matches the lines of declaration, orders and packing list that refer to the same goods.
 
 use crate::customs::papers::{Decimal, DeclaredLine, Order, OrderLine, Papers};
 use crate::shared::goods::Unit;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Lines about the same goods, by their place in the papers.
+/// The indices of the lines that refer to the same goods.
 #[derive(Debug, Default)]
-pub(super) struct Pair {
-    /// How the papers call the goods.
+pub(super) struct LineMatch {
+    /// The item number used in the documents.
     pub(super) item: String,
     /// Lines of the declaration.
     pub(super) declared: Vec<usize>,
-    /// Lines of orders: which order, which line.
+    /// Order lines, as (order index, line index).
     pub(super) ordered: Vec<(usize, usize)>,
     /// Goods in the packages.
     pub(super) packed: Vec<usize>,
 }
 
-/// How people write a number of goods: small or capital letters, with or without spaces.
-fn key(item: &str) -> String {
+/// Normalises an item number: lower case, without spaces.
+fn item_key(item: &str) -> String {
     item.split_whitespace().collect::<String>().to_lowercase()
 }
 
-/// The number of a line, else its place.
-pub(super) fn number(given: Option<u32>, at: usize) -> u32 {
-    given.unwrap_or_else(|| u32::try_from(at + 1).unwrap_or(u32::MAX))
+/// The stated number of a line, else its position from 1.
+pub(super) fn line_number(stated: Option<u32>, at: usize) -> u32 {
+    stated.unwrap_or_else(|| u32::try_from(at + 1).unwrap_or(u32::MAX))
 }
 
-/// Lines that name the same item belong together. Where order and declaration number their goods differently, the numbers of the
-/// lines count, which China's messages demand to agree; with several orders nothing is guessed.
-pub(super) fn pair(papers: &Papers) -> Vec<Pair> {
-    let lines = papers
+/// Groups lines by item number. If order and declaration use different item numbers, line numbers are matched instead,
+/// as China's messages require; with several orders no guess is made.
+pub(super) fn match_lines(documents: &Papers) -> Vec<LineMatch> {
+    let lines = documents
         .declaration
         .as_ref()
         .map_or(&[][..], |declaration| &declaration.lines);
-    let mut pairs: Vec<Pair> = Vec::new();
+    let mut pairs: Vec<LineMatch> = Vec::new();
     let mut by_item: BTreeMap<String, usize> = BTreeMap::new();
     let mut by_number: BTreeMap<u32, usize> = BTreeMap::new();
     for (at, line) in lines.iter().enumerate() {
-        let pair = place(&mut pairs, &mut by_item, line.item.as_deref());
+        let pair = find_or_insert(&mut pairs, &mut by_item, line.item.as_deref());
         pairs[pair].declared.push(at);
-        by_number.insert(number(line.number, at), pair);
+        by_number.insert(line_number(line.number, at), pair);
     }
     let named = !lines.is_empty() && lines.iter().all(|line| line.item.is_some());
-    let by_items = named && same_items(lines, &papers.orders);
-    for (order, at, line) in ordered(&papers.orders) {
+    let by_items = named && same_items(lines, &documents.orders);
+    for (order, at, line) in order_lines(&documents.orders) {
         if by_items {
-            let pair = place(&mut pairs, &mut by_item, line.item.as_deref());
+            let pair = find_or_insert(&mut pairs, &mut by_item, line.item.as_deref());
             pairs[pair].ordered.push((order, at));
-        } else if let (1, Some(pair)) = (papers.orders.len(), by_number.get(&number(line.number, at))) {
+        } else if let (1, Some(pair)) = (documents.orders.len(), by_number.get(&line_number(line.number, at))) {
             pairs[*pair].ordered.push((order, at));
         }
     }
-    let packed = papers.packed.iter().enumerate();
+    let packed = documents.packed.iter().enumerate();
     for (at, goods) in packed.filter(|(_, goods)| named && goods.item.is_some()) {
-        let pair = place(&mut pairs, &mut by_item, goods.item.as_deref());
+        let pair = find_or_insert(&mut pairs, &mut by_item, goods.item.as_deref());
         pairs[pair].packed.push(at);
     }
     pairs
 }
 
-fn ordered(orders: &[Order]) -> impl Iterator<Item = (usize, usize, &OrderLine)> + Clone {
+fn order_lines(orders: &[Order]) -> impl Iterator<Item = (usize, usize, &OrderLine)> + Clone {
     let places = orders.iter().enumerate();
-    places.flat_map(|(order, paper)| paper.lines.iter().enumerate().map(move |(at, line)| (order, at, line)))
+    places.flat_map(|(order, document)| {
+        document
+            .lines
+            .iter()
+            .enumerate()
+            .map(move |(at, line)| (order, at, line))
+    })
 }
 
-/// Every ordered line names an item, and one at least is declared by that name.
+/// Whether every order line has an item number, and at least one of them is declared.
 fn same_items(lines: &[DeclaredLine], orders: &[Order]) -> bool {
-    let declared: BTreeSet<String> = lines.iter().filter_map(|line| line.item.as_deref().map(key)).collect();
-    let mut items = ordered(orders).map(|(_, _, line)| line.item.as_deref().map(key));
+    let declared: BTreeSet<String> = lines
+        .iter()
+        .filter_map(|line| line.item.as_deref().map(item_key))
+        .collect();
+    let mut items = order_lines(orders).map(|(_, _, line)| line.item.as_deref().map(item_key));
     let known = items.clone().flatten().any(|item| declared.contains(&item));
     known && items.all(|item| item.is_some())
 }
 
-fn place(pairs: &mut Vec<Pair>, by_item: &mut BTreeMap<String, usize>, item: Option<&str>) -> usize {
+fn find_or_insert(pairs: &mut Vec<LineMatch>, by_item: &mut BTreeMap<String, usize>, item: Option<&str>) -> usize {
     let next = pairs.len();
-    let at = item.map_or(next, |item| *by_item.entry(key(item)).or_insert(next));
+    let at = item.map_or(next, |item| *by_item.entry(item_key(item)).or_insert(next));
     if at == next {
-        pairs.push(Pair {
+        pairs.push(LineMatch {
             item: item.unwrap_or_default().to_owned(),
-            ..Pair::default()
+            ..LineMatch::default()
         });
     }
     at
@@ -93,11 +102,11 @@ macro_rules! amounts {
 }
 pub(super) use amounts;
 
-/// A quantity in another unit: the same one, or both are of mass.
-pub(super) fn counted(quantity: Decimal, from: Option<&str>, to: Option<&str>) -> Option<Decimal> {
+/// Converts a quantity between units; possible only for the same unit or two units of mass.
+pub(super) fn convert_quantity(quantity: Decimal, from: Option<&str>, to: Option<&str>) -> Option<Decimal> {
     let grams = |unit: Option<&str>| {
         let unit: Unit = serde_json::from_value(unit?.into()).ok()?;
-        Some(Decimal::of_minor(unit.grams()?, 0))
+        Some(Decimal::from_minor(unit.grams()?, 0))
     };
     match from == to {
         true => Some(quantity),
@@ -105,14 +114,14 @@ pub(super) fn counted(quantity: Decimal, from: Option<&str>, to: Option<&str>) -
     }
 }
 
-/// The sum of quantities, if all are there and can be said in the unit of the first.
-pub(super) fn sum<'a>(
+/// The sum of quantities, if all are present and can be converted to the unit of the first.
+pub(super) fn sum_quantities<'a>(
     quantities: impl Iterator<Item = (Option<Decimal>, Option<&'a str>)>,
 ) -> Option<(Decimal, Option<&'a str>)> {
     let mut sum: Option<(Decimal, Option<&str>)> = None;
     for (quantity, unit) in quantities {
         let (so_far, same) = sum.unwrap_or((Decimal::ZERO, unit));
-        sum = Some((so_far + counted(quantity?, unit, same)?, same));
+        sum = Some((so_far + convert_quantity(quantity?, unit, same)?, same));
     }
     sum
 }

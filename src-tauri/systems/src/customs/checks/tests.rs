@@ -1,7 +1,7 @@
-//! What is promised of the checks: an honest filing has no finding, however untidy; each lie is found by the check that is for it.
+//! Tests that truthful filings have no findings, however untidy, and that each defect is found by its check.
 
-/// Name: papers {cells written differently} => sentences;
-macro_rules! stories {
+/// Builds test cases from `name: fixture {field overrides} => [expected message keys];`.
+macro_rules! check_cases {
     ($($name:literal: $papers:ident { $($cell:literal: $value:tt),* $(,)? } => [$($sentence:literal),*];)*) => {
         vec![$(($name, stringify!($papers), vec![$(($cell, json!($value))),*], &[$($sentence),*][..])),*]
     };
@@ -17,26 +17,27 @@ use crate::customs::papers::Decimal;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// A name, papers that are in order, what is written differently in them, and the sentences that come of it.
-type Story = (
+/// Name, fixture name, field overrides, and the expected message keys.
+type CheckCase = (
     &'static str,
     &'static str,
     Vec<(&'static str, Value)>,
     &'static [&'static str],
 );
 
-/// Three consignments whose papers agree: `parcel`, T-shirts and a watch for a consumer by post (H7 under IOSS); `container`, toys for
-/// a shop by rail (H1); `retail`, silk scarves out of China (9610). With cells written differently; `null` leaves one out.
-fn written(papers: &str, cells: &[(&str, Value)]) -> Papers {
+/// Loads one of three consistent fixtures: `parcel`, T-shirts and a watch for a consumer by post (H7 under IOSS);
+/// `container`, toys for a shop by rail (H1); `retail`, silk scarves out of China (9610). `cells` overrides fields;
+/// `null` removes one.
+fn fixture(documents: &str, cells: &[(&str, Value)]) -> Papers {
     let mut all: Value = serde_json::from_str(include_str!("tests/papers.json")).unwrap();
-    let mut papers = all[papers].take();
+    let mut documents = all[documents].take();
     for (path, value) in cells {
         let (parent, cell) = path.rsplit_once('.').unwrap_or(("", path));
         let parent = parent
             .split('.')
             .filter(|part| !part.is_empty())
             .map(|part| format!("/{part}"));
-        match papers
+        match documents
             .pointer_mut(&parent.collect::<String>())
             .unwrap_or_else(|| panic!("{path}"))
         {
@@ -47,24 +48,31 @@ fn written(papers: &str, cells: &[(&str, Value)]) -> Papers {
             _ => panic!("{path}"),
         }
     }
-    serde_json::from_value(papers).unwrap()
+    serde_json::from_value(documents).unwrap()
 }
 
-/// The sentences that a story gives; what is not as told goes to `wrong`.
-fn tell((name, papers, cells, sentences): &Story, source: Source, wrong: &mut Vec<String>) -> Vec<&'static str> {
-    let papers = written(papers, cells);
-    let codes: Vec<&str> = drafts(&papers, Packs::shipped(), source)
+/// Runs a case and returns its message keys; mismatches are added to `failures`.
+fn run_case(
+    (name, documents, cells, sentences): &CheckCase,
+    source: Source,
+    failures: &mut Vec<String>,
+) -> Vec<&'static str> {
+    let documents = fixture(documents, cells);
+    let codes: Vec<&str> = run_checks(&documents, Packs::bundled(), source)
         .iter()
         .map(|draft| draft.code)
         .collect();
-    let findings = finish(&papers, drafts(&papers, Packs::shipped(), source));
+    let findings = finish_findings(&documents, run_checks(&documents, Packs::bundled(), source));
     let (found, wanted): (BTreeSet<&str>, BTreeSet<&str>) =
         (codes.iter().copied().collect(), sentences.iter().copied().collect());
     if found != wanted {
-        let said = findings
+        let details = findings
             .iter()
             .map(|finding| format!("\n    {}: {:?}", finding.field, finding.reason.en));
-        wrong.push(format!("{name}: {found:?}, not {wanted:?}{}", said.collect::<String>()));
+        failures.push(format!(
+            "{name}: {found:?}, not {wanted:?}{}",
+            details.collect::<String>()
+        ));
     }
     for finding in findings {
         let texts = [finding.reason.en, finding.reason.zh, finding.reason.de].map(Option::unwrap_or_default);
@@ -75,36 +83,36 @@ fn tell((name, papers, cells, sentences): &Story, source: Source, wrong: &mut Ve
 }
 
 #[test]
-fn honest_filings_have_no_finding() {
-    let mut wrong = Vec::new();
-    honest::stories()
+fn truthful_filings_have_no_findings() {
+    let mut failures = Vec::new();
+    honest::cases()
         .iter()
-        .for_each(|story| drop(tell(story, Source::Files, &mut wrong)));
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        .for_each(|case| drop(run_case(case, Source::Files, &mut failures)));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
-fn each_lie_is_found_by_its_check() {
-    let mut wrong = Vec::new();
+fn each_defect_is_found_by_its_check() {
+    let mut failures = Vec::new();
     let mut found = BTreeSet::new();
-    for (stories, source) in [(lies::stories(), Source::Files), (filings::stories(), Source::Ledger)] {
-        found.extend(stories.iter().flat_map(|story| tell(story, source, &mut wrong)));
+    for (cases, source) in [(lies::cases(), Source::Files), (filings::cases(), Source::Ledger)] {
+        found.extend(cases.iter().flat_map(|case| run_case(case, source, &mut failures)));
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let [sentences, _, _] = &*SENTENCES;
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    let [sentences, _, _] = &*MESSAGES;
     assert!(
         found.iter().eq(sentences.keys()),
-        "a sentence without a story: {found:?}"
+        "a message without a test case: {found:?}"
     );
     let checks: BTreeSet<&str> = found.iter().filter_map(|code| code.split('.').next()).collect();
     assert!(checks.iter().eq(CHECKS), "{checks:?}");
 }
 
 #[test]
-fn only_what_was_compared_agrees() {
+fn only_compared_aspects_are_verified() {
     let agreeing = |cells: &[(&str, Value)]| {
-        let papers = written("parcel", cells);
-        agreed(&papers, check_filing(&papers).iter()).join(" ")
+        let documents = fixture("parcel", cells);
+        verified_aspects(&documents, check_filing(&documents).iter()).join(" ")
     };
     assert_eq!(agreeing(&[]), "value quantity origin mass packages transport");
     assert_eq!(
@@ -119,7 +127,7 @@ fn only_what_was_compared_agrees() {
 }
 
 #[test]
-fn packs_say_nothing_that_is_not_read() {
+fn rule_packs_have_no_unknown_fields() {
     fn same<T: serde::de::DeserializeOwned + Serialize>(text: &str) {
         let rules: T = serde_json::from_str(text).unwrap();
         assert_eq!(
@@ -127,29 +135,29 @@ fn packs_say_nothing_that_is_not_read() {
             serde_json::from_str::<Value>(text).unwrap()
         );
     }
-    same::<packs::Eu>(packs::EU);
+    same::<packs::EuRules>(packs::EU);
     same::<Vec<packs::ExportMode>>(packs::CN);
     same::<Vec<packs::Basis>>(packs::BASES);
-    same::<packs::Words>(packs::WORDS);
+    same::<packs::KeywordRules>(packs::KEYWORDS);
 }
 
 #[test]
-fn rules_are_called_by_the_day_on_which_they_changed() {
-    let edition = |regime, day| Packs::shipped().edition(regime, Day::parse(day).unwrap());
+fn edition_is_named_after_last_rule_change() {
+    let edition = |regime, day| Packs::bundled().edition(regime, Day::parse(day).unwrap());
     assert_eq!(edition(Regime::EuH7, "2026-10-31"), "eu-2026-07-01");
     assert_eq!(edition(Regime::EuH1, "2026-12-20"), "eu-2026-11-01");
     assert_eq!(edition(Regime::Cn9710, "2026-12-20"), "cn-2024-12-15");
 }
 
 #[test]
-fn a_finding_names_its_records() {
+fn finding_names_its_records() {
     let (order, filing) = (Hash::of(b"order"), Hash::of(b"filing"));
     let cells = [
         ("orders.0.record", json!(order)),
         ("declaration.record", json!(filing)),
         ("declaration.lines.0.total", json!("6")),
     ];
-    let findings = check(&written("parcel", &cells));
+    let findings = check(&fixture("parcel", &cells));
     let line = findings.iter().find(|finding| finding.check == "amount").unwrap();
     let mut records = vec![order, filing];
     records.sort();
@@ -160,25 +168,26 @@ fn a_finding_names_its_records() {
 }
 
 #[test]
-fn countries_are_told_by_name() {
-    let findings = check(&written("container", &[("declaration.lines.0.origin", json!("VN"))]));
+fn messages_show_country_names() {
+    let findings = check(&fixture("container", &[("declaration.lines.0.origin", json!("VN"))]));
     let reason = &findings
         .iter()
         .find(|finding| finding.check == "origin")
         .unwrap()
         .reason;
-    let told = |text: &Option<String>, names: [&str; 2]| names.iter().all(|name| text.as_ref().unwrap().contains(name));
+    let mentions =
+        |text: &Option<String>, names: [&str; 2]| names.iter().all(|name| text.as_ref().unwrap().contains(name));
     assert!(
-        told(&reason.en, ["Vietnam", "China"]) && told(&reason.zh, ["越南", "中国"]),
+        mentions(&reason.en, ["Vietnam", "China"]) && mentions(&reason.zh, ["越南", "中国"]),
         "{reason:?}"
     );
 }
 
 #[test]
 fn long_filings_are_checked_line_by_line() {
-    let mut papers = written("parcel", &[]);
-    let grow = |papers: &mut Papers| {
-        let (order, declaration) = (&mut papers.orders[0], papers.declaration.as_mut().unwrap());
+    let mut documents = fixture("parcel", &[]);
+    let grow = |documents: &mut Papers| {
+        let (order, declaration) = (&mut documents.orders[0], documents.declaration.as_mut().unwrap());
         for at in 2..200 {
             let item = Some(format!("TS-{at}"));
             order.lines.push(crate::customs::papers::OrderLine {
@@ -191,25 +200,25 @@ fn long_filings_are_checked_line_by_line() {
                 number: Some(at + 1),
                 ..declaration.lines[0].clone()
             });
-            papers.packed.push(crate::customs::papers::Packed {
+            documents.packed.push(crate::customs::papers::Packed {
                 item,
-                ..papers.packed[0].clone()
+                ..documents.packed[0].clone()
             });
         }
     };
-    grow(&mut papers);
+    grow(&mut documents);
     let about_lines = |finding: &Finding| finding.field.contains("lines");
-    assert!(!check(&papers).iter().any(about_lines));
-    papers.declaration.as_mut().unwrap().lines[150].quantity = Some(4.into());
+    assert!(!check(&documents).iter().any(about_lines));
+    documents.declaration.as_mut().unwrap().lines[150].quantity = Some(4.into());
     assert!(
-        check(&papers)
+        check(&documents)
             .iter()
             .any(|finding| finding.field == "declaration.lines.150.quantity")
     );
 }
-/// Whatever numbers a stranger's file has, the check ends.
+/// The checks finish without panicking for any numbers in an untrusted file.
 #[test]
-fn no_number_does_harm() {
+fn extreme_numbers_do_not_panic() {
     fn cells(path: &str, value: &Value, found: &mut Vec<String>) {
         let inner = |name: &str| {
             if path.is_empty() {
@@ -229,23 +238,23 @@ fn no_number_does_harm() {
             _ => {}
         }
     }
-    for papers in ["parcel", "container", "retail"] {
+    for documents in ["parcel", "container", "retail"] {
         let mut found = Vec::new();
-        cells("", &serde_json::to_value(written(papers, &[])).unwrap(), &mut found);
+        cells("", &serde_json::to_value(fixture(documents, &[])).unwrap(), &mut found);
         for value in ["99999999999999.999999", "-99999999999999.999999", "-0.000001", "0"] {
             for cell in &found {
-                drop(check(&written(papers, &[(cell, json!(value))])));
+                drop(check(&fixture(documents, &[(cell, json!(value))])));
             }
             let all: Vec<(&str, Value)> = found.iter().map(|cell| (cell.as_str(), json!(value))).collect();
-            drop(check(&written(papers, &all)));
+            drop(check(&fixture(documents, &all)));
         }
     }
 }
 
 #[test]
-fn a_filing_of_the_ledger_becomes_a_paper() {
+fn ledger_declaration_converts_to_document() {
     let product = "gs1:09506000134352";
-    let said: crate::customs::records::Declaration = serde_json::from_value(json!({
+    let declaration: crate::customs::records::Declaration = serde_json::from_value(json!({
         "regime": "eu-h7", "transport_document": "LX123456785CN", "packages": 1, "gross_grams": 1250,
             "rules": "eu-2026-11-01",
         "lines": [{"product": product, "tariff": "610910", "description": "T-shirt, cotton", "origin": "CN",
@@ -254,7 +263,7 @@ fn a_filing_of_the_ledger_becomes_a_paper() {
             "identifiers": {"merchant": "T-9", "manufacturer": "8817"}, "certificates": []}]
     }))
     .unwrap();
-    let paper = serde_json::to_value(Declared::from(&said)).unwrap();
+    let document = serde_json::to_value(Declared::from(&declaration)).unwrap();
     let wanted = json!({
         "regime": "eu-h7", "transport_document": "LX123456785CN", "packages": 1, "gross": "1.25", "procedures": [],
         "lines": [{"number": 1, "item": product, "tariff": "610910", "description": "T-shirt, cotton", "origin": "CN",
@@ -263,13 +272,13 @@ fn a_filing_of_the_ledger_becomes_a_paper() {
                 "measures": [], "procedures": ["F48"],
             "certificates": []}]
     });
-    assert_eq!(paper, wanted);
+    assert_eq!(document, wanted);
 }
 
-/// Who describes goods in the tariff's own words is never told that they belong elsewhere.
+/// The tariff's own descriptions never produce a tariff mismatch.
 #[test]
-fn the_tariff_contradicts_no_rule_of_ours() {
-    let lexicon = lexicon::Lexicon::of(&Packs::shipped().words);
+fn tariff_descriptions_pass_keyword_rules() {
+    let lexicon = lexicon::Lexicon::from_rules(&Packs::bundled().words);
     let english = include_str!("../../../../../assets/reference/hs2022.tsv");
     let chinese_and_german = include_str!("../../../../../assets/reference/hs2022-names.tsv");
     let mut names = 0;
@@ -277,10 +286,14 @@ fn the_tariff_contradicts_no_rule_of_ours() {
         let (code, texts) = line.split_once('\t').unwrap();
         for text in texts.split('\t').filter(|text| !text.is_empty()) {
             names += 1;
-            let found = lexicon.elsewhere(text, code).map(|(_, rule)| rule);
-            let found = found.or_else(|| lexicon.of_another(code, &[], text).map(|other| &other.found.rule));
+            let found = lexicon.tariff_mismatch(text, code).map(|(_, rule)| rule);
+            let found = found.or_else(|| {
+                lexicon
+                    .material_mismatch(code, &[], text)
+                    .map(|other| &other.found.rule)
+            });
             assert!(found.is_none(), "{code} {text}: {found:?}");
-            assert!(code.len() < 6 || !lexicon.says_nothing(text), "{code} {text}");
+            assert!(code.len() < 6 || !lexicon.is_vague(text), "{code} {text}");
         }
     }
     assert!(names > 8_000, "{names}");

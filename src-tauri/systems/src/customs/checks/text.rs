@@ -1,6 +1,6 @@
-//! Words of many hands: the same name, number or thing is rarely written twice alike.
+//! Text normalisation and fuzzy matching of names, reference numbers and goods descriptions.
 
-/// Small letters without accents, of usual width; `ä` and `ae` become `a`, so that Müller, Mueller and MULLER are one.
+/// Folds case, accents and full-width forms; `ä` and `ae` become `a`, so that Müller, Mueller and MULLER match.
 pub(super) fn fold(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for c in text.chars() {
@@ -35,16 +35,16 @@ pub(super) fn fold(text: &str) -> String {
     folded
 }
 
-fn chinese(c: char) -> bool {
+fn is_chinese(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{9FFF}')
 }
 
-/// The words of a text, folded. Chinese is written without spaces: what stands together is one word.
-pub(super) fn words(text: &str) -> Vec<String> {
+/// Splits a text into folded words. Chinese has no spaces, so a run of Chinese characters is one word.
+pub(super) fn tokenize(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     let mut last = None;
     for c in fold(text).chars() {
-        let kind = c.is_alphanumeric().then(|| chinese(c));
+        let kind = c.is_alphanumeric().then(|| is_chinese(c));
         match words.last_mut().filter(|_| kind.is_some() && last == kind) {
             Some(word) => word.push(c),
             None if kind.is_some() => words.push(c.into()),
@@ -55,57 +55,57 @@ pub(super) fn words(text: &str) -> Vec<String> {
     words
 }
 
-/// Whether `phrase` stands in `text` as whole words, or in Chinese anywhere; both as [`words`] gives them.
-pub(super) fn says(text: &[String], phrase: &[String]) -> bool {
+/// Whether `text` contains `phrase` as whole words, or anywhere for Chinese; both as returned by [`tokenize`].
+pub(super) fn contains_phrase(text: &[String], phrase: &[String]) -> bool {
     match phrase {
         [] => false,
         [word] => text
             .iter()
-            .any(|other| other.contains(word.as_str()) && (other == word || word.contains(chinese))),
+            .any(|other| other.contains(word.as_str()) && (other == word || word.contains(is_chinese))),
         _ => text.windows(phrase.len()).any(|part| part == phrase),
     }
 }
 
-/// Words after which a description speaks of something else than the thing itself.
-const RELATIONS: &str = "for of with without from in on to by fur aus mit ohne von zum zur im";
+/// Prepositions that end the head of a description.
+const PREPOSITIONS: &str = "for of with without from in on to by fur aus mit ohne von zum zur im";
 
-/// Signs between the parts of a description.
-pub(super) const SIGNS: &[char] = &[
+/// Punctuation that separates the parts of a description.
+pub(super) const SEPARATORS: &[char] = &[
     ',', ';', '(', ')', '/', '+', '&', ':', '，', '；', '（', '）', '、', '：',
 ];
 
-/// The thing that a description names: what stands before the first sign or relation. "Leather shoes for men" are shoes, a
-/// "shoe rack" is a rack and a "pair of shoes" is not looked at further. `、` joins things that share their last word.
-pub(super) fn head(text: &str) -> Vec<String> {
+/// The head of a description: the words before the first separator or preposition. "Leather shoes for men" are shoes, a
+/// "shoe rack" is a rack and a "pair of shoes" is not analysed further. `、` joins items that share their last word.
+pub(super) fn head_phrase(text: &str) -> Vec<String> {
     let first = text
-        .split(|sign| sign != '、' && SIGNS.contains(&sign))
+        .split(|sign| sign != '、' && SEPARATORS.contains(&sign))
         .next()
         .unwrap_or(text);
-    let mut words = words(first);
-    if let Some(at) = words.iter().position(|word| listed(word, RELATIONS)) {
+    let mut words = tokenize(first);
+    if let Some(at) = words.iter().position(|word| is_listed(word, PREPOSITIONS)) {
         words.truncate(at);
     }
     words
 }
 
-/// Whether the thing is what `phrase` says.
-pub(super) fn is(head: &[String], phrase: &[String]) -> bool {
+/// Whether the head ends with `phrase`.
+pub(super) fn head_matches(head: &[String], phrase: &[String]) -> bool {
     match (head.last(), phrase) {
-        (Some(last), [word]) => last.ends_with(word.as_str()) && (last == word || word.contains(chinese)),
+        (Some(last), [word]) => last.ends_with(word.as_str()) && (last == word || word.contains(is_chinese)),
         _ => !phrase.is_empty() && head.ends_with(phrase),
     }
 }
 
 /// Whether two numbers of a document are the same: `PO-1001`, `po 1001` and `Invoice for PO-1001` are.
 pub(super) fn same_number(one: &str, other: &str) -> bool {
-    let (one, other) = (words(one), words(other));
-    one.concat() == other.concat() || says(&one, &other) || says(&other, &one)
+    let (one, other) = (tokenize(one), tokenize(other));
+    one.concat() == other.concat() || contains_phrase(&one, &other) || contains_phrase(&other, &one)
 }
 
-/// How far two names may mean the same.
+/// The result of comparing two names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Likeness {
-    /// The same, or nobody can tell: they are written in different scripts.
+pub(super) enum NameMatch {
+    /// The same, or not comparable because they use different scripts.
     Same,
     /// They share a word.
     Partly,
@@ -113,24 +113,24 @@ pub(super) enum Likeness {
     Different,
 }
 
-/// Legal forms, titles and the like: two firms do not become one by them.
-const FORMS: &str = "gmbh ag kg ug ohg ltd limited co company corp corporation inc llc plc sa sarl sas srl spa bv nv oy ab as aps \
+/// Legal forms, titles and similar words, which are ignored when comparing names.
+const IGNORED_NAME_TOKENS: &str = "gmbh ag kg ug ohg ltd limited co company corp corporation inc llc plc sa sarl sas srl spa bv nv oy ab as aps \
     sro sp zoo kft mr mrs ms dr herr frau and und the import export trading international";
-const CHINESE_FORMS: &str = "有限责任公司 股份有限公司 有限公司 公司 集团 先生 女士";
+const IGNORED_CHINESE_NAME_TOKENS: &str = "有限责任公司 股份有限公司 有限公司 公司 集团 先生 女士";
 
-fn listed(word: &str, list: &str) -> bool {
+fn is_listed(word: &str, list: &str) -> bool {
     list.split_whitespace().any(|other| other == word)
 }
 
 /// Whether two names may mean the same firm or person, however they are written.
-pub(super) fn likeness(one: &str, other: &str) -> Likeness {
+pub(super) fn compare_names(one: &str, other: &str) -> NameMatch {
     if script(one) != script(other) {
-        return Likeness::Same;
+        return NameMatch::Same;
     }
-    if one.contains(chinese) {
-        return chinese_likeness(one, other);
+    if one.contains(is_chinese) {
+        return compare_chinese_names(one, other);
     }
-    let (one, other) = (name(one), name(other));
+    let (one, other) = (significant_tokens(one), significant_tokens(other));
     let (short, long) = if one.len() <= other.len() {
         (one, other)
     } else {
@@ -138,35 +138,39 @@ pub(super) fn likeness(one: &str, other: &str) -> Likeness {
     };
     let found = short
         .iter()
-        .filter(|word| long.iter().any(|other| same_word(word, other)))
+        .filter(|word| long.iter().any(|other| tokens_match(word, other)))
         .count();
     if found == short.len() || short.concat() == long.concat() {
-        Likeness::Same
+        NameMatch::Same
     } else if found > 0 {
-        Likeness::Partly
+        NameMatch::Partly
     } else {
-        Likeness::Different
+        NameMatch::Different
     }
 }
 
 /// Chinese, Latin, or another.
 fn script(text: &str) -> u8 {
     let latin = || fold(text).chars().all(|c| c.is_ascii() || !c.is_alphabetic());
-    if text.contains(chinese) {
+    if text.contains(is_chinese) {
         0
     } else {
         1 + u8::from(latin())
     }
 }
 
-fn name(text: &str) -> Vec<String> {
-    let all = words(text);
-    let telling: Vec<String> = all.iter().filter(|word| !listed(word, FORMS)).cloned().collect();
-    if telling.is_empty() { all } else { telling }
+fn significant_tokens(text: &str) -> Vec<String> {
+    let all = tokenize(text);
+    let significant: Vec<String> = all
+        .iter()
+        .filter(|word| !is_listed(word, IGNORED_NAME_TOKENS))
+        .cloned()
+        .collect();
+    if significant.is_empty() { all } else { significant }
 }
 
 /// Equal, an initial or short form of the other, or one letter off in a long word.
-fn same_word(one: &str, other: &str) -> bool {
+fn tokens_match(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() <= other.len() {
         (one, other)
     } else {
@@ -177,10 +181,10 @@ fn same_word(one: &str, other: &str) -> bool {
     shortened || (short.len() == long.len() && short.len() >= 5 && off() <= 1)
 }
 
-fn chinese_likeness(one: &str, other: &str) -> Likeness {
+fn compare_chinese_names(one: &str, other: &str) -> NameMatch {
     let plain = |text: &str| {
-        let joined = words(text).concat();
-        CHINESE_FORMS
+        let joined = tokenize(text).concat();
+        IGNORED_CHINESE_NAME_TOKENS
             .split_whitespace()
             .fold(joined, |name, form| name.replace(form, ""))
     };
@@ -190,12 +194,13 @@ fn chinese_likeness(one: &str, other: &str) -> Likeness {
     } else {
         (other, one)
     };
-    // Names of persons have two to four signs and must agree in all; names of firms agree in four that follow each other.
-    let signs: Vec<char> = short.chars().collect();
-    let wanted = signs.len().min(4);
+    // Personal names have two to four characters and must match fully; company names must share four consecutive
+    // characters.
+    let chars: Vec<char> = short.chars().collect();
+    let wanted = chars.len().min(4);
     let shared = wanted == 0
-        || signs
+        || chars
             .windows(wanted)
             .any(|part| long.contains(&part.iter().collect::<String>()));
-    if shared { Likeness::Same } else { Likeness::Different }
+    if shared { NameMatch::Same } else { NameMatch::Different }
 }

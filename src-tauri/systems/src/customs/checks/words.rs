@@ -1,53 +1,61 @@
-//! What the goods are called, against their tariff code and what they are made of.
+//! Checks goods descriptions for vagueness, and tariff codes against the description and material.
 
-use super::Desk;
+use super::Checker;
 use super::lexicon::Lexicon;
-use super::pairs::{Pair, number};
+use super::pairs::{LineMatch, line_number};
 use crate::customs::papers::Declared;
 
-pub(super) fn check(desk: &mut Desk<'_>) {
-    let (papers, packs) = (desk.papers, desk.packs);
-    let lexicon = Lexicon::of(&packs.words);
-    let told = papers.waybill.as_ref().and_then(|waybill| waybill.description.as_ref());
-    if let Some(text) = told.filter(|text| lexicon.says_nothing(text)) {
-        desk.missing("description.vague", "waybill.description")
+pub(super) fn check(checker: &mut Checker<'_>) {
+    let (documents, packs) = (checker.documents, checker.packs);
+    let lexicon = Lexicon::from_rules(&packs.words);
+    let waybill_text = documents
+        .waybill
+        .as_ref()
+        .and_then(|waybill| waybill.description.as_ref());
+    if let Some(text) = waybill_text.filter(|text| lexicon.is_vague(text)) {
+        checker
+            .missing("description.vague", "waybill.description")
             .with("text", text);
     }
-    let Some(declaration) = &papers.declaration else { return };
+    let Some(declaration) = &documents.declaration else {
+        return;
+    };
     for (at, line) in declaration.lines.iter().enumerate() {
-        if let Some(text) = line.description.as_ref().filter(|text| lexicon.says_nothing(text)) {
-            desk.missing("description.vague", format!("declaration.lines.{at}.description"))
+        if let Some(text) = line.description.as_ref().filter(|text| lexicon.is_vague(text)) {
+            checker
+                .missing("description.vague", format!("declaration.lines.{at}.description"))
                 .with("text", text);
         }
     }
-    for pair in desk.pairs {
+    for pair in checker.pairs {
         for at in &pair.declared {
-            tariff(desk, &lexicon, declaration, pair, *at);
+            check_tariff(checker, &lexicon, declaration, pair, *at);
         }
     }
 }
 
-/// A tariff code that cannot be right for goods of that name, kind or material.
-fn tariff(desk: &mut Desk<'_>, lexicon: &Lexicon<'_>, declaration: &Declared, pair: &Pair, at: usize) {
-    let papers = desk.papers;
+/// Reports a tariff code that does not fit the goods' name, kind or material.
+fn check_tariff(checker: &mut Checker<'_>, lexicon: &Lexicon<'_>, declaration: &Declared, pair: &LineMatch, at: usize) {
+    let documents = checker.documents;
     let line = &declaration.lines[at];
     let Some(code) = line.tariff.as_deref() else { return };
     let field = format!("declaration.lines.{at}.tariff");
-    let number = number(line.number, at);
+    let number = line_number(line.number, at);
     let declared = line
         .description
         .as_deref()
         .map(|text| (format!("declaration.lines.{at}.description"), text));
-    // The seller's own words are the frankest.
+    // The seller's description in the order is the most candid.
     let sold = pair.ordered.first().and_then(|(order, at)| {
-        let text = papers.orders[*order].lines[*at].description.as_deref()?;
+        let text = documents.orders[*order].lines[*at].description.as_deref()?;
         Some((format!("orders.{order}.lines.{at}.description"), text))
     });
     for (source, text) in declared.iter().chain(&sold) {
-        if let Some((wanted, rule)) = lexicon.elsewhere(text, code) {
-            desk.wrong("tariff.words", field)
+        if let Some((wanted, rule)) = lexicon.tariff_mismatch(text, code) {
+            checker
+                .contradiction("tariff.words", field)
                 .against(source)
-                .by(&rule.id)
+                .rule_id(&rule.id)
                 .with("line", number)
                 .with("text", text)
                 .with("code", code)
@@ -55,30 +63,33 @@ fn tariff(desk: &mut Desk<'_>, lexicon: &Lexicon<'_>, declaration: &Declared, pa
             return;
         }
     }
-    let lot = pair.packed.iter().find(|at| !papers.packed[**at].materials.is_empty());
-    let made_of = lot.map_or(&[][..], |at| &papers.packed[*at].materials);
-    let Some(other) = lexicon.of_another(code, made_of, line.description.as_deref().unwrap_or_default()) else {
+    let lot = pair
+        .packed
+        .iter()
+        .find(|at| !documents.packed[**at].materials.is_empty());
+    let made_of = lot.map_or(&[][..], |at| &documents.packed[*at].materials);
+    let Some(other) = lexicon.material_mismatch(code, made_of, line.description.as_deref().unwrap_or_default()) else {
         return;
     };
-    let sentence = if other.wanted.is_some() {
+    let message_key = if other.wanted.is_some() {
         "tariff.material"
     } else {
         "tariff.others"
     };
     let draft = if other.known {
-        desk.wrong(sentence, field)
+        checker.contradiction(message_key, field)
     } else {
-        desk.look(sentence, field)
+        checker.warning(message_key, field)
     };
     draft
         .against(lot.map_or(format!("declaration.lines.{at}.description"), |lot| {
             format!("packed.{lot}.materials")
         }))
-        .by(&other.found.rule.id)
+        .rule_id(&other.found.rule.id)
         .with("line", number)
         .with("code", code)
-        .with_words("found", other.found.name.clone())
-        .with_words(
+        .with_text("found", other.found.name.clone())
+        .with_text(
             "wanted",
             other.wanted.map(|wanted| wanted.name.clone()).unwrap_or_default(),
         );

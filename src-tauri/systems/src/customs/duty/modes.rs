@@ -1,47 +1,50 @@
-//! Which way out of China fits a sale.
+//! Selects the Chinese export modes (customs supervision codes) that fit a sale.
 
 use crate::customs::packs::{Buyer, ExportMode, Packs};
 use crate::customs::papers::Day;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// What decides it.
+/// The properties of a sale that determine its export mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "ExportSale")]
 pub struct Sale {
-    /// Who is at the other end.
+    /// The kind of buyer.
     pub buyer: Buyer,
     /// Sold on a platform or in a shop online.
     pub online: bool,
-    /// What the goods cost, in fen.
+    /// The value of the goods, in fen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "number")]
     pub fen: Option<i64>,
 }
 
-/// A way that fits.
+/// An applicable export mode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 #[ts(rename = "ExportChoice")]
-pub struct Choice {
-    /// The way, with what it needs.
+pub struct ExportChoice {
+    /// The mode, with its requirements.
     pub mode: ExportMode,
-    /// The short list does; else a full declaration is needed. Unknown without the value.
+    /// Whether a simplified declaration list suffices instead of a full declaration; `None` if the value is needed and
+    /// unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub list: Option<bool>,
 }
 
-/// The ways that fit on that day, the best first. Nothing fits what a consumer bought face to face: that travels with its buyer.
+/// The export modes that apply on `day`, best first. None applies to goods that a consumer buys in person and carries
+/// home.
 #[must_use]
-pub fn choose(sale: &Sale, day: Day, packs: &Packs) -> Vec<Choice> {
-    let fits =
-        |mode: &&ExportMode| mode.rule.holds(day) && mode.buyers.contains(&sale.buyer) && (sale.online || !mode.online);
+pub fn choose(sale: &Sale, day: Day, packs: &Packs) -> Vec<ExportChoice> {
+    let fits = |mode: &&ExportMode| {
+        mode.rule.is_in_force(day) && mode.buyers.contains(&sale.buyer) && (sale.online || !mode.online)
+    };
     let list = |mode: &ExportMode| match mode.list_up_to {
-        Some(most) => sale.fen.map(|fen| fen <= most),
+        Some(limit) => sale.fen.map(|fen| fen <= limit),
         None => Some(mode.online),
     };
-    let choice = |mode: &ExportMode| Choice {
+    let choice = |mode: &ExportMode| ExportChoice {
         mode: mode.clone(),
         list: list(mode),
     };

@@ -1,4 +1,4 @@
-//! Worked cases of landed cost, each with the rules that its numbers follow; and ways out of China.
+//! Worked examples of landed cost with the rule for each charge, and tests of export mode selection.
 
 use super::modes::{Sale, choose};
 use super::*;
@@ -12,7 +12,7 @@ macro_rules! cases {
     };
 }
 
-/// A parcel with one T-shirt for EUR 20 to Germany under IOSS, but for what a case says.
+/// A parcel with one T-shirt for EUR 20 to Germany under IOSS, with the case's overrides.
 fn consignment(cells: &Value) -> Consignment {
     let mut all = json!({"destination": "DE", "consumer": true, "vat": "F48", "freight": 0, "packages": 1,
         "goods": [["610910", 2000]]});
@@ -23,14 +23,14 @@ fn consignment(cells: &Value) -> Consignment {
     serde_json::from_value(all).unwrap()
 }
 
-fn told(landed: &Landed) -> String {
+fn format_charges(landed: &LandedCost) -> String {
     let cents = |charge: &Charge| charge.amount.map_or("?".to_owned(), |cents| cents.to_string());
     let charge = |charge: &Charge| format!("{} {}", charge.rule, cents(charge));
     landed.charges.iter().map(charge).collect::<Vec<_>>().join(", ")
 }
 
 #[test]
-fn each_number_names_its_rule() {
+fn each_charge_has_expected_amount_and_rule() {
     let cases = cases! {
         "a T-shirt on the last day of relief": "2026-06-30" => 2380 "eu-relief 0, eu-vat-ioss 380";
         "the same a day later": "2026-07-01" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
@@ -77,9 +77,9 @@ fn each_number_names_its_rule() {
             => 3763 "eu-item-duty 300, eu-vat-ioss 483, ro-parcel-fee 980";
     };
     for (name, day, cells, total, charges) in cases {
-        let landed = landed(&consignment(&cells), Day::parse(day).unwrap(), Packs::shipped());
+        let landed = landed_cost(&consignment(&cells), Day::parse(day).unwrap(), Packs::bundled());
         assert_eq!(
-            (landed.total, told(&landed).as_str(), landed.complete),
+            (landed.total, format_charges(&landed).as_str(), landed.complete),
             (total, charges, !charges.contains('?')),
             "{name}"
         );
@@ -87,27 +87,30 @@ fn each_number_names_its_rule() {
 }
 
 #[test]
-fn what_goes_to_a_country_outside_is_none_of_the_union() {
-    let enters = |country| consignment(&json!({"destination": country})).enters_the_union(Packs::shipped());
+fn non_eu_destinations_are_recognised() {
+    let enters = |country| consignment(&json!({"destination": country})).enters_eu(Packs::bundled());
     assert_eq!(["DE", "CH", "GB"].map(enters), [true, false, false]);
 }
 
 #[test]
-fn a_fee_that_is_switched_on_takes_the_place_of_the_french_one() {
-    let mut packs = Packs::shipped().clone();
+fn enabled_eu_fee_replaces_french_fee() {
+    let mut packs = Packs::bundled().clone();
     packs.eu.fees[0].on = true;
     packs.eu.fees[1].rule.until = None;
-    let landed = landed(
+    let landed = landed_cost(
         &consignment(&json!({"destination": "FR"})),
         Day::parse("2026-12-01").unwrap(),
         &packs,
     );
-    assert_eq!(told(&landed), "eu-item-duty 300, eu-vat-ioss 460, eu-handling-fee 200");
+    assert_eq!(
+        format_charges(&landed),
+        "eu-item-duty 300, eu-vat-ioss 460, eu-handling-fee 200"
+    );
 }
 
 #[test]
-fn every_member_state_has_one_rate_a_day() {
-    let packs = Packs::shipped();
+fn each_member_state_has_exactly_one_vat_rate() {
+    let packs = Packs::bundled();
     for day in [
         "2021-07-01",
         "2024-09-01",
@@ -121,7 +124,7 @@ fn every_member_state_has_one_rate_a_day() {
             .eu
             .vat_rates
             .iter()
-            .filter(|rate| rate.rule.holds(day))
+            .filter(|rate| rate.rule.is_in_force(day))
             .map(|rate| rate.country.as_str())
             .collect();
         let once: BTreeSet<&&str> = known.iter().collect();
@@ -130,10 +133,10 @@ fn every_member_state_has_one_rate_a_day() {
 }
 
 #[test]
-fn a_way_out_of_china() {
+fn selects_chinese_export_modes() {
     let ways = |buyer, online, fen, day: &str| {
-        let way = |choice: modes::Choice| format!("{} {:?}", choice.mode.code, choice.list);
-        choose(&Sale { buyer, online, fen }, Day::parse(day).unwrap(), Packs::shipped())
+        let way = |choice: modes::ExportChoice| format!("{} {:?}", choice.mode.code, choice.list);
+        choose(&Sale { buyer, online, fen }, Day::parse(day).unwrap(), Packs::bundled())
             .into_iter()
             .map(way)
             .collect::<Vec<_>>()

@@ -1,15 +1,15 @@
-//! Papers by the paths of their cells, so that a form is a table of its names and ours.
+//! Reads and writes JSON documents by dotted field path, so that a file format can be described as a table of names.
 
 use serde_json::Value;
 
-/// The cell at a path such as `orders.0.seller.name`.
-pub(super) fn cell<'a>(paper: &'a Value, path: &str) -> Option<&'a Value> {
+/// The value at a path such as `orders.0.seller.name`.
+pub(super) fn field_at<'a>(document: &'a Value, path: &str) -> Option<&'a Value> {
     let inside = |place: &'a Value, name: &str| place.get(name).or_else(|| place.get(name.parse::<usize>().ok()?));
-    path.split('.').try_fold(paper, inside)
+    path.split('.').try_fold(document, inside)
 }
 
-/// Writes a cell of a paper that is still being filled in.
-pub(super) fn put(paper: &mut Value, path: &str, value: Value) {
-    let place = path.split('.').fold(paper, |place, name| &mut place[name]);
+/// Sets the value at a path, creating parent objects as needed.
+pub(super) fn set_field(document: &mut Value, path: &str, value: Value) {
+    let place = path.split('.').fold(document, |place, name| &mut place[name]);
     *place = value;
 }

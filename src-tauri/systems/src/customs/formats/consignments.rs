@@ -1,49 +1,56 @@
-//! Which papers belong together.
+//! Groups imported documents into consignments by their reference numbers.
 
 use crate::customs::papers::{Declared, Order, Papers, Payment, Waybill};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Papers of many consignments, as they were read.
+/// The documents read so far, of any number of consignments.
 #[derive(Default)]
-pub(super) struct Pile {
+pub(super) struct CollectedDocuments {
     pub(super) declarations: Vec<Declared>,
     pub(super) orders: Vec<Order>,
-    /// Each with the number it has at the payment firm.
+    /// Each with its transaction number at the payment provider.
     pub(super) payments: Vec<(Option<String>, Payment)>,
     pub(super) waybills: Vec<Waybill>,
 }
 
-impl Pile {
-    /// One consignment for each declaration, and for each paper that no declaration names. Of papers that declarations name by the
-    /// same number the last counts, as in corrected messages.
-    pub(super) fn sort(self) -> Vec<Papers> {
-        // Who hands in one of each means one consignment: numbers that differ are to be found, not to part them.
+impl CollectedDocuments {
+    /// Makes one consignment per declaration, and one per document that no declaration refers to. Of referenced
+    /// documents with the same number the last counts, as with corrected messages.
+    pub(super) fn into_consignments(self) -> Vec<Papers> {
+        // At most one of each means a single consignment: differing numbers should become findings, not split it.
         let counts = [
             self.declarations.len(),
             self.orders.len(),
             self.waybills.len(),
-            self.paid().len(),
+            self.payments_by_order().len(),
         ];
         if counts.iter().all(|count| *count <= 1) {
-            return self.together().into_iter().collect();
+            return self.into_single_consignment().into_iter().collect();
         }
-        let orders = by(&self.orders, |order| order.number.as_deref());
-        let waybills = by(&self.waybills, |waybill| waybill.number.as_deref());
-        let carried = by(&self.waybills, |waybill| waybill.order.as_deref());
-        let mut payments = self.paid();
+        let orders = index_by(&self.orders, |order| order.number.as_deref());
+        let waybills = index_by(&self.waybills, |waybill| waybill.number.as_deref());
+        let carried = index_by(&self.waybills, |waybill| waybill.order.as_deref());
+        let mut payments = self.payments_by_order();
 
         let ordered = |declared: &Declared| declared.order.as_deref().and_then(|number| orders.get(number).copied());
-        let declared = self.declarations.iter().map(|paper| (Some(paper), ordered(paper)));
-        let named: BTreeSet<Option<&str>> = self.declarations.iter().map(|paper| paper.order.as_deref()).collect();
+        let declared = self
+            .declarations
+            .iter()
+            .map(|document| (Some(document), ordered(document)));
+        let named: BTreeSet<Option<&str>> = self
+            .declarations
+            .iter()
+            .map(|document| document.order.as_deref())
+            .collect();
         let loose = |order: &&Order| order.number.is_none() || !named.contains(&order.number.as_deref());
         let loose = self.orders.iter().filter(loose).map(|order| (None, Some(order)));
 
         let (mut all, mut used, mut settled) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
         for (declaration, order) in declared.chain(loose) {
-            let number = declaration.map_or(order.and_then(|order| order.number.as_deref()), |paper| {
-                paper.order.as_deref()
+            let number = declaration.map_or(order.and_then(|order| order.number.as_deref()), |document| {
+                document.order.as_deref()
             });
-            let document = declaration.and_then(|paper| paper.transport_document.as_deref());
+            let document = declaration.and_then(|document| document.transport_document.as_deref());
             let waybill = document.and_then(|document| waybills.get(document));
             let waybill = waybill.or_else(|| carried.get(number?)).copied();
             used.extend(waybill.and_then(|waybill| waybill.number.as_deref()));
@@ -71,20 +78,20 @@ impl Pile {
         all
     }
 
-    fn together(self) -> Option<Papers> {
-        let payments = self.paid().into_values().flatten().collect();
-        let papers = Papers {
+    fn into_single_consignment(self) -> Option<Papers> {
+        let payments = self.payments_by_order().into_values().flatten().collect();
+        let documents = Papers {
             payments,
             declaration: self.declarations.into_iter().next(),
             orders: self.orders,
             waybill: self.waybills.into_iter().next(),
             ..Papers::default()
         };
-        (papers != Papers::default()).then_some(papers)
+        (documents != Papers::default()).then_some(documents)
     }
 
-    /// Payments by their orders; one that comes again under its number counts once.
-    fn paid(&self) -> BTreeMap<&str, Vec<Payment>> {
+    /// Payments grouped by order, deduplicated by transaction number.
+    fn payments_by_order(&self) -> BTreeMap<&str, Vec<Payment>> {
         let (mut numbers, mut orders) = (BTreeSet::new(), BTreeMap::<&str, Vec<Payment>>::new());
         for (number, payment) in &self.payments {
             if number.as_ref().is_none_or(|number| numbers.insert(number)) {
@@ -96,10 +103,10 @@ impl Pile {
     }
 }
 
-/// Papers by a number; the last of those that bear the same.
-fn by<'a, T>(papers: &'a [T], number: impl Fn(&'a T) -> Option<&'a str>) -> BTreeMap<&'a str, &'a T> {
-    papers
+/// Indexes documents by a number; the last duplicate wins.
+fn index_by<'a, T>(documents: &'a [T], number: impl Fn(&'a T) -> Option<&'a str>) -> BTreeMap<&'a str, &'a T> {
+    documents
         .iter()
-        .filter_map(|paper| Some((number(paper)?, paper)))
+        .filter_map(|document| Some((number(document)?, document)))
         .collect()
 }

@@ -1,12 +1,12 @@
-//! EU import declarations, H7 and H1, as data elements: what each is called by law, what it says, which record says it.
+//! Reads and writes EU import declarations, H7 and H1, as data elements: legal number, value and source record.
 //!
-//! No form for them is published that all member states take, so this is our own, described in docs/customs.md; whoever files
-//! copies from it into the national system. Elements have the numbers of Annex B of Delegated Regulation (EU) 2015/2446. Cells that
-//! no element asks for go along without a number, because the checks need them.
+//! No published format is accepted by all member states, so this is our own, described in docs/customs.md; the
+//! declarant copies from it into the national system. Elements are numbered as in Annex B of Delegated Regulation (EU)
+//! 2015/2446. Fields without a data element are included unnumbered, because the checks need them.
 
-use super::cells::{cell, put};
-use super::consignments::Pile;
-use super::{FormatError, shown};
+use super::cells::{field_at, set_field};
+use super::consignments::CollectedDocuments;
+use super::{FormatError, excerpt};
 use crate::customs::papers::{Declared, DeclaredLine, Papers};
 use crate::customs::records::Regime;
 use ledger::Hash;
@@ -15,8 +15,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use ts_rs::TS;
 
-/// The greatest file that is read, in bytes: a thousand lines of goods.
-const LARGEST: usize = 4 << 20;
+/// The maximum file size in bytes, enough for a thousand lines of goods.
+const MAX_FILE_BYTES: usize = 4 << 20;
 
 /// A declaration, element by element.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -25,7 +25,7 @@ const LARGEST: usize = 4 << 20;
 pub struct Declaration {
     /// Which elements it has.
     pub data_set: DataSet,
-    /// Elements of the whole.
+    /// The header elements.
     pub elements: Vec<Element>,
     /// Elements of each line of goods.
     pub items: Vec<Vec<Element>>,
@@ -50,21 +50,21 @@ pub struct Element {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub element: Option<String>,
-    /// The cell of our papers: `description`.
+    /// The name of the document field: `description`.
     pub name: String,
-    /// What it says.
+    /// Its value.
     pub value: Value,
-    /// The record that says so.
+    /// The record that the value comes from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub record: Option<Hash>,
 }
 
-/// Cell, number of its element in H7 and in H1 (empty where there is none), and the cell of another paper that it repeats.
-pub(super) type Row = (&'static str, &'static str, &'static str, &'static str);
+/// Field, its element number in H7 and in H1 (empty if none), and the field of another document that it repeats.
+pub(super) type ElementMapping = (&'static str, &'static str, &'static str, &'static str);
 
 #[rustfmt::skip]
-pub(super) const WHOLE: &[Row] = &[
+pub(super) const HEADER_ELEMENTS: &[ElementMapping] = &[
     ("number", "12 09", "12 09", ""),
     ("date", "", "", ""),
     ("order", "12 08", "12 08", "orders.0.number"),
@@ -93,7 +93,7 @@ pub(super) const WHOLE: &[Row] = &[
     ("package_kind", "", "18 06 003", "waybill.package_kind"),
 ];
 
-pub(super) const LINE: &[Row] = &[
+pub(super) const LINE_ELEMENTS: &[ElementMapping] = &[
     ("number", "11 03", "11 03", ""),
     ("item", "", "", ""),
     ("tariff", "18 09", "18 09", ""),
@@ -116,9 +116,9 @@ pub(super) const LINE: &[Row] = &[
     ("no_standard", "12 04 Y081", "12 04 Y081", ""),
 ];
 
-/// The number of a cell of the declaration, or of one of its lines.
-pub(super) fn number(regime: Regime, is_line: bool, name: &str) -> Option<&'static str> {
-    let mut rows = if is_line { LINE } else { WHOLE }.iter();
+/// The element number for a field of the declaration or of one of its lines.
+pub(super) fn element_number(regime: Regime, is_line: bool, name: &str) -> Option<&'static str> {
+    let mut rows = if is_line { LINE_ELEMENTS } else { HEADER_ELEMENTS }.iter();
     let (_, h7, h1, _) = rows.find(|row| row.0 == name)?;
     let number = if regime == Regime::EuH7 { h7 } else { h1 };
     (!number.is_empty()).then_some(*number)
@@ -128,85 +128,91 @@ pub(super) fn number(regime: Regime, is_line: bool, name: &str) -> Option<&'stat
 ///
 /// # Errors
 /// If there is none for the EU.
-pub fn write(papers: &Papers) -> Result<Declaration, FormatError> {
-    let declared = papers.declaration.as_ref();
-    let data_set = match declared.and_then(|paper| paper.regime) {
+pub fn write(documents: &Papers) -> Result<Declaration, FormatError> {
+    let declared = documents.declaration.as_ref();
+    let data_set = match declared.and_then(|document| document.regime) {
         Some(Regime::EuH7) => DataSet::H7,
         Some(Regime::EuH1) => DataSet::H1,
         _ => return Err(FormatError::new("format.regime", "declaration.regime")),
     };
-    let cells = serde_json::to_value(papers).unwrap_or_default();
-    let elements = |rows: &[Row], path: &str, twins: &[String]| {
-        let element = |(name, h7, h1, other): &Row| {
-            let value = cell(&cells, &format!("{path}.{name}")).filter(|value| **value != json!([]))?;
+    let cells = serde_json::to_value(documents).unwrap_or_default();
+    let elements = |rows: &[ElementMapping], path: &str, related: &[String]| {
+        let element = |(name, h7, h1, other): &ElementMapping| {
+            let value = field_at(&cells, &format!("{path}.{name}")).filter(|value| **value != json!([]))?;
             let code = if data_set == DataSet::H7 { h7 } else { h1 };
-            // What another paper says too, that one said first.
-            let others = twins
+            // A value that another document also has is attributed to that document's record.
+            let others = related
                 .iter()
                 .map(|twin| format!("{twin}.{name}"))
                 .chain([(*other).to_owned()]);
-            let mut first = others.filter(|other| cell(&cells, other) == Some(value));
-            let record = first.find_map(|other| papers.record(&other));
+            let mut first = others.filter(|other| field_at(&cells, other) == Some(value));
+            let record = first.find_map(|other| documents.record(&other));
             Some(Element {
                 element: (!code.is_empty()).then(|| (*code).to_owned()),
                 name: (*name).to_owned(),
                 value: value.clone(),
-                record: record.or_else(|| papers.record(path)),
+                record: record.or_else(|| documents.record(path)),
             })
         };
         rows.iter().filter_map(element).collect()
     };
-    let lines = declared.map_or(&[][..], |paper| &paper.lines);
-    let item = |(at, line)| elements(LINE, &format!("declaration.lines.{at}"), &twins(papers, line));
+    let lines = declared.map_or(&[][..], |document| &document.lines);
+    let item = |(at, line)| {
+        elements(
+            LINE_ELEMENTS,
+            &format!("declaration.lines.{at}"),
+            &related_paths(documents, line),
+        )
+    };
     Ok(Declaration {
         data_set,
-        elements: elements(WHOLE, "declaration", &[]),
+        elements: elements(HEADER_ELEMENTS, "declaration", &[]),
         items: lines.iter().enumerate().map(item).collect(),
     })
 }
 
-/// Where other papers speak of the goods of a line: first where they were made, then where they were sold.
-fn twins(papers: &Papers, line: &DeclaredLine) -> Vec<String> {
+/// The paths of a line's goods in other documents: production records first, then orders.
+fn related_paths(documents: &Papers, line: &DeclaredLine) -> Vec<String> {
     let same = |item: &Option<String>| item.is_some() && *item == line.item;
-    let packed = papers.packed.iter().enumerate().filter(|(_, lot)| same(&lot.item));
+    let packed = documents.packed.iter().enumerate().filter(|(_, lot)| same(&lot.item));
     let packed = packed.map(|(at, _)| format!("packed.{at}"));
-    let orders = papers.orders.iter().enumerate().flat_map(|(order, paper)| {
-        let lines = paper.lines.iter().enumerate().filter(|(_, line)| same(&line.item));
+    let orders = documents.orders.iter().enumerate().flat_map(|(order, document)| {
+        let lines = document.lines.iter().enumerate().filter(|(_, line)| same(&line.item));
         lines.map(move |(at, _)| format!("orders.{order}.lines.{at}"))
     });
     packed.chain(orders).collect()
 }
 
-/// Adds a declaration to the other papers; says which elements were left out.
-pub(super) fn read(text: &str, pile: &mut Pile) -> Result<Vec<FormatError>, FormatError> {
-    if text.len() > LARGEST {
+/// Collects the declaration in a file; returns the elements that were skipped.
+pub(super) fn read(text: &str, collected: &mut CollectedDocuments) -> Result<Vec<FormatError>, FormatError> {
+    if text.len() > MAX_FILE_BYTES {
         return Err(FormatError::new("format.large", ""));
     }
     let broken = |error: serde_json::Error| FormatError::new("format.broken", "").with("line", error.line());
     let declaration: Declaration = serde_json::from_str(text).map_err(broken)?;
     let mut deviations = Vec::new();
     let lines = (0..).zip(&declaration.items);
-    let lines = lines.map(|(at, item)| fill(item, LINE, &format!("items.{at}"), &mut deviations));
+    let lines = lines.map(|(at, item)| read_fields(item, LINE_ELEMENTS, &format!("items.{at}"), &mut deviations));
     let lines: Vec<DeclaredLine> = lines.collect();
-    pile.declarations.push(Declared {
+    collected.declarations.push(Declared {
         regime: Some(match declaration.data_set {
             DataSet::H7 => Regime::EuH7,
             DataSet::H1 => Regime::EuH1,
         }),
         lines,
-        ..fill(&declaration.elements, WHOLE, "elements", &mut deviations)
+        ..read_fields(&declaration.elements, HEADER_ELEMENTS, "elements", &mut deviations)
     });
     Ok(deviations)
 }
 
-/// The paper that these elements make. What is not among them, or cannot be such a value, is left out and told.
-fn fill<T: DeserializeOwned + Default>(
+/// Builds a document from these elements. Unknown or invalid ones are skipped and reported.
+fn read_fields<T: DeserializeOwned + Default>(
     elements: &[Element],
-    rows: &[Row],
+    rows: &[ElementMapping],
     path: &str,
     deviations: &mut Vec<FormatError>,
 ) -> T {
-    let mut paper = json!({});
+    let mut document = json!({});
     for element in elements {
         let known = rows.iter().any(|(name, h7, h1, _)| {
             let codes = element.element.as_deref().is_none_or(|code| code == *h7 || code == *h1);
@@ -214,17 +220,17 @@ fn fill<T: DeserializeOwned + Default>(
         });
         let mut alone = json!({});
         if known {
-            put(&mut alone, &element.name, element.value.clone());
+            set_field(&mut alone, &element.name, element.value.clone());
         }
-        let field = || format!("{path}.{}", shown(&element.name));
+        let field = || format!("{path}.{}", excerpt(&element.name));
         if !known {
             deviations.push(FormatError::new("format.unexpected", field()));
         } else if serde_json::from_value::<T>(alone).is_err() {
             let error = FormatError::new("format.value", field());
-            deviations.push(error.with("found", shown(&element.value.to_string())));
+            deviations.push(error.with("found", excerpt(&element.value.to_string())));
         } else {
-            put(&mut paper, &element.name, element.value.clone());
+            set_field(&mut document, &element.name, element.value.clone());
         }
     }
-    serde_json::from_value(paper).unwrap_or_default()
+    serde_json::from_value(document).unwrap_or_default()
 }

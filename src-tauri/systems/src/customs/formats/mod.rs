@@ -1,4 +1,4 @@
-//! The papers of a consignment in the forms that customs use.
+//! Reads and writes a consignment's trade documents in the official customs formats of China and the EU.
 //!
 //! ```text
 //! files ──► recognise ──► read ──► papers of each consignment ──► checks
@@ -6,10 +6,10 @@
 //! papers ──► eu::write ──► data elements, each with the record it comes from
 //! ```
 //!
-//! Reading is lenient: what can be understood is read, and where a file departs from its form is said beside it. Writing is strict:
-//! nothing leaves that customs would send back for its form. Both name the place, so that a person finds it.
+//! Reading is lenient: it extracts what it can and reports deviations from the format. Writing is strict: it emits
+//! nothing that customs would reject as malformed. Both report the location of each problem.
 //!
-//! A file may be a stranger's. It refers to nothing outside itself, and size, depth and number of its parts are limited.
+//! Files are untrusted input: external references are rejected, and size, depth and number of elements are limited.
 
 pub mod ceb;
 mod cells;
@@ -21,12 +21,12 @@ mod tests;
 use super::papers::Papers;
 use super::records::Regime;
 use crate::Violation;
-use consignments::Pile;
+use consignments::CollectedDocuments;
 
-/// What is wrong with a file, or departs from its form: `rule` is one of [`CODES`], `field` the place.
+/// An error in a file or a deviation from its format: `rule` is one of [`CODES`], `field` the location.
 pub type FormatError = Violation;
 
-/// All that can be wrong with a form.
+/// All format error codes.
 pub const CODES: &[&str] = &[
     "format.broken",
     "format.characters",
@@ -49,10 +49,10 @@ pub const CODES: &[&str] = &[
     "format.value",
 ];
 
-/// The greatest file that is read, in bytes.
-pub const LARGEST: usize = 32 << 20;
+/// The maximum file size, in bytes.
+pub const MAX_FILE_BYTES: usize = 32 << 20;
 
-/// A form that is read.
+/// A supported file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// A message of China's unified cross-border e-commerce system (CEB, edition 202205).
@@ -61,27 +61,27 @@ pub enum Format {
     Eu,
 }
 
-/// What authorities call a cell of the declaration: `lines.2.tariff` is data element `18 09` in the EU and `gcode` in China.
+/// The official name of a declaration field: `lines.2.tariff` is data element `18 09` in the EU and `gcode` in China.
 #[must_use]
-pub fn element(regime: Regime, cell: &str) -> Option<&'static str> {
+pub fn element_name(regime: Regime, cell: &str) -> Option<&'static str> {
     let inside = cell.strip_prefix("lines.").and_then(|rest| rest.split_once('.'));
     let (is_line, name) = inside.map_or((false, cell), |(_, name)| (true, name));
     match regime {
-        Regime::EuH7 | Regime::EuH1 => eu::number(regime, is_line, name),
-        Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810 => ceb::element(is_line, name),
+        Regime::EuH7 | Regime::EuH1 => eu::element_number(regime, is_line, name),
+        Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810 => ceb::element_name(is_line, name),
     }
 }
 
-/// What files say.
+/// The result of parsing a set of files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reading {
-    /// The papers of each consignment.
+pub struct ParsedFiles {
+    /// The documents of each consignment.
     pub consignments: Vec<Papers>,
-    /// Where files depart from their form; customs would send them back for it.
+    /// Deviations from the format, for which customs would reject the files.
     pub deviations: Vec<FormatError>,
 }
 
-/// Which form a file has, by its beginning.
+/// Detects a file's format from its first bytes.
 #[must_use]
 pub fn recognise(bytes: &[u8]) -> Option<Format> {
     let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start();
@@ -98,32 +98,32 @@ pub fn recognise(bytes: &[u8]) -> Option<Format> {
 ///
 /// # Errors
 /// For the first file that cannot be read at all.
-pub fn read(files: &[(&str, &[u8])]) -> Result<Reading, FormatError> {
-    let mut pile = Pile::default();
+pub fn read(files: &[(&str, &[u8])]) -> Result<ParsedFiles, FormatError> {
+    let mut collected = CollectedDocuments::default();
     let mut deviations = Vec::new();
     for (name, bytes) in files {
         let named = |error: FormatError| error.with("file", name);
-        let text = text(bytes).map_err(named)?;
+        let text = decode_text(bytes).map_err(named)?;
         let found = match recognise(bytes) {
-            Some(Format::Ceb) => ceb::read(text, &mut pile),
-            Some(Format::Eu) => eu::read(text, &mut pile),
+            Some(Format::Ceb) => ceb::read(text, &mut collected),
+            Some(Format::Eu) => eu::read(text, &mut collected),
             None => Err(FormatError::new("format.unknown", "")),
         };
         deviations.extend(found.map_err(named)?.into_iter().map(named));
     }
-    Ok(Reading {
-        consignments: pile.sort(),
+    Ok(ParsedFiles {
+        consignments: collected.into_consignments(),
         deviations,
     })
 }
 
-/// A value as far as an error has room for it.
-fn shown(text: &str) -> String {
+/// Truncates a value for an error message.
+fn excerpt(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-fn text(bytes: &[u8]) -> Result<&str, FormatError> {
-    if bytes.len() > LARGEST {
+fn decode_text(bytes: &[u8]) -> Result<&str, FormatError> {
+    if bytes.len() > MAX_FILE_BYTES {
         return Err(FormatError::new("format.large", ""));
     }
     let text = std::str::from_utf8(bytes).map_err(|_| FormatError::new("format.encoding", ""))?;

@@ -1,5 +1,5 @@
-//! What is promised of the forms: what we write is read back as it was, nothing leaves that customs would refuse for its form, and a
-//! stranger's file does no harm.
+//! Tests the customs formats: written files round-trip, invalid data is never written, and untrusted files are handled
+//! safely.
 
 mod hostile;
 
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 const MESSAGES: [Message; 3] = [Message::Order, Message::Waybill, Message::Declaration];
 
-/// Two scarves and a tea set on their way to Lyon, as China's messages can say it.
+/// Scarves and a tea set bound for Lyon, with the fields that China's messages can express.
 fn retail() -> Value {
     let seller = json!({"name": "西安丝路电子商务有限公司", "number": "6101960ABC"});
     json!({
@@ -47,8 +47,8 @@ fn particulars() -> Value {
     })
 }
 
-/// The object with cells written differently; `null` leaves one out.
-fn with(mut object: Value, cells: &[(&str, Value)]) -> Value {
+/// The object with fields overridden; `null` removes one.
+fn with_overrides(mut object: Value, cells: &[(&str, Value)]) -> Value {
     for (path, value) in cells {
         let (parent, name) = path.rsplit_once('/').unwrap();
         let parent = object.pointer_mut(parent).unwrap().as_object_mut().unwrap();
@@ -60,20 +60,20 @@ fn with(mut object: Value, cells: &[(&str, Value)]) -> Value {
     object
 }
 
-fn written(message: Message, papers: &Value, more: &Value) -> Result<Document, Vec<FormatError>> {
-    let papers: Papers = serde_json::from_value(papers.clone()).unwrap();
+fn write_message(message: Message, trade_documents: &Value, more: &Value) -> Result<Document, Vec<FormatError>> {
+    let trade_documents: Papers = serde_json::from_value(trade_documents.clone()).unwrap();
     let more: Particulars = serde_json::from_value(more.clone()).unwrap();
-    write(message, &papers, &more)
+    write(message, &trade_documents, &more)
 }
 
-fn all(papers: &Value, more: &Value) -> Vec<Document> {
+fn write_all(trade_documents: &Value, more: &Value) -> Vec<Document> {
     MESSAGES
         .iter()
-        .map(|message| written(*message, papers, more).unwrap())
+        .map(|message| write_message(*message, trade_documents, more).unwrap())
         .collect()
 }
 
-fn read_back(documents: &[Document]) -> Reading {
+fn read_back(documents: &[Document]) -> ParsedFiles {
     let files: Vec<(&str, &[u8])> = documents
         .iter()
         .map(|it| (it.name.as_str(), it.text.as_bytes()))
@@ -82,21 +82,21 @@ fn read_back(documents: &[Document]) -> Reading {
 }
 
 #[test]
-fn what_is_written_is_read_as_it_was() {
+fn written_messages_round_trip() {
     for (regime, mode) in [("cn9610", "9610"), ("cn9710", "9710"), ("cn9810", "9810")] {
-        let papers = with(
+        let trade_documents = with_overrides(
             retail(),
             &[
                 ("/declaration/regime", json!(regime)),
                 ("/declaration/mode", json!(mode)),
             ],
         );
-        let documents = all(&papers, &particulars());
+        let documents = write_all(&trade_documents, &particulars());
         let reading = read_back(&documents);
         assert_eq!(reading.deviations, []);
         assert_eq!(
             reading.consignments,
-            [serde_json::from_value::<Papers>(papers).unwrap()]
+            [serde_json::from_value::<Papers>(trade_documents).unwrap()]
         );
         assert_eq!(check(&reading.consignments[0]), []);
         let names: BTreeSet<&str> = documents.iter().map(|it| it.name.as_str()).collect();
@@ -107,13 +107,13 @@ fn what_is_written_is_read_as_it_was() {
     }
 }
 
-/// A message whose papers or particulars have one cell written differently, and the error that comes of it.
-type Refusal = (Message, &'static str, Value, &'static str);
+/// Message type, the path and value of one override, and the expected error.
+type RejectionCase = (Message, &'static str, Value, &'static str);
 
-fn refuses(refusals: &[Refusal], places: fn(&str, &Value) -> (Value, Value)) {
+fn assert_rejected(refusals: &[RejectionCase], places: fn(&str, &Value) -> (Value, Value)) {
     for (message, path, value, error) in refusals {
-        let (papers, more) = places(path, value);
-        let errors = written(*message, &papers, &more).unwrap_err();
+        let (trade_documents, more) = places(path, value);
+        let errors = write_message(*message, &trade_documents, &more).unwrap_err();
         let found: Vec<String> = errors.iter().map(ToString::to_string).collect();
         assert!(found.iter().any(|found| found == error), "{error}: {found:#?}");
         assert!(errors.iter().all(|error| CODES.contains(&error.rule)), "{found:?}");
@@ -122,10 +122,10 @@ fn refuses(refusals: &[Refusal], places: fn(&str, &Value) -> (Value, Value)) {
 
 #[test]
 #[rustfmt::skip]
-fn nothing_leaves_that_customs_would_send_back() {
+fn writer_rejects_data_that_violates_schema() {
     use Message::{Declaration, Order, Waybill};
     let long = |count| json!("长".repeat(count));
-    let papers = [
+    let trade_documents = [
         (Order, "/orders/0/number", long(61), "format.length at orders.0.number"),
         (Order, "/orders/0/lines/1/item", json!(null), "format.missing at orders.0.lines.1.item"),
         (Order, "/orders/0/lines/1/price", json!("0.000001"), "format.number at orders.0.lines.1.price"),
@@ -139,18 +139,18 @@ fn nothing_leaves_that_customs_would_send_back() {
         (Declaration, "/declaration/lines/0/measures", json!([]), "format.missing at declaration.lines.0.measures.0.quantity"),
         (Declaration, "/declaration/destination", json!("KP"), "format.code at declaration.destination"),
     ];
-    refuses(&papers, |path, value| (with(retail(), &[(path, value.clone())]), particulars()));
+    assert_rejected(&trade_documents, |path, value| (with_overrides(retail(), &[(path, value.clone())]), particulars()));
     let more = [
         (Waybill, "/carrier/number", long(19), "format.length at particulars.carrier.number"),
         (Declaration, "/border", json!("90"), "format.length at particulars.border"),
         (Declaration, "/models", json!(["丝"]), "format.missing at particulars.models.1"),
         (Declaration, "/exchange", json!(""), "format.missing at particulars.exchange"),
     ];
-    refuses(&more, |path, value| (retail(), with(particulars(), &[(path, value.clone())])));
+    assert_rejected(&more, |path, value| (retail(), with_overrides(particulars(), &[(path, value.clone())])));
 }
 
 #[test]
-fn papers_find_their_consignment() {
+fn documents_are_grouped_into_consignments() {
     let parcel = |number: &str| {
         let cells = [
             "/orders/0/number",
@@ -158,21 +158,30 @@ fn papers_find_their_consignment() {
             "/waybill/number",
             "/declaration/transport_document",
         ];
-        with(retail(), &cells.map(|cell| (cell, json!(number))))
+        with_overrides(retail(), &cells.map(|cell| (cell, json!(number))))
     };
-    let both = [all(&parcel("A"), &particulars()), all(&parcel("B"), &particulars())].concat();
-    let order = |papers: &Papers| papers.orders[0].number.clone().unwrap();
+    let both = [
+        write_all(&parcel("A"), &particulars()),
+        write_all(&parcel("B"), &particulars()),
+    ]
+    .concat();
+    let order = |trade_documents: &Papers| trade_documents.orders[0].number.clone().unwrap();
     let reading = read_back(&both);
     assert_eq!(reading.consignments.iter().map(order).collect::<Vec<_>>(), ["A", "B"]);
-    assert!(reading.consignments.iter().all(|papers| check(papers).is_empty()));
+    assert!(
+        reading
+            .consignments
+            .iter()
+            .all(|trade_documents| check(trade_documents).is_empty())
+    );
 
-    // Without its declaration the order of B stands alone, and so does the waybill, which names no order.
+    // Without its declaration, order B is a consignment of its own, as is the waybill, which names no order.
     let reading = read_back(&both[..5]);
-    let parts = |papers: &Papers| {
+    let parts = |trade_documents: &Papers| {
         (
-            papers.declaration.is_some(),
-            papers.orders.len(),
-            papers.waybill.is_some(),
+            trade_documents.declaration.is_some(),
+            trade_documents.orders.len(),
+            trade_documents.waybill.is_some(),
         )
     };
     let parts: Vec<_> = reading.consignments.iter().map(parts).collect();
@@ -205,17 +214,17 @@ fn parcel() -> Value {
 }
 
 #[test]
-fn an_eu_declaration_names_its_elements_and_their_records() {
-    let papers: Papers = serde_json::from_value(parcel()).unwrap();
-    let declaration = eu::write(&papers).unwrap();
-    let told = |element: &eu::Element| {
+fn eu_declaration_names_elements_and_source_records() {
+    let trade_documents: Papers = serde_json::from_value(parcel()).unwrap();
+    let declaration = eu::write(&trade_documents).unwrap();
+    let summary = |element: &eu::Element| {
         (
             element.element.clone().unwrap_or_default(),
             element.name.clone(),
             element.record,
         )
     };
-    let item: Vec<_> = declaration.items[0].iter().map(told).collect();
+    let item: Vec<_> = declaration.items[0].iter().map(summary).collect();
     for (element, name, record) in [
         ("18 05", "description", "filed"),
         ("16 08", "origin", "made"),
@@ -230,7 +239,7 @@ fn an_eu_declaration_names_its_elements_and_their_records() {
     }
     let text = serde_json::to_string(&declaration).unwrap();
     let reading = read(&[("h7.json", text.as_bytes())]).unwrap();
-    let mut declared = papers.declaration.clone().unwrap();
+    let mut declared = trade_documents.declaration.clone().unwrap();
     declared.record = None;
     assert_eq!(
         (reading.consignments[0].declaration.clone(), reading.deviations),
@@ -250,7 +259,7 @@ fn an_eu_declaration_names_its_elements_and_their_records() {
 }
 
 #[test]
-fn cells_have_the_names_that_authorities_give_them() {
+fn fields_map_to_official_element_names() {
     for (regime, cell, name) in [
         (Regime::EuH7, "lines.12.tariff", Some("18 09")),
         (Regime::EuH7, "destination", None),
@@ -259,25 +268,25 @@ fn cells_have_the_names_that_authorities_give_them() {
         (Regime::Cn9610, "transport_document", Some("logisticsNo")),
         (Regime::Cn9610, "lines.0.origin", None),
     ] {
-        assert_eq!(element(regime, cell), name, "{cell}");
+        assert_eq!(element_name(regime, cell), name, "{cell}");
     }
 }
 
-/// The table of docs/customs.md is the table of the code.
+/// The table in docs/customs.md matches the tables in the code.
 #[test]
-fn the_data_elements_are_described() {
+fn docs_list_every_data_element() {
     let guide = include_str!("../../../../../docs/customs.md");
     let rows = guide.lines().filter(|line| line.starts_with("| `"));
     let described: Vec<[&str; 3]> = rows
         .map(|row| [1, 2, 3].map(|at| row.split('|').nth(at).unwrap().trim().trim_matches('`')))
         .collect();
-    for (prefix, (name, h7, h1, _)) in eu::WHOLE
+    for (prefix, (name, h7, h1, _)) in eu::HEADER_ELEMENTS
         .iter()
         .map(|row| ("", row))
-        .chain(eu::LINE.iter().map(|row| ("items: ", row)))
+        .chain(eu::LINE_ELEMENTS.iter().map(|row| ("items: ", row)))
     {
         let row = [&format!("{prefix}{name}"), *h7, *h1];
         assert!(described.contains(&row), "{row:?}");
     }
-    assert_eq!(described.len(), eu::WHOLE.len() + eu::LINE.len());
+    assert_eq!(described.len(), eu::HEADER_ELEMENTS.len() + eu::LINE_ELEMENTS.len());
 }

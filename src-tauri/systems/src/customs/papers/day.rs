@@ -1,13 +1,13 @@
-//! Days of the calendar.
+//! A calendar date without a time zone.
 
 use ledger::{Time, TimeError};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use ts_rs::TS;
 
-const MILLIS: i64 = 86_400_000;
+const DAY_MILLIS: i64 = 86_400_000;
 
-/// A day as it is called where a document was made: `2026-07-01`. Law changes with the local day, not with UTC.
+/// A local date, as written on a document: `2026-07-01`. Rules change on the local day, not on the UTC day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(try_from = "String", into = "String")]
 #[ts(type = "string")]
@@ -16,28 +16,30 @@ pub struct Day(i64);
 impl Day {
     /// The day of a time, in UTC.
     #[must_use]
-    pub fn of(time: Time) -> Self {
-        Self(time.millis().div_euclid(MILLIS))
+    pub fn from_time(time: Time) -> Self {
+        Self(time.millis().div_euclid(DAY_MILLIS))
     }
 
     /// Reads `YYYY-MM-DD`, years 2000 to 9999.
     ///
     /// # Errors
-    /// For any other text, and days that no calendar has.
+    /// The text has another format, or is not a valid date.
     pub fn parse(text: &str) -> Result<Self, TimeError> {
-        format!("{text}T00:00:00.000Z").parse().map(Self::of)
+        format!("{text}T00:00:00.000Z").parse().map(Self::from_time)
     }
 
     /// Days between the two, whichever comes first.
     #[must_use]
-    pub const fn apart(self, other: Self) -> u64 {
+    pub const fn days_between(self, other: Self) -> u64 {
         self.0.abs_diff(other.0)
     }
 }
 
 impl fmt::Display for Day {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let time = Time::MIN.plus_millis(self.0 * MILLIS - Time::MIN.millis()).to_string();
+        let time = Time::MIN
+            .plus_millis(self.0 * DAY_MILLIS - Time::MIN.millis())
+            .to_string();
         f.write_str(time.get(..10).unwrap_or(&time))
     }
 }

@@ -1,4 +1,4 @@
-//! Numbers as documents write them.
+//! An exact fixed-point decimal for the amounts, masses and quantities in trade documents.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -6,8 +6,8 @@ use std::iter::Sum;
 use std::ops::{Add, Sub};
 use ts_rs::TS;
 
-/// A number with up to six decimals, exact: prices of China's messages have five, and `20.5` is never 20.499999.
-/// In JSON a text, since scripts read numbers as floats.
+/// An exact number with up to six decimals: prices in China's messages have five, and `20.5` is never 20.499999. It is
+/// a string in JSON, since scripts read numbers as floats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(try_from = "String", into = "String")]
 #[ts(type = "string")]
@@ -22,7 +22,7 @@ const DIGITS: usize = 6;
 const ONE: i128 = 1_000_000;
 
 impl Decimal {
-    /// Nothing.
+    /// Zero.
     pub const ZERO: Self = Self(0);
 
     /// Reads `-12.5`, `200` or `0.00001`: a point, no commas, no exponent.
@@ -35,7 +35,7 @@ impl Decimal {
             .strip_prefix('-')
             .map_or((false, text.trim()), |rest| (true, rest));
         let (whole, part) = number.split_once('.').unwrap_or((number, "0"));
-        // Zeros behind the sixth decimal say nothing.
+        // Trailing zeros after the sixth decimal are ignored.
         let part = part
             .get(..DIGITS)
             .filter(|_| part[DIGITS..].chars().all(|c| c == '0'))
@@ -48,48 +48,48 @@ impl Decimal {
         Ok(Self(if negative { -millionths } else { millionths }))
     }
 
-    /// `amount` of the smallest unit, of which 10^`digits` make one: cents, grams.
+    /// Converts from minor units such as cents or grams, of which 10^`digits` make one.
     #[must_use]
-    pub fn of_minor(amount: i64, digits: u32) -> Self {
+    pub fn from_minor(amount: i64, digits: u32) -> Self {
         Self(i128::from(amount) * ONE / 10_i128.pow(digits.min(6)))
     }
 
-    /// So many of the smallest unit, rounded half away from zero; `None` beyond 2^63.
+    /// Converts to minor units, rounded half away from zero; `None` beyond 2^63.
     #[must_use]
-    pub fn minor(self, digits: u32) -> Option<i64> {
+    pub fn to_minor(self, digits: u32) -> Option<i64> {
         let unit = ONE / 10_i128.pow(digits.min(6));
         i64::try_from(self.0.saturating_abs().saturating_add(unit / 2) / unit * self.0.signum()).ok()
     }
 
-    /// To so many decimals, half away from zero.
+    /// Rounds to `digits` decimals, half away from zero.
     #[must_use]
     pub fn rounded(self, digits: u32) -> Self {
         let unit = ONE / 10_i128.pow(digits.min(6));
         Self(self.0.saturating_abs().saturating_add(unit / 2) / unit * unit * self.0.signum())
     }
 
-    /// Multiplied, decimals behind the sixth cut off. What is beyond all numbers stays there: it equals no true one.
+    /// Multiplies, truncating after six decimals. Overflow saturates at a value that equals no valid number.
     #[must_use]
     pub fn times(self, other: Self) -> Self {
         Self(self.0.saturating_mul(other.0) / ONE)
     }
 
-    /// `part / whole` of it; all of it if there is no whole.
+    /// Scales by `part / whole`; unchanged if `whole` is zero.
     #[must_use]
     pub fn share(self, part: Self, whole: Self) -> Self {
         let share = self.0.saturating_mul(part.0).checked_div(whole.0);
         Self(share.filter(|_| part != whole).unwrap_or(self.0))
     }
 
-    /// How far two numbers are apart.
+    /// The absolute difference.
     #[must_use]
-    pub fn apart(self, other: Self) -> Self {
+    pub fn abs_diff(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0).saturating_abs())
     }
 
     /// The unit of its last digit, if that is smaller than `unit`.
     #[must_use]
-    pub fn finest(self, unit: Self) -> Self {
+    pub fn last_digit_unit(self, unit: Self) -> Self {
         let mut finest = unit.0.max(1);
         while finest > 1 && self.0 % finest != 0 {
             finest /= 10;
@@ -156,7 +156,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_keep_every_decimal() {
+    fn parsing_preserves_every_decimal() {
         let same = [
             "0",
             "-0.5",
@@ -190,17 +190,17 @@ mod tests {
 
     #[test]
     fn minor_units_are_rounded_away_from_zero() {
-        let minor = |text: &str, digits| Decimal::parse(text).unwrap().minor(digits);
+        let minor = |text: &str, digits| Decimal::parse(text).unwrap().to_minor(digits);
         assert_eq!(
             (minor("0.125", 2), minor("-0.125", 2), minor("7.5", 0)),
             (Some(13), Some(-13), Some(8))
         );
         assert_eq!(minor("99999999999999", 6), None);
-        assert_eq!(Decimal::of_minor(1_250, 3).to_string(), "1.25");
+        assert_eq!(Decimal::from_minor(1_250, 3).to_string(), "1.25");
     }
 
     #[test]
-    fn the_greatest_numbers_do_no_harm() {
+    fn largest_numbers_saturate() {
         let most = Decimal::parse("99999999999999.999999").unwrap();
         assert!(most.times(most) > most);
         assert_eq!(most.share(most, most), most);

@@ -1,4 +1,4 @@
-//! A declaration as a paper: one that stands on the ledger, or one that is still being written and lacks cells.
+//! Converts a ledger declaration, or an incomplete draft of one, to a trade document.
 
 use super::{Decimal, Declared, DeclaredLine, Persons};
 use crate::customs::records::Declaration;
@@ -10,31 +10,31 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 impl From<&Declaration> for Declared {
-    fn from(said: &Declaration) -> Self {
-        Self::written(&json!(said))
+    fn from(body: &Declaration) -> Self {
+        Self::from_json(&json!(body))
     }
 }
 
 impl Declared {
-    /// What a declaration says in clear, as far as it is written.
+    /// Reads the public fields of a declaration, as far as they are filled in.
     #[must_use]
-    pub fn written(said: &Value) -> Self {
-        let lines = said.get("lines").and_then(Value::as_array);
+    pub fn from_json(body: &Value) -> Self {
+        let lines = body.get("lines").and_then(Value::as_array);
         Self {
-            regime: cell(said, "regime"),
-            transport_document: cell(said, "transport_document"),
-            gross: kilograms(said, "gross_grams"),
-            packages: cell(said, "packages"),
-            lines: lines.into_iter().flatten().enumerate().map(line).collect(),
+            regime: member(body, "regime"),
+            transport_document: member(body, "transport_document"),
+            gross: kilograms(body, "gross_grams"),
+            packages: member(body, "packages"),
+            lines: lines.into_iter().flatten().enumerate().map(read_line).collect(),
             ..Self::default()
         }
     }
 
-    /// With what it says to the authority only, for those who know it.
+    /// Adds the private values and persons, if the reader has them.
     #[must_use]
-    pub fn knowing(mut self, values: Option<&Prices>, persons: Option<&Persons>) -> Self {
+    pub fn with_private_fields(mut self, values: Option<&Prices>, persons: Option<&Persons>) -> Self {
         if let Some(values) = values {
-            let money = |amount| Decimal::of_minor(amount, minor_digits(&values.currency).into());
+            let money = |amount| Decimal::from_minor(amount, minor_digits(&values.currency).into());
             for (line, value) in self.lines.iter_mut().zip(&values.lines) {
                 line.total = Some(money(*value));
             }
@@ -52,9 +52,9 @@ impl Declared {
         self
     }
 
-    /// With the Incoterm and the costs of its private field `valuation`.
+    /// Adds the Incoterm and costs from the private field `valuation`.
     #[must_use]
-    pub fn on_terms(mut self, terms: Option<Terms>) -> Self {
+    pub fn with_terms(mut self, terms: Option<Terms>) -> Self {
         if let Some(terms) = terms {
             (self.incoterm, self.costs) = (terms.incoterm, Some(terms.costs));
         }
@@ -62,41 +62,41 @@ impl Declared {
     }
 }
 
-/// A member, if it is there and can be such a value.
-fn cell<T: DeserializeOwned>(said: &Value, name: &str) -> Option<T> {
-    serde_json::from_value(said.get(name)?.clone()).ok()
+/// A member, if it is present and has the right type.
+fn member<T: DeserializeOwned>(body: &Value, name: &str) -> Option<T> {
+    serde_json::from_value(body.get(name)?.clone()).ok()
 }
 
-fn kilograms(said: &Value, name: &str) -> Option<Decimal> {
-    Some(Decimal::of_minor(said.get(name)?.as_i64()?, 3))
+fn kilograms(body: &Value, name: &str) -> Option<Decimal> {
+    Some(Decimal::from_minor(body.get(name)?.as_i64()?, 3))
 }
 
-fn line((at, said): (usize, &Value)) -> DeclaredLine {
-    let quantity: Option<Quantity> = cell(said, "quantity");
-    let identifiers: Identifiers = cell(said, "identifiers").unwrap_or_default();
-    // Who identifies the goods, and by no standard number, declares that there is none.
+fn read_line((at, body): (usize, &Value)) -> DeclaredLine {
+    let quantity: Option<Quantity> = member(body, "quantity");
+    let identifiers: Identifiers = member(body, "identifiers").unwrap_or_default();
+    // Giving other identifiers but no standard number declares that none exists.
     let none = identifiers.standard.is_none() && (identifiers.merchant.is_some() || identifiers.manufacturer.is_some());
     DeclaredLine {
         number: u32::try_from(at + 1).ok(),
-        item: cell(said, "product"),
-        tariff: cell(said, "tariff"),
-        description: cell(said, "description"),
-        origin: cell(said, "origin"),
+        item: member(body, "product"),
+        tariff: member(body, "tariff"),
+        description: member(body, "description"),
+        origin: member(body, "origin"),
         quantity: quantity.as_ref().map(amount),
         unit: quantity.map(|quantity| format!("{:?}", quantity.unit)),
-        net: kilograms(said, "net_grams"),
-        gross: kilograms(said, "gross_grams"),
+        net: kilograms(body, "net_grams"),
+        gross: kilograms(body, "gross_grams"),
         no_standard: Some(none),
         merchant: identifiers.merchant,
         manufacturer: identifiers.manufacturer,
         standard: identifiers.standard,
-        procedures: cell(said, "procedures").unwrap_or_default(),
-        certificates: cell(said, "certificates").unwrap_or_default(),
+        procedures: member(body, "procedures").unwrap_or_default(),
+        certificates: member(body, "certificates").unwrap_or_default(),
         ..DeclaredLine::default()
     }
 }
 
 /// An amount of goods without its unit.
 fn amount(quantity: &Quantity) -> Decimal {
-    Decimal::of_minor(quantity.value, quantity.scale.into())
+    Decimal::from_minor(quantity.value, quantity.scale.into())
 }

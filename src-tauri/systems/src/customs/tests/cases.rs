@@ -1,54 +1,57 @@
-//! From the first question to the last word, and what comes after it.
+//! Scenarios for an authority's requests and decisions, and for appeals.
 
-use super::{FILING, answers, appeals, asks, case, days_pass, decides, decision, files, holds, is, story, supplies};
-use crate::supply_chain::tests::but;
+use super::{
+    FILING, answers, appeals, days_pass, decides, decision, expect_held_by, expect_value, filed_scenario, files,
+    packed_scenario, requests_document, supplies,
+};
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, SHIPMENT};
-use crate::testing::{Step, Story, day};
+use crate::testing::{Scenario, Step, day};
 use serde_json::{Value, json};
 
 fn at_fault(label: &'static str, what: &str, on: u32, rule: &'static str) -> Step {
-    let body = but(decision(what, on), "at_fault", json!(true));
+    let body = with_field(decision(what, on), "at_fault", json!(true));
     Step(label, "D", "customs.decided", body, rule)
 }
 
-fn questions() -> Vec<Story> {
-    let mut many: Vec<Step> = (0..8).map(|_| asks("asked", 9, "")).collect();
+fn request_scenarios() -> Vec<Scenario> {
+    let mut many: Vec<Step> = (0..8).map(|_| requests_document("asked", 9, "")).collect();
     many.extend([
-        asks("", 9, "customs.requests-full"),
+        requests_document("", 9, "customs.requests-full"),
         supplies("M", "asked", json!([]), ""),
-        asks("", 9, ""),
+        requests_document("", 9, ""),
     ]);
     vec![
-        case(
+        filed_scenario(
             "an officer asks, the declarant answers, the goods go on",
             vec![
-                asks("asked", 9, ""),
-                is("/requests/0/record", json!("#asked")),
+                requests_document("asked", 9, ""),
+                expect_value("/requests/0/record", json!("#asked")),
                 decides("held", "hold", 12, ""),
-                holds(json!("#held")),
+                expect_held_by(json!("#held")),
                 supplies("M", "asked", json!([]), ""),
-                is("/requests", json!([])),
+                expect_value("/requests", json!([])),
                 decides("", "release", 15, ""),
-                is("/decisions/0/until", day(15)["time"].clone()),
-                holds(Value::Null),
+                expect_value("/decisions/0/until", day(15)["time"].clone()),
+                expect_held_by(Value::Null),
             ],
         ),
-        case(
+        filed_scenario(
             "nobody supplies what was not asked for, or is not any more",
             vec![
                 supplies("M", "filed", json!([]), "customs.request-gone"),
-                asks("asked", 9, ""),
+                requests_document("asked", 9, ""),
                 supplies("M", "asked", json!([]), ""),
                 supplies("M", "asked", json!([]), "customs.request-gone"),
-                asks("late", 9, ""),
+                requests_document("late", 9, ""),
                 decides("", "release", 12, ""),
                 supplies("M", "late", json!([]), "customs.request-gone"),
             ],
         ),
-        case(
+        filed_scenario(
             "who was given time has it; until then goods may be held, not refused",
             vec![
-                asks("", 1, "customs.deadline"),
+                requests_document("", 1, "customs.deadline"),
                 Step(
                     "",
                     "D",
@@ -56,33 +59,33 @@ fn questions() -> Vec<Story> {
                     json!({"filing": FILING, "what": {"en": "w"}, "until": "2062-03-09T12:00:00.000Z"}),
                     "customs.deadline",
                 ),
-                asks("asked", 9, ""),
+                requests_document("asked", 9, ""),
                 decides("", "refuse", 12, "customs.time-given"),
                 decides("", "detain", 12, ""),
                 days_pass(9),
                 decides("", "refuse", 13, ""),
             ],
         ),
-        case(
+        filed_scenario(
             "who has answered may be refused at once",
             vec![
-                asks("asked", 9, ""),
+                requests_document("asked", 9, ""),
                 supplies("M", "asked", json!([]), ""),
                 decides("", "refuse", 12, ""),
             ],
         ),
-        case("a declarant answers eight questions at a time", many),
+        filed_scenario("a declarant answers eight questions at a time", many),
     ]
 }
 
-fn decisions() -> Vec<Story> {
+fn decision_scenarios() -> Vec<Scenario> {
     let mut many: Vec<Step> = (0..15).map(|_| decides("", "hold", 12, "")).collect();
     many.extend([
         decides("", "inspect", 12, "customs.decisions-full"),
         decides("", "release", 12, ""),
     ]);
     vec![
-        case(
+        filed_scenario(
             "the last word is the last",
             vec![
                 decides("", "inspect", 12, ""),
@@ -91,11 +94,11 @@ fn decisions() -> Vec<Story> {
                 decides("", "release", 13, ""),
                 decides("", "hold", 14, "customs.stage"),
                 decides("", "refuse", 14, "customs.stage"),
-                asks("", 9, "customs.stage"),
+                requests_document("", 9, "customs.stage"),
             ],
         ),
-        case("there is always room for the last word", many),
-        story(
+        filed_scenario("there is always room for the last word", many),
+        packed_scenario(
             "what is decided on one filing leaves the other as it is",
             vec![
                 files("filed", "M", "F1", ""),
@@ -117,21 +120,21 @@ fn decisions() -> Vec<Story> {
                 ),
             ],
         ),
-        case(
+        filed_scenario(
             "a decision counts only from whom it names, for the version it names",
             vec![
                 Step(
                     "",
                     "D",
                     "customs.decided",
-                    but(decision("release", 12), "declaration", json!("#packed")),
+                    with_field(decision("release", 12), "declaration", json!("#packed")),
                     "customs.superseded",
                 ),
                 Step(
                     "",
                     "D",
                     "customs.decided",
-                    but(decision("release", 12), "filing", json!("filing:@M:F9")),
+                    with_field(decision("release", 12), "filing", json!("filing:@M:F9")),
                     "shared.no-such-subject",
                 ),
             ],
@@ -139,22 +142,22 @@ fn decisions() -> Vec<Story> {
     ]
 }
 
-fn appealed() -> Vec<Story> {
+fn appeal_scenarios() -> Vec<Scenario> {
     vec![
-        case(
+        filed_scenario(
             "an appeal that is upheld frees the goods and counts against nobody",
             vec![
                 at_fault("refused", "refuse", 12, ""),
-                holds(json!("#refused")),
+                expect_held_by(json!("#refused")),
                 appeals("appeal", "refused", ""),
                 answers("M", "appeal", "refused", true, "customs.not-the-authority"),
                 answers("D", "appeal", "refused", true, ""),
-                is("/decisions/0/at_fault", json!(false)),
-                holds(Value::Null),
+                expect_value("/decisions/0/at_fault", json!(false)),
+                expect_held_by(Value::Null),
                 decides("", "release", 13, ""),
             ],
         ),
-        case(
+        filed_scenario(
             "an appeal that is rejected changes nothing, and is heard once",
             vec![
                 at_fault("held", "hold", 12, ""),
@@ -163,11 +166,11 @@ fn appealed() -> Vec<Story> {
                 answers("D", "appeal", "held", false, ""),
                 answers("D", "appeal", "held", true, "customs.appeal-gone"),
                 appeals("", "held", "customs.appeal-unknown"),
-                is("/decisions/0/at_fault", json!(true)),
-                holds(json!("#held")),
+                expect_value("/decisions/0/at_fault", json!(true)),
+                expect_held_by(json!("#held")),
             ],
         ),
-        case(
+        filed_scenario(
             "after the release a merchant can still clear its name",
             vec![
                 at_fault("held", "hold", 12, ""),
@@ -177,11 +180,11 @@ fn appealed() -> Vec<Story> {
                 answers("D", "filed", "held", true, "customs.appeal-gone"),
                 answers("D", "appeal", "released", true, "customs.appeal-gone"),
                 answers("D", "appeal", "held", true, ""),
-                is("/decisions/0/at_fault", json!(false)),
-                is("/decisions/1/until", Value::Null),
+                expect_value("/decisions/0/at_fault", json!(false)),
+                expect_value("/decisions/1/until", Value::Null),
             ],
         ),
-        case(
+        filed_scenario(
             "an appeal has sixty days",
             vec![
                 decides("early", "hold", 12, ""),
@@ -193,7 +196,7 @@ fn appealed() -> Vec<Story> {
                 appeals("", "late", ""),
             ],
         ),
-        case(
+        filed_scenario(
             "after that a decision stands",
             vec![
                 decides("held", "hold", 12, ""),
@@ -204,31 +207,34 @@ fn appealed() -> Vec<Story> {
     ]
 }
 
-/// One scan by a clerk moves the case too.
-fn arrivals() -> Story {
+/// An arrival recorded on the shipment also updates the filing.
+fn arrivals() -> Scenario {
     let arrived = "/arrived/at";
     let corrected = |reason: &str| json!({"shipment": SHIPMENT, "record": "#arrived", "reason": reason, "note": "n"});
-    let mut steps = trade::carried(18);
+    let mut steps = trade::transported(18);
     steps.extend([
-        is(arrived, day(18)["time"].clone()),
+        expect_value(arrived, day(18)["time"].clone()),
         Step(
             "",
             "M",
             "logistics.corrected",
-            but(corrected("incorrect-entry"), "at", day(19)),
+            with_field(corrected("incorrect-entry"), "at", day(19)),
             "",
         ),
-        is(arrived, day(19)["time"].clone()),
+        expect_value(arrived, day(19)["time"].clone()),
         Step("", "M", "logistics.corrected", corrected("did-not-occur"), ""),
-        is("/arrived", Value::Null),
-        trade::moved("", "logistics.arrived", "DEDUI", 20),
-        is(arrived, day(20)["time"].clone()),
+        expect_value("/arrived", Value::Null),
+        trade::movement("", "logistics.arrived", "DEDUI", 20),
+        expect_value(arrived, day(20)["time"].clone()),
     ]);
-    case("customs hears when the goods arrive", steps)
+    filed_scenario("customs hears when the goods arrive", steps)
 }
 
-pub(super) fn stories() -> Vec<Story> {
-    let mut stories: Vec<Story> = [questions(), decisions(), appealed()].into_iter().flatten().collect();
-    stories.push(arrivals());
-    stories
+pub(super) fn scenarios() -> Vec<Scenario> {
+    let mut all: Vec<Scenario> = [request_scenarios(), decision_scenarios(), appeal_scenarios()]
+        .into_iter()
+        .flatten()
+        .collect();
+    all.push(arrivals());
+    all
 }

@@ -1,44 +1,44 @@
-//! Who declares what, and to whom.
+//! Scenarios for filing and amending declarations: valid forms, permitted declarants and authorities.
 
 use super::{
-    FILING, amends, appeals, case, decides, decision, declaration, declared, files, filing, is, story, supplies, votes,
-    withdraws,
+    FILING, amends, appeals, decides, decision, declaration, declaration_with, expect_value, filed_scenario, files,
+    filing, packed_scenario, supplies, votes, withdraws,
 };
-use crate::supply_chain::tests::but;
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::SHIPMENT;
-use crate::testing::{Step, Story, day, place};
+use crate::testing::{Scenario, Step, day, place};
 use serde_json::{Value, json};
 
-fn files_so(who: &'static str, declaration: Value, rule: &'static str) -> Step {
+fn files_declaration(who: &'static str, declaration: Value, rule: &'static str) -> Step {
     Step("", who, "customs.filed", filing("X", declaration), rule)
 }
 
-fn forms() -> Vec<Story> {
-    let so = |path: &str, value: Value, rule| files_so("M", declared(path, value), rule);
-    let unsaid = but(filing("X", declaration()), "~", json!({}));
+fn invalid_declarations() -> Vec<Scenario> {
+    let files_with = |path: &str, value: Value, rule| files_declaration("M", declaration_with(path, value), rule);
+    let without_values = with_field(filing("X", declaration()), "~", json!({}));
     vec![
-        story(
+        packed_scenario(
             "a declaration has the form that customs reads",
             vec![
                 files("", "M", "2026/17", "customs.reference"),
                 files("", "M", "F1234567890123456789012", "customs.reference"),
-                so("lines.0.tariff", json!("6302"), "customs.tariff"),
-                so("lines.0.tariff", json!("63.02.21"), "customs.tariff"),
-                so("lines.0.procedures", json!(["F4"]), "customs.procedure"),
-                so("lines.0.procedures", json!(["F49", "F48"]), "shared.sorted"),
-                so("lines.0.net_grams", json!(11_001), "customs.mass"),
-                so("lines.0.origin", json!("XX"), "shared.country"),
-                so("lines.0.certificates", json!(["lot:@M:COVERS"]), "shared.subject-type"),
-                so("lines.0.product", json!("product:@M:NONE"), "shared.no-such-subject"),
-                so("packages", json!(0), "shared.range"),
-                so("lines", json!([]), "shared.list-length"),
-                so("lines.0.tariff", json!("6302210000"), ""),
+                files_with("lines.0.tariff", json!("6302"), "customs.tariff"),
+                files_with("lines.0.tariff", json!("63.02.21"), "customs.tariff"),
+                files_with("lines.0.procedures", json!(["F4"]), "customs.procedure"),
+                files_with("lines.0.procedures", json!(["F49", "F48"]), "shared.sorted"),
+                files_with("lines.0.net_grams", json!(11_001), "customs.mass"),
+                files_with("lines.0.origin", json!("XX"), "shared.country"),
+                files_with("lines.0.certificates", json!(["lot:@M:COVERS"]), "shared.subject-type"),
+                files_with("lines.0.product", json!("product:@M:NONE"), "shared.no-such-subject"),
+                files_with("packages", json!(0), "shared.range"),
+                files_with("lines", json!([]), "shared.list-length"),
+                files_with("lines.0.tariff", json!("6302210000"), ""),
             ],
         ),
-        story(
+        packed_scenario(
             "what is declared has a value that nobody can change later",
             vec![
-                Step("", "M", "customs.filed", unsaid, "customs.values"),
+                Step("", "M", "customs.filed", without_values, "customs.values"),
                 files("filed", "M", "F1", ""),
                 Step(
                     "",
@@ -54,8 +54,8 @@ fn forms() -> Vec<Story> {
 
 /// Custody passes from one to another.
 fn hands_over(label: &'static str, from: &'static str, to: &'static str) -> Vec<Step> {
-    let whom = json!({"party": format!("@{to}")});
-    let offered = json!({"shipment": SHIPMENT, "to": whom, "place": place("CNXIA"), "at": day(10), "packages": 1});
+    let target = json!({"party": format!("@{to}")});
+    let offered = json!({"shipment": SHIPMENT, "to": target, "place": place("CNXIA"), "at": day(10), "packages": 1});
     let accepted = json!({"shipment": SHIPMENT, "offer": format!("#{label}"), "at": day(10), "packages": 1});
     vec![
         Step(label, from, "logistics.handover-offered", offered, ""),
@@ -63,7 +63,7 @@ fn hands_over(label: &'static str, from: &'static str, to: &'static str) -> Vec<
     ]
 }
 
-fn declarants() -> Vec<Story> {
+fn declarants() -> Vec<Scenario> {
     let mut carriers = vec![files("", "C", "1", "customs.stranger")];
     carriers.extend(hands_over("o1", "M", "C"));
     carriers.extend([files("", "C", "1", ""), files("", "C", "2", "")]);
@@ -75,7 +75,7 @@ fn declarants() -> Vec<Story> {
         files("", "B", "1", ""),
     ]);
     vec![
-        story(
+        packed_scenario(
             "goods are declared by who sends, receives or holds them",
             vec![
                 files("", "T", "1", "customs.stranger"),
@@ -85,8 +85,8 @@ fn declarants() -> Vec<Story> {
                 files("", "B", "1", ""),
             ],
         ),
-        story("carriers share their places and take nobody else's", carriers),
-        story(
+        packed_scenario("carriers share their places and take nobody else's", carriers),
+        packed_scenario(
             "the seller cannot keep the buyer from declaring, and who withdraws makes room",
             vec![
                 files("filed", "M", "F1", ""),
@@ -99,7 +99,7 @@ fn declarants() -> Vec<Story> {
                 files("", "M", "F4", "customs.filings-full"),
             ],
         ),
-        case(
+        filed_scenario(
             "nobody speaks for the declarant",
             vec![
                 Step(
@@ -109,7 +109,7 @@ fn declarants() -> Vec<Story> {
                     json!({"filing": FILING, "declaration": declaration(), "reason": "r"}),
                     "customs.not-declarant",
                 ),
-                super::asks("asked", 9, ""),
+                super::requests_document("asked", 9, ""),
                 supplies("B", "asked", json!([]), "customs.not-declarant"),
                 decides("held", "hold", 12, ""),
                 Step(
@@ -124,16 +124,16 @@ fn declarants() -> Vec<Story> {
     ]
 }
 
-fn authorities() -> Vec<Story> {
-    let to = |whom: Value, rule| files_so("M", declared("authority", whom), rule);
-    let says = |who, rule| Step("", who, "customs.decided", decision("release", 12), rule);
-    let nobody = {
+fn authorities() -> Vec<Scenario> {
+    let to = |target: Value, rule| files_declaration("M", declaration_with("authority", target), rule);
+    let decides_as = |who, rule| Step("", who, "customs.decided", decision("release", 12), rule);
+    let without_authority = {
         let mut declaration = declaration();
         declaration.as_object_mut().unwrap().remove("authority");
         declaration
     };
     vec![
-        story(
+        packed_scenario(
             "a friend who says he is customs holds nothing for a seller who is late",
             vec![
                 to(json!("@E"), "shared.no-such-subject"),
@@ -143,50 +143,50 @@ fn authorities() -> Vec<Story> {
                 to(json!("@E"), ""),
             ],
         ),
-        case(
+        filed_scenario(
             "nobody decides its own case, nor another's",
             vec![
                 to(json!("@M"), "customs.own-case"),
-                says("M", "customs.not-the-authority"),
-                says("B", "customs.not-the-authority"),
+                decides_as("M", "customs.not-the-authority"),
+                decides_as("B", "customs.not-the-authority"),
                 votes("T", "authority"),
-                says("T", "customs.not-the-authority"),
-                says("D", ""),
+                decides_as("T", "customs.not-the-authority"),
+                decides_as("D", ""),
             ],
         ),
-        case(
+        filed_scenario(
             "who is an authority no longer decides no longer",
             vec![
                 votes("D", "admitted"),
-                says("D", "customs.no-authority"),
-                super::asks("", 9, "customs.no-authority"),
+                decides_as("D", "customs.no-authority"),
+                super::requests_document("", 9, "customs.no-authority"),
                 votes("D", "authority"),
-                says("D", ""),
+                decides_as("D", ""),
             ],
         ),
-        case(
+        filed_scenario(
             "nobody takes the same declaration to a milder officer",
             vec![
                 votes("T", "authority"),
-                amends("", declared("authority", json!("@T")), "customs.another"),
-                amends("", nobody.clone(), "customs.another"),
-                amends("", declared("regime", json!("eu-h1")), "customs.another"),
+                amends("", declaration_with("authority", json!("@T")), "customs.another"),
+                amends("", without_authority.clone(), "customs.another"),
+                amends("", declaration_with("regime", json!("eu-h1")), "customs.another"),
             ],
         ),
-        story(
+        packed_scenario(
             "without an authority here a declaration stands as declared, until there is one",
             vec![
-                Step("filed", "M", "customs.filed", filing("F1", nobody), ""),
-                says("D", "customs.not-the-authority"),
-                says("M", "customs.not-the-authority"),
+                Step("filed", "M", "customs.filed", filing("F1", without_authority), ""),
+                decides_as("D", "customs.not-the-authority"),
+                decides_as("M", "customs.not-the-authority"),
                 amends("amended", declaration(), ""),
-                is("/authority", json!("@D")),
-                says("D", "customs.superseded"),
+                expect_value("/authority", json!("@D")),
+                decides_as("D", "customs.superseded"),
                 Step(
                     "",
                     "D",
                     "customs.decided",
-                    but(decision("release", 12), "declaration", json!("#amended")),
+                    with_field(decision("release", 12), "declaration", json!("#amended")),
                     "",
                 ),
             ],
@@ -194,54 +194,58 @@ fn authorities() -> Vec<Story> {
     ]
 }
 
-fn versions() -> Vec<Story> {
+fn versions() -> Vec<Scenario> {
     let mut many = Vec::new();
     for n in 0..20 {
         let rule = if n < 19 { "" } else { "customs.versions-full" };
-        many.push(amends("", declared("packages", json!(n + 2)), rule));
+        many.push(amends("", declaration_with("packages", json!(n + 2)), rule));
     }
     many.push(withdraws("M", ""));
     let release = |version: &str, rule| {
-        let body = but(decision("release", 13), "declaration", json!(version));
+        let body = with_field(decision("release", 13), "declaration", json!(version));
         Step("", "D", "customs.decided", body, rule)
     };
     vec![
-        case(
+        filed_scenario(
             "an officer does not release what he has not read",
             vec![
-                amends("amended", declared("lines.0.tariff", json!("630231")), ""),
+                amends("amended", declaration_with("lines.0.tariff", json!("630231")), ""),
                 release("#filed", "customs.superseded"),
                 release("#amended", ""),
                 amends("", declaration(), "customs.stage"),
             ],
         ),
-        case(
+        filed_scenario(
             "nothing is mended when the boxes are about to be opened",
             vec![
                 decides("", "inspect", 12, ""),
-                amends("", declared("lines.0.quantity.value", json!(40)), "customs.stage"),
+                amends(
+                    "",
+                    declaration_with("lines.0.quantity.value", json!(40)),
+                    "customs.stage",
+                ),
                 withdraws("M", "customs.stage"),
                 decides("held", "hold", 13, ""),
-                amends("amended", declared("lines.0.quantity.value", json!(40)), ""),
+                amends("amended", declaration_with("lines.0.quantity.value", json!(40)), ""),
                 withdraws("M", "customs.stage"),
                 release("#amended", ""),
             ],
         ),
-        case(
+        filed_scenario(
             "a declarant cannot amend for ever to keep the officer from deciding",
             many,
         ),
-        case(
+        filed_scenario(
             "what was taken back is over",
             vec![
-                super::asks("asked", 9, ""),
+                super::requests_document("asked", 9, ""),
                 withdraws("M", ""),
-                is("/requests", json!([])),
+                expect_value("/requests", json!([])),
                 supplies("M", "asked", json!([]), "customs.request-gone"),
                 amends("", declaration(), "customs.stage"),
                 withdraws("M", "customs.stage"),
                 decides("", "detain", 12, "customs.stage"),
-                super::asks("", 9, "customs.stage"),
+                super::requests_document("", 9, "customs.stage"),
                 appeals("", "filed", "customs.appeal-unknown"),
                 Step(
                     "",
@@ -255,15 +259,15 @@ fn versions() -> Vec<Story> {
     ]
 }
 
-/// Certificates that are declared stay with the case, up to a number.
-fn certificates() -> Story {
+/// Declared certificates stay linked to the filing, up to a limit.
+fn certificates() -> Scenario {
     let certificate = |n: usize| format!("certificate:@T:{n:02}");
     let some = |range: std::ops::Range<usize>| range.map(certificate).collect::<Vec<_>>();
     let there = (0..30).map(|n| Step("", "", "there-is", json!(certificate(n)), ""));
     let mut steps: Vec<Step> = there.collect();
     let lines: Vec<Value> = (0..4)
         .map(|n| {
-            but(
+            with_field(
                 declaration()["lines"][0].clone(),
                 "certificates",
                 json!(some(n * 8..(n * 8 + 8).min(30))),
@@ -271,23 +275,23 @@ fn certificates() -> Story {
         })
         .collect();
     steps.extend([
-        amends("", declared("lines", json!(lines)), "customs.certificates-full"),
-        amends("", declared("lines", json!(lines[..2])), ""),
-        super::asks("a1", 9, ""),
-        super::asks("a2", 9, ""),
+        amends("", declaration_with("lines", json!(lines)), "customs.certificates-full"),
+        amends("", declaration_with("lines", json!(lines[..2])), ""),
+        super::requests_document("a1", 9, ""),
+        super::requests_document("a2", 9, ""),
         supplies("M", "a1", json!(some(14..22)), ""),
         supplies("M", "a2", json!(some(20..25)), "customs.certificates-full"),
         supplies("M", "a2", json!(some(20..24)), ""),
-        is("/links/23", json!(certificate(23))),
+        expect_value("/links/23", json!(certificate(23))),
     ]);
-    case("a case shows its certificates, as many as it can hold", steps)
+    filed_scenario("a case shows its certificates, as many as it can hold", steps)
 }
 
-pub(super) fn stories() -> Vec<Story> {
-    let mut stories: Vec<Story> = [forms(), declarants(), authorities(), versions()]
+pub(super) fn scenarios() -> Vec<Scenario> {
+    let mut all: Vec<Scenario> = [invalid_declarations(), declarants(), authorities(), versions()]
         .into_iter()
         .flatten()
         .collect();
-    stories.push(certificates());
-    stories
+    all.push(certificates());
+    all
 }

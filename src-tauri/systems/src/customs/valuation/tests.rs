@@ -1,18 +1,20 @@
+//! Tests the conversion of invoice prices to customs values under each Incoterm.
+
 use super::*;
 use serde_json::{Value, json};
 
-fn valued(regime: &str, incoterm: &str, lines: &[&str], freight: &str, costs: &Value) -> Valuation {
+fn valuation_for(regime: &str, incoterm: &str, lines: &[&str], freight: &str, costs: &Value) -> Valuation {
     let lines: Vec<Value> = lines.iter().map(|total| json!({ "total": total })).collect();
     let declared = json!({ "regime": regime, "incoterm": incoterm, "currency": "EUR", "freight": freight,
         "costs": costs, "lines": lines });
-    Valuation::of(&serde_json::from_value(declared).unwrap()).unwrap()
+    Valuation::from_declared(&serde_json::from_value(declared).unwrap()).unwrap()
 }
 
 fn value(valuation: &Valuation) -> Option<String> {
     valuation.value.map(String::from)
 }
 
-/// One sale, priced under each Incoterm: customs get the same value from all of them.
+/// The same sale priced under each Incoterm yields the same customs value.
 #[test]
 fn every_incoterm_leads_to_the_same_value() {
     let costs = json!({ "pre-carriage": "200.10", "loading": "50.20", "freight": "1000.30", "insurance": "30.40",
@@ -30,13 +32,14 @@ fn every_incoterm_leads_to_the_same_value() {
         ("DPU", "11742.10"),
         ("DDP", "13182.20"),
     ] {
-        let values = ["cn9710", "eu-h1"].map(|regime| value(&valued(regime, incoterm, &[price], "0", &costs)).unwrap());
+        let values =
+            ["cn9710", "eu-h1"].map(|regime| value(&valuation_for(regime, incoterm, &[price], "0", &costs)).unwrap());
         assert_eq!(values, ["10250.3", "11281"], "{incoterm}");
     }
 }
 
 #[test]
-fn a_cost_that_the_incoterm_implies_is_never_taken_as_zero() {
+fn implied_cost_is_never_assumed_zero() {
     use Cost::{Duties, Freight, Insurance, Loading, OnCarriage, PreCarriage, Unloading};
     let table: [(&str, &[Cost], &[Cost]); 11] = [
         (
@@ -60,17 +63,17 @@ fn a_cost_that_the_incoterm_implies_is_never_taken_as_zero() {
         ("DDP", &[Freight, Insurance, Duties], &[OnCarriage, Duties]),
     ];
     for (incoterm, china, europe) in table {
-        for (regime, wanted) in [("cn9610", china), ("eu-h1", europe)] {
-            let valuation = valued(regime, incoterm, &["100"], "0", &json!({}));
-            assert_eq!(valuation.missing().collect::<Vec<_>>(), wanted, "{regime} {incoterm}");
-            assert_eq!(valuation.value.is_some(), wanted.is_empty(), "{regime} {incoterm}");
+        for (regime, expected) in [("cn9610", china), ("eu-h1", europe)] {
+            let valuation = valuation_for(regime, incoterm, &["100"], "0", &json!({}));
+            assert_eq!(valuation.missing().collect::<Vec<_>>(), expected, "{regime} {incoterm}");
+            assert_eq!(valuation.value.is_some(), expected.is_empty(), "{regime} {incoterm}");
         }
     }
 }
 
 #[test]
-fn freight_on_the_invoice_counts_once() {
-    for (regime, incoterm, costs, wanted) in [
+fn invoiced_freight_counts_once() {
+    for (regime, incoterm, costs, expected) in [
         ("cn9610", "DAP", json!({}), Some("100")),
         (
             "cn9610",
@@ -90,21 +93,21 @@ fn freight_on_the_invoice_counts_once() {
             Some("114"),
         ),
     ] {
-        let found = value(&valued(regime, incoterm, &["100"], "10", &costs));
-        assert_eq!(found.as_deref(), wanted, "{regime} {incoterm} {costs}");
+        let found = value(&valuation_for(regime, incoterm, &["100"], "10", &costs));
+        assert_eq!(found.as_deref(), expected, "{regime} {incoterm} {costs}");
     }
 }
 
 #[test]
-fn the_lines_add_up_to_the_cent() {
-    let valuation = valued("cn9710", "CFR", &["10", "10", "10"], "0", &json!({ "freight": "10" }));
+fn line_values_sum_exactly_to_total() {
+    let valuation = valuation_for("cn9710", "CFR", &["10", "10", "10"], "0", &json!({ "freight": "10" }));
     assert_eq!(json!(valuation.lines), json!(["6.67", "6.66", "6.67"]));
 }
 
 #[test]
-fn impossible_costs_give_no_value() {
+fn invalid_costs_yield_no_value() {
     for freight in ["-1", "0.001", "100", "99999999999999"] {
-        let valuation = valued("cn9710", "CFR", &["100"], "0", &json!({ "freight": freight }));
+        let valuation = valuation_for("cn9710", "CFR", &["100"], "0", &json!({ "freight": freight }));
         assert_eq!((valuation.value, valuation.lines.len()), (None, 0), "{freight}");
     }
 }

@@ -1,14 +1,14 @@
-//! Corrections by who has handed the goods on: they hold up nobody.
+//! Tests that a correction by a former holder does not block the current holder.
 
-use super::{S, accepted, event, labelled, offered, step, story, under_way};
-use crate::supply_chain::tests::but;
-use crate::testing::{Step, Story, World, day, party, place, tell_in};
+use super::{SHIPMENT, accepted, event, labelled, offered, packed_shipment, scenario, step};
+use crate::supply_chain::tests::with_field;
+use crate::testing::{Scenario, Step, World, day, party, place, run_scenario_in};
 use serde_json::{Value, json};
 
-/// M has brought the goods to Malaszewicze and handed them to C at the same moment.
+/// M has taken the goods to Malaszewicze and handed them to C on arrival.
 fn handed_on() -> Vec<Step> {
-    let offer = but(offered("@C", 20), "place", place("PLMAA"));
-    let mut steps = under_way();
+    let offer = with_field(offered("@C", 20), "place", place("PLMAA"));
+    let mut steps = packed_shipment();
     steps.extend([
         step("M", "departed", event("CNXIA", 11), ""),
         labelled("arr", "M", "arrived", event("PLMAA", 20), ""),
@@ -18,13 +18,13 @@ fn handed_on() -> Vec<Step> {
     steps
 }
 
-/// The arrival was otherwise.
+/// A correction of the arrival with one member set.
 fn corrected(path: &str, value: Value) -> Value {
-    let body = json!({"shipment": S, "record": "#arr", "reason": "incorrect-entry", "note": "n"});
-    but(body, path, value)
+    let body = json!({"shipment": SHIPMENT, "record": "#arr", "reason": "incorrect-entry", "note": "n"});
+    with_field(body, path, value)
 }
 
-pub(super) fn by_who_has_handed_on() -> Story {
+pub(super) fn correction_by_former_holder() -> Scenario {
     let correct = |path: &str, value: Value, rule| step("M", "corrected", corrected(path, value), rule);
     let more = vec![
         correct("reason", json!("did-not-occur"), "logistics.correct-newest"),
@@ -32,7 +32,7 @@ pub(super) fn by_who_has_handed_on() -> Story {
         correct("place", place("DEHAM"), ""),
         step("C", "departed", event("PLMAA", 20), ""),
     ];
-    story(
+    scenario(
         "who has the goods says where they are and when they leave",
         handed_on(),
         more,
@@ -40,15 +40,18 @@ pub(super) fn by_who_has_handed_on() -> Story {
 }
 
 #[test]
-fn what_was_signed_out_of_reach_outlasts_a_correction_of_what_was_before() {
-    let mut world = tell_in(World::with(&["M", "C", "B"]), Story("goods are handed on", handed_on()));
+fn offline_record_survives_correction_of_earlier_movement() {
+    let mut world = run_scenario_in(
+        World::with_parties(&["M", "C", "B"]),
+        Scenario("goods are handed on", handed_on()),
+    );
     let payload = world.payload("logistics.departed", &event("PLMAA", 20)).unwrap();
-    let touches = world.touches(&payload, &party("C")).unwrap();
-    let offline = world.sign("C", &payload, &touches);
+    let access = world.access_set(&payload, &party("C")).unwrap();
+    let offline = world.sign("C", &payload, &access);
     for (path, value) in [("at", day(20)), ("place", place("DEHAM"))] {
         world
-            .say("", "M", "logistics.corrected", corrected(path, value))
+            .submit("", "M", "logistics.corrected", corrected(path, value))
             .unwrap();
     }
-    assert_eq!(world.judge(&offline, &payload, &touches), Ok(()));
+    assert_eq!(world.validate(&offline, &payload, &access), Ok(()));
 }

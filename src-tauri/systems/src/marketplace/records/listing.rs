@@ -1,11 +1,11 @@
-//! Goods on offer, what is claimed of them, and who certifies it.
+//! Record bodies for listings, product claims and certificates.
 
 use crate::shared::goods::LocalText;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// Who must be reachable about a product (Regulation (EU) 2023/988, Article 19).
+/// An economic operator that must be contactable about a product (Regulation (EU) 2023/988, Article 19).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Operator {
@@ -13,17 +13,19 @@ pub struct Operator {
     pub name: String,
     /// Postal address, 1–300 code points.
     pub address: String,
-    /// Seat, ISO 3166-1 alpha-2: whether it is one in the EU decides who must be named.
+    /// Country of establishment, ISO 3166-1 alpha-2. Whether it is in the EU determines which operators must be named.
     pub country: String,
     /// Electronic address: mail or web page, 3–200 code points.
     pub contact: String,
 }
 
-/// Product identifiers that EU customs wants on each line since 1 November 2026 (Delegated Regulation (EU) 2026/1022).
+/// Product identifiers that EU customs requires on each line from 1 November 2026 (Delegated Regulation (EU)
+/// 2026/1022).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Identifiers {
-    /// The merchant's own (M-PID, document code C127), 1–128 code points. Of a listing: where it is another than the product's number.
+    /// The merchant's identifier (M-PID, document code C127), 1–128 code points. On a listing, given only if it differs
+    /// from the product's number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub merchant: Option<String>,
@@ -31,80 +33,80 @@ pub struct Identifiers {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub manufacturer: Option<String>,
-    /// A standard one, as a GTIN (S-PID, C129), 1–128 code points; without it Y081 is declared: none exists. Of a listing: where it is another
-    /// than the product's GTIN.
+    /// A standard identifier such as a GTIN (S-PID, C129), 1–128 code points; without it Y081 (none exists) is
+    /// declared. On a listing, given only if it differs from the product's GTIN.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub standard: Option<String>,
 }
 
-/// A part of what goods are made of.
+/// A material in the composition of a product.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Material {
-    /// What: "cotton"; each at most 50 code points.
+    /// Name, such as "cotton"; at most 50 code points per language.
     pub name: LocalText,
     /// Its share of the mass, 1–100.
     #[ts(type = "number")]
     pub percent: u8,
 }
 
-/// A picture; the file travels beside the ledger, by its hash.
+/// A picture; the file is stored off-ledger and referenced by hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Picture {
     /// SHA-256 of the file.
     #[ts(type = "string")]
     pub hash: Hash,
-    /// What it shows, for those who do not see it; each at most 200 code points.
+    /// Alt text; at most 200 code points per language.
     pub shows: LocalText,
 }
 
-/// What a claim is about.
+/// The topic of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ClaimAbout {
-    /// Where goods come from.
+    /// Origin of the goods.
     Origin,
-    /// How good they are.
+    /// Quality.
     Quality,
-    /// That they harm nobody.
+    /// Product safety.
     Safety,
-    /// What they are made of.
+    /// Material composition.
     Material,
-    /// What making and using them does to the environment.
+    /// Environmental impact of production and use.
     Environment,
 }
 
-/// Something a seller says of its goods so that people buy them.
+/// A seller's marketing claim about its goods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Claim {
-    /// What it is about.
+    /// The topic.
     pub about: ClaimAbout,
-    /// In words, each at most 200 code points.
+    /// Text; at most 200 code points per language.
     pub text: LocalText,
-    /// What bears it out: a certificate, or a lot whose origin or inspection shows it. Whether it does is for the reader's view to say, at its
-    /// time: without evidence, or when that has run out, the claim is shown as unbacked.
+    /// Supporting evidence: a certificate, or a lot with a matching origin or inspection. Views evaluate it at read
+    /// time; a claim with missing or expired evidence is shown as unbacked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub evidence: Option<Subject>,
 }
 
-/// All that a listing says of a product beside what the product itself says (name, number, GTIN, HS code, net mass). What the law wants on it
-/// and is missing is shown, not refused: which law applies depends on who buys.
+/// The content of a listing, in addition to the product's own data (name, number, GTIN, HS code, net mass). Missing
+/// legal information is flagged rather than rejected, because the applicable law depends on the buyer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Page {
-    /// In words, each at most 1,000 code points.
+    /// Description; at most 1,000 code points per language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub text: Option<LocalText>,
-    /// Brand, 1–60 code points …
+    /// Brand, 1–60 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub brand: Option<String>,
-    /// … and whose it is, 1–200 code points.
+    /// Brand owner, 1–200 code points.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub brand_owner: Option<String>,
@@ -122,7 +124,7 @@ pub struct Page {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub manufacturer: Option<Operator>,
-    /// Responsible person in the EU (letter b); needed where the manufacturer has no seat there.
+    /// Responsible person in the EU (letter b); required if the manufacturer is not established there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub responsible: Option<Operator>,
@@ -148,7 +150,7 @@ pub struct Listed {
     pub page: Page,
 }
 
-/// `marketplace.listing-changed.1`: the whole new page. What was no longer on offer is so again.
+/// `marketplace.listing-changed.1`: replaces the whole page and reactivates an ended listing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ListingChanged {
@@ -176,10 +178,10 @@ pub struct Certified {
     pub number: String,
     /// The standard or scheme: "OEKO-TEX Standard 100", "EN 71-3:2019"; 1–100 code points.
     pub standard: String,
-    /// Whose goods.
+    /// The party whose goods are certified.
     #[ts(type = "string")]
     pub holder: Party,
-    /// What claims of a seller it bears out, sorted. Without it none: it speaks to trade partners and customs only.
+    /// The claim topics it supports, sorted. Without any it serves only trade partners and customs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub about: Option<Vec<ClaimAbout>>,
@@ -198,7 +200,7 @@ pub struct Certified {
     pub document: Option<Hash>,
 }
 
-/// `marketplace.certificate-revoked.1`: by who issued it; it covers nothing any more.
+/// `marketplace.certificate-revoked.1`: the issuer revokes a certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct CertificateRevoked {

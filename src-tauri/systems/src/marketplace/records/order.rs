@@ -1,12 +1,12 @@
-//! From an enquiry to an order that binds both, and its changes.
+//! Record bodies for enquiries, quotations, orders and order changes.
 
-use crate::shared::goods::{Place, Quantity, Who};
+use crate::shared::goods::{PartyRef, Place, Quantity};
 use crate::shared::money::Bps;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// So much of a product.
+/// An order line: a quantity of a product.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Line {
@@ -15,22 +15,22 @@ pub struct Line {
     pub product: Subject,
     /// How much.
     pub quantity: Quantity,
-    /// Its part of the order's value, where what is missing is to be reckoned by it. All lines say it, together 10,000, or none: then each
-    /// counts alike.
+    /// The line's share of the order value, used to weight shortfalls. Either all lines have one, totalling 10,000, or
+    /// none does and all weigh the same.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub share: Option<Bps>,
 }
 
 impl Line {
-    /// What it counts for beside the other lines.
+    /// The line's weight relative to the other lines.
     #[must_use]
     pub fn weight(&self) -> u32 {
         self.share.map_or(1, |share| share.0)
     }
 }
 
-/// Rules for delivery by their three letters (Incoterms 2020; the texts are the ICC's).
+/// Delivery terms by their three-letter codes (Incoterms 2020; the texts are the ICC's).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub enum Incoterm {
     /// Ex Works.
@@ -58,10 +58,10 @@ pub enum Incoterm {
 }
 
 impl Incoterm {
-    /// Whether the buyer fetches the goods from the place that the term names: from where they leave, or from the port to which they are shipped.
-    /// Then it has them later than they are there.
+    /// Whether the buyer collects the goods from the named place (the place of departure or the port they are shipped
+    /// to), and so receives them later than they arrive there.
     #[must_use]
-    pub const fn is_fetched(self) -> bool {
+    pub const fn is_collected_by_buyer(self) -> bool {
         matches!(
             self,
             Self::EXW | Self::FCA | Self::FAS | Self::FOB | Self::CFR | Self::CIF
@@ -69,27 +69,27 @@ impl Incoterm {
     }
 }
 
-/// Where and until when goods are to come.
+/// Delivery terms: Incoterm, place and deadline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Delivery {
-    /// On which terms.
+    /// The Incoterm.
     pub incoterm: Incoterm,
     /// The place that the term names.
     pub place: Place,
-    /// Last moment at which they arrive there in time.
+    /// Deadline for arrival at that place.
     #[ts(type = "string")]
     pub by: Time,
 }
 
-/// In how many days what comes after delivery is to be done.
+/// Payment and withdrawal periods in days.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Periods {
-    /// Days from an invoice on in which it can be paid, 0–180.
+    /// Days to pay an invoice, 0–180.
     pub payment: u8,
-    /// Days from delivery on in which the buyer can send goods back and need not say why: 7–100, or 0 for none. Who buys for itself
-    /// and not for a trade has 14 (Directive 2011/83/EU, Article 9) or 7 (Consumer Protection Law of China, Article 25).
+    /// Days after delivery in which the buyer can return goods without a reason: 7–100, or 0 for none. Consumers have
+    /// 14 (Directive 2011/83/EU, Article 9) or 7 (Consumer Protection Law of China, Article 25).
     pub withdrawal: u8,
 }
 
@@ -99,12 +99,12 @@ pub struct Periods {
 pub struct Enquired {
     /// Our own number, 1–60 code points.
     pub number: String,
-    /// Whom.
+    /// The seller.
     #[ts(type = "string")]
     pub seller: Party,
-    /// What, 1–20 products, each once.
+    /// Lines: 1–20 distinct products.
     pub lines: Vec<Line>,
-    /// Wanted where and when.
+    /// Requested delivery terms.
     pub delivery: Delivery,
 }
 
@@ -115,48 +115,49 @@ pub struct Quoted {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// What, 1–20 products, each once.
+    /// Lines: 1–20 distinct products.
     pub lines: Vec<Line>,
-    /// Where and when.
+    /// Delivery terms.
     pub delivery: Delivery,
-    /// What comes after.
+    /// Payment and withdrawal periods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub periods: Option<Periods>,
-    /// Witnessed time until which it can be ordered so.
+    /// Witnessed time until which the quotation is valid.
     #[ts(type = "string")]
     pub until: Time,
 }
 
-/// `marketplace.ordered.1`: the buyer orders, on a quotation or without. Subject `order:<us>:<number>`, new where nothing was asked before.
-/// Private: `prices`, `note`; on a quotation the same `prices` are committed to by what is accepted.
+/// `marketplace.ordered.1`: the buyer orders, with or without a quotation. Subject `order:<us>:<number>`, created
+/// unless an enquiry exists. Private: `prices`, `note`; an order on a quotation uses the quotation's `prices`
+/// commitment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Ordered {
     /// Our own number, 1–60 code points; that of the enquiry where there was one.
     pub number: String,
-    /// From whom.
+    /// The seller.
     #[ts(type = "string")]
     pub seller: Party,
-    /// What, 1–20 products, each once.
+    /// Lines: 1–20 distinct products.
     pub lines: Vec<Line>,
-    /// Where and when.
+    /// Delivery terms.
     pub delivery: Delivery,
-    /// What comes after; without it an invoice can be due at once, and nothing goes back without a reason.
+    /// Payment and withdrawal periods. Without them an invoice can be due at once and there is no right of withdrawal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub periods: Option<Periods>,
-    /// The quotation it takes as it stands: lines, delivery, periods and prices are that one's.
+    /// The quotation accepted unchanged: its lines, delivery terms, periods and prices apply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub quotation: Option<Hash>,
-    /// Witnessed time until which the seller can accept; without it until the buyer takes it back.
+    /// Witnessed time until which the seller can accept; without it, until the buyer withdraws the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub until: Option<Time>,
 }
 
-/// `marketplace.accepted.1`: the seller takes the order; from here both are bound.
+/// `marketplace.accepted.1`: the seller accepts the order, which binds both sides.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "OrderAccepted")]
@@ -173,8 +174,8 @@ pub struct Accepted {
     pub prices: Option<Hash>,
 }
 
-/// `marketplace.declined.1`: before both are bound: the seller declines, or the buyer takes back. After that either side lets go what was waited
-/// for in vain: 30 days after its last day nothing has come. Private: `note`.
+/// `marketplace.declined.1`: the seller declines or the buyer withdraws an order that is not binding yet. Either side
+/// may also cancel a binding order if nothing has been received 30 days after the deadline. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "OrderDeclined")]
@@ -184,61 +185,63 @@ pub struct Declined {
     pub order: Subject,
 }
 
-/// `marketplace.order-entered.1`: an order that was agreed on elsewhere, with a partner that has no key here: one side speaks for both. Subject
-/// `order:<us>:<number>`. Private: `prices`, `note`.
+/// `marketplace.order-entered.1`: records an order agreed elsewhere with a partner that has no key; one side signs for
+/// both. Subject `order:<us>:<number>`. Private: `prices`, `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct OrderEntered {
     /// Our own number, 1–60 code points.
     pub number: String,
-    /// Who buys: we or the partner.
-    pub buyer: Who,
-    /// Who sells: the other.
-    pub seller: Who,
-    /// What, 1–20 products, each once.
+    /// The buyer: the author or the partner.
+    pub buyer: PartyRef,
+    /// The seller: the other of the two.
+    pub seller: PartyRef,
+    /// Lines: 1–20 distinct products.
     pub lines: Vec<Line>,
-    /// Where and when.
+    /// Delivery terms.
     pub delivery: Delivery,
-    /// What comes after.
+    /// Payment and withdrawal periods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub periods: Option<Periods>,
 }
 
-/// What is to be other than it was agreed on.
+/// A change to a binding order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Change {
-    /// Other goods, or another amount.
+    /// New products or quantities.
     Lines(Vec<Line>),
-    /// Another place or time.
+    /// New delivery terms.
     Delivery(Delivery),
-    /// Nothing of it: the order is cancelled.
+    /// Cancels the order.
     Cancel {},
 }
 
-/// `marketplace.change-offered.1`: one side wants an order that binds both to be changed. Private: `prices`, with other lines; `note`.
+/// `marketplace.change-offered.1`: one side proposes a change to a binding order. Private: `prices` (with new lines),
+/// `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ChangeOffered {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// What.
+    /// The proposed change.
     pub change: Change,
 }
 
-/// `marketplace.change-answered.1`: the other side agrees, or either side ends it. For a partner without a key who offered it answers too.
+/// `marketplace.change-answered.1`: the other side agrees, or either side ends the proposal. The proposer also answers
+/// for a partner without a key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ChangeAnswered {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// The record that wants the change.
+    /// The record that proposed the change.
     #[ts(type = "string")]
     pub offer: Hash,
-    /// What is changed, as it was offered; without it nothing is.
+    /// The change, exactly as proposed; none to reject it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub agreed: Option<Change>,

@@ -1,29 +1,29 @@
-//! Goods that came, money that went, goods that go back, and what people say of it.
+//! Record bodies for goods receipts, invoices, payments, returns and reviews.
 
-use crate::shared::check::MOST;
-use crate::shared::goods::{LocalText, Quantity, When, Who};
+use crate::shared::check::MAX_MILLIONTHS;
+use crate::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
 use crate::shared::money::Bps;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// How much of a product came, and how much of that is not taken.
+/// The received and rejected quantities of a product.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ReceivedLine {
     /// The product.
     #[ts(type = "string")]
     pub product: Subject,
-    /// How much came.
+    /// Quantity received.
     pub received: Quantity,
-    /// Of that not as agreed, and not taken.
+    /// The part of it rejected as non-conforming.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub rejected: Option<Quantity>,
 }
 
-/// `marketplace.received.1`: the buyer's goods receipt: what came with a shipment, counted and looked at. Each shipment is counted once; who
-/// counted wrong says it again with `instead`. Private: `note`.
+/// `marketplace.received.1`: the buyer's goods receipt for a shipment. Each shipment is counted once; a wrong count is
+/// corrected by a new receipt with `instead`. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "GoodsReceived")]
@@ -34,21 +34,21 @@ pub struct Received {
     /// The shipment it came with.
     #[ts(type = "string")]
     pub shipment: Subject,
-    /// What came, 1–20 products of the order, each once.
+    /// Lines: 1–20 distinct products of the order.
     pub lines: Vec<ReceivedLine>,
-    /// For a correction: what had been counted of these products until now, with all shipments. Then `lines` says what has really come of them
-    /// with all shipments.
+    /// For a correction: the previous totals of these products over all shipments. `lines` then holds the corrected
+    /// totals.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub instead: Option<Vec<ReceivedLine>>,
     /// When it was counted.
-    pub at: When,
+    pub at: EventTime,
 }
 
 impl Received {
-    /// For each product how much more has come, and how much more of it is not taken, in millionths of the unit; less than nothing where a
-    /// correction finds less.
-    pub fn differences(&self) -> impl Iterator<Item = (&Subject, i64, i64)> {
+    /// For each product, the change in received and rejected quantity, in millionths of the unit; negative if a
+    /// correction lowers it.
+    pub fn quantity_deltas(&self) -> impl Iterator<Item = (&Subject, i64, i64)> {
         let counted = |line: &ReceivedLine| {
             let amount = |quantity: &Quantity| quantity.millionths().unwrap_or_default();
             let rejected = line.rejected.as_ref().map(amount).unwrap_or_default();
@@ -62,15 +62,16 @@ impl Received {
         })
     }
 
-    /// How much more was found in the shipment than until then, in millionths of all units together; less than nothing where a correction finds
-    /// less.
-    pub(crate) fn more(&self) -> i64 {
-        let more: i64 = self.differences().map(|(_, received, _)| received).sum();
-        more.clamp(-MOST, MOST)
+    /// The change in the shipment's received quantity, summed over all products in millionths; negative if a correction
+    /// lowers it.
+    pub(crate) fn total_delta(&self) -> i64 {
+        let total: i64 = self.quantity_deltas().map(|(_, received, _)| received).sum();
+        total.clamp(-MAX_MILLIONTHS, MAX_MILLIONTHS)
     }
 }
 
-/// `marketplace.invoiced.1`: the seller asks for money. Subject `invoice:<us>:<number>`; its order hears of it. Private: `amount`.
+/// `marketplace.invoiced.1`: the seller issues an invoice. Subject `invoice:<us>:<number>`; its order is notified.
+/// Private: `amount`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Invoiced {
@@ -79,23 +80,23 @@ pub struct Invoiced {
     /// For which order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// The buyer, where it is not who founded the order.
+    /// The buyer, if it is not the party that created the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
-    pub buyer: Option<Who>,
-    /// Last moment to pay.
+    pub buyer: Option<PartyRef>,
+    /// Payment deadline.
     #[ts(type = "string")]
     pub due: Time,
 }
 
-/// `marketplace.invoice-answered.1`: the buyer owes it, or says that it does not. Private: `note`.
+/// `marketplace.invoice-answered.1`: the buyer acknowledges or disputes an invoice. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct InvoiceAnswered {
     /// The invoice.
     #[ts(type = "string")]
     pub invoice: Subject,
-    /// The buyer owes it. Until then it can be answered anew; after it, it stands.
+    /// Whether the buyer acknowledges the debt. A disputed invoice can be answered again; an acknowledgement is final.
     pub owed: bool,
     /// The amount answered: the invoice's commitment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -103,7 +104,7 @@ pub struct InvoiceAnswered {
     pub amount: Option<Hash>,
 }
 
-/// `marketplace.paid.1`: the payer says that it has paid. Private: `amount`.
+/// `marketplace.paid.1`: the payer reports a payment. Private: `amount`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "InvoicePaid")]
@@ -111,45 +112,46 @@ pub struct Paid {
     /// The invoice.
     #[ts(type = "string")]
     pub invoice: Subject,
-    /// When the money left.
-    pub at: When,
+    /// When the money was sent.
+    pub at: EventTime,
 }
 
-/// `marketplace.payment-confirmed.1`: the payee has the money, or lets it go: the seller, or the lender to whom the invoice is pledged. Both say
-/// that it was paid where the payer's record is named.
+/// `marketplace.payment-confirmed.1`: the payee (the seller, or the lender while the invoice is pledged) confirms a
+/// payment or waives it. If it names the payer's record, both sides attest the payment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct PaymentConfirmed {
     /// The invoice.
     #[ts(type = "string")]
     pub invoice: Subject,
-    /// The payer's record; without it the payee says so alone: of a buyer who has no key or did not report it, or of money that it lets go.
+    /// The payer's record. None if the buyer has no key or reported nothing, or if the payee waives the amount.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub payment: Option<Hash>,
     /// Nothing is left to pay.
     pub whole: bool,
-    /// When it came.
-    pub at: When,
+    /// When the money was received.
+    pub at: EventTime,
 }
 
-/// Why goods go back.
+/// The reason for a return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReturnReason {
-    /// The buyer does not say why. In the days the order gives it for that the seller cannot decline (Directive 2011/83/EU, Article 9).
+    /// No reason given. Within the order's withdrawal period the seller cannot decline (Directive 2011/83/EU, Article
+    /// 9).
     Withdrawal,
     /// They do not work, or are damaged.
     Defect,
-    /// Others than ordered.
+    /// The wrong goods were delivered.
     Wrong,
     /// Not as they were described.
     Description,
-    /// They were called back.
+    /// The goods were recalled.
     Recall,
 }
 
-/// So much of a product that goes back.
+/// A quantity of a product to be returned.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnLine {
@@ -168,38 +170,38 @@ pub struct ReturnAsked {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// What, 1–20 products that were received, each once.
+    /// Lines: 1–20 distinct products that were received.
     pub lines: Vec<ReturnLine>,
     /// Why.
     pub reason: ReturnReason,
 }
 
-/// `marketplace.return-answered.1`: the seller will take them back, or not; or the buyer keeps them after all. Private: `note`.
+/// `marketplace.return-answered.1`: the seller accepts or declines a return, or the buyer cancels it. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnAnswered {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// The record that asks.
+    /// The return request.
     #[ts(type = "string")]
     pub request: Hash,
-    /// They may come back.
+    /// Whether the return is approved.
     pub agreed: bool,
 }
 
-/// `marketplace.return-closed.1`: the seller refunds. The goods travel back by an ordinary shipment that names the order, so that their items
-/// keep one history. Private: `amount`, what is refunded.
+/// `marketplace.return-closed.1`: the seller refunds. The goods travel back in an ordinary shipment that names the
+/// order, so that their items keep one history. Private: `amount`, the sum refunded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnClosed {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// The record that asked.
+    /// The return request.
     #[ts(type = "string")]
     pub request: Hash,
-    /// The shipment they came back with. Without it less than all can be refunded only where the seller had not agreed to take them back.
+    /// The return shipment. Without it a partial refund is allowed only if the return was not agreed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub shipment: Option<Subject>,
@@ -207,22 +209,22 @@ pub struct ReturnClosed {
     pub refund: Bps,
 }
 
-/// `marketplace.refund-answered.1`: the buyer has what the seller says that it has refunded, or not. Private: `note`.
+/// `marketplace.refund-answered.1`: the buyer confirms or denies receiving a reported refund. Private: `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct RefundAnswered {
     /// The order.
     #[ts(type = "string")]
     pub order: Subject,
-    /// The record that asked for the return.
+    /// The return request.
     #[ts(type = "string")]
     pub request: Hash,
-    /// The money has come. Until then it can be answered anew.
+    /// Whether the refund was received. After a denial the buyer can answer again.
     pub came: bool,
 }
 
-/// `marketplace.reviewed.1`: who signed a goods receipt says how the goods are, once for each order and listing. Subject `review:<us>:<SHA-256 of
-/// both>`.
+/// `marketplace.reviewed.1`: a buyer with a goods receipt reviews the goods, once per order and listing. Subject
+/// `review:<us>:<SHA-256 of both>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Reviewed {
@@ -234,22 +236,22 @@ pub struct Reviewed {
     pub order: Subject,
     /// 1 (bad) to 5 (good).
     pub stars: u8,
-    /// In words, each at most 1,000 code points. No personal names: it stands in clear.
+    /// Text; at most 1,000 code points per language. It is public, so it must not contain personal names.
     pub text: LocalText,
 }
 
-/// `marketplace.review-answered.1`: the seller replies, once; its listing hears it.
+/// `marketplace.review-answered.1`: the seller's single reply to a review; the listing is notified.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ReviewAnswered {
     /// The review.
     #[ts(type = "string")]
     pub review: Subject,
-    /// In words, each at most 1,000 code points.
+    /// Text; at most 1,000 code points per language.
     pub text: LocalText,
 }
 
-/// `marketplace.confirmed.1`: the partner for whom an order was entered has come with a key, and says that it is so.
+/// `marketplace.confirmed.1`: a partner that now has a key confirms an order entered on its behalf.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "OrderConfirmed")]
@@ -260,7 +262,7 @@ pub struct Confirmed {
     /// The record that entered it.
     #[ts(type = "string")]
     pub record: Hash,
-    /// The partner as which we were named.
+    /// The partner entry that represents the author.
     #[ts(type = "string")]
     pub partner: Subject,
 }

@@ -1,49 +1,49 @@
-//! Goods on offer, certificates and reviews.
+//! Stateful validation of listings, certificates and reviews.
 
 use crate::marketplace::records::{Page, ReviewAnswered, Reviewed};
 use crate::marketplace::state::ListingState;
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
 use crate::shared::standing::is_party;
 use crate::{Payload, State};
 use ledger::Subject;
 
-pub(super) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
         Payload::Listed(record) => {
             let recalled = ctx.existing(&record.product, "product")?.product();
             let recalled = recalled.is_some_and(|facts| facts.recalled);
-            demand(!recalled, "marketplace.recalled", "product")?;
-            gross(&record.page, &record.product, ctx)
+            require(!recalled, "marketplace.recalled", "product")?;
+            check_gross_mass(&record.page, &record.product, ctx)
         }
-        Payload::ListingChanged(record) => match listing(&record.listing, ctx)?.offered() {
-            Some(product) => gross(&record.page, product, ctx),
+        Payload::ListingChanged(record) => match listing_state(&record.listing, ctx)?.offered_product() {
+            Some(product) => check_gross_mass(&record.page, product, ctx),
             None => Ok(()),
         },
         Payload::ListingEnded(record) => {
-            let ended = listing(&record.listing, ctx)?.ended;
-            demand(!ended, "marketplace.already-ended", "listing")
+            let ended = listing_state(&record.listing, ctx)?.ended;
+            require(!ended, "marketplace.already-ended", "listing")
         }
         Payload::CertificateRevoked(record) => {
             let facts = ctx.existing(&record.certificate, "certificate")?.certificate();
-            let stands = facts.is_some_and(|facts| !facts.revoked);
-            demand(stands, "marketplace.already-ended", "certificate")
+            let active = facts.is_some_and(|facts| !facts.revoked);
+            require(active, "marketplace.already-ended", "certificate")
         }
-        Payload::Reviewed(record) => reviewed(said, record, ctx),
-        Payload::ReviewAnswered(record) => answered(said, record, ctx),
+        Payload::Reviewed(record) => check_reviewed(meta, record, ctx),
+        Payload::ReviewAnswered(record) => check_review_answered(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-fn listing<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState, Violation> {
+fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState, Violation> {
     match ctx.existing(subject, "listing")? {
         State::Listing(listing) => Ok(listing),
         _ => Err(Violation::new("shared.subject-type", "listing")),
     }
 }
 
-/// With its packing nothing weighs less than without.
-fn gross(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+/// The gross mass must not be less than the product's net mass.
+fn check_gross_mass(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
     let facts = ctx.existing(product, "product")?.product();
     let net = facts.and_then(|facts| facts.unit.grams().or(facts.net_grams));
     match (page.gross_grams, net) {
@@ -54,32 +54,32 @@ fn gross(page: &Page, product: &Subject, ctx: &Context<'_>) -> Result<(), Violat
     }
 }
 
-/// The author bought these goods of the seller itself, and they came. An order that the buyer entered alone does not do: else a rival could
-/// write one.
-fn reviewed(said: &Said<'_>, record: &Reviewed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let product = listing(&record.listing, ctx)?.offered();
+/// The author must have bought and received the goods from the seller itself. An order entered by the buyer alone does
+/// not count, or a competitor could fake a review.
+fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let product = listing_state(&record.listing, ctx)?.offered_product();
     let seller = record.listing.owner();
     let order = ctx.existing(&record.order, "order")?.order();
     let bought = order.is_some_and(|order| {
-        let mut lines = order.lines.iter().zip(order.came);
-        // Goods that the buyer sent itself prove nothing.
+        let mut lines = order.lines.iter().zip(order.received_amounts);
+        // A shipment that the buyer planned itself proves nothing.
         order.received
-            && is_party(order.buyer, said.party)
+            && is_party(order.buyer, meta.party)
             && seller.is_some_and(|seller| is_party(order.seller, &seller))
-            && lines.any(|(line, came)| Some(&line.product) == product && *came > 0)
+            && lines.any(|(line, received)| Some(&line.product) == product && *received > 0)
     });
-    demand(bought, "marketplace.review-bought", "order")
+    require(bought, "marketplace.review-bought", "order")
 }
 
-fn answered(said: &Said<'_>, record: &ReviewAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+fn check_review_answered(meta: &RecordMeta<'_>, record: &ReviewAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
     let State::Review(review) = ctx.existing(&record.review, "review")? else {
         return Err(Violation::new("shared.subject-type", "review"));
     };
-    let ours = review.tells.iter().any(|listing| owned_by(listing, said.party));
-    demand(ours && !review.answered, "marketplace.review-reply", "review")
+    let owns_listing = review.tells.iter().any(|listing| owned_by(listing, meta.party));
+    require(owns_listing && !review.answered, "marketplace.review-reply", "review")
 }
 
-/// The rules of goods on offer, certificates and reviews.
+/// The catalogue of rules for listings, certificates and reviews.
 pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.materials",

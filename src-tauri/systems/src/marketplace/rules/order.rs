@@ -1,77 +1,79 @@
-//! From an enquiry to the goods receipt.
+//! Stateful validation of orders, from enquiry to goods receipt.
 
 use crate::logistics::records::ShipmentPlanned;
 use crate::marketplace::records::{
     Accepted, Change, ChangeAnswered, ChangeOffered, Confirmed, Line, OrderEntered, Ordered, Quoted, Received,
     ReceivedLine,
 };
-use crate::marketplace::state::{OrderStage, OrderState, fingerprint, line_bytes, terms};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
-use crate::shared::goods::{Quantity, Unit, Who};
+use crate::marketplace::state::{OrderStage, OrderState, change_hash, line_bytes, stored_terms};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::goods::{PartyRef, Quantity, Unit};
 use crate::shared::rules::rule;
-use crate::shared::standing::{Spot, is_party};
-use crate::shared::statement::own;
+use crate::shared::standing::{StoredPlace, is_party};
+use crate::shared::statement::own_subject;
 use crate::{Payload, State};
 use ledger::{Party, Subject};
 
-/// Bytes that lines, what came of them and their products may take in the state; with every other member at its greatest it stays below 16 KiB.
-const LINE_BYTES: usize = 7_800;
-/// Shipments for one order: of the seller …
-const SENT: usize = 10;
-/// … and of the buyer, who fetches goods or has got some that nobody announced. Neither can take the other's places.
-const FETCHED: usize = 2;
-/// The stages at which goods can still come and go: what is on its way when an order is cancelled arrives all the same.
-pub(super) const BOUND: &[OrderStage] = &[OrderStage::Agreed, OrderStage::Cancelled];
+/// Byte budget for lines, their quantities and their product links. With every other member at its maximum the state
+/// stays below 16 KiB.
+const MAX_LINE_BYTES: usize = 7_800;
+/// Shipments per order planned by the seller.
+const MAX_SELLER_SHIPMENTS: usize = 10;
+/// Shipments per order planned by the buyer, for collected or unannounced goods. Neither side can use the other's
+/// slots.
+const MAX_BUYER_SHIPMENTS: usize = 2;
+/// The stages in which goods can be received and returned; goods in transit still arrive after a cancellation.
+pub(super) const FULFILMENT_STAGES: &[OrderStage] = &[OrderStage::Agreed, OrderStage::Cancelled];
 
-pub(super) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::Enquired(record) => good_lines(&record.lines, "lines", ctx),
-        Payload::Quoted(record) => quoted(said, record, ctx),
-        Payload::Ordered(record) => ordered(said, record, ctx),
-        Payload::OrderAccepted(record) => accepted(said, record, ctx),
-        Payload::OrderDeclined(record) => declined(said, &record.order, ctx),
-        Payload::OrderEntered(record) => entered(said, record, ctx),
-        Payload::OrderConfirmed(record) => confirmed(said, record, ctx),
-        Payload::ChangeOffered(record) => change_offered(said, record, ctx),
-        Payload::ChangeAnswered(record) => change_answered(said, record, ctx),
-        Payload::ShipmentPlanned(record) => sent(said, record, ctx),
-        Payload::GoodsReceived(record) => received(said, record, ctx),
+        Payload::Enquired(record) => check_lines(&record.lines, "lines", ctx),
+        Payload::Quoted(record) => check_quoted(meta, record, ctx),
+        Payload::Ordered(record) => check_ordered(meta, record, ctx),
+        Payload::OrderAccepted(record) => check_accepted(meta, record, ctx),
+        Payload::OrderDeclined(record) => check_declined(meta, &record.order, ctx),
+        Payload::OrderEntered(record) => check_entered(meta, record, ctx),
+        Payload::OrderConfirmed(record) => check_confirmed(meta, record, ctx),
+        Payload::ChangeOffered(record) => check_change_offered(meta, record, ctx),
+        Payload::ChangeAnswered(record) => check_change_answered(meta, record, ctx),
+        Payload::ShipmentPlanned(record) => check_shipment_planned(meta, record, ctx),
+        Payload::GoodsReceived(record) => check_received(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-/// The order a record is about.
-pub(super) fn order<'a>(subject: &Subject, field: &str, ctx: &Context<'a>) -> Result<&'a OrderState, Violation> {
+/// Looks up the state of the order that a record refers to.
+pub(super) fn order_state<'a>(subject: &Subject, field: &str, ctx: &Context<'a>) -> Result<&'a OrderState, Violation> {
     match ctx.existing(subject, field)? {
         State::Order(order) => Ok(order),
         _ => Err(Violation::new("shared.subject-type", field)),
     }
 }
 
-fn takes_part(party: &Party, order: &OrderState) -> bool {
+fn is_participant(party: &Party, order: &OrderState) -> bool {
     is_party(&order.buyer, party) || is_party(&order.seller, party)
 }
 
-/// Whether a party speaks for one side of an order: it is that side, or it is the other, and that one has no key to speak with.
-pub(super) fn speaks(party: &Party, side: &Who, order: &OrderState) -> bool {
-    is_party(side, party) || (matches!(side, Who::Partner(_)) && takes_part(party, order))
+/// Whether a party may act for one side of an order: it is that side, or it is the other side and that one has no key.
+pub(super) fn acts_for(party: &Party, side: &PartyRef, order: &OrderState) -> bool {
+    is_party(side, party) || (matches!(side, PartyRef::Partner(_)) && is_participant(party, order))
 }
 
-pub(super) fn sells(said: &Said<'_>, order: &OrderState) -> Result<(), Violation> {
-    let sells = speaks(said.party, &order.seller, order);
-    demand(sells, "marketplace.not-seller", "order")
+pub(super) fn require_seller(meta: &RecordMeta<'_>, order: &OrderState) -> Result<(), Violation> {
+    let sells = acts_for(meta.party, &order.seller, order);
+    require(sells, "marketplace.not-seller", "order")
 }
 
-pub(super) fn buys(said: &Said<'_>, order: &OrderState) -> Result<(), Violation> {
-    let buys = speaks(said.party, &order.buyer, order);
-    demand(buys, "marketplace.not-buyer", "order")
+pub(super) fn require_buyer(meta: &RecordMeta<'_>, order: &OrderState) -> Result<(), Violation> {
+    let buys = acts_for(meta.party, &order.buyer, order);
+    require(buys, "marketplace.not-buyer", "order")
 }
 
-fn either(said: &Said<'_>, order: &OrderState, field: &str) -> Result<(), Violation> {
-    demand(takes_part(said.party, order), "marketplace.stranger", field)
+fn require_participant(meta: &RecordMeta<'_>, order: &OrderState, field: &str) -> Result<(), Violation> {
+    require(is_participant(meta.party, order), "marketplace.stranger", field)
 }
 
-pub(super) fn at_stage(order: &OrderState, stages: &[OrderStage]) -> Result<(), Violation> {
+pub(super) fn require_stage(order: &OrderState, stages: &[OrderStage]) -> Result<(), Violation> {
     if stages.contains(&order.stage) {
         return Ok(());
     }
@@ -79,195 +81,214 @@ pub(super) fn at_stage(order: &OrderState, stages: &[OrderStage]) -> Result<(), 
     Err(Violation::new("marketplace.stage", "order").with("stage", stage.as_str().unwrap_or_default()))
 }
 
-/// Place of a product on the order, whose amount is counted in the unit ordered.
-pub(super) fn place(order: &OrderState, product: &Subject, amount: &Quantity, field: &str) -> Result<usize, Violation> {
-    let place = order.place(product);
-    let place = place.ok_or_else(|| Violation::new("marketplace.not-ordered", field))?;
-    let same = order.lines[place].quantity.unit == amount.unit;
-    demand(same, "marketplace.unit-differs", field).map(|()| place)
+/// The index of a product's line; `amount` must be in the ordered unit.
+pub(super) fn line_index(
+    order: &OrderState,
+    product: &Subject,
+    amount: &Quantity,
+    field: &str,
+) -> Result<usize, Violation> {
+    let index = order.line_index(product);
+    let index = index.ok_or_else(|| Violation::new("marketplace.not-ordered", field))?;
+    let same = order.lines[index].quantity.unit == amount.unit;
+    require(same, "marketplace.unit-differs", field).map(|()| index)
 }
 
-/// Amounts are in units of their products: the same one, or both of mass. And the state can hold the lines.
-fn good_lines(lines: &[Line], field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Checks that quantities use the product's unit (or both are units of mass) and that the lines fit in the state.
+fn check_lines(lines: &[Line], field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
     for (i, line) in lines.iter().enumerate() {
         let field = format!("{field}.{i}.quantity");
         let (unit, facts) = (line.quantity.unit, ctx.existing(&line.product, &field)?.product());
         let same = |of: Unit| of == unit || (of.grams().is_some() && unit.grams().is_some());
         let same = facts.is_some_and(|facts| same(facts.unit));
-        demand(same, "marketplace.unit-differs", &field)?;
+        require(same, "marketplace.unit-differs", &field)?;
     }
-    demand(line_bytes(lines) <= LINE_BYTES, "marketplace.order-full", field)
+    require(line_bytes(lines) <= MAX_LINE_BYTES, "marketplace.order-full", field)
 }
 
-fn quoted(said: &Said<'_>, record: &Quoted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    sells(said, order)?;
-    // Who cannot take an order as it stands answers it with a quotation of its own.
-    at_stage(order, &[OrderStage::Enquired, OrderStage::Quoted, OrderStage::Ordered])?;
-    demand(record.until > ctx.time, "marketplace.offer-over", "until")?;
-    let named = said.committed("prices").is_some();
-    demand(named, "marketplace.prices", "prices")?;
-    good_lines(&record.lines, "lines", ctx)
+fn check_quoted(meta: &RecordMeta<'_>, record: &Quoted, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_seller(meta, order)?;
+    // A seller may answer an order with a counter-quotation.
+    require_stage(order, &[OrderStage::Enquired, OrderStage::Quoted, OrderStage::Ordered])?;
+    require(record.until > ctx.time, "marketplace.offer-over", "until")?;
+    let named = meta.commitment("prices").is_some();
+    require(named, "marketplace.prices", "prices")?;
+    check_lines(&record.lines, "lines", ctx)
 }
 
-fn ordered(said: &Said<'_>, record: &Ordered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let ahead = record.until.is_none_or(|until| until > ctx.time);
-    demand(ahead, "marketplace.offer-over", "until")?;
+fn check_ordered(meta: &RecordMeta<'_>, record: &Ordered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let unexpired = record.until.is_none_or(|until| until > ctx.time);
+    require(unexpired, "marketplace.offer-over", "until")?;
     let Some(quotation) = record.quotation else {
-        return good_lines(&record.lines, "lines", ctx);
+        return check_lines(&record.lines, "lines", ctx);
     };
-    let order = order(&own("order", said.party, &record.number)?, "number", ctx)?;
-    at_stage(order, &[OrderStage::Quoted])?;
-    demand(order.offer == Some(quotation), "marketplace.offer-gone", "quotation")?;
-    still_open(order, "quotation", ctx)?;
+    let order = order_state(&own_subject("order", meta.party, &record.number)?, "number", ctx)?;
+    require_stage(order, &[OrderStage::Quoted])?;
+    require(order.offer == Some(quotation), "marketplace.offer-gone", "quotation")?;
+    require_unexpired(order, "quotation", ctx)?;
     let as_quoted = [
         (is_party(&order.seller, &record.seller), "seller"),
         (order.lines == record.lines, "lines"),
-        (order.delivery == terms(&record.delivery), "delivery"),
+        (order.delivery == stored_terms(&record.delivery), "delivery"),
         (order.periods == record.periods, "periods"),
-        (said.committed("prices").is_none(), "prices"),
+        (meta.commitment("prices").is_none(), "prices"),
     ];
     let mut members = as_quoted.into_iter();
-    members.try_for_each(|(same, field)| demand(same, "marketplace.as-quoted", field))
+    members.try_for_each(|(same, field)| require(same, "marketplace.as-quoted", field))
 }
 
-/// What is answered names no time, or one that has not passed.
-fn still_open(order: &OrderState, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Requires that the offer has no expiry or has not expired.
+fn require_unexpired(order: &OrderState, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
     let open = order.until.is_none_or(|until| ctx.time <= until);
-    demand(open, "marketplace.offer-over", field)
+    require(open, "marketplace.offer-over", field)
 }
 
-fn accepted(said: &Said<'_>, record: &Accepted, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    sells(said, order)?;
-    at_stage(order, &[OrderStage::Ordered])?;
-    demand(order.offer == Some(record.offer), "marketplace.offer-gone", "offer")?;
-    still_open(order, "offer", ctx)?;
-    demand(order.prices == record.prices, "marketplace.prices", "prices")
+fn check_accepted(meta: &RecordMeta<'_>, record: &Accepted, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_seller(meta, order)?;
+    require_stage(order, &[OrderStage::Ordered])?;
+    require(order.offer == Some(record.offer), "marketplace.offer-gone", "offer")?;
+    require_unexpired(order, "offer", ctx)?;
+    require(order.prices == record.prices, "marketplace.prices", "prices")
 }
 
-fn declined(said: &Said<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(subject, "order", ctx)?;
-    either(said, order, "order")?;
+fn check_declined(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(subject, "order", ctx)?;
+    require_participant(meta, order, "order")?;
     if order.stage != OrderStage::Agreed {
-        return at_stage(order, &[OrderStage::Enquired, OrderStage::Quoted, OrderStage::Ordered]);
+        return require_stage(order, &[OrderStage::Enquired, OrderStage::Quoted, OrderStage::Ordered]);
     }
-    demand(order.is_in_vain(ctx.time), "marketplace.bound", "order")?;
-    // Else a buyer that has the goods would end what it owes for them by never counting them. Who truly got nothing counts 0.
-    let mut there = order.shipments.iter().filter(|carried| carried.is_there());
-    let counted = !is_party(&order.buyer, said.party) || there.all(|carried| carried.counted.is_some());
-    demand(counted, "marketplace.uncounted", "order")
+    require(order.is_long_undelivered(ctx.time), "marketplace.bound", "order")?;
+    // Otherwise a buyer could keep the goods and cancel by never counting them. A buyer that received nothing counts 0.
+    let mut arrived = order.shipments.iter().filter(|tracked| tracked.has_arrived());
+    let counted = !is_party(&order.buyer, meta.party) || arrived.all(|tracked| tracked.counted.is_some());
+    require(counted, "marketplace.uncounted", "order")
 }
 
-fn entered(said: &Said<'_>, record: &OrderEntered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let us = Who::Party(*said.party);
-    let other = match (record.buyer == us, record.seller == us) {
+fn check_entered(meta: &RecordMeta<'_>, record: &OrderEntered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let author = PartyRef::Party(*meta.party);
+    let other = match (record.buyer == author, record.seller == author) {
         (true, _) => &record.seller,
         (_, true) => &record.buyer,
         _ => return Err(Violation::new("marketplace.entered-for", "buyer")),
     };
-    demand(matches!(other, Who::Partner(_)), "marketplace.entered-for", "seller")?;
-    good_lines(&record.lines, "lines", ctx)
+    require(
+        matches!(other, PartyRef::Partner(_)),
+        "marketplace.entered-for",
+        "seller",
+    )?;
+    check_lines(&record.lines, "lines", ctx)
 }
 
-fn confirmed(said: &Said<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
+fn check_confirmed(meta: &RecordMeta<'_>, record: &Confirmed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
     let open = order.awaiting.iter().find(|open| open.record == record.record);
-    let ours = open.is_some_and(|open| ctx.is(said.party, &open.who));
-    demand(ours, "marketplace.confirm-unknown", "record")?;
-    // Somebody else's partner may turn out to be who entered it.
-    demand(!takes_part(said.party, order), "marketplace.same-sides", "partner")
+    let is_author = open.is_some_and(|open| ctx.is_same_party(meta.party, &open.who));
+    require(is_author, "marketplace.confirm-unknown", "record")?;
+    // A third party's partner entry may resolve to the party that entered the order.
+    require(!is_participant(meta.party, order), "marketplace.same-sides", "partner")
 }
 
-/// What has come stays on the order, and while goods go back its lines stay as they are.
-fn keeps_what_came(order: &OrderState, change: &Change, field: &str) -> Result<(), Violation> {
-    let kept = match change {
+/// A change cannot remove received goods, and lines cannot change while a return is open.
+fn require_received_goods_retained(order: &OrderState, change: &Change, field: &str) -> Result<(), Violation> {
+    let allowed = match change {
         Change::Lines(lines) => {
-            let mut came = order.lines.iter().zip(&order.received).filter(|(_, came)| **came > 0);
-            let kept = |line: &Line| {
+            let mut received_amount = order
+                .lines
+                .iter()
+                .zip(&order.received)
+                .filter(|(_, received_amount)| **received_amount > 0);
+            let allowed = |line: &Line| {
                 let mut lines = lines.iter();
                 lines.any(|next| next.product == line.product && next.quantity.unit == line.quantity.unit)
             };
-            order.open_returns().next().is_none() && came.all(|(line, _)| kept(line))
+            order.open_returns().next().is_none() && received_amount.all(|(line, _)| allowed(line))
         }
         Change::Delivery(_) => true,
-        Change::Cancel {} => order.nothing_came(),
+        Change::Cancel {} => order.nothing_received(),
     };
-    demand(kept, "marketplace.came-already", field)
+    require(allowed, "marketplace.came-already", field)
 }
 
-/// Nobody can still keep a day that has passed: a change that asks for it would make a seller late that was not, and its guarantor pay.
-fn can_be_kept(order: &OrderState, change: &Change, field: &str, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Rejects changes that add obligations for a past deadline, which would make the seller late retroactively and its
+/// guarantor liable.
+fn require_feasible_deadline(
+    order: &OrderState,
+    change: &Change,
+    field: &str,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
     let agreed = &order.delivery;
-    let more = |line: &Line| {
-        order.place(&line.product).is_none_or(|place| {
-            let ordered = &order.lines[place].quantity;
-            let known = ordered.millionths().unwrap_or_default().max(order.received[place]);
+    let increases = |line: &Line| {
+        order.line_index(&line.product).is_none_or(|index| {
+            let ordered = &order.lines[index].quantity;
+            let known = ordered.millionths().unwrap_or_default().max(order.received[index]);
             line.quantity.millionths_in(ordered.unit) > known
         })
     };
-    let kept = match change {
-        Change::Lines(lines) => ctx.time <= agreed.by || !lines.iter().any(more),
+    let allowed = match change {
+        Change::Lines(lines) => ctx.time <= agreed.by || !lines.iter().any(increases),
         Change::Delivery(next) => {
-            // Goods that the buyer fetches no longer have a longer way too.
-            let brought = agreed.incoterm.is_fetched() && !next.incoterm.is_fetched();
-            let further = brought || !agreed.place.is(&Spot::of(&next.place));
+            // Switching from collection to delivery also lengthens the route.
+            let now_delivered = agreed.incoterm.is_collected_by_buyer() && !next.incoterm.is_collected_by_buyer();
+            let further = now_delivered || !agreed.place.is_same(&StoredPlace::from_place(&next.place));
             ctx.time <= next.by || (agreed.by <= next.by && !further)
         }
         Change::Cancel {} => true,
     };
-    demand(kept, "marketplace.day-passed", field)
+    require(allowed, "marketplace.day-passed", field)
 }
 
-fn change_offered(said: &Said<'_>, record: &ChangeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    either(said, order, "order")?;
-    at_stage(order, &[OrderStage::Agreed])?;
+fn check_change_offered(meta: &RecordMeta<'_>, record: &ChangeOffered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_participant(meta, order, "order")?;
+    require_stage(order, &[OrderStage::Agreed])?;
     if let Change::Lines(lines) = &record.change {
-        good_lines(lines, "change.lines", ctx)?;
-        let priced = order.prices.is_none() || said.committed("prices").is_some();
-        demand(priced, "marketplace.prices", "prices")?;
+        check_lines(lines, "change.lines", ctx)?;
+        let priced = order.prices.is_none() || meta.commitment("prices").is_some();
+        require(priced, "marketplace.prices", "prices")?;
     }
-    keeps_what_came(order, &record.change, "change")?;
-    can_be_kept(order, &record.change, "change", ctx)
+    require_received_goods_retained(order, &record.change, "change")?;
+    require_feasible_deadline(order, &record.change, "change", ctx)
 }
 
-fn change_answered(said: &Said<'_>, record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    either(said, order, "order")?;
-    at_stage(order, &[OrderStage::Agreed])?;
+fn check_change_answered(meta: &RecordMeta<'_>, record: &ChangeAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_participant(meta, order, "order")?;
+    require_stage(order, &[OrderStage::Agreed])?;
     let open = order.change.as_ref().filter(|open| open.record == record.offer);
     let open = open.ok_or_else(|| Violation::new("marketplace.offer-gone", "offer"))?;
     let Some(agreed) = &record.agreed else { return Ok(()) };
-    demand(open.change == fingerprint(agreed), "marketplace.offer-gone", "agreed")?;
+    require(open.change == change_hash(agreed), "marketplace.offer-gone", "agreed")?;
     let other = if is_party(&order.buyer, &open.by) {
         &order.seller
     } else {
         &order.buyer
     };
-    demand(speaks(said.party, other, order), "marketplace.change-own", "agreed")?;
-    keeps_what_came(order, agreed, "agreed")?;
-    can_be_kept(order, agreed, "agreed", ctx)
+    require(acts_for(meta.party, other, order), "marketplace.change-own", "agreed")?;
+    require_received_goods_retained(order, agreed, "agreed")?;
+    require_feasible_deadline(order, agreed, "agreed", ctx)
 }
 
-/// A shipment is tied to an order by one of its sides: else strangers could say that its goods have come.
-fn sent(said: &Said<'_>, record: &ShipmentPlanned, ctx: &Context<'_>) -> Result<(), Violation> {
+/// Only the two sides may link a shipment to an order; otherwise a third party could report its goods as arrived.
+fn check_shipment_planned(meta: &RecordMeta<'_>, record: &ShipmentPlanned, ctx: &Context<'_>) -> Result<(), Violation> {
     for (i, subject) in record.orders.iter().flatten().enumerate() {
         let field = format!("orders.{i}");
-        let order = order(subject, &field, ctx)?;
-        either(said, order, &field)?;
-        at_stage(order, BOUND)?;
-        let places = if speaks(said.party, &order.seller, order) {
-            SENT
+        let order = order_state(subject, &field, ctx)?;
+        require_participant(meta, order, &field)?;
+        require_stage(order, FULFILMENT_STAGES)?;
+        let slots = if acts_for(meta.party, &order.seller, order) {
+            MAX_SELLER_SHIPMENTS
         } else {
-            FETCHED
+            MAX_BUYER_SHIPMENTS
         };
-        let ours = order
+        let own_shipments = order
             .shipments
             .iter()
-            .filter(|carried| owned_by(&carried.shipment, said.party));
-        let free = ours.count() < places && order.shipments.len() < SENT + FETCHED;
-        demand(
+            .filter(|tracked| owned_by(&tracked.shipment, meta.party));
+        let free = own_shipments.count() < slots && order.shipments.len() < MAX_SELLER_SHIPMENTS + MAX_BUYER_SHIPMENTS;
+        require(
             free || record.consignee == order.seller,
             "marketplace.shipments-full",
             &field,
@@ -276,36 +297,40 @@ fn sent(said: &Said<'_>, record: &ShipmentPlanned, ctx: &Context<'_>) -> Result<
     Ok(())
 }
 
-fn received(said: &Said<'_>, record: &Received, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    buys(said, order)?;
-    at_stage(order, BOUND)?;
+fn check_received(meta: &RecordMeta<'_>, record: &Received, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_buyer(meta, order)?;
+    require_stage(order, FULFILMENT_STAGES)?;
     let facts = ctx.existing(&record.shipment, "shipment")?.shipment();
-    let handed = facts.is_some_and(|facts| facts.delivered || is_party(facts.holder, said.party));
-    // A carrier that forgets to say so does not keep the buyer from what it has in its hands.
+    let handed = facts.is_some_and(|facts| facts.delivered || is_party(facts.holder, meta.party));
+    // The buyer can record a receipt even if the carrier never reports the delivery.
     let mut shipments = order.shipments.iter();
-    let carried =
-        shipments.find(|carried| carried.shipment == record.shipment && (handed || carried.arrived.is_some()));
-    let carried = carried.ok_or_else(|| Violation::new("marketplace.not-delivered", "shipment"))?;
-    let again = record.instead.is_some();
-    demand(carried.counted.is_some() == again, "marketplace.counted", "shipment")?;
+    let tracked =
+        shipments.find(|tracked| tracked.shipment == record.shipment && (handed || tracked.arrived.is_some()));
+    let tracked = tracked.ok_or_else(|| Violation::new("marketplace.not-delivered", "shipment"))?;
+    let is_recount = record.instead.is_some();
+    require(
+        tracked.counted.is_some() == is_recount,
+        "marketplace.counted",
+        "shipment",
+    )?;
     for (i, line) in record.lines.iter().enumerate() {
-        place(order, &line.product, &line.received, &format!("lines.{i}.received"))?;
+        line_index(order, &line.product, &line.received, &format!("lines.{i}.received"))?;
     }
     for (i, line) in record.instead.iter().flatten().enumerate() {
         let field = format!("instead.{i}.received");
-        let place = place(order, &line.product, &line.received, &field)?;
-        let known = (order.received[place], order.rejected[place]);
-        demand(amounts(line) == known, "marketplace.counted", &field)?;
+        let index = line_index(order, &line.product, &line.received, &field)?;
+        let known = (order.received[index], order.rejected[index]);
+        require(received_and_rejected(line) == known, "marketplace.counted", &field)?;
         let now = &record.lines[i];
-        if amounts(now).0 < order.returned[place] {
+        if received_and_rejected(now).0 < order.returned[index] {
             return Err(Violation::new("marketplace.return-left", field).with("left", &now.received));
         }
     }
     Ok(())
 }
 
-fn amounts(line: &ReceivedLine) -> (i64, i64) {
+fn received_and_rejected(line: &ReceivedLine) -> (i64, i64) {
     let rejected = line.rejected.as_ref().and_then(Quantity::millionths);
     (
         line.received.millionths().unwrap_or_default(),
@@ -313,7 +338,7 @@ fn amounts(line: &ReceivedLine) -> (i64, i64) {
     )
 }
 
-/// The rules of orders.
+/// The catalogue of order rules.
 pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.same-sides",

@@ -1,12 +1,14 @@
-//! Invoices, payments and returns.
+//! Stateful validation of invoices, payments and returns.
 
-use super::order::{BOUND, at_stage, buys, order, place, sells, speaks};
+use super::order::{
+    FULFILMENT_STAGES, acts_for, line_index, order_state, require_buyer, require_seller, require_stage,
+};
 use crate::marketplace::records::{
     InvoiceAnswered, Invoiced, PaymentConfirmed, RefundAnswered, ReturnAnswered, ReturnAsked, ReturnClosed,
 };
-use crate::marketplace::state::{InvoiceState, OpenReturn, OrderState, RETURNS, ReturnStage, payment_limit};
-use crate::shared::context::{Context, Rule, Said, Violation, demand, owned_by};
-use crate::shared::goods::{Quantity, Who};
+use crate::marketplace::state::{InvoiceState, MAX_RETURNS, OpenReturn, OrderState, ReturnStage, payment_limit};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::goods::{PartyRef, Quantity};
 use crate::shared::money::Bps;
 use crate::shared::rules::rule;
 use crate::shared::standing::is_party;
@@ -14,97 +16,105 @@ use crate::{Payload, RuleSet, State};
 use ledger::{Hash, Subject};
 
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
-/// Lines in open returns, all together: twice what an order can have.
-const RETURN_LINES: usize = 40;
+/// Total lines across open returns: twice the maximum of an order.
+const MAX_RETURN_LINES: usize = 40;
 
-pub(super) fn check(said: &Said<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     match payload {
-        Payload::Invoiced(record) => invoiced(said, record, ctx),
-        Payload::InvoiceAnswered(record) => answered(said, record, ctx),
-        Payload::InvoicePaid(record) => paid(said, &record.invoice, ctx),
-        Payload::PaymentConfirmed(record) => payment_confirmed(said, record, ctx),
-        Payload::ReturnAsked(record) => return_asked(said, record, ctx),
-        Payload::ReturnAnswered(record) => return_answered(said, record, ctx),
-        Payload::ReturnClosed(record) => return_closed(said, record, ctx),
-        Payload::RefundAnswered(record) => refund_answered(said, record, ctx),
+        Payload::Invoiced(record) => check_invoiced(meta, record, ctx),
+        Payload::InvoiceAnswered(record) => check_invoice_answered(meta, record, ctx),
+        Payload::InvoicePaid(record) => check_paid(meta, &record.invoice, ctx),
+        Payload::PaymentConfirmed(record) => check_payment_confirmed(meta, record, ctx),
+        Payload::ReturnAsked(record) => check_return_requested(meta, record, ctx),
+        Payload::ReturnAnswered(record) => check_return_answered(meta, record, ctx),
+        Payload::ReturnClosed(record) => check_return_closed(meta, record, ctx),
+        Payload::RefundAnswered(record) => check_refund_answered(meta, record, ctx),
         _ => Ok(()),
     }
 }
 
-fn invoiced(said: &Said<'_>, record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    // With its own key: the invoice is the author's, and who owes cannot be its owner.
-    demand(is_party(&order.seller, said.party), "marketplace.not-seller", "order")?;
-    at_stage(order, BOUND)?;
-    let named = said.committed("amount").is_some();
-    demand(named, "marketplace.amount", "amount")?;
-    let buyer = InvoiceState::made_out(said, record).is_some_and(|invoice| invoice.payer == order.buyer);
-    demand(buyer, "marketplace.invoiced-to", "buyer")?;
+fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    // The seller must sign with its own key: the author owns the invoice, so the debtor cannot issue it.
+    require(is_party(&order.seller, meta.party), "marketplace.not-seller", "order")?;
+    require_stage(order, FULFILMENT_STAGES)?;
+    let named = meta.commitment("amount").is_some();
+    require(named, "marketplace.amount", "amount")?;
+    let buyer = InvoiceState::from_record(meta, record).is_some_and(|invoice| invoice.payer == order.buyer);
+    require(buyer, "marketplace.invoiced-to", "buyer")?;
     let days = order.periods.map_or(0, |periods| i64::from(periods.payment));
     let earliest = ctx.time.plus_millis(days * DAY_MILLIS);
-    demand(record.due >= earliest, "marketplace.due", "due").map_err(|violation| violation.with("earliest", earliest))
+    require(record.due >= earliest, "marketplace.due", "due").map_err(|violation| violation.with("earliest", earliest))
 }
 
-/// The invoice a record is about, on which something is left to pay.
-fn open<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState, Violation> {
+/// Looks up an invoice and requires that it is not settled.
+fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState, Violation> {
     let State::Invoice(invoice) = ctx.existing(subject, "invoice")? else {
         return Err(Violation::new("shared.subject-type", "invoice"));
     };
-    demand(!invoice.settled, "marketplace.settled", "invoice").map(|()| invoice.as_ref())
+    require(!invoice.settled, "marketplace.settled", "invoice").map(|()| invoice.as_ref())
 }
 
-/// As [`open`], and the author is who owes it, by its own key: lenders rely on its word.
-fn owes<'a>(said: &Said<'_>, subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState, Violation> {
-    let invoice = open(subject, ctx)?;
-    demand(is_party(&invoice.payer, said.party), "marketplace.not-payer", "invoice").map(|()| invoice)
+/// Like [`unsettled_invoice`], and requires the payer's own key, because lenders rely on its acknowledgement.
+fn invoice_owed_by_author<'a>(
+    meta: &RecordMeta<'_>,
+    subject: &Subject,
+    ctx: &Context<'a>,
+) -> Result<&'a InvoiceState, Violation> {
+    let invoice = unsettled_invoice(subject, ctx)?;
+    require(is_party(&invoice.payer, meta.party), "marketplace.not-payer", "invoice").map(|()| invoice)
 }
 
-fn answered(said: &Said<'_>, record: &InvoiceAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let invoice = owes(said, &record.invoice, ctx)?;
-    demand(invoice.owed != Some(true), "marketplace.owed", "invoice")?;
-    demand(invoice.amount == record.amount, "marketplace.amount", "amount")
+fn check_invoice_answered(meta: &RecordMeta<'_>, record: &InvoiceAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let invoice = invoice_owed_by_author(meta, &record.invoice, ctx)?;
+    require(invoice.owed != Some(true), "marketplace.owed", "invoice")?;
+    require(invoice.amount == record.amount, "marketplace.amount", "amount")
 }
 
-fn paid(said: &Said<'_>, invoice: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
-    let (invoice, rules) = (owes(said, invoice, ctx)?, ctx.alliance.rules);
+fn check_paid(meta: &RecordMeta<'_>, invoice: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+    let (invoice, rules) = (invoice_owed_by_author(meta, invoice, ctx)?, ctx.alliance.rules);
     let fits = rules == RuleSet::One || invoice.paid.len() < payment_limit(rules);
-    demand(fits, "marketplace.payments-full", "invoice")
+    require(fits, "marketplace.payments-full", "invoice")
 }
 
-fn payment_confirmed(said: &Said<'_>, record: &PaymentConfirmed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let invoice = open(&record.invoice, ctx)?;
+fn check_payment_confirmed(
+    meta: &RecordMeta<'_>,
+    record: &PaymentConfirmed,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let invoice = unsettled_invoice(&record.invoice, ctx)?;
     let payee = match &invoice.pledged {
-        Some(pledge) => pledge.lender == *said.party,
-        None => owned_by(&record.invoice, said.party),
+        Some(pledge) => pledge.lender == *meta.party,
+        None => owned_by(&record.invoice, meta.party),
     };
-    demand(payee, "marketplace.not-payee", "invoice")?;
+    require(payee, "marketplace.not-payee", "invoice")?;
     let drawn = invoice.pledged.as_ref().is_none_or(|pledge| pledge.drawn);
-    demand(drawn, "marketplace.not-drawn", "invoice")?;
+    require(drawn, "marketplace.not-drawn", "invoice")?;
     let known = record.payment.is_none_or(|payment| invoice.paid.contains(&payment));
-    demand(known, "marketplace.payment-unknown", "payment")
+    require(known, "marketplace.payment-unknown", "payment")
 }
 
-fn return_asked(said: &Said<'_>, record: &ReturnAsked, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    buys(said, order)?;
-    at_stage(order, BOUND)?;
+fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_buyer(meta, order)?;
+    require_stage(order, FULFILMENT_STAGES)?;
     for (i, line) in record.lines.iter().enumerate() {
         let field = format!("lines.{i}.quantity");
-        let place = place(order, &line.product, &line.quantity, &field)?;
-        let left = order.received[place] - order.returned[place];
+        let index = line_index(order, &line.product, &line.quantity, &field)?;
+        let left = order.received[index] - order.returned[index];
         if line.quantity.millionths().is_none_or(|amount| amount > left) {
-            let left = Quantity::of_millionths(left, line.quantity.unit);
+            let left = Quantity::from_millionths(left, line.quantity.unit);
             return Err(Violation::new("marketplace.return-left", field).with("left", left));
         }
     }
     let lines: usize = order.open_returns().map(|open| open.lines.len()).sum();
-    // Under set 1 a refund gives way, and the buyer can no longer say that the money did not come.
+    // Rule set 1 evicts a refunded return, so the buyer can no longer dispute that refund.
     let taken = match ctx.alliance.rules {
         RuleSet::One => order.open_returns().count(),
         RuleSet::Two => order.returns.len(),
     };
-    let fits = taken < RETURNS && lines + record.lines.len() <= RETURN_LINES;
-    demand(fits, "marketplace.returns-full", "order")
+    let fits = taken < MAX_RETURNS && lines + record.lines.len() <= MAX_RETURN_LINES;
+    require(fits, "marketplace.returns-full", "order")
 }
 
 fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn, Violation> {
@@ -112,48 +122,48 @@ fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenRetu
     open.ok_or_else(|| Violation::new("marketplace.return-gone", "request"))
 }
 
-fn return_answered(said: &Said<'_>, record: &ReturnAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
+fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
     let open = open_return(order, &record.request)?;
-    if !record.agreed && speaks(said.party, &order.buyer, order) {
+    if !record.agreed && acts_for(meta.party, &order.buyer, order) {
         return Ok(());
     }
-    sells(said, order)?;
-    demand(open.stage == ReturnStage::Asked, "marketplace.return-agreed", "request")
+    require_seller(meta, order)?;
+    require(open.stage == ReturnStage::Asked, "marketplace.return-agreed", "request")
 }
 
-fn return_closed(said: &Said<'_>, record: &ReturnClosed, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    sells(said, order)?;
+fn check_return_closed(meta: &RecordMeta<'_>, record: &ReturnClosed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_seller(meta, order)?;
     let open = open_return(order, &record.request)?;
     if let Some(shipment) = &record.shipment {
         let facts = ctx.existing(shipment, "shipment")?.shipment();
-        // Who has a key sends back itself: else the seller could, and would have the goods back that never left the buyer.
+        // A buyer with a key must plan the return shipment itself; otherwise the seller could fake the return.
         let sent = match &order.buyer {
-            Who::Party(buyer) => owned_by(shipment, buyer),
-            Who::Partner(_) => true,
+            PartyRef::Party(buyer) => owned_by(shipment, buyer),
+            PartyRef::Partner(_) => true,
         };
         let back = facts.filter(|_| sent).is_some_and(|facts| {
-            let ours = *facts.consignee == order.seller && facts.tells.contains(&record.order);
-            ours && facts.delivered && !facts.refunded
+            let for_this_order = *facts.consignee == order.seller && facts.subscribers.contains(&record.order);
+            for_this_order && facts.delivered && !facts.refunded
         });
-        demand(back, "marketplace.not-back", "shipment")?;
+        require(back, "marketplace.not-back", "shipment")?;
     }
-    // Else a withdrawal could be declined by refunding nothing.
+    // Otherwise a withdrawal could be declined by refunding nothing.
     let fair = open.stage == ReturnStage::Asked || record.refund == Bps::WHOLE || record.shipment.is_some();
-    demand(fair, "marketplace.refund", "refund")
+    require(fair, "marketplace.refund", "refund")
 }
 
-/// Who gets the money says whether it came: else a seller's word alone would pay what it owes.
-fn refund_answered(said: &Said<'_>, record: &RefundAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
-    let order = order(&record.order, "order", ctx)?;
-    buys(said, order)?;
+/// Only the buyer confirms a refund; otherwise the seller could clear its debt unilaterally.
+fn check_refund_answered(meta: &RecordMeta<'_>, record: &RefundAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_buyer(meta, order)?;
     let mut refunded = order.returns.iter().filter(|known| known.stage.is_refunded());
     let known = refunded.any(|known| known.record == record.request);
-    demand(known, "marketplace.not-refunded", "request")
+    require(known, "marketplace.not-refunded", "request")
 }
 
-/// The rules of invoices, payments and returns.
+/// The catalogue of rules for invoices, payments and returns.
 pub(super) const RULES: &[Rule] = &[
     rule!(
         "marketplace.amount",

@@ -1,15 +1,15 @@
-//! Where an invoice stands. Whether it is overdue nobody says: it follows from the time at which it is looked at.
+//! The state of an invoice and its transitions. Whether it is overdue is not stored but derived at read time.
 
 use crate::marketplace::records::{Invoiced, PaymentConfirmed};
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::InvoiceFacts;
-use crate::shared::goods::Who;
-use crate::shared::stand::Stand;
+use crate::shared::goods::PartyRef;
+use crate::shared::stand::SubjectState;
 use crate::{Payload, RuleSet};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 
-/// Reported payments that wait for the payee. Rule set 1 forgets the oldest; from set 2 on one more is refused.
+/// The maximum number of unconfirmed payments. Rule set 1 drops the oldest; from set 2 on a further one is rejected.
 pub(crate) const fn payment_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 8,
@@ -21,46 +21,50 @@ pub(crate) const fn payment_limit(rules: RuleSet) -> usize {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InvoiceState {
-    /// What the amount was committed to with.
+    /// Commitment to the amount.
     pub amount: Option<Hash>,
-    /// A payment was ever reported or confirmed: what is left may be less than the amount, and nobody lends on it.
+    /// A payment has been reported or confirmed, so the balance may be below the amount and the invoice cannot be
+    /// financed.
     pub begun: bool,
-    /// Last moment to pay.
+    /// Payment deadline.
     pub due: Time,
     /// Its order.
     pub links: Vec<Subject>,
-    /// What the payer says: that it owes it, or not.
+    /// The payer's answer: acknowledged or disputed.
     pub owed: Option<bool>,
-    /// Payments that the payer reported and nobody has confirmed, oldest first; at most 100.
+    /// Reported but unconfirmed payments, oldest first; at most 100.
     pub paid: Vec<Hash>,
-    /// Who owes.
-    pub payer: Who,
-    /// To whom it is pledged.
+    /// The debtor.
+    pub payer: PartyRef,
+    /// The current pledge, if any.
     pub pledged: Option<Pledge>,
     /// Nothing is left to pay.
     pub settled: bool,
-    /// Who hears what happens to it: the loan that it is pledged for, and its order.
+    /// Subscribers: the loan it is pledged for, and its order.
     pub tells: Vec<Subject>,
 }
 
-/// The loan that an invoice stands for.
+/// The loan that an invoice secures.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Pledge {
-    /// The seller says that it has the advance. Until then nobody can say alone that the invoice is settled.
+    /// The seller has confirmed receiving the advance. Until then neither side can settle the invoice alone.
     pub drawn: bool,
     /// The request for finance.
     pub finance: Subject,
-    /// To whom the invoice is paid as long as it is pledged.
+    /// The payee while the invoice is pledged.
     pub lender: Party,
 }
 
 impl InvoiceState {
-    /// As the seller made it out; the buyer is who founded the order if no other is named.
-    pub(crate) fn made_out(said: &Said<'_>, record: &Invoiced) -> Option<Self> {
-        let payer = record.buyer.clone().or_else(|| record.order.owner().map(Who::Party))?;
+    /// Creates the initial state. The payer defaults to the party that created the order.
+    pub(crate) fn from_record(meta: &RecordMeta<'_>, record: &Invoiced) -> Option<Self> {
+        let payer = record
+            .buyer
+            .clone()
+            .or_else(|| record.order.owner().map(PartyRef::Party))?;
         Some(Self {
-            amount: said.committed("amount"),
+            amount: meta.commitment("amount"),
             begun: false,
             due: record.due,
             links: vec![record.order.clone()],
@@ -73,20 +77,20 @@ impl InvoiceState {
         })
     }
 
-    /// After a record that writes it.
-    pub(crate) fn after(&self, said: &Said<'_>, payload: &Payload, rules: RuleSet) -> Self {
+    /// The state after a record that writes the invoice.
+    pub(crate) fn next_state(&self, meta: &RecordMeta<'_>, payload: &Payload, rules: RuleSet) -> Self {
         let mut next = self.clone();
         next.begun |= matches!(payload, Payload::InvoicePaid(_) | Payload::PaymentConfirmed(_));
         match payload {
             Payload::InvoiceAnswered(record) => next.owed = Some(record.owed),
             Payload::InvoicePaid(_) => {
-                next.paid.push(said.id);
+                next.paid.push(meta.id);
                 if next.paid.len() > payment_limit(rules) {
                     next.paid.remove(0);
                 }
             }
-            Payload::PaymentConfirmed(record) => next.confirmed(record),
-            // One pledge at a time, whatever is said.
+            Payload::PaymentConfirmed(record) => next.confirm_payment(record),
+            // An existing pledge is never replaced.
             Payload::FinanceAccepted(record) if self.pledged.is_none() => {
                 next.pledged = Some(Pledge {
                     drawn: false,
@@ -96,11 +100,11 @@ impl InvoiceState {
             }
             Payload::FinanceDrawn(record) => {
                 if let Some(pledge) = next.pledged.as_mut().filter(|pledge| pledge.finance == record.finance) {
-                    pledge.drawn |= pledge.lender != *said.party;
+                    pledge.drawn |= pledge.lender != *meta.party;
                 }
             }
-            Payload::FinanceRepaid(record) => next.free(&record.finance),
-            Payload::FinanceEnded(record) => next.free(&record.finance),
+            Payload::FinanceRepaid(record) => next.release_pledge(&record.finance),
+            Payload::FinanceEnded(record) => next.release_pledge(&record.finance),
             _ => {}
         }
         let loan = next.pledged.iter().map(|pledge| &pledge.finance);
@@ -108,33 +112,33 @@ impl InvoiceState {
         next
     }
 
-    fn confirmed(&mut self, record: &PaymentConfirmed) {
+    fn confirm_payment(&mut self, record: &PaymentConfirmed) {
         self.paid.retain(|paid| Some(*paid) != record.payment);
         self.settled |= record.whole;
     }
 
-    fn free(&mut self, finance: &Subject) {
+    fn release_pledge(&mut self, finance: &Subject) {
         self.pledged = self.pledged.take().filter(|pledge| pledge.finance != *finance);
     }
 }
 
-impl Stand for InvoiceState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for InvoiceState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::Invoiced(record) if type_of(subject) == "invoice" => Self::made_out(said, record),
+            Payload::Invoiced(record) if type_of(subject) == "invoice" => Self::from_record(meta, record),
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, at: &At<'_>) -> Self {
-        self.after(said, payload, at.alliance.rules)
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        self.next_state(meta, payload, at.alliance.rules)
     }
 
     fn links(&self) -> &[Subject] {
         &self.links
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         &self.tells
     }
 

@@ -1,4 +1,4 @@
-//! Where listings, certificates and reviews stand.
+//! States and transitions of listings, certificates and reviews.
 //!
 //! ```text
 //! product      ──listed──► on offer ──listing-ended──► ended ──listing-changed──► on offer
@@ -9,21 +9,21 @@
 
 use crate::Payload;
 use crate::marketplace::records::{Certified, ClaimAbout, Page};
-use crate::shared::context::{At, Said, type_of};
+use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::CertificateFacts;
-use crate::shared::stand::Stand;
-use crate::shared::standing::link;
+use crate::shared::stand::SubjectState;
+use crate::shared::standing::insert_link;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
-/// Goods on offer: `listing:…`. What its claims are worth is not kept: it changes with time, and whoever reads them reckons it.
+/// A listing: `listing:…`. The status of its claims changes with time, so views compute it instead of storing it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListingState {
-    /// What is claimed, in the order of the page; at most 12.
-    pub claims: Vec<Claimed>,
-    /// Its seller has taken it off.
+    /// Claims in page order; at most 12.
+    pub claims: Vec<ClaimRef>,
+    /// The seller has ended the listing.
     pub ended: bool,
     /// The product and the evidence.
     pub links: Vec<Subject>,
@@ -31,121 +31,122 @@ pub struct ListingState {
     pub origin: String,
     /// The record that holds the page.
     pub page: Hash,
-    /// Recalls of the product that stand.
+    /// Active recalls of the product.
     pub recalls: u32,
-    /// How many reviews gave one star, two … five.
+    /// Review counts for one to five stars.
     pub stars: [u64; 5],
-    /// Brand and materials.
+    /// Search terms: brand and materials.
     pub words: Vec<String>,
 }
 
-/// A claim without its words.
+/// A claim without its text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Claimed {
-    /// What it is about.
+pub struct ClaimRef {
+    /// The topic.
     pub about: ClaimAbout,
-    /// What is to bear it out.
+    /// The supporting evidence.
     pub evidence: Option<Subject>,
 }
 
-/// The words by which goods are found beside those of their product. What is claimed is not among them: nobody is found by what it may not be
-/// able to show.
-fn words(page: &Page) -> Vec<String> {
+/// Search terms in addition to the product's own. Claims are excluded because they may be unsupported.
+fn search_terms(page: &Page) -> Vec<String> {
     let materials = page.materials.iter().flat_map(|material| material.name.texts());
-    let mut words: Vec<String> = Vec::new();
-    for word in page.brand.as_deref().into_iter().chain(materials) {
-        if words.iter().all(|known| known != word) {
-            words.push(word.to_owned());
+    let mut terms: Vec<String> = Vec::new();
+    for term in page.brand.as_deref().into_iter().chain(materials) {
+        if terms.iter().all(|known| known != term) {
+            terms.push(term.to_owned());
         }
     }
-    words
+    terms
 }
 
 impl ListingState {
-    fn of(said: &Said<'_>, product: Subject, page: &Page) -> Self {
+    fn from_page(meta: &RecordMeta<'_>, product: Subject, page: &Page) -> Self {
         let mut listing = Self {
             claims: Vec::new(),
             ended: false,
             links: vec![product],
             origin: page.origin.clone(),
-            page: said.id,
+            page: meta.id,
             recalls: 0,
             stars: [0; 5],
-            words: words(page),
+            words: search_terms(page),
         };
-        listing.claim(page);
+        listing.set_claims(page);
         listing
     }
 
-    fn claim(&mut self, page: &Page) {
-        let claims = page.claims.iter().map(|claim| Claimed {
+    fn set_claims(&mut self, page: &Page) {
+        let claims = page.claims.iter().map(|claim| ClaimRef {
             about: claim.about,
             evidence: claim.evidence.clone(),
         });
         self.claims = claims.collect();
         self.links.retain(|subject| type_of(subject) == "product");
         for evidence in self.claims.iter().filter_map(|claim| claim.evidence.clone()) {
-            link(&mut self.links, evidence);
+            insert_link(&mut self.links, evidence);
         }
     }
 
     /// The product that is offered.
     #[must_use]
-    pub fn offered(&self) -> Option<&Subject> {
+    pub fn offered_product(&self) -> Option<&Subject> {
         self.links.iter().find(|subject| type_of(subject) == "product")
     }
 
-    /// Whether it can be ordered: neither taken off nor called back.
+    /// Whether it can be ordered: neither ended nor recalled.
     #[must_use]
     pub const fn is_on_offer(&self) -> bool {
         !self.ended && self.recalls == 0
     }
 
-    /// What its reviews give on average, in tenths of a star and not rounded up; 0 without any.
+    /// The average rating in tenths of a star, rounded down; 0 without reviews.
     #[must_use]
     pub fn rating(&self) -> u64 {
         let reviews: u64 = self.stars.iter().sum();
-        let given: u64 = self.stars.iter().zip(1_u64..).map(|(count, stars)| count * stars).sum();
-        (given * 10).checked_div(reviews).unwrap_or_default()
+        let total_stars: u64 = self.stars.iter().zip(1_u64..).map(|(count, stars)| count * stars).sum();
+        (total_stars * 10).checked_div(reviews).unwrap_or_default()
     }
 
-    /// Brand and materials: by these it is found, beside the name of its product.
-    pub fn words(&self) -> impl Iterator<Item = &str> {
+    /// Search terms in addition to the product name: brand and materials.
+    pub fn search_terms(&self) -> impl Iterator<Item = &str> {
         self.words.iter().map(String::as_str)
     }
 
-    fn concerned(&self, about: &[Subject]) -> u32 {
-        u32::from(self.offered().is_some_and(|product| about.contains(product)))
+    fn recall_delta(&self, about: &[Subject]) -> u32 {
+        u32::from(self.offered_product().is_some_and(|product| about.contains(product)))
     }
 }
 
-impl Stand for ListingState {
-    fn begin(subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for ListingState {
+    fn create(subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
             Payload::Listed(record) if type_of(subject) == "listing" => {
-                Some(Self::of(said, record.product.clone(), &record.page))
+                Some(Self::from_page(meta, record.product.clone(), &record.page))
             }
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         match payload {
             Payload::ListingChanged(record) => {
                 next.ended = false;
                 next.origin.clone_from(&record.page.origin);
-                next.page = said.id;
-                next.words = words(&record.page);
-                next.claim(&record.page);
+                next.page = meta.id;
+                next.words = search_terms(&record.page);
+                next.set_claims(&record.page);
             }
             Payload::ListingEnded(_) => next.ended = true,
-            Payload::Recalled(record) => next.recalls = next.recalls.saturating_add(next.concerned(&record.about)),
-            Payload::RecallEnded(record) => next.recalls = next.recalls.saturating_sub(next.concerned(&record.about)),
+            Payload::Recalled(record) => next.recalls = next.recalls.saturating_add(next.recall_delta(&record.about)),
+            Payload::RecallEnded(record) => {
+                next.recalls = next.recalls.saturating_sub(next.recall_delta(&record.about))
+            }
             Payload::Reviewed(record) => {
-                let place = usize::from(record.stars).wrapping_sub(1);
-                if let Some(count) = next.stars.get_mut(place) {
+                let index = usize::from(record.stars).wrapping_sub(1);
+                if let Some(count) = next.stars.get_mut(index) {
                     *count = count.saturating_add(1);
                 }
             }
@@ -159,15 +160,15 @@ impl Stand for ListingState {
     }
 }
 
-/// A third party's word on goods: `certificate:…`.
+/// A third-party certificate for goods: `certificate:…`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CertificateState {
-    /// What claims of a seller it bears out.
+    /// The claim topics it supports.
     pub about: Vec<ClaimAbout>,
-    /// The products and lots it covers, which hear when it is revoked.
+    /// The products and lots it covers, which are notified of a revocation.
     pub links: Vec<Subject>,
-    /// It covers nothing any more.
+    /// The issuer has revoked it.
     pub revoked: bool,
     /// Standard or scheme.
     pub standard: String,
@@ -181,18 +182,18 @@ pub struct CertificateState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum Validity {
-    /// Its time has not come.
+    /// Not valid yet.
     Early,
-    /// It can.
+    /// Valid.
     Valid,
-    /// Its time is over.
+    /// Past its validity.
     Expired,
-    /// Who issued it has taken it back.
+    /// Revoked by its issuer.
     Revoked,
 }
 
 impl CertificateState {
-    fn issued(record: &Certified) -> Self {
+    fn from_record(record: &Certified) -> Self {
         Self {
             about: record.about.clone().unwrap_or_default(),
             links: record.scope.clone(),
@@ -215,15 +216,15 @@ impl CertificateState {
     }
 }
 
-impl Stand for CertificateState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for CertificateState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
-            Payload::Certified(record) if type_of(subject) == "certificate" => Some(Self::issued(record)),
+            Payload::Certified(record) if type_of(subject) == "certificate" => Some(Self::from_record(record)),
             _ => None,
         }
     }
 
-    fn hear(&self, _subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         Self {
             revoked: self.revoked || matches!(payload, Payload::CertificateRevoked(_)),
             ..self.clone()
@@ -234,7 +235,7 @@ impl Stand for CertificateState {
         &self.links
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         &self.links
     }
 
@@ -249,22 +250,23 @@ impl Stand for CertificateState {
     }
 }
 
-/// What a buyer says of goods it has signed for: `review:…`. It is a subject of its own, because no state could remember all who have spoken.
+/// A buyer's review: `review:…`. It is a separate subject because a bounded state cannot list all reviewers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReviewState {
     /// The seller has replied.
     pub answered: bool,
-    /// The order with its goods receipt: with it anybody can check that the author has the goods.
+    /// The order, whose goods receipt proves that the author has the goods.
     pub links: Vec<Subject>,
     /// 1 (bad) to 5 (good).
     pub stars: u8,
-    /// The listing, which hears the reply. It is no link: evidence about one review would drag in all others.
+    /// The listing, which is notified of the reply. It is not a link, or evidence for one review would include all
+    /// others.
     pub tells: Vec<Subject>,
 }
 
-impl Stand for ReviewState {
-    fn begin(subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Option<Self> {
+impl SubjectState for ReviewState {
+    fn create(subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Option<Self> {
         match payload {
             Payload::Reviewed(record) if type_of(subject) == "review" => Some(Self {
                 answered: false,
@@ -276,7 +278,7 @@ impl Stand for ReviewState {
         }
     }
 
-    fn hear(&self, _subject: &Subject, _said: &Said<'_>, payload: &Payload, _at: &At<'_>) -> Self {
+    fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         Self {
             answered: self.answered || matches!(payload, Payload::ReviewAnswered(_)),
             ..self.clone()
@@ -287,7 +289,7 @@ impl Stand for ReviewState {
         &self.links
     }
 
-    fn tells(&self) -> &[Subject] {
+    fn subscribers(&self) -> &[Subject] {
         &self.tells
     }
 }

@@ -1,55 +1,56 @@
-//! Goods that go back, as their order remembers them.
+//! Tracks returns and refunds in an order's state.
 
-use super::order::{OrderState, add};
+use super::order::{OrderState, add_clamped};
 use crate::marketplace::records::{
     RefundAnswered, ReturnAnswered, ReturnAsked, ReturnClosed, ReturnLine, ReturnReason,
 };
-use crate::shared::context::{At, Said};
+use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::money::Bps;
 use ledger::{Hash, Time};
 use serde::{Deserialize, Serialize};
 
 const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
-/// Returns that an order remembers, most.
-pub(crate) const RETURNS: usize = 8;
+/// Returns tracked per order.
+pub(crate) const MAX_RETURNS: usize = 8;
 
-/// How far a return is, as long as anything is left to say of it.
+/// The stage of an unfinished return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReturnStage {
     /// The seller has not answered.
     Asked,
-    /// The goods may go: the seller agreed, or the buyer withdrew in time.
+    /// Approved: the seller agreed, or the buyer withdrew in time.
     Agreed,
-    /// The seller says that it has refunded.
+    /// The seller has reported a refund.
     Reported,
-    /// The buyer says that no money has come.
+    /// The buyer denies receiving the refund.
     Unpaid,
 }
 
 impl ReturnStage {
-    /// Whether the seller says that it has refunded: only the buyer speaks then, and says if that is so.
+    /// Whether the seller has reported a refund, so that only the buyer's answer remains.
     #[must_use]
     pub const fn is_refunded(self) -> bool {
         matches!(self, Self::Reported | Self::Unpaid)
     }
 }
 
-/// Goods that the buyer wants to send back, or for which it is to get its money.
+/// A return that is requested or whose refund is unconfirmed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenReturn {
-    /// Places of the lines, and how much of each in millionths of its unit; none once it is refunded. Until then the order keeps its lines.
+    /// Line indices with quantities in millionths of the unit; empty once refunded. Until then the order's lines cannot
+    /// change.
     pub lines: Vec<(u8, i64)>,
     /// RecordId.
     pub record: Hash,
-    /// How far it is.
+    /// Current stage.
     pub stage: ReturnStage,
 }
 
 impl OrderState {
-    /// Until when the buyer can send back what came and need not say why. The day it came does not count and the last one counts whole,
-    /// wherever the buyer is (Regulation (EEC, Euratom) No 1182/71, Article 3).
+    /// The end of the withdrawal period. The day of receipt does not count and the last day counts in full in any time
+    /// zone (Regulation (EEC, Euratom) No 1182/71, Article 3).
     #[must_use]
     pub fn withdrawal_until(&self) -> Option<Time> {
         let days = self.periods.map(|periods| i64::from(periods.withdrawal));
@@ -57,85 +58,90 @@ impl OrderState {
         Some(self.came?.plus_millis((days + 1) * DAY_MILLIS))
     }
 
-    pub(super) fn return_asked(&mut self, said: &Said<'_>, record: &ReturnAsked, at: &At<'_>) {
+    pub(super) fn apply_return_requested(
+        &mut self,
+        meta: &RecordMeta<'_>,
+        record: &ReturnAsked,
+        at: &BlockContext<'_>,
+    ) {
         let line = |line: &ReturnLine| {
-            let place = u8::try_from(self.place(&line.product)?).ok()?;
-            Some((place, line.quantity.millionths()?))
+            let index = u8::try_from(self.line_index(&line.product)?).ok()?;
+            Some((index, line.quantity.millionths()?))
         };
         let lines: Vec<(u8, i64)> = record.lines.iter().filter_map(line).collect();
-        for (place, amount) in &lines {
-            add(&mut self.returned, usize::from(*place), *amount);
+        for (index, amount) in &lines {
+            add_clamped(&mut self.returned, usize::from(*index), *amount);
         }
         let in_time = self.withdrawal_until().is_some_and(|until| at.time <= until);
         let stage = match record.reason == ReturnReason::Withdrawal && in_time {
             true => ReturnStage::Agreed,
             false => ReturnStage::Asked,
         };
-        // Under rule set 1 what was refunded first gives way. Nobody but the buyer takes the places, so only it can lose its own word.
+        // Rule set 1 evicts the first refunded return. Only the buyer fills the slots, so it can only harm itself.
         let refunded = self.returns.iter().position(|known| known.stage.is_refunded());
-        if let Some(place) = refunded.filter(|_| self.returns.len() >= RETURNS) {
-            self.returns.remove(place);
+        if let Some(index) = refunded.filter(|_| self.returns.len() >= MAX_RETURNS) {
+            self.returns.remove(index);
         }
         self.returns.push(OpenReturn {
             lines,
-            record: said.id,
+            record: meta.id,
             stage,
         });
     }
 
-    /// Returns for which nothing was refunded yet.
+    /// Returns that have not been refunded.
     pub(crate) fn open_returns(&self) -> impl Iterator<Item = &OpenReturn> {
         self.returns.iter().filter(|known| !known.stage.is_refunded())
     }
 
-    fn return_of(&self, request: &Hash) -> Option<usize> {
+    fn return_index(&self, request: &Hash) -> Option<usize> {
         self.returns.iter().position(|known| known.record == *request)
     }
 
-    pub(super) fn return_answered(&mut self, record: &ReturnAnswered) {
-        let Some(place) = self.return_of(&record.request) else {
+    pub(super) fn apply_return_answered(&mut self, record: &ReturnAnswered) {
+        let Some(index) = self.return_index(&record.request) else {
             return;
         };
         match record.agreed {
-            true => self.returns[place].stage = ReturnStage::Agreed,
+            true => self.returns[index].stage = ReturnStage::Agreed,
             false => {
-                let kept = self.returns.remove(place);
-                self.stay(&kept.lines);
+                let removed = self.returns.remove(index);
+                self.release_quantities(&removed.lines);
             }
         }
     }
 
-    pub(super) fn return_closed(&mut self, record: &ReturnClosed) {
-        let Some(place) = self.return_of(&record.request) else {
+    pub(super) fn apply_return_closed(&mut self, record: &ReturnClosed) {
+        let Some(index) = self.return_index(&record.request) else {
             return;
         };
-        let closed = &mut self.returns[place];
+        let closed = &mut self.returns[index];
         closed.stage = ReturnStage::Reported;
         let lines = std::mem::take(&mut closed.lines);
-        // Goods that stay with the buyer, and for which it did not get all its money, can still go back.
+        // Goods that the buyer retains after a partial refund can still be returned.
         if record.shipment.is_none() && record.refund != Bps::WHOLE {
-            self.stay(&lines);
+            self.release_quantities(&lines);
         }
-        // Of no money nobody need say that it has not come.
+        // A zero refund needs no confirmation.
         if record.refund == Bps(0) {
-            self.returns.remove(place);
+            self.returns.remove(index);
         }
     }
 
-    pub(super) fn refund_answered(&mut self, record: &RefundAnswered) {
-        let Some(place) = self.return_of(&record.request) else {
+    pub(super) fn apply_refund_answered(&mut self, record: &RefundAnswered) {
+        let Some(index) = self.return_index(&record.request) else {
             return;
         };
         match record.came {
-            true => drop(self.returns.remove(place)),
-            false => self.returns[place].stage = ReturnStage::Unpaid,
+            true => drop(self.returns.remove(index)),
+            false => self.returns[index].stage = ReturnStage::Unpaid,
         }
     }
 
-    /// Goods of a return stay with the buyer.
-    fn stay(&mut self, lines: &[(u8, i64)]) {
+    /// Makes a return's quantities returnable again, because the buyer retains the goods.
+    fn release_quantities(&mut self, lines: &[(u8, i64)]) {
         for (line, amount) in lines {
-            add(&mut self.returned, usize::from(*line), -amount);
+            add_clamped(&mut self.returned, usize::from(*line), -amount);
         }
     }
 }

@@ -1,29 +1,29 @@
-//! Goods of an order: on their way, at the gate, counted.
+//! Scenarios for order fulfilment: shipments, arrivals and goods receipts.
 
-use super::{but_in, came, counted, is, received, step, story};
-use crate::supply_chain::tests::but;
-use crate::testing::trade::{self, ORDER, SHIPMENT, moved};
-use crate::testing::{Step, Story, amount, day, place};
+use super::{expect_state, override_step, receipt, receipt_lines, scenario, step, steps_to_receipt};
+use crate::supply_chain::tests::with_field;
+use crate::testing::trade::{self, ORDER, SHIPMENT, movement};
+use crate::testing::{Scenario, Step, amount, day, place};
 use serde_json::{Value, json};
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
-        in_parts(),
-        miscounted(),
-        not_there(),
-        silent_carrier(),
-        unannounced(),
-        nowhere(),
-        mended(),
-        fetched(),
-        sent_on(),
-        strangers(),
-        too_early(),
-        many(),
+        partial_deliveries(),
+        corrected_count(),
+        invalid_receipts(),
+        unreported_delivery(),
+        unannounced_shipment(),
+        arrival_at_other_place(),
+        corrected_arrival(),
+        collected_by_buyer(),
+        rerouted_in_transit(),
+        third_party_shipment(),
+        shipment_before_agreement(),
+        shipment_limits(),
     ]
 }
 
-/// A shipment for the order, by number.
+/// Plans a shipment with this number for the order.
 fn planned(who: &'static str, number: &str, rule: &'static str) -> Step {
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     let body = json!({"number": number, "consignor": {"party": "@M"}, "consignee": {"party": "@B"}, "orders": [ORDER],
@@ -31,9 +31,9 @@ fn planned(who: &'static str, number: &str, rule: &'static str) -> Step {
     Step("", who, "logistics.shipment-planned", body, rule)
 }
 
-/// It comes to Duisburg on this day with so many covers.
-fn brought(shipment: &str, many: i64, on: u32) -> Vec<Step> {
-    let contents = json!([{"subject": "lot:@M:COVERS", "quantity": amount(many, "H87")}]);
+/// Packs `count` covers and moves them to Duisburg, arriving on day `on`.
+fn ship_covers(shipment: &str, count: i64, on: u32) -> Vec<Step> {
+    let contents = json!([{"subject": "lot:@M:COVERS", "quantity": amount(count, "H87")}]);
     let packages = json!([{"mark": "1", "kind": "CT", "contents": contents}]);
     let packed = json!({"shipment": shipment, "packages": packages, "place": place("CNXIA"), "at": day(10)});
     let event = |locode: &str, on| json!({"shipment": shipment, "place": place(locode), "at": day(on), "mode": "rail"});
@@ -44,95 +44,99 @@ fn brought(shipment: &str, many: i64, on: u32) -> Vec<Step> {
     ]
 }
 
-fn in_parts() -> Story {
+fn partial_deliveries() -> Scenario {
     let mut steps = trade::agreed();
-    for (number, many, on) in [("P1", 12, 18), ("P2", 8, 25)] {
+    for (number, count, on) in [("P1", 12, 18), ("P2", 8, 25)] {
         steps.push(planned("M", number, ""));
-        steps.extend(brought(&format!("shipment:@M:{number}"), many, on));
+        steps.extend(ship_covers(&format!("shipment:@M:{number}"), count, on));
     }
     let more = vec![
-        step("", "B", "received", came("shipment:@M:P1", 12, 0), ""),
-        is(ORDER, "/received", json!([12_000_000])),
+        step("", "B", "received", receipt("shipment:@M:P1", 12, 0), ""),
+        expect_state(ORDER, "/received", json!([12_000_000])),
         step(
             "",
             "B",
             "received",
-            came("shipment:@M:P1", 12, 0),
+            receipt("shipment:@M:P1", 12, 0),
             "marketplace.counted",
         ),
-        step("", "B", "received", came("shipment:@M:P2", 8, 1), ""),
-        is(ORDER, "/received", json!([20_000_000])),
-        is(ORDER, "/rejected", json!([1_000_000])),
-        is(ORDER, "/shipments/1/arrived", json!("2026-01-25T04:00:00.000Z")),
+        step("", "B", "received", receipt("shipment:@M:P2", 8, 1), ""),
+        expect_state(ORDER, "/received", json!([20_000_000])),
+        expect_state(ORDER, "/rejected", json!([1_000_000])),
+        expect_state(ORDER, "/shipments/1/arrived", json!("2026-01-25T04:00:00.000Z")),
     ];
-    story("what comes in parts is counted part by part, each once", steps, more)
+    scenario("what comes in parts is counted part by part, each once", steps, more)
 }
 
-fn miscounted() -> Story {
-    let again = |was: Value, is: Value| but(but(came(SHIPMENT, 0, 0), "lines", is), "instead", was);
+fn corrected_count() -> Scenario {
+    let again = |was: Value, is: Value| with_field(with_field(receipt(SHIPMENT, 0, 0), "lines", is), "instead", was);
     let recount = |was, is, rule| step("", "B", "received", again(was, is), rule);
-    let other = but(counted(20, 2), "0.product", json!("product:@M:YARN"));
-    let asked = json!({"order": ORDER, "reason": "defect",
+    let other = with_field(receipt_lines(20, 2), "0.product", json!("product:@M:YARN"));
+    let return_request = json!({"order": ORDER, "reason": "defect",
         "lines": [{"product": "product:@M:COVER", "quantity": amount(2, "H87")}]});
     let more = vec![
-        recount(counted(19, 2), counted(18, 2), "marketplace.counted"),
-        recount(other, counted(18, 2), "marketplace.counted"),
-        recount(counted(20, 2), counted(18, 0), ""),
-        is(ORDER, "/received", json!([18_000_000])),
-        is(ORDER, "/rejected", json!([0])),
-        step("", "B", "return-asked", asked, ""),
-        recount(counted(18, 0), counted(1, 0), "marketplace.return-left"),
+        recount(receipt_lines(19, 2), receipt_lines(18, 2), "marketplace.counted"),
+        recount(other, receipt_lines(18, 2), "marketplace.counted"),
+        recount(receipt_lines(20, 2), receipt_lines(18, 0), ""),
+        expect_state(ORDER, "/received", json!([18_000_000])),
+        expect_state(ORDER, "/rejected", json!([0])),
+        step("", "B", "return-asked", return_request, ""),
+        recount(receipt_lines(18, 0), receipt_lines(1, 0), "marketplace.return-left"),
     ];
-    story("who counted wrong puts it right, and says from what", received(), more)
+    scenario(
+        "who counted wrong puts it right, and says from what",
+        steps_to_receipt(),
+        more,
+    )
 }
 
-fn not_there() -> Story {
-    let lines = |product: &str| but(counted(1, 0), "0.product", json!(format!("product:@M:{product}")));
+fn invalid_receipts() -> Scenario {
+    let lines = |product: &str| with_field(receipt_lines(1, 0), "0.product", json!(format!("product:@M:{product}")));
     let count = |who, body, rule| step("", who, "received", body, rule);
-    let mut more = vec![count("B", came(SHIPMENT, 20, 0), "marketplace.not-delivered")];
-    more.extend(trade::carried(25));
+    let mut more = vec![count("B", receipt(SHIPMENT, 20, 0), "marketplace.not-delivered")];
+    more.extend(trade::transported(25));
     more.extend(trade::delivered(26));
     more.extend([
-        count("M", came(SHIPMENT, 20, 0), "marketplace.not-buyer"),
+        count("M", receipt(SHIPMENT, 20, 0), "marketplace.not-buyer"),
         count(
             "B",
-            but(came(SHIPMENT, 1, 0), "lines", lines("YARN")),
+            with_field(receipt(SHIPMENT, 1, 0), "lines", lines("YARN")),
             "marketplace.not-ordered",
         ),
         count(
             "B",
-            but(came(SHIPMENT, 1, 0), "lines.0.received.unit", json!("PR")),
+            with_field(receipt(SHIPMENT, 1, 0), "lines.0.received.unit", json!("PR")),
             "marketplace.unit-differs",
         ),
     ]);
-    story("only what has come is counted, by who bought it", trade::packed(), more)
+    scenario("only what has come is counted, by who bought it", trade::packed(), more)
 }
 
-fn silent_carrier() -> Story {
+fn unreported_delivery() -> Scenario {
     let mut steps = trade::packed();
-    steps.extend(trade::carried(19));
-    let more = vec![step("", "B", "received", came(SHIPMENT, 20, 0), "")];
-    story("a delivery that nobody reports is counted all the same", steps, more)
+    steps.extend(trade::transported(19));
+    let more = vec![step("", "B", "received", receipt(SHIPMENT, 20, 0), "")];
+    scenario("a delivery that nobody reports is counted all the same", steps, more)
 }
 
-fn unannounced() -> Story {
+fn unannounced_shipment() -> Scenario {
     let more = vec![
         planned("B", "IN", ""),
-        step("", "B", "received", came("shipment:@B:IN", 20, 0), ""),
-        is(ORDER, "/received", json!([20_000_000])),
+        step("", "B", "received", receipt("shipment:@B:IN", 20, 0), ""),
+        expect_state(ORDER, "/received", json!([20_000_000])),
     ];
-    story(
+    scenario(
         "a parcel that nobody announced is counted all the same",
         trade::agreed(),
         more,
     )
 }
 
-fn arrived(on: Option<&str>) -> Step {
-    is(ORDER, "/shipments/0/arrived", json!(on))
+fn expect_arrival(on: Option<&str>) -> Step {
+    expect_state(ORDER, "/shipments/0/arrived", json!(on))
 }
 
-fn nowhere() -> Story {
+fn arrival_at_other_place() -> Scenario {
     let somewhere = |kind: &str| {
         let at = json!({"shipment": SHIPMENT, "place": {"name": "on the way"}, "at": day(12), "mode": "rail"});
         Step(
@@ -148,21 +152,21 @@ fn nowhere() -> Story {
         )
     };
     let more = vec![
-        moved("", "logistics.departed", "CNXIA", 10),
+        movement("", "logistics.departed", "CNXIA", 10),
         somewhere("arrived"),
-        arrived(None),
+        expect_arrival(None),
         somewhere("departed"),
-        moved("", "logistics.arrived", "DEDUI", 25),
-        arrived(Some("2026-01-25T04:00:00.000Z")),
+        movement("", "logistics.arrived", "DEDUI", 25),
+        expect_arrival(Some("2026-01-25T04:00:00.000Z")),
     ];
-    story(
+    scenario(
         "goods that are somewhere are not where they are to be",
         trade::packed(),
         more,
     )
 }
 
-fn mended() -> Story {
+fn corrected_arrival() -> Scenario {
     let correct = |record: &str, more: Value| {
         let mut body = json!({"shipment": SHIPMENT, "record": format!("#{record}"), "reason": "incorrect-entry",
             "note": "n"});
@@ -170,68 +174,68 @@ fn mended() -> Story {
         Step("", "M", "logistics.corrected", body, "")
     };
     let mut steps = trade::packed();
-    steps.extend(trade::carried(19));
+    steps.extend(trade::transported(19));
     let more = vec![
         correct("arrived", json!({"at": day(22)})),
-        arrived(Some("2026-01-22T04:00:00.000Z")),
+        expect_arrival(Some("2026-01-22T04:00:00.000Z")),
         correct("arrived", json!({"place": place("PLMAA")})),
-        arrived(None),
+        expect_arrival(None),
         correct("arrived", json!({"place": place("DEDUI"), "at": day(24)})),
-        arrived(Some("2026-01-24T04:00:00.000Z")),
+        expect_arrival(Some("2026-01-24T04:00:00.000Z")),
         correct("arrived", json!({"reason": "did-not-occur"})),
-        arrived(None),
+        expect_arrival(None),
     ];
-    story("an arrival that is corrected moves the order with it", steps, more)
+    scenario("an arrival that is corrected moves the order with it", steps, more)
 }
 
-fn fetched() -> Story {
-    let steps = but_in(trade::packed(), "ordered", "delivery.place", place("CNXIA"));
-    let steps = but_in(steps, "ordered", "delivery.incoterm", json!("FCA"));
+fn collected_by_buyer() -> Scenario {
+    let steps = override_step(trade::packed(), "ordered", "delivery.place", place("CNXIA"));
+    let steps = override_step(steps, "ordered", "delivery.incoterm", json!("FCA"));
     let more = vec![
-        moved("", "logistics.departed", "CNXIA", 12),
-        arrived(Some("2026-01-12T04:00:00.000Z")),
+        movement("", "logistics.departed", "CNXIA", 12),
+        expect_arrival(Some("2026-01-12T04:00:00.000Z")),
     ];
-    story(
+    scenario(
         "goods that leave from where they are handed over were there",
         steps,
         more,
     )
 }
 
-fn sent_on() -> Story {
+fn rerouted_in_transit() -> Scenario {
     let by = json!("2026-03-20T12:00:00.000Z");
-    let delivery = json!({"delivery": but(but(trade::delivery(), "place", place("DEHAM")), "by", by)});
+    let delivery = json!({"delivery": with_field(with_field(trade::delivery(), "place", place("DEHAM")), "by", by)});
     let offered = json!({"order": ORDER, "change": delivery});
     let agreed = json!({"order": ORDER, "offer": "#offered", "agreed": delivery});
     let mut steps = trade::packed();
-    steps.extend(trade::carried(19));
+    steps.extend(trade::transported(19));
     let more = vec![
         step("offered", "B", "change-offered", offered, ""),
         step("", "M", "change-answered", agreed, ""),
-        arrived(None),
-        moved("", "logistics.departed", "DEDUI", 20),
-        moved("", "logistics.arrived", "DEHAM", 21),
-        arrived(Some("2026-01-21T04:00:00.000Z")),
+        expect_arrival(None),
+        movement("", "logistics.departed", "DEDUI", 20),
+        movement("", "logistics.arrived", "DEHAM", 21),
+        expect_arrival(Some("2026-01-21T04:00:00.000Z")),
     ];
-    story("where goods are to be can change while they travel", steps, more)
+    scenario("where goods are to be can change while they travel", steps, more)
 }
 
-fn strangers() -> Story {
+fn third_party_shipment() -> Scenario {
     let more = vec![planned("C", "S0", "marketplace.stranger")];
-    story("strangers do not bring goods of an order", trade::agreed(), more)
+    scenario("strangers do not bring goods of an order", trade::agreed(), more)
 }
 
-fn too_early() -> Story {
+fn shipment_before_agreement() -> Scenario {
     let enquired = json!({"number": "A1", "seller": "@M", "lines": trade::covers(20), "delivery": trade::delivery()});
     let more = vec![
         step("", "B", "enquired", enquired, ""),
         planned("M", "S0", "marketplace.stage"),
     ];
-    story("goods are sent for an order that binds", trade::before(), more)
+    scenario("goods are sent for an order that binds", trade::setup(), more)
 }
 
-/// Neither side can take the other's places for shipments.
-fn many() -> Story {
+/// Neither side can use the other's shipment slots.
+fn shipment_limits() -> Scenario {
     const NUMBERS: [&str; 10] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10"];
     let mut more = vec![
         planned("B", "1", ""),
@@ -240,7 +244,7 @@ fn many() -> Story {
     ];
     more.extend(NUMBERS.map(|number| planned("M", number, "")));
     more.push(planned("M", "11", "marketplace.shipments-full"));
-    story(
+    scenario(
         "an order has room for ten shipments and for two of its buyer",
         trade::agreed(),
         more,

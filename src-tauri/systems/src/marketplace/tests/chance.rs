@@ -1,32 +1,33 @@
-//! What holds whatever the two sides and a stranger say to each other: most of it nonsense, some of it allowed.
+//! Property test: order and invoice invariants hold under random, mostly invalid records from both sides and a third
+//! party.
 
-use super::counted;
+use super::receipt_lines;
 use super::settling::INVOICE;
 use crate::State;
-use crate::supply_chain::tests::but;
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, ORDER, SHIPMENT, covers};
-use crate::testing::{Story, World, amount, day, tell_in};
+use crate::testing::{Scenario, World, amount, day, run_scenario_in};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-/// Kind, author, an amount, how many records ago that was said which is answered, and a choice.
-type Words = (usize, usize, i64, usize, bool);
+/// Kind, author, amount, how many records back the referenced record is, and a flag.
+type RandomAction = (usize, usize, i64, usize, bool);
 
-fn words() -> impl Strategy<Value = Words> {
+fn random_action() -> impl Strategy<Value = RandomAction> {
     (0..16_usize, 0..5_usize, 0..24_i64, 0..6_usize, any::<bool>())
 }
 
 #[expect(clippy::too_many_lines, reason = "one arm for each kind of record")]
-fn statement((kind, _, many, back, yes): Words, world: &World) -> (&'static str, Value) {
+fn record_for((kind, _, count, back, flag): RandomAction, world: &World) -> (&'static str, Value) {
     let record = world
-        .told
+        .history
         .iter()
         .rev()
         .nth(back)
         .map(|(record, ..)| record.id().to_string());
-    let line = json!([{"product": "product:@M:COVER", "quantity": amount(many, "H87")}]);
-    let change = if yes {
-        json!({"lines": covers(many)})
+    let line = json!([{"product": "product:@M:COVER", "quantity": amount(count, "H87")}]);
+    let change = if flag {
+        json!({"lines": covers(count)})
     } else {
         json!({"cancel": {}})
     };
@@ -35,16 +36,16 @@ fn statement((kind, _, many, back, yes): Words, world: &World) -> (&'static str,
         body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         body
     };
-    let received = about(json!({"shipment": SHIPMENT, "lines": counted(many, many / 3), "at": day(26)}));
+    let received = about(json!({"shipment": SHIPMENT, "lines": receipt_lines(count, count / 3), "at": day(26)}));
     let known = match world.state(ORDER) {
-        State::Order(order) => counted(order.received[0] / 1_000_000, order.rejected[0] / 1_000_000),
+        State::Order(order) => receipt_lines(order.received[0] / 1_000_000, order.rejected[0] / 1_000_000),
         _ => Value::Null,
     };
     match kind {
         0 | 1 => ("marketplace.received", received),
-        2 => ("marketplace.received", but(received, "instead", known)),
+        2 => ("marketplace.received", with_field(received, "instead", known)),
         3 | 4 => {
-            let reason = if yes { "withdrawal" } else { "defect" };
+            let reason = if flag { "withdrawal" } else { "defect" };
             (
                 "marketplace.return-asked",
                 about(json!({"lines": line, "reason": reason})),
@@ -52,14 +53,14 @@ fn statement((kind, _, many, back, yes): Words, world: &World) -> (&'static str,
         }
         5 | 6 => (
             "marketplace.return-answered",
-            about(json!({"request": record, "agreed": yes})),
+            about(json!({"request": record, "agreed": flag})),
         ),
         7 => (
             "marketplace.return-closed",
-            about(json!({"request": record, "refund": if yes { 10_000 } else { 1 }})),
+            about(json!({"request": record, "refund": if flag { 10_000 } else { 1 }})),
         ),
         8 => {
-            let prices = json!({"prices": {"currency": "EUR", "freight": 0, "lines": [many]}});
+            let prices = json!({"prices": {"currency": "EUR", "freight": 0, "lines": [count]}});
             (
                 "marketplace.change-offered",
                 about(json!({"change": change, "~": prices})),
@@ -74,24 +75,24 @@ fn statement((kind, _, many, back, yes): Words, world: &World) -> (&'static str,
             let due = "2026-05-01T00:00:00.000Z";
             (
                 "marketplace.invoiced",
-                about(json!({"number": "R1", "due": due, "~": {"amount": many}})),
+                about(json!({"number": "R1", "due": due, "~": {"amount": count}})),
             )
         }
         12 => (
             "marketplace.invoice-answered",
-            json!({"invoice": INVOICE, "owed": yes, "amount": "%said.amount"}),
+            json!({"invoice": INVOICE, "owed": flag, "amount": "%said.amount"}),
         ),
         13 => ("marketplace.paid", json!({"invoice": INVOICE, "at": day(30)})),
         14 => (
             "marketplace.refund-answered",
-            about(json!({"request": record, "came": yes})),
+            about(json!({"request": record, "came": flag})),
         ),
         _ => {
-            let body = json!({"invoice": INVOICE, "whole": yes, "at": day(31)});
+            let body = json!({"invoice": INVOICE, "whole": flag, "at": day(31)});
             (
                 "marketplace.payment-confirmed",
-                if many % 2 == 0 {
-                    but(body, "payment", json!(record))
+                if count % 2 == 0 {
+                    with_field(body, "payment", json!(record))
                 } else {
                     body
                 },
@@ -100,8 +101,8 @@ fn statement((kind, _, many, back, yes): Words, world: &World) -> (&'static str,
     }
 }
 
-/// No more goes back than came, what is on its way back is known line by line, and whoever owes an invoice or has settled it stays so.
-fn holds(world: &World, before: Option<&State>) {
+/// Returns never exceed receipts and add up per line; acknowledgement and settlement of an invoice are final.
+fn assert_invariants(world: &World, before: Option<&State>) {
     let State::Order(order) = world.state(ORDER) else {
         panic!("not an order")
     };
@@ -134,17 +135,17 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 24, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn whatever_is_accepted_keeps_the_books_straight(said in prop::collection::vec(words(), 1..80)) {
+    fn accepted_records_preserve_invariants(actions in prop::collection::vec(random_action(), 1..80)) {
         let mut steps = trade::packed();
-        steps.extend(trade::carried(25));
-        let mut world = tell_in(World::with(&["M", "C", "B"]), Story("a trade goes on by chance", steps));
-        for words in said {
+        steps.extend(trade::transported(25));
+        let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a trade goes on by chance", steps));
+        for words in actions {
             let before = world.entries.get(&world.subject(INVOICE)).map(|entry| entry.state.clone());
-            let (kind, body) = statement(words, &world);
+            let (kind, body) = record_for(words, &world);
             let who = ["B", "B", "M", "M", "C"][words.1];
             let label = if kind == "marketplace.invoiced" { "said" } else { "" };
-            drop(world.say(label, who, kind, body));
-            holds(&world, before.as_deref());
+            drop(world.submit(label, who, kind, body));
+            assert_invariants(&world, before.as_deref());
         }
     }
 }

@@ -1,11 +1,11 @@
-//! What is promised of goods on offer, certificates and reviews.
+//! Tests listings, claims, certificates and reviews.
 
 use crate::marketplace::records::Reviewed;
-use crate::marketplace::view::{ClaimStanding, Gap, ListingView, certificate, listing};
-use crate::supply_chain::tests::{but, lot, product};
+use crate::marketplace::view::{ClaimStatus, ListingView, RequiredInfo, certificate, listing};
+use crate::supply_chain::tests::{lot, product, with_field};
 use crate::testing::trade::{self, ORDER, SHIPMENT};
-use crate::testing::{Step, Story, World, amount, day, party, place, profile, tell, tell_in};
-use crate::{State, Told};
+use crate::testing::{Scenario, Step, World, amount, day, party, place, profile, run_scenario, run_scenario_in};
+use crate::{CommittedRecord, State};
 use ledger::{Subject, Time};
 use serde_json::{Value, json};
 
@@ -42,17 +42,17 @@ fn list(page: Value, rule: &'static str) -> Step {
     Step("listed", "M", "marketplace.listed", listed(page), rule)
 }
 
-fn is(of: &str, at: &str, is: Value) -> Step {
+fn expect_state(of: &str, at: &str, is: Value) -> Step {
     Step("", "", "is", json!({"of": of, "at": at, "is": is}), "")
 }
 
-fn story(promise: &'static str, more: Vec<Step>) -> Story {
-    let mut steps = trade::before();
+fn scenario(title: &'static str, more: Vec<Step>) -> Scenario {
+    let mut steps = trade::setup();
     steps.extend(more);
-    Story(promise, steps)
+    Scenario(title, steps)
 }
 
-fn pages() -> Story {
+fn pages() -> Scenario {
     let more = json!([{"name": {"en": "cotton"}, "percent": 60}, {"name": {"en": "silk"}, "percent": 41}]);
     let wrong = [
         ("materials", more, "marketplace.materials"),
@@ -77,9 +77,9 @@ fn pages() -> Story {
     ];
     let mut steps: Vec<Step> = wrong
         .into_iter()
-        .map(|(path, value, rule)| list(but(page(), path, value), rule))
+        .map(|(path, value, rule)| list(with_field(page(), path, value), rule))
         .collect();
-    let changed = |gross: i64| json!({"listing": LISTING, "page": but(page(), "gross_grams", json!(gross))});
+    let changed = |gross: i64| json!({"listing": LISTING, "page": with_field(page(), "gross_grams", json!(gross))});
     let ended = || json!({ "listing": LISTING });
     steps.extend([
         Step("", "B", "marketplace.listed", listed(page()), "shared.not-yours"),
@@ -95,7 +95,7 @@ fn pages() -> Story {
         ),
         Step("", "B", "marketplace.listing-ended", ended(), "shared.not-yours"),
         Step("", "M", "marketplace.listing-ended", ended(), ""),
-        is(LISTING, "/ended", json!(true)),
+        expect_state(LISTING, "/ended", json!(true)),
         Step(
             "",
             "M",
@@ -104,26 +104,30 @@ fn pages() -> Story {
             "marketplace.already-ended",
         ),
         Step("", "M", "marketplace.listing-changed", changed(600), ""),
-        is(LISTING, "/ended", json!(false)),
+        expect_state(LISTING, "/ended", json!(false)),
     ]);
-    story("only its owner offers a product, on one page", steps)
+    scenario("only its owner offers a product, on one page", steps)
 }
 
-fn certificates() -> Story {
+fn certificates() -> Scenario {
     let good = || certified("7", &["lot:@M:COVERS", "product:@M:COVER"], &["safety"]);
     let step = |who, body: Value, rule| Step("", who, "marketplace.certified", body, rule);
     let revoked = || json!({"certificate": CERTIFICATE, "reason": "Lead was found."});
     let steps = vec![
         step("M", good(), "marketplace.certificate-own"),
-        step("T", but(good(), "holder", json!("@B")), "marketplace.certificate-scope"),
         step(
             "T",
-            but(good(), "scope", json!(["party:@M:self"])),
+            with_field(good(), "holder", json!("@B")),
+            "marketplace.certificate-scope",
+        ),
+        step(
+            "T",
+            with_field(good(), "scope", json!(["party:@M:self"])),
             "shared.subject-type",
         ),
         step(
             "T",
-            but(good(), "valid_until", json!("2026-02-01T00:00:00.000Z")),
+            with_field(good(), "valid_until", json!("2026-02-01T00:00:00.000Z")),
             "marketplace.certificate-dates",
         ),
         step("T", good(), ""),
@@ -143,13 +147,13 @@ fn certificates() -> Story {
             "marketplace.already-ended",
         ),
     ];
-    story("a third party certifies, and takes back what it said", steps)
+    scenario("a third party certifies, and takes back what it said", steps)
 }
 
 /// B has counted its covers.
-fn bought() -> Vec<Step> {
+fn steps_to_purchase() -> Vec<Step> {
     let mut steps = trade::packed();
-    steps.extend(trade::carried(15));
+    steps.extend(trade::transported(15));
     steps.extend(trade::delivered(15));
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(15)});
@@ -157,8 +161,8 @@ fn bought() -> Vec<Step> {
     steps
 }
 
-/// C buys of nobody: it enters an order alone, sends itself goods that it calls covers of M, and counts them.
-fn invented() -> Vec<Step> {
+/// C fakes a purchase: it enters an order alone, ships itself goods labelled as M's covers, and counts them.
+fn fake_purchase() -> Vec<Step> {
     let order = json!({"number": "X", "buyer": {"party": "@C"}, "seller": {"partner": "partner:@C:Z"}, "lines": trade::covers(1),
         "delivery": trade::delivery()});
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
@@ -185,29 +189,29 @@ fn invented() -> Vec<Step> {
         ("marketplace.received", received),
     ];
     let steps = steps.into_iter().map(|(kind, body)| Step("", "C", kind, body, ""));
-    let review = but(review(1), "order", json!("order:@C:X"));
+    let review = with_field(review(1), "order", json!("order:@C:X"));
     let refused = Step("", "C", "marketplace.reviewed", review, "marketplace.review-bought");
     steps
-        .chain([is("order:@C:X", "/received/0", json!(1_000_000)), refused])
+        .chain([expect_state("order:@C:X", "/received/0", json!(1_000_000)), refused])
         .collect()
 }
 
 /// The subject of B's review.
-fn reviewed() -> String {
-    let record: Reviewed = serde_json::from_value(World::default().fill(&review(4))).unwrap();
+fn review_subject() -> String {
+    let record: Reviewed = serde_json::from_value(World::default().expand(&review(4))).unwrap();
     record.subject(&party("B")).unwrap().to_string()
 }
 
-fn reviews() -> Story {
-    let say = |who, stars, rule| Step("", who, "marketplace.reviewed", review(stars), rule);
+fn reviews() -> Scenario {
+    let review_step = |who, stars, rule| Step("", who, "marketplace.reviewed", review(stars), rule);
     let reply = |who, rule| {
-        let body = json!({"review": reviewed(), "text": {"en": "We have sent another."}});
+        let body = json!({"review": review_subject(), "text": {"en": "We have sent another."}});
         Step("", who, "marketplace.review-answered", body, rule)
     };
-    let mut steps = bought();
+    let mut steps = steps_to_purchase();
     let later = steps.split_off(trade::agreed().len());
-    steps.extend([list(page(), ""), say("B", 5, "marketplace.review-bought")]);
-    // Goods that nobody has sent.
+    steps.extend([list(page(), ""), review_step("B", 5, "marketplace.review-bought")]);
+    // The buyer counts goods that were never shipped.
     let (mut plan, line) = (
         trade::plan_and_pack().remove(0).3,
         json!({"product": "product:@M:COVER", "received": amount(1, "H87")}),
@@ -217,60 +221,60 @@ fn reviews() -> Story {
     steps.extend([
         Step("", "B", "logistics.shipment-planned", plan, ""),
         Step("", "B", "marketplace.received", counted, ""),
-        say("B", 1, "marketplace.review-bought"),
+        review_step("B", 1, "marketplace.review-bought"),
     ]);
     steps.extend(later);
-    steps.extend(invented());
+    steps.extend(fake_purchase());
     steps.extend([
-        say("C", 1, "marketplace.review-bought"),
-        say("B", 0, "shared.range"),
-        say("B", 4, ""),
-        say("B", 5, "shared.already-exists"),
-        is(LISTING, "/stars", json!([0, 0, 0, 1, 0])),
+        review_step("C", 1, "marketplace.review-bought"),
+        review_step("B", 0, "shared.range"),
+        review_step("B", 4, ""),
+        review_step("B", 5, "shared.already-exists"),
+        expect_state(LISTING, "/stars", json!([0, 0, 0, 1, 0])),
         reply("B", "marketplace.review-reply"),
         reply("M", ""),
         reply("M", "marketplace.review-reply"),
     ]);
-    Story(
+    Scenario(
         "who has signed for the goods reviews them, once, and the seller replies once",
         steps,
     )
 }
 
-pub(crate) fn stories() -> Vec<Story> {
+pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![pages(), certificates(), reviews(), recalls()]
 }
 
-fn recalls() -> Story {
+fn recalls() -> Scenario {
     let recalled =
         |about: &str| json!({"about": [about], "hazard": "serious", "reason": {"en": "r"}, "instruction": {"en": "i"}});
     let ended = json!({"recall": "#all", "about": ["product:@M:COVER"], "reason": "mended"});
-    let other = json!({"product": "product:@M:YARN", "page": but(page(), "gross_grams", json!(1_000))});
+    let other = json!({"product": "product:@M:YARN", "page": with_field(page(), "gross_grams", json!(1_000))});
     let steps = vec![
         list(page(), ""),
         Step("", "M", "supply-chain.recalled", recalled("lot:@M:COVERS"), ""),
-        is(LISTING, "/recalls", json!(0)),
+        expect_state(LISTING, "/recalls", json!(0)),
         Step("all", "M", "supply-chain.recalled", recalled("product:@M:COVER"), ""),
-        is(LISTING, "/recalls", json!(1)),
+        expect_state(LISTING, "/recalls", json!(1)),
         Step("", "M", "supply-chain.recall-ended", ended, ""),
-        is(LISTING, "/recalls", json!(0)),
+        expect_state(LISTING, "/recalls", json!(0)),
         Step("", "M", "supply-chain.recalled", recalled("product:@M:YARN"), ""),
         Step("", "M", "marketplace.listed", other, "marketplace.recalled"),
     ];
-    story("a recall takes the page off offer, and nobody says so", steps)
+    scenario("a recall takes the page off offer, and nobody says so", steps)
 }
 
 #[test]
-fn stories_end_as_they_should() {
-    stories().into_iter().for_each(|story| drop(tell(story)));
+fn scenarios_produce_expected_verdicts() {
+    scenarios().into_iter().for_each(|case| drop(run_scenario(case)));
 }
 
-fn told<'a>(world: &'a World, subject: &Subject) -> Vec<Told<'a>> {
+fn history_of<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedRecord<'a>> {
     let of = world
-        .told
+        .history
         .iter()
         .filter(|(record, ..)| record.subjects().contains(subject));
-    of.map(|(record, payload, height)| Told {
+    of.map(|(record, payload, height)| CommittedRecord {
         record,
         payload,
         height: *height,
@@ -279,28 +283,28 @@ fn told<'a>(world: &'a World, subject: &Subject) -> Vec<Told<'a>> {
     .collect()
 }
 
-fn seen(world: &World, on: &str) -> ListingView {
+fn view_on(world: &World, on: &str) -> ListingView {
     let subject = world.subject(LISTING);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let time: Time = format!("{on}T12:00:00.000Z").parse().unwrap();
     listing(
         &subject,
         &world.entries[&subject],
-        &told(world, &subject),
+        &history_of(world, &subject),
         time,
         &lookup,
     )
     .unwrap()
 }
 
-fn standings(world: &World, on: &str) -> Vec<ClaimStanding> {
-    seen(world, on).claims.iter().map(|claim| claim.standing).collect()
+fn claim_statuses(world: &World, on: &str) -> Vec<ClaimStatus> {
+    view_on(world, on).claims.iter().map(|claim| claim.standing).collect()
 }
 
-/// Nothing is said between the first and the last look: only time passes.
+/// No record is submitted between the first three views; only time passes.
 #[test]
-fn a_claim_is_worth_what_its_evidence_is_at_the_time() {
-    use ClaimStanding::{Backed, Contradicted, Early, Expired, NotCovered, OwnWord, Revoked, Unbacked};
+fn claim_status_follows_evidence_over_time() {
+    use ClaimStatus::{Backed, Contradicted, Early, Expired, NotCovered, OwnWord, Revoked, Unbacked};
     let claims = json!([
         claim("safety", CERTIFICATE),
         claim("environment", CERTIFICATE),
@@ -322,43 +326,45 @@ fn a_claim_is_worth_what_its_evidence_is_at_the_time() {
         issue("YARN", "product:@M:YARN"),
         issue("LOT", "lot:@M:COVERS"),
         Step("", "B", "supply-chain.lot-made", by_b, ""),
-        list(but(page(), "claims", claims), ""),
+        list(with_field(page(), "claims", claims), ""),
     ];
-    let mut world = tell_in(World::with(&["M", "C", "B"]), story("claims", steps));
-    let at = |certified: ClaimStanding, inspected: ClaimStanding| {
+    let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), scenario("claims", steps));
+    let at = |certified: ClaimStatus, inspected: ClaimStatus| {
         let lots = [OwnWord, Contradicted, inspected, Unbacked];
         [[certified, NotCovered, NotCovered, certified], lots].concat()
     };
-    assert_eq!(standings(&world, "2026-01-31"), at(Early, NotCovered));
-    assert_eq!(standings(&world, "2026-12-31"), at(Backed, NotCovered));
-    assert_eq!(standings(&world, "2027-01-01"), at(Expired, NotCovered));
-    let covered = seen(&world, "2026-12-31").claims;
+    assert_eq!(claim_statuses(&world, "2026-01-31"), at(Early, NotCovered));
+    assert_eq!(claim_statuses(&world, "2026-12-31"), at(Backed, NotCovered));
+    assert_eq!(claim_statuses(&world, "2027-01-01"), at(Expired, NotCovered));
+    let covered = view_on(&world, "2026-12-31").claims;
     assert_eq!((covered[0].lots.len(), covered[3].lots.len()), (0, 1));
 
     let inspect = |world: &mut World, who: &str, outcome: &str| {
         let body = json!({"about": "lot:@M:COVERS", "outcome": outcome, "at": day(8)});
-        world.say("", who, "supply-chain.inspected", body).unwrap();
-        standings(world, "2026-03-01")[6]
+        world.submit("", who, "supply-chain.inspected", body).unwrap();
+        claim_statuses(world, "2026-03-01")[6]
     };
     assert_eq!(inspect(&mut world, "M", "passed"), OwnWord);
     assert_eq!(inspect(&mut world, "C", "failed"), Contradicted);
     assert_eq!(inspect(&mut world, "T", "passed"), Backed);
-    let quality = &seen(&world, "2026-03-01").claims[6];
+    let quality = &view_on(&world, "2026-03-01").claims[6];
     assert_eq!((quality.by.len(), quality.against.len()), (1, 1));
 
     let revoked = json!({"certificate": CERTIFICATE, "reason": "Lead was found."});
-    world.say("", "T", "marketplace.certificate-revoked", revoked).unwrap();
-    assert_eq!(standings(&world, "2026-03-01")[0], Revoked);
-    let heard = told(&world, &world.subject(LISTING));
+    world
+        .submit("", "T", "marketplace.certificate-revoked", revoked)
+        .unwrap();
+    assert_eq!(claim_statuses(&world, "2026-03-01")[0], Revoked);
+    let history = history_of(&world, &world.subject(LISTING));
     assert_eq!(
-        heard.last().unwrap().payload.kind_text(),
+        history.last().unwrap().payload.kind_text(),
         "marketplace.certificate-revoked.1"
     );
     let subject = world.subject(CERTIFICATE);
     let view = certificate(
         &subject,
         &world.entries[&subject],
-        &told(&world, &subject),
+        &history_of(&world, &subject),
         World::now(),
     )
     .unwrap();
@@ -366,29 +372,35 @@ fn a_claim_is_worth_what_its_evidence_is_at_the_time() {
 }
 
 #[test]
-fn what_the_law_wants_and_is_missing_is_named() {
-    use Gap::{Fibres, GrossMass, Manufacturer, ManufacturerNumber, Picture, Responsible, Tariff, Warnings};
-    let textile = but(product("SHEET", "H87"), "hs", json!("630221"));
-    let mut world = tell_in(World::with(&["M", "C", "B"]), story("before", vec![list(page(), "")]));
-    world.say("", "M", "supply-chain.product-defined", textile).unwrap();
+fn reports_missing_legal_information() {
+    use RequiredInfo::{Fibres, GrossMass, Manufacturer, ManufacturerNumber, Picture, Responsible, Tariff, Warnings};
+    let textile = with_field(product("SHEET", "H87"), "hs", json!("630221"));
+    let mut world = run_scenario_in(
+        World::with_parties(&["M", "C", "B"]),
+        scenario("before", vec![list(page(), "")]),
+    );
+    world.submit("", "M", "supply-chain.product-defined", textile).unwrap();
     let facts = world.state("product:@M:SHEET").product().unwrap();
     let bare = json!({"origin": "CN", "materials": [], "pictures": [], "identifiers": {}, "claims": []});
-    let missing = |page: &Value| -> Vec<Gap> {
+    let missing = |page: &Value| -> Vec<RequiredInfo> {
         let page = serde_json::from_value(page.clone()).unwrap();
-        let found = crate::marketplace::view::missing(&page, Some(&facts));
+        let found = crate::marketplace::view::missing_info(&page, Some(&facts));
         found.into_iter().map(|missing| missing.what).collect()
     };
     let all = [Manufacturer, Picture, Warnings, Fibres, GrossMass, ManufacturerNumber];
     assert_eq!(missing(&bare), all);
-    let abroad = but(bare.clone(), "manufacturer", operator("CN"));
+    let abroad = with_field(bare.clone(), "manufacturer", operator("CN"));
     assert_eq!(missing(&abroad)[0], Responsible);
     assert_eq!(
-        missing(&but(abroad.clone(), "responsible", operator("CH")))[0],
+        missing(&with_field(abroad.clone(), "responsible", operator("CH")))[0],
         Responsible
     );
-    assert_eq!(missing(&but(abroad.clone(), "responsible", operator("DE")))[0], Picture);
-    assert_eq!(missing(&but(bare, "manufacturer", operator("DE")))[0], Picture);
-    let mut whole = but(abroad, "responsible", operator("DE"));
+    assert_eq!(
+        missing(&with_field(abroad.clone(), "responsible", operator("DE")))[0],
+        Picture
+    );
+    assert_eq!(missing(&with_field(bare, "manufacturer", operator("DE")))[0], Picture);
+    let mut whole = with_field(abroad, "responsible", operator("DE"));
     for (path, value) in [
         (
             "pictures",
@@ -399,49 +411,53 @@ fn what_the_law_wants_and_is_missing_is_named() {
         ("gross_grams", json!(550)),
         ("identifiers", json!({"manufacturer": "S-1"})),
     ] {
-        whole = but(whole, path, value);
+        whole = with_field(whole, path, value);
     }
     assert_eq!(missing(&whole), []);
     // The cover has no tariff code; its own number and GTIN are its identifiers.
-    let cover = seen(&world, "2026-03-01");
+    let cover = view_on(&world, "2026-03-01");
     assert!(cover.missing.iter().any(|missing| missing.what == Tariff));
     assert_eq!(cover.identifiers.merchant.as_deref(), Some("COVER"));
     assert_eq!(cover.identifiers.standard.as_deref(), Some("04006381333931"));
 }
 
 #[test]
-fn a_review_is_shown_with_its_reply_and_the_order_that_bears_it_out() {
-    let world = tell_in(World::with(&["M", "C", "B"]), reviews());
-    let reviews = seen(&world, "2026-03-01").reviews;
+fn review_view_includes_reply_and_order() {
+    let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), reviews());
+    let reviews = view_on(&world, "2026-03-01").reviews;
     let [review] = &reviews[..] else { panic!("{reviews:?}") };
     assert_eq!((review.stars, review.reply.is_some()), (4, true));
     assert_eq!(
         (&review.subject, review.order.as_str()),
-        (&reviewed(), world.subject(ORDER).as_str())
+        (&review_subject(), world.subject(ORDER).as_str())
     );
 }
 
-/// The longest of everything; `World::say` measures the state.
+/// Every member has its maximum length; submitting the record checks the state size.
 #[test]
-fn the_fullest_page_stays_within_the_limit() {
-    let mut world = tell_in(World::with(&["M", "C", "B"]), story("before", vec![]));
+fn largest_listing_state_fits_size_limit() {
+    let mut world = run_scenario_in(World::with_parties(&["M", "C", "B"]), scenario("before", vec![]));
     let long = |n: usize, of: usize| format!("{n:02}") + &"\u{1F600}".repeat(of - 2);
-    let words = |n: usize, of: usize| json!({"en": long(n, of), "zh": long(n + 30, of), "de": long(n + 60, of)});
+    let texts = |n: usize, of: usize| json!({"en": long(n, of), "zh": long(n + 30, of), "de": long(n + 60, of)});
     let claims: Vec<Value> = (0..12)
         .map(|n| {
             let lot = lot(&("货".repeat(13) + &n.to_string()), "COVER", amount(1, "H87"));
-            world.say("", "M", "supply-chain.lot-made", lot).unwrap();
+            world.submit("", "M", "supply-chain.lot-made", lot).unwrap();
             let encoded = "%E8%B4%A7".repeat(13) + &n.to_string();
             json!({"about": "environment", "text": {"en": "x"}, "evidence": format!("lot:@M:{encoded}")})
         })
         .collect();
-    let materials: Vec<Value> = (0..12).map(|n| json!({"name": words(n, 50), "percent": 8})).collect();
-    let full = but(but(page(), "claims", json!(claims)), "materials", json!(materials));
-    let full = but(full, "brand", json!(long(99, 60)));
-    world.say("", "M", "marketplace.listed", listed(full)).unwrap();
+    let materials: Vec<Value> = (0..12).map(|n| json!({"name": texts(n, 50), "percent": 8})).collect();
+    let full = with_field(
+        with_field(page(), "claims", json!(claims)),
+        "materials",
+        json!(materials),
+    );
+    let full = with_field(full, "brand", json!(long(99, 60)));
+    world.submit("", "M", "marketplace.listed", listed(full)).unwrap();
     assert!(world.state(LISTING).to_canonical().len() > 12_000);
     let State::Listing(state) = world.state(LISTING) else {
         panic!("not a listing")
     };
-    assert_eq!(state.words().count(), 37);
+    assert_eq!(state.search_terms().count(), 37);
 }

@@ -1,30 +1,30 @@
-//! Orders: how they come about, and change.
+//! Scenarios for creating, changing and cancelling orders.
 
-use super::{but_in, came, days_pass, is, received, step, story};
-use crate::supply_chain::tests::{but, product};
+use super::{advance_days, expect_state, override_step, receipt, scenario, step, steps_to_receipt};
+use crate::supply_chain::tests::{product, with_field};
 use crate::testing::trade::{self, ORDER, SHIPMENT, covers, delivery};
-use crate::testing::{Step, Story, amount, day, party, place, profile};
+use crate::testing::{Scenario, Step, amount, day, party, place, profile};
 use serde_json::{Value, json};
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
-        quoted(),
-        quotation_runs_out(),
-        order_runs_out(),
+        quotation_accepted(),
+        quotation_expires(),
+        order_expires(),
         counter_offer(),
-        taken_back(),
-        forms(),
-        full(),
-        changed(),
-        changed_away(),
+        enquiry_withdrawn(),
+        malformed_orders(),
+        order_size_limit(),
+        agreed_changes(),
+        change_after_receipt(),
         cancelled_too_late(),
-        late_by_change(),
-        in_vain(),
-        there(),
-        renamed(),
-        not_fetched(),
-        partner(),
-        partner_of_another(),
+        retroactive_change(),
+        cancelled_for_non_delivery(),
+        cancellation_needs_count(),
+        delivered_under_other_name(),
+        goods_never_collected(),
+        keyless_partner(),
+        partner_resolves_to_author(),
     ]
 }
 
@@ -34,19 +34,19 @@ fn prices(line: i64) -> Value {
 
 fn enquired() -> Vec<Step> {
     let body = json!({"number": "A1", "seller": "@M", "lines": covers(20), "delivery": delivery()});
-    let mut steps = trade::before();
+    let mut steps = trade::setup();
     steps.push(step("enquired", "B", "enquired", body, ""));
     steps
 }
 
-fn quotation(many: i64) -> Value {
-    json!({"order": ORDER, "lines": covers(many), "delivery": delivery(), "until": "2026-03-08T12:00:00.000Z",
-        "periods": {"payment": 30, "withdrawal": 0}, "~": prices(many * 2_000)})
+fn quotation(count: i64) -> Value {
+    json!({"order": ORDER, "lines": covers(count), "delivery": delivery(), "until": "2026-03-08T12:00:00.000Z",
+        "periods": {"payment": 30, "withdrawal": 0}, "~": prices(count * 2_000)})
 }
 
-/// The order that takes a quotation.
-fn taking(quotation: &str, many: i64) -> Value {
-    json!({"number": "A1", "seller": "@M", "lines": covers(many), "delivery": delivery(),
+/// An order body that accepts a quotation.
+fn order_on_quotation(quotation: &str, count: i64) -> Value {
+    json!({"number": "A1", "seller": "@M", "lines": covers(count), "delivery": delivery(),
         "periods": {"payment": 30, "withdrawal": 0}, "quotation": format!("#{quotation}")})
 }
 
@@ -54,82 +54,102 @@ fn accepted(offer: &str, prices: &str) -> Value {
     json!({"order": ORDER, "offer": format!("#{offer}"), "prices": format!("%{prices}.prices")})
 }
 
-fn quoted() -> Story {
-    let take = |path: &str, value: Value, rule| step("", "B", "ordered", but(taking("new", 18), path, value), rule);
+fn quotation_accepted() -> Scenario {
+    let take = |path: &str, value: Value, rule| {
+        step(
+            "",
+            "B",
+            "ordered",
+            with_field(order_on_quotation("new", 18), path, value),
+            rule,
+        )
+    };
     let more = vec![
         step("", "C", "quoted", quotation(20), "marketplace.not-seller"),
         step(
             "",
             "M",
             "quoted",
-            but(quotation(20), "~", json!({})),
+            with_field(quotation(20), "~", json!({})),
             "marketplace.prices",
         ),
         step("old", "M", "quoted", quotation(20), ""),
         step("new", "M", "quoted", quotation(18), ""),
-        step("", "B", "ordered", taking("old", 20), "marketplace.offer-gone"),
+        step(
+            "",
+            "B",
+            "ordered",
+            order_on_quotation("old", 20),
+            "marketplace.offer-gone",
+        ),
         take("lines", covers(20), "marketplace.as-quoted"),
         take("seller", json!("@C"), "marketplace.as-quoted"),
         take("periods.payment", json!(60), "marketplace.as-quoted"),
         take("~", prices(1), "marketplace.as-quoted"),
-        step("order", "B", "ordered", taking("new", 18), ""),
+        step("order", "B", "ordered", order_on_quotation("new", 18), ""),
         step("", "M", "accepted", accepted("order", "old"), "marketplace.prices"),
         step("", "M", "accepted", accepted("new", "new"), "marketplace.offer-gone"),
         step("", "B", "accepted", accepted("order", "new"), "marketplace.not-seller"),
         step("", "M", "accepted", accepted("order", "new"), ""),
-        is(ORDER, "/stage", json!("agreed")),
-        is(ORDER, "/periods/payment", json!(30)),
+        expect_state(ORDER, "/stage", json!("agreed")),
+        expect_state(ORDER, "/periods/payment", json!(30)),
         step("", "M", "quoted", quotation(20), "marketplace.stage"),
     ];
-    story("a quotation is taken as it stands", enquired(), more)
+    scenario("a quotation is taken as it stands", enquired(), more)
 }
 
-fn quotation_runs_out() -> Story {
+fn quotation_expires() -> Scenario {
     let more = vec![
         step("old", "M", "quoted", quotation(20), ""),
-        days_pass(8),
-        step("", "B", "ordered", taking("old", 20), "marketplace.offer-over"),
+        advance_days(8),
+        step(
+            "",
+            "B",
+            "ordered",
+            order_on_quotation("old", 20),
+            "marketplace.offer-over",
+        ),
         step("", "M", "quoted", quotation(20), "marketplace.offer-over"),
         step(
             "new",
             "M",
             "quoted",
-            but(quotation(20), "until", json!("2026-03-20T12:00:00.000Z")),
+            with_field(quotation(20), "until", json!("2026-03-20T12:00:00.000Z")),
             "",
         ),
-        step("", "B", "ordered", taking("new", 20), ""),
+        step("", "B", "ordered", order_on_quotation("new", 20), ""),
     ];
-    story("a quotation holds until the time it names", enquired(), more)
+    scenario("a quotation holds until the time it names", enquired(), more)
 }
 
-fn order_runs_out() -> Story {
+fn order_expires() -> Scenario {
     let until = json!("2026-03-03T12:00:00.000Z");
-    let mut steps = but_in(trade::agreed(), "ordered", "until", until.clone());
+    let mut steps = override_step(trade::agreed(), "ordered", "until", until.clone());
     let (accepted, ordered) = (steps.pop().unwrap(), steps.last().unwrap().3.clone());
-    let again = but(ordered, "number", json!("A2"));
+    let again = with_field(ordered, "number", json!("A2"));
     let more = vec![
-        days_pass(3),
+        advance_days(3),
         Step("", "M", accepted.2, accepted.3, "marketplace.offer-over"),
         step("", "B", "ordered", again, "marketplace.offer-over"),
         step("", "B", "declined", json!({"order": ORDER}), ""),
     ];
-    story("a seller that answers when it likes binds nobody", steps, more)
+    scenario("a seller that answers when it likes binds nobody", steps, more)
 }
 
-fn counter_offer() -> Story {
+fn counter_offer() -> Scenario {
     let mut steps = trade::agreed();
     steps.pop();
     let more = vec![
         step("quoted", "M", "quoted", quotation(15), ""),
         step("", "M", "accepted", accepted("ordered", "ordered"), "marketplace.stage"),
-        step("order", "B", "ordered", taking("quoted", 15), ""),
+        step("order", "B", "ordered", order_on_quotation("quoted", 15), ""),
         step("", "M", "accepted", accepted("order", "quoted"), ""),
-        is(ORDER, "/lines/0/quantity/value", json!(15)),
+        expect_state(ORDER, "/lines/0/quantity/value", json!(15)),
     ];
-    story("who cannot deliver what was ordered offers what it can", steps, more)
+    scenario("who cannot deliver what was ordered offers what it can", steps, more)
 }
 
-fn taken_back() -> Story {
+fn enquiry_withdrawn() -> Scenario {
     let decline = |who, rule| step("", who, "declined", json!({"order": ORDER}), rule);
     let more = vec![
         decline("C", "marketplace.stranger"),
@@ -137,14 +157,14 @@ fn taken_back() -> Story {
         step("", "M", "quoted", quotation(20), "marketplace.stage"),
         decline("M", "marketplace.stage"),
     ];
-    story("an enquiry that nobody answers is taken back", enquired(), more)
+    scenario("an enquiry that nobody answers is taken back", enquired(), more)
 }
 
-fn forms() -> Story {
+fn malformed_orders() -> Scenario {
     let body = json!({"number": "A2", "seller": "@M", "lines": covers(20), "delivery": delivery()});
-    let wrong = |path: &str, value: Value, rule| step("", "B", "ordered", but(body.clone(), path, value), rule);
-    let line = |share: Option<u32>| but(covers(1)[0].clone(), "share", json!(share));
-    let yarn = but(line(Some(5_000)), "product", json!("product:@M:YARN"));
+    let wrong = |path: &str, value: Value, rule| step("", "B", "ordered", with_field(body.clone(), path, value), rule);
+    let line = |share: Option<u32>| with_field(covers(1)[0].clone(), "share", json!(share));
+    let yarn = with_field(line(Some(5_000)), "product", json!("product:@M:YARN"));
     let more = vec![
         wrong("seller", json!("@B"), "marketplace.same-sides"),
         wrong("lines", json!([covers(1)[0], covers(2)[0]]), "marketplace.line-twice"),
@@ -152,19 +172,19 @@ fn forms() -> Story {
         wrong("lines.0.quantity.unit", json!("KGM"), "marketplace.unit-differs"),
         wrong("periods", json!({"payment": 181, "withdrawal": 0}), "shared.range"),
         wrong("periods", json!({"payment": 0, "withdrawal": 6}), "shared.range"),
-        step("", "B", "received", came(SHIPMENT, 2, 3), "marketplace.rejected"),
+        step("", "B", "received", receipt(SHIPMENT, 2, 3), "marketplace.rejected"),
     ];
-    story("orders have a form that can be reckoned with", trade::before(), more)
+    scenario("orders have a form that can be reckoned with", trade::setup(), more)
 }
 
-/// Numbers so long that 15 products do not fit with all that may come of them.
-fn full() -> Story {
+/// Product numbers so long that 15 lines exceed the order's byte budget.
+fn order_size_limit() -> Scenario {
     let name = |i: usize| "货".repeat(14) + &format!("{i:06}");
     let subject = |i| ledger::Subject::owned("product", &party("M"), &name(i)).unwrap();
     let line = |i| json!({"product": subject(i), "quantity": amount(1, "H87")});
-    let lines = |many: usize| -> Value { (0..many).map(line).collect() };
-    let order = |many| json!({"number": "A2", "seller": "@M", "lines": lines(many), "delivery": delivery()});
-    let mut steps = trade::before();
+    let lines = |count: usize| -> Value { (0..count).map(line).collect() };
+    let order = |count| json!({"number": "A2", "seller": "@M", "lines": lines(count), "delivery": delivery()});
+    let mut steps = trade::setup();
     let defined = |i| Step("", "M", "supply-chain.product-defined", product(&name(i), "H87"), "");
     steps.extend((0..15).map(defined));
     let more = vec![
@@ -172,7 +192,7 @@ fn full() -> Story {
         step("", "B", "ordered", order(15), "marketplace.order-full"),
         step("", "B", "ordered", order(14), ""),
     ];
-    story("an order says when it is full", steps, more)
+    scenario("an order says when it is full", steps, more)
 }
 
 fn change(change: Value) -> Value {
@@ -181,12 +201,12 @@ fn change(change: Value) -> Value {
 
 fn answer(offer: &str, agreed: Option<Value>) -> Value {
     let answer = json!({"order": ORDER, "offer": format!("#{offer}")});
-    agreed.map_or(answer.clone(), |agreed| but(answer, "agreed", agreed))
+    agreed.map_or(answer.clone(), |agreed| with_field(answer, "agreed", agreed))
 }
 
-fn changed() -> Story {
+fn agreed_changes() -> Scenario {
     let (fewer, more) = (json!({"lines": covers(10)}), json!({"lines": covers(30)}));
-    let offered = but(change(fewer.clone()), "~", prices(20_000));
+    let offered = with_field(change(fewer.clone()), "~", prices(20_000));
     let more = vec![
         step(
             "",
@@ -219,8 +239,8 @@ fn changed() -> Story {
             "marketplace.offer-gone",
         ),
         step("", "M", "change-answered", answer("fewer", Some(fewer)), ""),
-        is(ORDER, "/lines/0/quantity/value", json!(10)),
-        is(ORDER, "/prices", json!("%fewer.prices")),
+        expect_state(ORDER, "/lines/0/quantity/value", json!(10)),
+        expect_state(ORDER, "/prices", json!("%fewer.prices")),
         step("cancel", "M", "change-offered", change(json!({"cancel": {}})), ""),
         step("", "M", "change-answered", answer("cancel", None), ""),
         step("cancel", "M", "change-offered", change(json!({"cancel": {}})), ""),
@@ -231,28 +251,36 @@ fn changed() -> Story {
             answer("cancel", Some(json!({"cancel": {}}))),
             "",
         ),
-        is(ORDER, "/stage", json!("cancelled")),
+        expect_state(ORDER, "/stage", json!("cancelled")),
     ];
-    story("what binds both is changed by both", trade::agreed(), more)
+    scenario("what binds both is changed by both", trade::agreed(), more)
 }
 
-fn changed_away() -> Story {
+fn change_after_receipt() -> Scenario {
     let yarn = json!({"lines": [{"product": "product:@M:YARN", "quantity": amount(1, "KGM")}]});
-    let offer = |body, rule| step("", "M", "change-offered", but(change(body), "~", prices(1)), rule);
+    let offer = |body, rule| {
+        step(
+            "",
+            "M",
+            "change-offered",
+            with_field(change(body), "~", prices(1)),
+            rule,
+        )
+    };
     let more = vec![
         offer(yarn, "marketplace.came-already"),
         offer(json!({"cancel": {}}), "marketplace.came-already"),
         offer(json!({"lines": covers(18)}), ""),
     ];
-    story("what has come cannot be changed away", received(), more)
+    scenario("what has come cannot be changed away", steps_to_receipt(), more)
 }
 
-fn cancelled_too_late() -> Story {
+fn cancelled_too_late() -> Scenario {
     let cancel = json!({"cancel": {}});
     let mut steps = trade::packed();
     steps.push(step("cancel", "M", "change-offered", change(cancel.clone()), ""));
-    steps.extend(trade::carried(19));
-    steps.push(step("", "B", "received", came(SHIPMENT, 20, 0), ""));
+    steps.extend(trade::transported(19));
+    steps.push(step("", "B", "received", receipt(SHIPMENT, 20, 0), ""));
     let more = vec![
         step(
             "",
@@ -262,24 +290,25 @@ fn cancelled_too_late() -> Story {
             "marketplace.came-already",
         ),
         step("", "B", "change-answered", answer("cancel", None), ""),
-        is(ORDER, "/change", json!(null)),
+        expect_state(ORDER, "/change", json!(null)),
     ];
-    story("goods that came in the meantime stand against a change", steps, more)
+    scenario("goods that came in the meantime stand against a change", steps, more)
 }
 
-/// All has come in time. A credit file and a contract would reckon the days since January for what is agreed on in March.
-fn late_by_change() -> Story {
+/// Everything arrived on time. A change agreed in March must not make credit file and contract count days late since
+/// January.
+fn retroactive_change() -> Scenario {
     let to = |incoterm: &str, to: &str, by: &str| json!({"delivery": {"incoterm": incoterm, "place": place(to), "by": format!("2026-{by}T12:00:00.000Z")}});
     let offer = |label, what: &Value, rule| step(label, "B", "change-offered", change(what.clone()), rule);
     let agree = |label: &str, what: Value| step("", "M", "change-answered", answer(label, Some(what)), "");
-    let lines = |many, rule| {
-        let lines = but(change(json!({"lines": covers(many)})), "~", prices(50_000));
+    let lines = |count, rule| {
+        let lines = with_field(change(json!({"lines": covers(count)})), "~", prices(50_000));
         step("", "B", "change-offered", lines, rule)
     };
     let (fetched, later) = (to("FOB", "DEDUI", "01-25"), to("DAP", "DEHAM", "04-10"));
     let mut steps = trade::packed();
-    steps.extend(trade::carried(19));
-    steps.push(step("", "B", "received", came(SHIPMENT, 22, 0), ""));
+    steps.extend(trade::transported(19));
+    steps.push(step("", "B", "received", receipt(SHIPMENT, 22, 0), ""));
     let more = vec![
         lines(23, "marketplace.day-passed"),
         lines(22, ""),
@@ -292,60 +321,60 @@ fn late_by_change() -> Story {
         agree("later", later),
         lines(23, ""),
     ];
-    story("nobody is made late by a change", steps, more)
+    scenario("nobody is made late by a change", steps, more)
 }
 
-fn in_vain() -> Story {
+fn cancelled_for_non_delivery() -> Scenario {
     let by = json!("2026-03-10T12:00:00.000Z");
-    let steps = but_in(trade::packed(), "ordered", "delivery.by", by);
+    let steps = override_step(trade::packed(), "ordered", "delivery.by", by);
     let decline = |who, rule| step("", who, "declined", json!({"order": ORDER}), rule);
-    let mut more = vec![decline("B", "marketplace.bound"), days_pass(39)];
+    let mut more = vec![decline("B", "marketplace.bound"), advance_days(39)];
     more.push(decline("M", "marketplace.bound"));
-    more.push(days_pass(1));
+    more.push(advance_days(1));
     more.push(decline("B", ""));
-    more.push(is(ORDER, "/stage", json!("cancelled")));
-    // The goods come after all, and can go back.
-    more.extend(trade::carried(25));
-    more.push(step("", "B", "received", came(SHIPMENT, 20, 0), ""));
-    story("nobody waits for ever", steps, more)
+    more.push(expect_state(ORDER, "/stage", json!("cancelled")));
+    // The goods still arrive after the cancellation and can be returned.
+    more.extend(trade::transported(25));
+    more.push(step("", "B", "received", receipt(SHIPMENT, 20, 0), ""));
+    scenario("nobody waits for ever", steps, more)
 }
 
-/// Goods have come, and 30 days after the last moment nobody has counted them.
+/// The goods have arrived but are still uncounted 30 days after the deadline.
 fn uncounted() -> Vec<Step> {
     let mut steps = trade::packed();
-    steps.extend(trade::carried(19));
+    steps.extend(trade::transported(19));
     steps
 }
 
-/// B lets the order go, once it has counted nothing.
-fn let_go() -> Vec<Step> {
+/// B can cancel only after recording a receipt of zero.
+fn buyer_cancels() -> Vec<Step> {
     let decline = |rule| step("", "B", "declined", json!({"order": ORDER}), rule);
     vec![
         decline("marketplace.uncounted"),
-        step("", "B", "received", came(SHIPMENT, 0, 0), ""),
+        step("", "B", "received", receipt(SHIPMENT, 0, 0), ""),
         decline(""),
     ]
 }
 
-fn there() -> Story {
-    story(
+fn cancellation_needs_count() -> Scenario {
+    scenario(
         "who lets go in vain says first that nothing came",
         uncounted(),
-        let_go(),
+        buyer_cancels(),
     )
 }
 
-/// C delivers the goods at the gate of the warehouse that the order names.
-pub(super) fn at_the_gate() -> Vec<Step> {
+/// C delivers the goods to the ordered warehouse under a different place name.
+pub(super) fn delivered_at_gate() -> Vec<Step> {
     let gate = || json!({"name": "Duisburg, gate 3"});
-    let steps = but_in(
+    let steps = override_step(
         trade::packed(),
         "ordered",
         "delivery.place",
         json!({"name": "Warehouse 3"}),
     );
-    let mut steps = but_in(steps, "planned", "legs.1.to", gate());
-    let says = |label, who, kind, on, place: Value, more: Value| {
+    let mut steps = override_step(steps, "planned", "legs.1.to", gate());
+    let event_step = |label, who, kind, on, place: Value, more: Value| {
         let mut body = json!({"shipment": SHIPMENT, "place": place, "at": day(on)});
         body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         Step(label, who, kind, body, "")
@@ -354,26 +383,26 @@ pub(super) fn at_the_gate() -> Vec<Step> {
     let to_c = json!({"to": {"party": "@C"}, "packages": 1});
     let taken = json!({"shipment": SHIPMENT, "offer": "#to-c", "at": day(10), "packages": 1});
     steps.extend([
-        says("to-c", "M", "logistics.handover-offered", 10, place("CNXIA"), to_c),
+        event_step("to-c", "M", "logistics.handover-offered", 10, place("CNXIA"), to_c),
         Step("", "C", "logistics.handover-accepted", taken, ""),
-        says("", "C", "logistics.departed", 10, place("CNXIA"), rail.clone()),
-        says("", "C", "logistics.arrived", 19, gate(), rail),
-        says("", "C", "logistics.delivered", 19, gate(), one),
+        event_step("", "C", "logistics.departed", 10, place("CNXIA"), rail.clone()),
+        event_step("", "C", "logistics.arrived", 19, gate(), rail),
+        event_step("", "C", "logistics.delivered", 19, gate(), one),
     ]);
     steps
 }
 
-fn renamed() -> Story {
-    story(
+fn delivered_under_other_name() -> Scenario {
+    scenario(
         "goods that are delivered are there, whatever their place is called",
-        at_the_gate(),
-        let_go(),
+        delivered_at_gate(),
+        buyer_cancels(),
     )
 }
 
-fn not_fetched() -> Story {
+fn goods_never_collected() -> Scenario {
     let more = vec![step("", "M", "declined", json!({"order": ORDER}), "")];
-    story(
+    scenario(
         "a seller does not wait for ever that its goods are taken",
         uncounted(),
         more,
@@ -385,8 +414,9 @@ fn entered() -> Vec<Step> {
     let partner = json!({"partner": "partner:@M:Y"});
     let body = json!({"number": "E1", "buyer": partner, "seller": {"party": "@M"}, "lines": covers(20),
         "delivery": delivery()});
-    let enter = |path: &str, value: Value, rule| step("", "M", "order-entered", but(body.clone(), path, value), rule);
-    let mut steps = trade::before();
+    let enter =
+        |path: &str, value: Value, rule| step("", "M", "order-entered", with_field(body.clone(), path, value), rule);
+    let mut steps = trade::setup();
     steps.extend([
         enter("seller", partner.clone(), "marketplace.same-sides"),
         enter("seller", json!({"party": "@C"}), "marketplace.entered-for"),
@@ -398,8 +428,8 @@ fn entered() -> Vec<Step> {
 
 const ENTERED: &str = "order:@M:E1";
 
-fn partner() -> Story {
-    let about = |body: Value| but(body, "order", json!(ENTERED));
+fn keyless_partner() -> Scenario {
+    let about = |body: Value| with_field(body, "order", json!(ENTERED));
     let fewer = json!({"lines": covers(10)});
     let confirm = |rule| {
         let body = json!({"order": ENTERED, "record": "#entered", "partner": "partner:@M:Y"});
@@ -410,7 +440,7 @@ fn partner() -> Story {
     let plan = json!({"number": "E1", "consignor": {"party": "@M"}, "consignee": {"partner": "partner:@M:Y"},
         "orders": [ENTERED], "legs": [leg]});
     let more = vec![
-        is(ENTERED, "/tells", json!([])),
+        expect_state(ENTERED, "/tells", json!([])),
         step("fewer", "M", "change-offered", about(change(fewer.clone())), ""),
         step(
             "",
@@ -420,14 +450,14 @@ fn partner() -> Story {
             "",
         ),
         Step("", "M", "logistics.shipment-planned", plan, ""),
-        step("", "M", "received", about(came("shipment:@M:E1", 10, 0)), ""),
+        step("", "M", "received", about(receipt("shipment:@M:E1", 10, 0)), ""),
         confirm("marketplace.confirm-unknown"),
         Step("", "M", "parties.partner-linked", link, ""),
         confirm(""),
         confirm("marketplace.confirm-unknown"),
-        is(ENTERED, "/buyer/party", json!("@B")),
-        is(ENTERED, "/tells", json!(["credit:@M:self", "credit:@B:self"])),
-        is("credit:@M:self", "/since", json!("2026-03-01T12:00:00.000Z")),
+        expect_state(ENTERED, "/buyer/party", json!("@B")),
+        expect_state(ENTERED, "/tells", json!(["credit:@M:self", "credit:@B:self"])),
+        expect_state("credit:@M:self", "/since", json!("2026-03-01T12:00:00.000Z")),
         step("more", "M", "change-offered", about(change(fewer.clone())), ""),
         step(
             "",
@@ -438,14 +468,14 @@ fn partner() -> Story {
         ),
         step("", "B", "change-answered", about(answer("more", Some(fewer))), ""),
     ];
-    story(
+    scenario(
         "for a partner without a key the other side speaks, until it has one",
         entered(),
         more,
     )
 }
 
-fn partner_of_another() -> Story {
+fn partner_resolves_to_author() -> Scenario {
     let named = json!({"number": "X", "profile": profile("X")});
     let body = json!({"number": "E1", "buyer": {"partner": "partner:@B:X"}, "seller": {"party": "@M"},
         "lines": covers(20), "delivery": delivery()});
@@ -462,5 +492,5 @@ fn partner_of_another() -> Story {
         ),
         step("", "M", "confirmed", confirmed, "marketplace.same-sides"),
     ];
-    story("nobody trades with itself under another name", trade::before(), more)
+    scenario("nobody trades with itself under another name", trade::setup(), more)
 }

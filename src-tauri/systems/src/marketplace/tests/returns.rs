@@ -1,35 +1,35 @@
-//! Goods that go back.
+//! Scenarios for returns, withdrawals and refunds.
 
-use super::{but_in, days_pass, is, received, step, story};
+use super::{advance_days, expect_state, override_step, scenario, step, steps_to_receipt};
 use crate::RuleSet;
-use crate::supply_chain::tests::but;
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
-use crate::testing::{Step, Story, World, amount, day, place, tell_in};
+use crate::testing::{Scenario, Step, World, amount, day, place, run_scenario_in};
 use serde_json::{Value, json};
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
-        part(),
+        partial_return(),
         withdrawn(),
         withdrawn_late(),
-        without_the_right(),
-        no_more_than_came(),
-        kept(),
-        cheaper(),
-        too_many(),
-        nothing_of_others(),
-        one_at_a_time(),
-        each_by_itself(),
-        never_gone(),
+        no_withdrawal_right(),
+        return_exceeds_receipt(),
+        buyer_cancels_return(),
+        price_reduction(),
+        open_return_limit(),
+        only_buyer_returns(),
+        no_change_during_return(),
+        one_return_per_shipment(),
+        fake_return_shipment(),
         counted_late(),
-        empty(),
-        by_the_seller_alone(),
+        zero_receipt(),
+        delivery_reported_by_seller(),
         never_refunded(),
     ]
 }
 
-fn ask(label: &'static str, many: i64, reason: &str, rule: &'static str) -> Step {
-    let lines = json!([{"product": "product:@M:COVER", "quantity": amount(many, "H87")}]);
+fn request_return(label: &'static str, count: i64, reason: &str, rule: &'static str) -> Step {
+    let lines = json!([{"product": "product:@M:COVER", "quantity": amount(count, "H87")}]);
     let body = json!({"order": ORDER, "lines": lines, "reason": reason});
     step(label, "B", "return-asked", body, rule)
 }
@@ -47,45 +47,48 @@ fn refund(request: &str, share: u32, shipment: Option<&str>, rule: &'static str)
     step("", "M", "return-closed", body, rule)
 }
 
-/// Whether the refund of a return came.
-fn money(who: &'static str, came: bool, rule: &'static str) -> Step {
-    let body = json!({"order": ORDER, "request": "#asked", "came": came});
+/// A step that confirms or denies receiving the refund.
+fn answer_refund(who: &'static str, received: bool, rule: &'static str) -> Step {
+    let body = json!({"order": ORDER, "request": "#asked", "came": received});
     step("", who, "refund-answered", body, rule)
 }
 
-/// M says that it has refunded, and has not.
-fn never_refunded() -> Story {
+/// M reports a refund that it has not paid.
+fn never_refunded() -> Scenario {
     let more = vec![
-        ask("asked", 2, "defect", ""),
-        money("B", false, "marketplace.not-refunded"),
+        request_return("asked", 2, "defect", ""),
+        answer_refund("B", false, "marketplace.not-refunded"),
         refund("asked", 10_000, None, ""),
         answer("B", "asked", false, "marketplace.return-gone"),
-        money("M", true, "marketplace.not-buyer"),
-        money("B", false, ""),
-        is(ORDER, "/returns/0/stage", json!("unpaid")),
-        money("B", true, ""),
-        is(ORDER, "/returns", json!([])),
-        money("B", false, "marketplace.not-refunded"),
+        answer_refund("M", true, "marketplace.not-buyer"),
+        answer_refund("B", false, ""),
+        expect_state(ORDER, "/returns/0/stage", json!("unpaid")),
+        answer_refund("B", true, ""),
+        expect_state(ORDER, "/returns", json!([])),
+        answer_refund("B", false, "marketplace.not-refunded"),
     ];
-    story("that a refund came says who gets it", received(), more)
+    scenario("that a refund came says who gets it", steps_to_receipt(), more)
 }
 
-const BACK: &str = "shipment:@B:BACK";
+const RETURN_SHIPMENT: &str = "shipment:@B:BACK";
 
-/// Two covers go back one by one, with one shipment.
-fn each_by_itself() -> Story {
-    let mut more = vec![ask("first", 1, "defect", ""), ask("second", 1, "defect", "")];
+/// Two returns of one cover each share one shipment.
+fn one_return_per_shipment() -> Scenario {
+    let mut more = vec![
+        request_return("first", 1, "defect", ""),
+        request_return("second", 1, "defect", ""),
+    ];
     more.extend(sent_back(2));
     more.extend([
-        refund("first", 5_000, Some(BACK), ""),
-        refund("second", 0, Some(BACK), "marketplace.not-back"),
+        refund("first", 5_000, Some(RETURN_SHIPMENT), ""),
+        refund("second", 0, Some(RETURN_SHIPMENT), "marketplace.not-back"),
         refund("second", 10_000, None, ""),
     ]);
-    story("what came back closes one return", received(), more)
+    scenario("what came back closes one return", steps_to_receipt(), more)
 }
 
-/// M sends itself a cover of its own and calls it the one that B still has.
-fn never_gone() -> Story {
+/// M ships itself one of its own covers and passes it off as B's return.
+fn fake_return_shipment() -> Scenario {
     let mut plan = trade::plan_and_pack().remove(0).3;
     (plan["number"], plan["consignor"], plan["consignee"]) =
         (json!("FAKE"), json!({"party": "@B"}), json!({"party": "@M"}));
@@ -93,10 +96,10 @@ fn never_gone() -> Story {
     let packages = json!([{"mark": "1", "kind": "CT", "contents": contents}]);
     let at = |path: &str, value: Value| {
         let body = json!({"shipment": "shipment:@M:FAKE", "place": place("DEDUI"), "at": day(27)});
-        but(body, path, value)
+        with_field(body, path, value)
     };
     let more = vec![
-        ask("asked", 1, "withdrawal", ""),
+        request_return("asked", 1, "withdrawal", ""),
         Step("", "M", "logistics.shipment-planned", plan, ""),
         Step("", "M", "logistics.packed", at("packages", packages), ""),
         Step("", "M", "logistics.departed", at("mode", json!("rail")), ""),
@@ -104,81 +107,85 @@ fn never_gone() -> Story {
         Step("", "M", "logistics.delivered", at("packages", json!(1)), ""),
         refund("asked", 0, Some("shipment:@M:FAKE"), "marketplace.not-back"),
     ];
-    story("goods come back from who has them", withdrawable(), more)
+    scenario(
+        "goods come back from who has them",
+        steps_with_withdrawal_period(),
+        more,
+    )
 }
 
 /// The trade in which B counts the goods ten days after they were delivered.
 fn counted_after_ten_days(mut steps: Vec<Step>) -> Vec<Step> {
     let counted = steps.pop();
-    steps.push(days_pass(10));
+    steps.push(advance_days(10));
     steps.extend(counted);
     steps
 }
 
-fn counted_late() -> Story {
+fn counted_late() -> Scenario {
     let more = vec![
-        days_pass(5),
-        ask("in-time", 1, "withdrawal", ""),
-        is(ORDER, "/returns/0/stage", json!("agreed")),
-        days_pass(1),
-        ask("late", 1, "withdrawal", ""),
-        is(ORDER, "/returns/1/stage", json!("asked")),
+        advance_days(5),
+        request_return("in-time", 1, "withdrawal", ""),
+        expect_state(ORDER, "/returns/0/stage", json!("agreed")),
+        advance_days(1),
+        request_return("late", 1, "withdrawal", ""),
+        expect_state(ORDER, "/returns/1/stage", json!("asked")),
     ];
-    let steps = counted_after_ten_days(withdrawable());
-    story("who counts late has no longer to withdraw", steps, more)
+    let steps = counted_after_ten_days(steps_with_withdrawal_period());
+    scenario("who counts late has no longer to withdraw", steps, more)
 }
 
-/// M says that the goods are there, and B finds none until two weeks later.
-fn empty() -> Story {
-    let mut steps = withdrawable();
+/// M reports the arrival, but B finds no goods until two weeks later.
+fn zero_receipt() -> Scenario {
+    let mut steps = steps_with_withdrawal_period();
     let counted = steps.pop().unwrap();
-    // Instead of the handover to B.
+    // Drop the handover to B.
     steps.truncate(steps.len() - 3);
-    let none = but(counted.3.clone(), "lines", super::counted(0, 0));
-    let found = but(counted.3, "instead", super::counted(0, 0));
+    let none = with_field(counted.3.clone(), "lines", super::receipt_lines(0, 0));
+    let found = with_field(counted.3, "instead", super::receipt_lines(0, 0));
     let more = vec![
         step("", "B", "received", none, ""),
-        is(ORDER, "/came", json!(null)),
-        days_pass(15),
+        expect_state(ORDER, "/came", json!(null)),
+        advance_days(15),
         step("", "B", "received", found, ""),
-        is(ORDER, "/came", json!("2026-03-16T12:00:00.000Z")),
+        expect_state(ORDER, "/came", json!("2026-03-16T12:00:00.000Z")),
     ];
-    story("nobody withdraws from goods that are not there", steps, more)
+    scenario("nobody withdraws from goods that are not there", steps, more)
 }
 
-fn by_the_seller_alone() -> Story {
+fn delivery_reported_by_seller() -> Scenario {
     let delivered = json!({"shipment": SHIPMENT, "place": place("DEDUI"), "at": day(26), "packages": 1});
-    let mut steps = withdrawable();
+    let mut steps = steps_with_withdrawal_period();
     let counted = steps.pop();
-    // Instead of the handover to B.
+    // Drop the handover to B.
     steps.truncate(steps.len() - 3);
     steps.push(Step("", "M", "logistics.delivered", delivered, ""));
     steps.extend(counted);
     let more = vec![
-        days_pass(15),
-        ask("in-time", 1, "withdrawal", ""),
-        is(ORDER, "/returns/0/stage", json!("agreed")),
+        advance_days(15),
+        request_return("in-time", 1, "withdrawal", ""),
+        expect_state(ORDER, "/returns/0/stage", json!("agreed")),
     ];
     let steps = counted_after_ten_days(steps);
-    story("a seller's word alone takes no day from the buyer", steps, more)
+    scenario("a seller's word alone takes no day from the buyer", steps, more)
 }
 
-/// B sends so many covers back, and M takes them in.
-fn sent_back(many: i64) -> Vec<Step> {
+/// B ships `count` covers back, and M takes delivery.
+fn sent_back(count: i64) -> Vec<Step> {
     let leg = json!({"from": place("DEDUI"), "to": place("CNXIA"), "mode": "rail"});
     let plan = json!({"number": "BACK", "consignor": {"party": "@B"}, "consignee": {"party": "@M"}, "orders": [ORDER],
         "legs": [leg]});
-    let contents = json!([{"subject": "lot:@M:COVERS", "quantity": amount(many, "H87"), "received_in": SHIPMENT}]);
+    let contents = json!([{"subject": "lot:@M:COVERS", "quantity": amount(count, "H87"), "received_in": SHIPMENT}]);
     let packages = json!([{"mark": "1", "kind": "CT", "contents": contents}]);
     let at = |locode: &str, on, path: &str, value: Value| {
-        but(
-            json!({"shipment": BACK, "place": place(locode), "at": day(on)}),
+        with_field(
+            json!({"shipment": RETURN_SHIPMENT, "place": place(locode), "at": day(on)}),
             path,
             value,
         )
     };
-    let offered = but(at("CNXIA", 30, "to", json!({"party": "@M"})), "packages", json!(1));
-    let taken = json!({"shipment": BACK, "offer": "#back", "at": day(30), "packages": 1});
+    let offered = with_field(at("CNXIA", 30, "to", json!({"party": "@M"})), "packages", json!(1));
+    let taken = json!({"shipment": RETURN_SHIPMENT, "offer": "#back", "at": day(30), "packages": 1});
     let rail = || json!("rail");
     vec![
         Step("", "B", "logistics.shipment-planned", plan, ""),
@@ -197,9 +204,9 @@ fn sent_back(many: i64) -> Vec<Step> {
     ]
 }
 
-fn part() -> Story {
+fn partial_return() -> Scenario {
     let mut more = vec![
-        ask("asked", 2, "defect", ""),
+        request_return("asked", 2, "defect", ""),
         answer("B", "asked", true, "marketplace.not-seller"),
         answer("M", "asked", true, ""),
         answer("M", "asked", false, "marketplace.return-agreed"),
@@ -209,127 +216,154 @@ fn part() -> Story {
     ];
     more.extend(sent_back(2));
     more.extend([
-        refund("asked", 5_000, Some(BACK), ""),
+        refund("asked", 5_000, Some(RETURN_SHIPMENT), ""),
         refund("asked", 10_000, None, "marketplace.return-gone"),
-        is(ORDER, "/returned", json!([2_000_000])),
-        is(ORDER, "/shipments/1", json!(null)),
+        expect_state(ORDER, "/returned", json!([2_000_000])),
+        expect_state(ORDER, "/shipments/1", json!(null)),
     ]);
-    story("a part goes back, is looked at and refunded", received(), more)
+    scenario("a part goes back, is looked at and refunded", steps_to_receipt(), more)
 }
 
-/// The trade with days in which the buyer can withdraw.
-fn withdrawable() -> Vec<Step> {
-    but_in(
-        received(),
+/// The trade with a 14-day withdrawal period.
+fn steps_with_withdrawal_period() -> Vec<Step> {
+    override_step(
+        steps_to_receipt(),
         "ordered",
         "periods",
         json!({"payment": 0, "withdrawal": 14}),
     )
 }
 
-fn withdrawn() -> Story {
+fn withdrawn() -> Scenario {
     let more = vec![
-        days_pass(15),
-        ask("withdrawn", 20, "withdrawal", ""),
+        advance_days(15),
+        request_return("withdrawn", 20, "withdrawal", ""),
         answer("M", "withdrawn", false, "marketplace.return-agreed"),
         refund("withdrawn", 0, None, "marketplace.refund"),
         refund("withdrawn", 10_000, None, ""),
     ];
-    story("a withdrawal in time stands by itself", withdrawable(), more)
+    scenario(
+        "a withdrawal in time stands by itself",
+        steps_with_withdrawal_period(),
+        more,
+    )
 }
 
-fn withdrawn_late() -> Story {
+fn withdrawn_late() -> Scenario {
     let more = vec![
-        days_pass(16),
-        ask("late", 20, "withdrawal", ""),
+        advance_days(16),
+        request_return("late", 20, "withdrawal", ""),
         answer("M", "late", false, ""),
-        is(ORDER, "/returned", json!([0])),
+        expect_state(ORDER, "/returned", json!([0])),
     ];
-    story("a withdrawal that comes late is a request", withdrawable(), more)
+    scenario(
+        "a withdrawal that comes late is a request",
+        steps_with_withdrawal_period(),
+        more,
+    )
 }
 
-fn without_the_right() -> Story {
+fn no_withdrawal_right() -> Scenario {
     let more = vec![
-        ask("asked", 20, "withdrawal", ""),
+        request_return("asked", 20, "withdrawal", ""),
         answer("M", "asked", false, ""),
         answer("M", "asked", false, "marketplace.return-gone"),
     ];
-    story("who buys for its trade has no right to withdraw", received(), more)
+    scenario(
+        "who buys for its trade has no right to withdraw",
+        steps_to_receipt(),
+        more,
+    )
 }
 
-fn no_more_than_came() -> Story {
+fn return_exceeds_receipt() -> Scenario {
     let yarn = json!([{"product": "product:@M:YARN", "quantity": amount(1, "KGM")}]);
     let wrong = json!({"order": ORDER, "lines": yarn, "reason": "wrong"});
     let more = vec![
         step("", "B", "return-asked", wrong, "marketplace.not-ordered"),
-        ask("", 21, "defect", "marketplace.return-left"),
-        ask("some", 15, "defect", ""),
-        ask("", 6, "defect", "marketplace.return-left"),
+        request_return("", 21, "defect", "marketplace.return-left"),
+        request_return("some", 15, "defect", ""),
+        request_return("", 6, "defect", "marketplace.return-left"),
         answer("M", "some", false, ""),
-        ask("all", 20, "defect", ""),
+        request_return("all", 20, "defect", ""),
         refund("all", 10_000, None, ""),
-        ask("", 1, "defect", "marketplace.return-left"),
+        request_return("", 1, "defect", "marketplace.return-left"),
     ];
-    story("no more goes back than came", received(), more)
+    scenario("no more goes back than came", steps_to_receipt(), more)
 }
 
-fn kept() -> Story {
+fn buyer_cancels_return() -> Scenario {
     let more = vec![
-        ask("withdrawn", 20, "withdrawal", ""),
+        request_return("withdrawn", 20, "withdrawal", ""),
         answer("C", "withdrawn", false, "marketplace.not-seller"),
         answer("B", "withdrawn", false, ""),
-        is(ORDER, "/returns", json!([])),
+        expect_state(ORDER, "/returns", json!([])),
     ];
-    story("the buyer may keep the goods after all", withdrawable(), more)
+    scenario(
+        "the buyer may keep the goods after all",
+        steps_with_withdrawal_period(),
+        more,
+    )
 }
 
-fn cheaper() -> Story {
+fn price_reduction() -> Scenario {
     let more = vec![
-        ask("asked", 20, "description", ""),
+        request_return("asked", 20, "description", ""),
         refund("asked", 3_000, None, ""),
         // They are still there, and can still go back.
-        is(ORDER, "/returned", json!([0])),
+        expect_state(ORDER, "/returned", json!([0])),
     ];
-    story("the seller may refund a part and leave the goods", received(), more)
+    scenario(
+        "the seller may refund a part and leave the goods",
+        steps_to_receipt(),
+        more,
+    )
 }
 
-fn too_many() -> Story {
-    let mut more: Vec<Step> = (0..8).map(|_| ask("asked", 1, "defect", "")).collect();
-    more.push(ask("", 1, "defect", "marketplace.returns-full"));
+fn open_return_limit() -> Scenario {
+    let mut more: Vec<Step> = (0..8).map(|_| request_return("asked", 1, "defect", "")).collect();
+    more.push(request_return("", 1, "defect", "marketplace.returns-full"));
     more.push(answer("B", "asked", false, ""));
-    more.push(ask("last", 2, "defect", ""));
+    more.push(request_return("last", 2, "defect", ""));
     more.push(refund("last", 10_000, None, ""));
-    more.push(ask("", 1, "defect", "marketplace.returns-full"));
-    let came = json!({"order": ORDER, "request": "#last", "came": true});
-    more.push(step("", "B", "refund-answered", came, ""));
-    more.push(ask("", 1, "defect", ""));
-    more.push(is(ORDER, "/returns/8", json!(null)));
-    story("a seller that never answers does not end returns", received(), more)
+    more.push(request_return("", 1, "defect", "marketplace.returns-full"));
+    let received = json!({"order": ORDER, "request": "#last", "came": true});
+    more.push(step("", "B", "refund-answered", received, ""));
+    more.push(request_return("", 1, "defect", ""));
+    more.push(expect_state(ORDER, "/returns/8", json!(null)));
+    scenario(
+        "a seller that never answers does not end returns",
+        steps_to_receipt(),
+        more,
+    )
 }
 
 #[test]
-fn under_set_1_a_refund_gives_way_to_a_ninth_return() {
-    let mut more: Vec<Step> = (0..8).map(|_| ask("asked", 1, "defect", "")).collect();
+fn ninth_return_evicts_refund_under_set_1() {
+    let mut more: Vec<Step> = (0..8).map(|_| request_return("asked", 1, "defect", "")).collect();
     more.extend([
         refund("asked", 10_000, None, ""),
-        ask("", 1, "defect", ""),
-        money("B", false, "marketplace.not-refunded"),
+        request_return("", 1, "defect", ""),
+        answer_refund("B", false, "marketplace.not-refunded"),
     ]);
-    tell_in(World::under(RuleSet::One), story("nine returns", received(), more));
+    run_scenario_in(
+        World::with_rule_set(RuleSet::One),
+        scenario("nine returns", steps_to_receipt(), more),
+    );
 }
 
-fn nothing_of_others() -> Story {
-    let Step(_, _, kind, body, _) = ask("", 1, "defect", "");
+fn only_buyer_returns() -> Scenario {
+    let Step(_, _, kind, body, _) = request_return("", 1, "defect", "");
     let more = vec![Step("", "M", kind, body, "marketplace.not-buyer")];
-    story("only who bought sends back", received(), more)
+    scenario("only who bought sends back", steps_to_receipt(), more)
 }
 
-fn one_at_a_time() -> Story {
+fn no_change_during_return() -> Scenario {
     let fewer = json!({"order": ORDER, "change": {"lines": crate::testing::trade::covers(18)},
         "~": {"prices": {"currency": "EUR", "freight": 0, "lines": [1]}}});
     let more = vec![
-        ask("asked", 2, "defect", ""),
+        request_return("asked", 2, "defect", ""),
         step("", "M", "change-offered", fewer, "marketplace.came-already"),
     ];
-    story("while goods go back the lines stay", received(), more)
+    scenario("while goods go back the lines stay", steps_to_receipt(), more)
 }

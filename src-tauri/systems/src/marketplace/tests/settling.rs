@@ -1,24 +1,24 @@
-//! Invoices and payments.
+//! Scenarios for invoices and payments.
 
-use super::{but_in, is, received, step, story};
+use super::{expect_state, override_step, scenario, step, steps_to_receipt};
 use crate::RuleSet;
-use crate::supply_chain::tests::but;
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, ORDER, covers, delivery};
-use crate::testing::{Step, Story, World, day, tell_in};
+use crate::testing::{Scenario, Step, World, day, run_scenario_in};
 use serde_json::{Value, json};
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
-        paid(),
-        made_out(),
-        answered(),
+        confirmed_payment(),
+        invoice_terms(),
+        final_acknowledgement(),
         in_instalments(),
         many_instalments(),
-        without_a_key(),
-        let_go(),
-        pledged(),
+        keyless_buyer(),
+        waived_invoice(),
+        pledged_invoice(),
         paid_in_part(),
-        of_a_cancelled_order(),
+        invoice_for_cancelled_order(),
     ]
 }
 
@@ -32,7 +32,7 @@ fn invoice() -> Value {
     json!({"number": "R1", "order": ORDER, "due": "2026-04-01T12:00:00.000Z", "~": euros(45_000)})
 }
 
-/// The buyer says whether it owes the invoice (`invoiced`).
+/// A step that acknowledges or disputes the invoice labelled `invoiced`.
 fn answer(who: &'static str, owed: bool, rule: &'static str) -> Step {
     let body = json!({"invoice": INVOICE, "owed": owed, "amount": "%invoiced.amount"});
     step("", who, "invoice-answered", body, rule)
@@ -56,35 +56,36 @@ fn confirm(who: &'static str, payment: Option<&str>, whole: bool, rule: &'static
     step("", who, "payment-confirmed", body, rule)
 }
 
-fn invoiced() -> Vec<Step> {
-    let mut steps = received();
+fn steps_to_invoice() -> Vec<Step> {
+    let mut steps = steps_to_receipt();
     steps.push(step("invoiced", "M", "invoiced", invoice(), ""));
     steps
 }
 
-/// The buyer has said that it owes the invoice.
-pub(super) fn owed() -> Vec<Step> {
-    let mut steps = invoiced();
+/// The trade up to the buyer's acknowledgement of the invoice.
+pub(super) fn steps_to_acknowledgement() -> Vec<Step> {
+    let mut steps = steps_to_invoice();
     steps.push(answer("B", true, ""));
     steps
 }
 
-fn paid() -> Story {
+fn confirmed_payment() -> Scenario {
     let more = vec![
         pay("paid", "C", "marketplace.not-payer"),
         pay("paid", "B", ""),
-        is(INVOICE, "/settled", json!(false)),
+        expect_state(INVOICE, "/settled", json!(false)),
         confirm("B", Some("paid"), true, "marketplace.not-payee"),
         confirm("M", Some("came"), true, "marketplace.payment-unknown"),
         confirm("M", Some("paid"), true, ""),
-        is(INVOICE, "/settled", json!(true)),
+        expect_state(INVOICE, "/settled", json!(true)),
         pay("", "B", "marketplace.settled"),
     ];
-    story("paid is what both say", owed(), more)
+    scenario("paid is what both say", steps_to_acknowledgement(), more)
 }
 
-fn made_out() -> Story {
-    let make = |who, path: &str, value: Value, rule| step("", who, "invoiced", but(invoice(), path, value), rule);
+fn invoice_terms() -> Scenario {
+    let make =
+        |who, path: &str, value: Value, rule| step("", who, "invoiced", with_field(invoice(), path, value), rule);
     let due = |time: &str, rule| make("M", "due", json!(time), rule);
     let periods = json!({"payment": 30, "withdrawal": 0});
     let more = vec![
@@ -95,37 +96,37 @@ fn made_out() -> Story {
         due("2026-03-30T12:00:00.000Z", "marketplace.due"),
         due("2026-03-31T12:00:00.000Z", ""),
     ];
-    let steps = but_in(received(), "ordered", "periods", periods);
-    story("an invoice is what was agreed on", steps, more)
+    let steps = override_step(steps_to_receipt(), "ordered", "periods", periods);
+    scenario("an invoice is what was agreed on", steps, more)
 }
 
-fn answered() -> Story {
+fn final_acknowledgement() -> Scenario {
     let other = json!({"invoice": INVOICE, "owed": true, "amount": "%ordered.prices"});
     let more = vec![
         answer("M", true, "marketplace.not-payer"),
         step("", "B", "invoice-answered", other, "marketplace.amount"),
         answer("B", false, ""),
-        is(INVOICE, "/owed", json!(false)),
+        expect_state(INVOICE, "/owed", json!(false)),
         answer("B", true, ""),
         answer("B", false, "marketplace.owed"),
     ];
-    story("who has said that it owes an invoice owes it", invoiced(), more)
+    scenario("who has said that it owes an invoice owes it", steps_to_invoice(), more)
 }
 
-fn in_instalments() -> Story {
+fn in_instalments() -> Scenario {
     let more = vec![
         pay("first", "B", ""),
         pay("second", "B", ""),
         confirm("M", Some("second"), false, ""),
         confirm("M", Some("second"), false, "marketplace.payment-unknown"),
-        is(INVOICE, "/paid", json!(["#first"])),
-        is(INVOICE, "/settled", json!(false)),
+        expect_state(INVOICE, "/paid", json!(["#first"])),
+        expect_state(INVOICE, "/settled", json!(false)),
         confirm("M", Some("first"), true, ""),
     ];
-    story("an invoice is paid in instalments", owed(), more)
+    scenario("an invoice is paid in instalments", steps_to_acknowledgement(), more)
 }
 
-fn many_instalments() -> Story {
+fn many_instalments() -> Scenario {
     let mut more = vec![pay("first", "B", "")];
     more.extend((1..100).map(|_| pay("", "B", "")));
     more.extend([
@@ -133,101 +134,114 @@ fn many_instalments() -> Story {
         confirm("M", Some("first"), false, ""),
         pay("", "B", ""),
     ]);
-    story("no reported payment is forgotten", owed(), more)
+    scenario("no reported payment is forgotten", steps_to_acknowledgement(), more)
 }
 
 #[test]
-fn under_set_1_the_ninth_payment_displaces_the_first() {
+fn ninth_payment_evicts_first_under_set_1() {
     let mut more = vec![pay("first", "B", "")];
     more.extend((0..8).map(|_| pay("", "B", "")));
     more.push(confirm("M", Some("first"), false, "marketplace.payment-unknown"));
-    tell_in(World::under(RuleSet::One), story("nine payments", owed(), more));
+    run_scenario_in(
+        World::with_rule_set(RuleSet::One),
+        scenario("nine payments", steps_to_acknowledgement(), more),
+    );
 }
 
-fn without_a_key() -> Story {
+fn keyless_buyer() -> Scenario {
     let partner = json!({"partner": "partner:@M:Y"});
     let entered = json!({"number": "E1", "buyer": partner, "seller": {"party": "@M"}, "lines": covers(20),
         "delivery": delivery()});
-    let ours = but(invoice(), "order", json!("order:@M:E1"));
+    let own_invoice = with_field(invoice(), "order", json!("order:@M:E1"));
     let more = vec![
         step("", "M", "order-entered", entered, ""),
-        step("", "M", "invoiced", ours.clone(), "marketplace.invoiced-to"),
-        step("invoiced", "M", "invoiced", but(ours, "buyer", partner), ""),
-        // Nobody says for another that it owes: money could be borrowed on that.
+        step("", "M", "invoiced", own_invoice.clone(), "marketplace.invoiced-to"),
+        step(
+            "invoiced",
+            "M",
+            "invoiced",
+            with_field(own_invoice, "buyer", partner),
+            "",
+        ),
+        // The seller cannot acknowledge the debt for the buyer, since it could borrow against that.
         answer("M", true, "marketplace.not-payer"),
         pay("", "M", "marketplace.not-payer"),
         confirm("M", None, true, ""),
     ];
-    story(
+    scenario(
         "that a partner without a key has paid its creditor says alone",
-        trade::before(),
+        trade::setup(),
         more,
     )
 }
 
-fn let_go() -> Story {
+fn waived_invoice() -> Scenario {
     let more = vec![
         answer("B", false, ""),
         confirm("M", None, true, ""),
         answer("B", true, "marketplace.settled"),
     ];
-    story("a wrong invoice is let go", invoiced(), more)
+    scenario("a wrong invoice is let go", steps_to_invoice(), more)
 }
 
 /// M borrows from E on the invoice.
-pub(super) fn lent() -> Vec<Step> {
-    let asked = json!({"number": "F1", "invoice": INVOICE, "lenders": ["@E"]});
+pub(super) fn steps_to_loan() -> Vec<Step> {
+    let request = json!({"number": "F1", "invoice": INVOICE, "lenders": ["@E"]});
     let offered =
         json!({"finance": "finance:@M:F1", "advance": 8_000, "fee": 200, "until": "2026-03-20T12:00:00.000Z"});
     let accepted = json!({"finance": "finance:@M:F1", "invoice": INVOICE, "offer": "#lending", "lender": "@E"});
-    let mut steps = owed();
+    let mut steps = steps_to_acknowledgement();
     steps.extend([
-        Step("", "M", "credit.finance-asked", asked, ""),
+        Step("", "M", "credit.finance-asked", request, ""),
         Step("lending", "E", "credit.finance-offered", offered, ""),
         Step("", "M", "credit.finance-accepted", accepted, ""),
     ]);
     steps
 }
 
-fn pledged() -> Story {
+fn pledged_invoice() -> Scenario {
     let more = vec![
-        is(INVOICE, "/pledged/lender", json!("@E")),
+        expect_state(INVOICE, "/pledged/lender", json!("@E")),
         pay("paid", "B", ""),
         confirm("M", Some("paid"), true, "marketplace.not-payee"),
         confirm("E", None, true, "marketplace.not-drawn"),
-        drawn("E"),
-        // It says that it has paid the advance, and has not.
+        report_drawdown("E"),
+        // The lender's own report of the advance is not enough.
         confirm("E", Some("paid"), true, "marketplace.not-drawn"),
         confirm("M", Some("paid"), true, "marketplace.not-payee"),
-        drawn("M"),
+        report_drawdown("M"),
         confirm("E", Some("paid"), true, ""),
     ];
-    story("who has lent on an invoice says whether it was paid", lent(), more)
+    scenario(
+        "who has lent on an invoice says whether it was paid",
+        steps_to_loan(),
+        more,
+    )
 }
 
-fn drawn(who: &'static str) -> Step {
+fn report_drawdown(who: &'static str) -> Step {
     let body = json!({"finance": "finance:@M:F1", "at": day(28)});
     Step("", who, "credit.finance-drawn", body, "")
 }
 
-fn paid_in_part() -> Story {
-    let asked = json!({"number": "F1", "invoice": INVOICE, "lenders": ["@E"]});
+fn paid_in_part() -> Scenario {
+    let request = json!({"number": "F1", "invoice": INVOICE, "lenders": ["@E"]});
     let more = vec![
         pay("half", "B", ""),
         confirm("M", Some("half"), false, ""),
-        is(INVOICE, "/paid", json!([])),
-        Step("", "M", "credit.finance-asked", asked, "credit.invoice-over"),
+        expect_state(INVOICE, "/paid", json!([])),
+        Step("", "M", "credit.finance-asked", request, "credit.invoice-over"),
     ];
-    story("nobody lends on what is paid in part", owed(), more)
+    scenario("nobody lends on what is paid in part", steps_to_acknowledgement(), more)
 }
 
-fn of_a_cancelled_order() -> Story {
+fn invoice_for_cancelled_order() -> Scenario {
     let more = vec![
         step("", "B", "declined", json!({"order": ORDER}), ""),
         step("invoiced", "M", "invoiced", invoice(), ""),
         answer("B", false, ""),
     ];
-    story(
+    scenario(
         "what was done before an order was let go can be invoiced",
         trade::agreed(),
         more,

@@ -1,72 +1,75 @@
-//! What people see of a trade.
+//! Tests the views and list rows of orders, invoices and certificates.
 
 use super::listing::{CERTIFICATE, certified};
-use super::settling::{INVOICE, lent};
-use super::{but_in, came, step};
-use crate::Told;
-use crate::marketplace::view::{self, InvoiceStanding, OrderView, ReturnStanding};
-use crate::supply_chain::tests::but;
+use super::settling::{INVOICE, steps_to_loan};
+use super::{override_step, receipt, step};
+use crate::CommittedRecord;
+use crate::marketplace::view::{self, InvoiceStatus, OrderView, ReturnStatus};
+use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
-use crate::testing::{Step, Story, World, amount, day, party, place, tell_in};
+use crate::testing::{Scenario, Step, World, amount, day, party, place, run_scenario_in};
 use crate::view::row;
 use ledger::{Subject, Time};
 use serde_json::json;
 
 const LOAN: &str = "finance:@M:F1";
 
-fn told(steps: Vec<Step>) -> World {
-    tell_in(World::with(&["M", "C", "B"]), Story("a trade is looked at", steps))
+fn world_after(steps: Vec<Step>) -> World {
+    run_scenario_in(
+        World::with_parties(&["M", "C", "B"]),
+        Scenario("a trade is looked at", steps),
+    )
 }
 
-fn about<'a>(world: &'a World, subject: &Subject) -> Vec<Told<'a>> {
+fn history_of<'a>(world: &'a World, subject: &Subject) -> Vec<CommittedRecord<'a>> {
     let all = world
-        .told
+        .history
         .iter()
         .filter(|(record, ..)| record.subjects().contains(subject));
-    let told = all.map(|(record, payload, height)| Told {
+    let committed = all.map(|(record, payload, height)| CommittedRecord {
         record,
         payload,
         height: *height,
         time: World::now(),
     });
-    told.collect()
+    committed.collect()
 }
 
 fn order(world: &World, now: Time) -> OrderView {
     let subject = world.subject(ORDER);
-    view::order(&subject, &world.entries[&subject], &about(world, &subject), now).unwrap()
+    view::order(&subject, &world.entries[&subject], &history_of(world, &subject), now).unwrap()
 }
 
 #[test]
-fn an_order_tells_all_that_came_of_it() {
-    let asked = json!({"order": ORDER, "reason": "defect",
+fn order_view_includes_shipments_returns_and_invoices() {
+    let request = json!({"order": ORDER, "reason": "defect",
         "lines": [{"product": "product:@M:COVER", "quantity": amount(2, "H87")}]});
     let closed = json!({"order": ORDER, "request": "#asked", "refund": 10_000});
-    let mut steps = lent();
+    let mut steps = steps_to_loan();
     steps.extend([
-        step("asked", "B", "return-asked", asked, ""),
+        step("asked", "B", "return-asked", request, ""),
         step("", "M", "return-closed", closed, ""),
         step("paid", "B", "paid", json!({"invoice": INVOICE, "at": day(30)}), ""),
     ]);
-    let world = told(steps);
+    let world = world_after(steps);
     let view = order(&world, World::now());
     assert!(view.complete && view.late && !view.single_sourced);
-    let said = view.delivery.unwrap();
+    let delivery = view.delivery.unwrap();
     assert_eq!(
-        (said.by.to_string(), said.place.locode.as_deref()),
+        (delivery.by.to_string(), delivery.place.locode.as_deref()),
         (view.by, Some("DEDUI"))
     );
     assert_eq!(view.lines[0].returned.to_string(), "2 H87");
     assert_eq!(view.prices.as_deref(), world.labels.get("ordered").map(String::as_str));
     assert_eq!(view.shipments[0].arrived.as_deref(), Some("2026-01-25T04:00:00.000Z"));
-    assert_eq!(view.returns[0].standing, ReturnStanding::Reported);
+    assert_eq!(view.returns[0].standing, ReturnStatus::Reported);
     let invoice = &view.invoices[0];
-    assert_eq!((invoice.standing, invoice.overdue), (InvoiceStanding::Reported, false));
+    assert_eq!((invoice.standing, invoice.overdue), (InvoiceStatus::Reported, false));
     assert_eq!(invoice.lender.as_deref(), Some(party("E").to_string().as_str()));
     assert_eq!(invoice.payments.len(), 1);
     let subject = world.subject(INVOICE);
     let later = World::now().plus_millis(60 * 24 * 60 * 60 * 1000);
-    let alone = view::invoice(&subject, &about(&world, &subject), later).unwrap();
+    let alone = view::invoice(&subject, &history_of(&world, &subject), later).unwrap();
     assert!(alone.overdue);
     assert_eq!(
         (alone.payments, alone.lender),
@@ -75,50 +78,54 @@ fn an_order_tells_all_that_came_of_it() {
 }
 
 #[test]
-fn a_refund_stands_as_the_buyer_says() {
-    let about = |path: &str, value: serde_json::Value| but(json!({"order": ORDER, "request": "#asked"}), path, value);
+fn refund_status_follows_buyer_answer() {
+    let about =
+        |path: &str, value: serde_json::Value| with_field(json!({"order": ORDER, "request": "#asked"}), path, value);
     let lines = json!([{"product": "product:@M:COVER", "quantity": amount(2, "H87")}]);
-    for (came, standing) in [(false, ReturnStanding::Unpaid), (true, ReturnStanding::Refunded)] {
-        let asked = json!({"order": ORDER, "reason": "defect", "lines": lines});
-        let mut steps = super::received();
+    for (came, status) in [(false, ReturnStatus::Unpaid), (true, ReturnStatus::Refunded)] {
+        let request = json!({"order": ORDER, "reason": "defect", "lines": lines});
+        let mut steps = super::steps_to_receipt();
         steps.extend([
-            step("asked", "B", "return-asked", asked, ""),
+            step("asked", "B", "return-asked", request, ""),
             step("", "M", "return-closed", about("refund", json!(10_000)), ""),
             step("", "B", "refund-answered", about("came", json!(came)), ""),
         ]);
-        let view = order(&told(steps), World::now());
-        assert_eq!(view.returns[0].standing, standing);
+        let view = order(&world_after(steps), World::now());
+        assert_eq!(view.returns[0].standing, status);
     }
 }
 
 #[test]
-fn who_waits_in_vain_is_told_that_it_may_let_go() {
-    let world = told(trade::agreed());
+fn view_flags_long_undelivered_order() {
+    let world = world_after(trade::agreed());
     let later = |days: i64| World::now().plus_millis(days * 24 * 60 * 60 * 1000);
     assert!(!order(&world, later(-40)).in_vain && order(&world, later(0)).in_vain);
-    assert!(!order(&told(lent()), later(0)).in_vain, "goods have come");
+    assert!(
+        !order(&world_after(steps_to_loan()), later(0)).in_vain,
+        "goods have come"
+    );
 }
 
 #[test]
-fn goods_are_to_be_counted_whatever_their_place_is_called() {
-    let view = order(&told(super::order::at_the_gate()), World::now());
+fn delivered_goods_need_count_despite_place_name() {
+    let view = order(&world_after(super::order::delivered_at_gate()), World::now());
     let shipment = &view.shipments[0];
     assert_eq!((shipment.to_count, &shipment.arrived), (true, &None));
 }
 
 #[test]
-fn orders_invoices_and_certificates_have_lines_in_tables() {
-    let mut steps = lent();
+fn rows_show_status_and_counterparty() {
+    let mut steps = steps_to_loan();
     let certificate = certified("7", &["product:@M:COVER"], &["safety"]);
     steps.push(step("", "T", "certified", certificate, ""));
-    let world = told(steps);
+    let world = world_after(steps);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
     let line = |subject: &str| {
         let subject = world.subject(subject);
-        let last = about(&world, &subject).last().unwrap().record;
+        let last = history_of(&world, &subject).last().unwrap().record;
         row(&subject, &world.entries[&subject], last, &lookup)
     };
-    let read = |subject: &str, by: &str| line(subject).read_by(&party(by));
+    let read = |subject: &str, by: &str| line(subject).for_reader(&party(by));
     let (order, invoice) = (line(ORDER), read(INVOICE, "M"));
     assert_eq!(
         (order.status.as_str(), order.name.en.as_deref()),
@@ -130,7 +137,8 @@ fn orders_invoices_and_certificates_have_lines_in_tables() {
         ("owed", Some("B"))
     );
     let standard = "OEKO-TEX Standard 100";
-    // B founded the order, M the invoice and the loan that E gives on it: nobody reads its own name. Whose goods T certified all read.
+    // B created the order, M the invoice and the loan from E. A row never shows the reader's own name, except that a
+    // certificate always shows its holder.
     let seen = [
         (ORDER, "B", "M", "Cover"),
         (ORDER, "M", "B", "Cover"),
@@ -143,8 +151,8 @@ fn orders_invoices_and_certificates_have_lines_in_tables() {
         (CERTIFICATE, "B", "M", standard),
     ];
     for (subject, by, other, name) in seen {
-        // Whoever has been read once is read alike again.
-        let row = read(subject, by).read_by(&party(by));
+        // Applying the reader's perspective twice changes nothing.
+        let row = read(subject, by).for_reader(&party(by));
         let found = (row.other.and_then(|other| other.en), row.name.en);
         assert_eq!(
             found,
@@ -155,45 +163,45 @@ fn orders_invoices_and_certificates_have_lines_in_tables() {
 }
 
 #[test]
-fn an_order_of_several_products_says_so() {
+fn row_counts_additional_products() {
     let yarn = json!({"product": "product:@M:YARN", "quantity": amount(1, "KGM")});
     let lines = json!([trade::covers(20)[0], yarn]);
-    let world = told(but_in(trade::agreed(), "ordered", "lines", lines));
+    let world = world_after(override_step(trade::agreed(), "ordered", "lines", lines));
     let subject = world.subject(ORDER);
     let lookup = |subject: &Subject| world.entries.get(subject).map(|entry| entry.state.clone());
-    let last = about(&world, &subject)[0].record;
+    let last = history_of(&world, &subject)[0].record;
     let row = row(&subject, &world.entries[&subject], last, &lookup);
     assert_eq!((row.name.en.as_deref(), row.quantity), (Some("Cover (+1)"), None));
 }
 
 #[test]
-fn goods_that_the_buyer_sent_itself_count_for_no_review() {
+fn buyer_planned_shipment_does_not_qualify_for_review() {
     let leg = json!({"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"});
     let plan = json!({"number": "IN", "consignor": {"party": "@M"}, "consignee": {"party": "@B"}, "orders": [ORDER],
         "legs": [leg]});
     let mut steps = trade::packed();
     steps.push(Step("", "B", "logistics.shipment-planned", plan, ""));
-    steps.push(step("", "B", "received", came("shipment:@B:IN", 1, 0), ""));
-    let mut world = told(steps);
+    steps.push(step("", "B", "received", receipt("shipment:@B:IN", 1, 0), ""));
+    let mut world = world_after(steps);
     let received = |world: &World| world.state(ORDER).order().unwrap().received;
     assert!(!received(&world));
-    for Step(label, who, kind, body, _) in trade::carried(25) {
-        world.say(label, who, kind, body).unwrap();
+    for Step(label, who, kind, body, _) in trade::transported(25) {
+        world.submit(label, who, kind, body).unwrap();
     }
     world
-        .say("", "B", "marketplace.received", came(SHIPMENT, 19, 0))
+        .submit("", "B", "marketplace.received", receipt(SHIPMENT, 19, 0))
         .unwrap();
     assert!(received(&world));
 }
 
 #[test]
-fn an_order_is_late_while_some_of_it_is_missing_and_awaits_no_more_than_all() {
-    let late = |many: i64, more: Option<Step>| {
+fn order_is_late_only_while_incomplete() {
+    let late = |count: i64, more: Option<Step>| {
         let mut steps = trade::packed();
-        steps.extend(trade::carried(19));
-        steps.push(step("", "B", "received", came(SHIPMENT, many, 0), ""));
+        steps.extend(trade::transported(19));
+        steps.push(step("", "B", "received", receipt(SHIPMENT, count, 0), ""));
         steps.extend(more);
-        order(&told(steps), World::now()).late
+        order(&world_after(steps), World::now()).late
     };
     let another = || {
         let mut plan = trade::plan_and_pack().remove(0);

@@ -1,34 +1,34 @@
-//! Of goods on offer, certificates and reviews.
+//! Stateless validation and access sets of listing, certificate and review records.
 
 use crate::marketplace::records::{
     CertificateRevoked, Certified, Claim, Identifiers, Listed, ListingChanged, ListingEnded, Material, Operator, Page,
     ReviewAnswered, Reviewed,
 };
 use crate::shared::check;
-use crate::shared::context::{Touches, Violation, demand, owned_by};
+use crate::shared::context::{AccessSet, Violation, owned_by, require};
 use crate::shared::goods::LocalText;
 use crate::shared::standing::number;
-use crate::shared::statement::{Statement, own};
+use crate::shared::statement::{RecordBody, own_subject};
 use ledger::{Hash, Party, Subject};
 
-/// Grams in a thousand tonnes: no unit of goods has more.
-const GRAMS: i64 = 1_000_000_000;
+/// Maximum mass of one unit in grams: a thousand tonnes.
+const MAX_GRAMS: i64 = 1_000_000_000;
 
-fn words(text: Option<&LocalText>, field: &str) -> Result<(), Violation> {
-    text.map_or(Ok(()), |text| check::local(text, 1000, field))
+fn check_long_text(text: Option<&LocalText>, field: &str) -> Result<(), Violation> {
+    text.map_or(Ok(()), |text| check::local_text(text, 1000, field))
 }
 
-/// What only its owner can do, as its own subject says already.
-fn owner_only(subject: &Subject, author: &Party, field: &str) -> Result<(), Violation> {
-    demand(owned_by(subject, author), "shared.not-yours", field)
+/// Requires the author to own the subject, which the subject's name shows without any state.
+fn require_owner(subject: &Subject, author: &Party, field: &str) -> Result<(), Violation> {
+    require(owned_by(subject, author), "shared.not-yours", field)
 }
 
 impl Identifiers {
-    /// Their form; a customs line has them too.
+    /// Checks the lengths. Customs lines use the same identifiers.
     pub(crate) fn validate(&self) -> Result<(), Violation> {
-        check::optional(self.merchant.as_ref(), 1, 128, "merchant")?;
-        check::optional(self.manufacturer.as_ref(), 1, 64, "manufacturer")?;
-        check::optional(self.standard.as_ref(), 1, 128, "standard")
+        check::optional_text(self.merchant.as_ref(), 1, 128, "merchant")?;
+        check::optional_text(self.manufacturer.as_ref(), 1, 64, "manufacturer")?;
+        check::optional_text(self.standard.as_ref(), 1, 128, "standard")
     }
 }
 
@@ -41,20 +41,20 @@ impl Operator {
     }
 }
 
-fn materials(materials: &[Material]) -> Result<(), Violation> {
+fn check_materials(materials: &[Material]) -> Result<(), Violation> {
     check::list(materials, 0, 12, "materials")?;
     for (i, material) in materials.iter().enumerate() {
-        check::local(&material.name, 50, &format!("materials.{i}.name"))?;
+        check::local_text(&material.name, 50, &format!("materials.{i}.name"))?;
         check::range(material.percent.into(), 1, 100, &format!("materials.{i}.percent"))?;
     }
     let sum: u32 = materials.iter().map(|material| u32::from(material.percent)).sum();
-    demand(sum <= 100, "marketplace.materials", "materials").map_err(|violation| violation.with("sum", sum))
+    require(sum <= 100, "marketplace.materials", "materials").map_err(|violation| violation.with("sum", sum))
 }
 
-fn claims(claims: &[Claim]) -> Result<(), Violation> {
+fn check_claims(claims: &[Claim]) -> Result<(), Violation> {
     check::list(claims, 0, 12, "claims")?;
     for (i, claim) in claims.iter().enumerate() {
-        check::local(&claim.text, 200, &format!("claims.{i}.text"))?;
+        check::local_text(&claim.text, 200, &format!("claims.{i}.text"))?;
         if let Some(evidence) = &claim.evidence {
             check::subject(evidence, &["certificate", "lot"], &format!("claims.{i}.evidence"))?;
         }
@@ -64,86 +64,86 @@ fn claims(claims: &[Claim]) -> Result<(), Violation> {
 
 impl Page {
     fn validate(&self) -> Result<(), Violation> {
-        words(self.text.as_ref(), "text")?;
-        check::optional(self.brand.as_ref(), 1, 60, "brand")?;
-        check::optional(self.brand_owner.as_ref(), 1, 200, "brand_owner")?;
+        check_long_text(self.text.as_ref(), "text")?;
+        check::optional_text(self.brand.as_ref(), 1, 60, "brand")?;
+        check::optional_text(self.brand_owner.as_ref(), 1, 200, "brand_owner")?;
         check::country(&self.origin, "origin")?;
-        materials(&self.materials)?;
+        check_materials(&self.materials)?;
         if let Some(grams) = self.gross_grams {
-            check::range(grams, 1, GRAMS, "gross_grams")?;
+            check::range(grams, 1, MAX_GRAMS, "gross_grams")?;
         }
         check::list(&self.pictures, 0, 8, "pictures")?;
         for (i, picture) in self.pictures.iter().enumerate() {
-            check::local(&picture.shows, 200, &format!("pictures.{i}.shows"))?;
+            check::local_text(&picture.shows, 200, &format!("pictures.{i}.shows"))?;
         }
         for (operator, field) in [(&self.manufacturer, "manufacturer"), (&self.responsible, "responsible")] {
             if let Some(operator) = operator {
-                operator.validate().map_err(|violation| violation.inside(field))?;
+                operator.validate().map_err(|violation| violation.with_prefix(field))?;
             }
         }
-        words(self.warnings.as_ref(), "warnings")?;
+        check_long_text(self.warnings.as_ref(), "warnings")?;
         let identifiers = self.identifiers.validate();
-        identifiers.map_err(|violation| violation.inside("identifiers"))?;
-        claims(&self.claims)
+        identifiers.map_err(|violation| violation.with_prefix("identifiers"))?;
+        check_claims(&self.claims)
     }
 
-    fn touch(&self, touches: &mut Touches) {
+    fn declare_access(&self, access: &mut AccessSet) {
         let evidence = self.claims.iter().filter_map(|claim| claim.evidence.as_ref());
-        evidence.for_each(|evidence| touches.reads(evidence));
+        evidence.for_each(|evidence| access.reads(evidence));
     }
 }
 
 impl Listed {
     /// `listing:AUTHOR:NUMBER`, the number being that of the product.
     pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
-        own("listing", author, &number(&self.product))
+        own_subject("listing", author, &number(&self.product))
     }
 }
 
-impl Statement for Listed {
+impl RecordBody for Listed {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.product, &["product"], "product")?;
-        self.page.validate().map_err(|violation| violation.inside("page"))
+        self.page.validate().map_err(|violation| violation.with_prefix("page"))
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        owner_only(&self.product, author, "product")?;
-        touches.founds(self.subject(author)?);
-        // The product is told where it is offered, so that a recall finds the page.
-        touches.commuting(&self.product);
-        self.page.touch(touches);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.product, author, "product")?;
+        access.creates(self.subject(author)?);
+        // The product records its listing, so that a recall propagates to it.
+        access.commuting(&self.product);
+        self.page.declare_access(access);
         Ok(())
     }
 }
 
-impl Statement for ListingChanged {
+impl RecordBody for ListingChanged {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.listing, &["listing"], "listing")?;
-        self.page.validate().map_err(|violation| violation.inside("page"))
+        self.page.validate().map_err(|violation| violation.with_prefix("page"))
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        owner_only(&self.listing, author, "listing")?;
-        touches.exclusive(&self.listing);
-        touches.reads(&own("product", author, &number(&self.listing))?);
-        self.page.touch(touches);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.listing, author, "listing")?;
+        access.exclusive(&self.listing);
+        access.reads(&own_subject("product", author, &number(&self.listing))?);
+        self.page.declare_access(access);
         Ok(())
     }
 }
 
-impl Statement for ListingEnded {
+impl RecordBody for ListingEnded {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.listing, &["listing"], "listing")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        owner_only(&self.listing, author, "listing")?;
-        touches.exclusive(&self.listing);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.listing, author, "listing")?;
+        access.exclusive(&self.listing);
         Ok(())
     }
 }
 
-impl Statement for Certified {
+impl RecordBody for Certified {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
         check::text(&self.standard, 1, 100, "standard")?;
@@ -152,81 +152,81 @@ impl Statement for Certified {
         for (i, goods) in self.scope.iter().enumerate() {
             let field = format!("scope.{i}");
             check::subject(goods, &["product", "lot"], &field)?;
-            demand(owned_by(goods, &self.holder), "marketplace.certificate-scope", &field)?;
+            require(owned_by(goods, &self.holder), "marketplace.certificate-scope", &field)?;
         }
         if let Some(about) = &self.about {
             check::list(about, 1, 5, "about")?;
             check::sorted(about, "about")?;
         }
-        demand(
+        require(
             self.valid_from < self.valid_until,
             "marketplace.certificate-dates",
             "valid_until",
         )
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        demand(self.holder != *author, "marketplace.certificate-own", "holder")?;
-        touches.founds(own("certificate", author, &self.number)?);
-        // As an inspection: whoever looks at the goods sees who certified them.
-        self.scope.iter().for_each(|goods| touches.commuting(goods));
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.holder != *author, "marketplace.certificate-own", "holder")?;
+        access.creates(own_subject("certificate", author, &self.number)?);
+        // Written like an inspection, so the goods' history shows the certificate.
+        self.scope.iter().for_each(|goods| access.commuting(goods));
         Ok(())
     }
 }
 
-impl Statement for CertificateRevoked {
+impl RecordBody for CertificateRevoked {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.certificate, &["certificate"], "certificate")?;
         check::text(&self.reason, 1, 500, "reason")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        owner_only(&self.certificate, author, "certificate")?;
-        touches.exclusive(&self.certificate);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require_owner(&self.certificate, author, "certificate")?;
+        access.exclusive(&self.certificate);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
 impl Reviewed {
-    /// `review:AUTHOR:…`, another for each order and listing: nobody can say it twice.
+    /// `review:AUTHOR:…`, derived from order and listing, which prevents duplicate reviews.
     pub(crate) fn subject(&self, author: &Party) -> Result<Subject, Violation> {
         let both = format!("{} {}", self.order, self.listing);
-        own("review", author, &Hash::of(both.as_bytes()).to_string())
+        own_subject("review", author, &Hash::of(both.as_bytes()).to_string())
     }
 }
 
-impl Statement for Reviewed {
+impl RecordBody for Reviewed {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.listing, &["listing"], "listing")?;
         check::subject(&self.order, &["order"], "order")?;
         check::range(self.stars.into(), 1, 5, "stars")?;
-        check::local(&self.text, 1000, "text")
+        check::local_text(&self.text, 1000, "text")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(self.subject(author)?);
-        touches.commuting(&self.listing);
-        touches.reads(&self.order);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(self.subject(author)?);
+        access.commuting(&self.listing);
+        access.reads(&self.order);
         Ok(())
     }
 }
 
-impl Statement for ReviewAnswered {
+impl RecordBody for ReviewAnswered {
     fn validate(&self) -> Result<(), Violation> {
         check::subject(&self.review, &["review"], "review")?;
-        check::local(&self.text, 1000, "text")
+        check::local_text(&self.text, 1000, "text")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.review);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.review);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }

@@ -1,32 +1,35 @@
-//! Of orders up to the goods receipt.
+//! Stateless validation and access sets of order records, up to the goods receipt.
 
 use crate::marketplace::records::{
     Accepted, Change, ChangeAnswered, ChangeOffered, Confirmed, Declined, Delivery, Enquired, Line, OrderEntered,
     Ordered, Periods, Quoted, Received, ReceivedLine,
 };
 use crate::shared::check;
-use crate::shared::confiding::other_side;
-use crate::shared::context::{Lookup, Touches, Violation, demand};
-use crate::shared::goods::{When, Who};
+use crate::shared::confiding::order_counterparty;
+use crate::shared::context::{AccessSet, Lookup, Violation, require};
+use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::money;
-use crate::shared::statement::{Statement, own};
+use crate::shared::statement::{RecordBody, own_subject};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
 
-/// Lines of one order, most: so many fit into its state with all that comes of them.
-pub(super) const LINES: usize = 20;
+/// Lines per order; this many fit in its state with their quantities.
+pub(super) const MAX_LINES: usize = 20;
 
-/// The order that a record is about.
-pub(super) fn order(subject: &Subject) -> Result<(), Violation> {
+/// Checks that the subject is an order.
+pub(super) fn check_order(subject: &Subject) -> Result<(), Violation> {
     check::subject(subject, &["order"], "order")
 }
 
-/// Products are named once.
-pub(super) fn once<'a>(products: impl Iterator<Item = &'a Subject>, field: &str) -> Result<(), Violation> {
+/// Checks that the subjects are products and that none repeats.
+pub(super) fn check_unique_products<'a>(
+    products: impl Iterator<Item = &'a Subject>,
+    field: &str,
+) -> Result<(), Violation> {
     let mut known = BTreeSet::new();
     for (i, product) in products.enumerate() {
         check::subject(product, &["product"], &format!("{field}.{i}.product"))?;
-        demand(
+        require(
             known.insert(product),
             "marketplace.line-twice",
             &format!("{field}.{i}.product"),
@@ -35,20 +38,20 @@ pub(super) fn once<'a>(products: impl Iterator<Item = &'a Subject>, field: &str)
     Ok(())
 }
 
-pub(super) fn lines(lines: &[Line], field: &str) -> Result<(), Violation> {
-    check::list(lines, 1, LINES, field)?;
-    once(lines.iter().map(|line| &line.product), field)?;
+pub(super) fn check_lines(lines: &[Line], field: &str) -> Result<(), Violation> {
+    check::list(lines, 1, MAX_LINES, field)?;
+    check_unique_products(lines.iter().map(|line| &line.product), field)?;
     for (i, line) in lines.iter().enumerate() {
-        check::some(&line.quantity, &format!("{field}.{i}.quantity"))?;
+        check::positive_quantity(&line.quantity, &format!("{field}.{i}.quantity"))?;
     }
-    money::parts(lines.iter().map(|line| line.share), field)
+    money::check_line_shares(lines.iter().map(|line| line.share), field)
 }
 
-fn delivery(delivery: &Delivery, field: &str) -> Result<(), Violation> {
+fn check_delivery(delivery: &Delivery, field: &str) -> Result<(), Violation> {
     check::place(&delivery.place, &format!("{field}.place"))
 }
 
-fn periods(periods: Option<&Periods>) -> Result<(), Violation> {
+fn check_periods(periods: Option<&Periods>) -> Result<(), Violation> {
     let Some(periods) = periods else { return Ok(()) };
     check::range(i64::from(periods.payment), 0, 180, "periods.payment")?;
     match periods.withdrawal {
@@ -57,251 +60,254 @@ fn periods(periods: Option<&Periods>) -> Result<(), Violation> {
     }
 }
 
-fn reads_products(lines: &[Line], touches: &mut Touches) {
-    lines.iter().for_each(|line| touches.reads(&line.product));
+fn reads_products(lines: &[Line], access: &mut AccessSet) {
+    lines.iter().for_each(|line| access.reads(&line.product));
 }
 
-impl Statement for Enquired {
+impl RecordBody for Enquired {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
-        lines(&self.lines, "lines")?;
-        delivery(&self.delivery, "delivery")
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        demand(self.seller != *author, "marketplace.same-sides", "seller")?;
-        touches.founds(own("order", author, &self.number)?);
-        touches.opens(own("credit", author, "self")?);
-        touches.reads(&Subject::party(&self.seller));
-        reads_products(&self.lines, touches);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.seller != *author, "marketplace.same-sides", "seller")?;
+        access.creates(own_subject("order", author, &self.number)?);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.reads(&Subject::party(&self.seller));
+        reads_products(&self.lines, access);
         Ok(())
     }
 
-    fn confides_in(&self, _author: &Party, _look: &Lookup<'_>) -> Vec<Who> {
-        vec![Who::Party(self.seller)]
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        vec![PartyRef::Party(self.seller)]
     }
 }
 
-impl Statement for Quoted {
+impl RecordBody for Quoted {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
-        lines(&self.lines, "lines")?;
-        delivery(&self.delivery, "delivery")?;
-        periods(self.periods.as_ref())
+        check_order(&self.order)?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.order);
-        reads_products(&self.lines, touches);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        reads_products(&self.lines, access);
         Ok(())
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 }
 
-impl Statement for Ordered {
+impl RecordBody for Ordered {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
-        lines(&self.lines, "lines")?;
-        delivery(&self.delivery, "delivery")?;
-        periods(self.periods.as_ref())
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        demand(self.seller != *author, "marketplace.same-sides", "seller")?;
-        let order = own("order", author, &self.number)?;
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        require(self.seller != *author, "marketplace.same-sides", "seller")?;
+        let order = own_subject("order", author, &self.number)?;
         match self.quotation {
             Some(quotation) => {
-                touches.exclusive(&order);
-                touches.refers.push(quotation);
+                access.exclusive(&order);
+                access.refers.push(quotation);
             }
-            None => touches.founds(order),
+            None => access.creates(order),
         }
-        touches.opens(own("credit", author, "self")?);
-        touches.reads(&Subject::party(&self.seller));
-        reads_products(&self.lines, touches);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.reads(&Subject::party(&self.seller));
+        reads_products(&self.lines, access);
         Ok(())
     }
 
-    fn confides_in(&self, _author: &Party, _look: &Lookup<'_>) -> Vec<Who> {
-        vec![Who::Party(self.seller)]
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        vec![PartyRef::Party(self.seller)]
     }
 }
 
-impl Statement for Accepted {
+impl RecordBody for Accepted {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)
+        check_order(&self.order)
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.order);
-        touches.opens(own("credit", author, "self")?);
-        touches.refers.push(self.offer);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.refers.push(self.offer);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for Declined {
+impl RecordBody for Declined {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)
+        check_order(&self.order)
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        // Commuting: its stage decides whether an order can still be let go, and nobody holds the other by offering change after change.
-        touches.commuting(&self.order);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting: the stage decides whether the order can be cancelled, so neither side can block that by proposing
+        // changes.
+        access.commuting(&self.order);
         Ok(())
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for OrderEntered {
+impl RecordBody for OrderEntered {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
-        check::who(&self.buyer, "buyer")?;
-        check::who(&self.seller, "seller")?;
-        demand(self.buyer != self.seller, "marketplace.same-sides", "seller")?;
-        lines(&self.lines, "lines")?;
-        delivery(&self.delivery, "delivery")?;
-        periods(self.periods.as_ref())
+        check::party_ref(&self.buyer, "buyer")?;
+        check::party_ref(&self.seller, "seller")?;
+        require(self.buyer != self.seller, "marketplace.same-sides", "seller")?;
+        check_lines(&self.lines, "lines")?;
+        check_delivery(&self.delivery, "delivery")?;
+        check_periods(self.periods.as_ref())
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(own("order", author, &self.number)?);
-        touches.opens(own("credit", author, "self")?);
-        touches.who(&self.buyer, author);
-        touches.who(&self.seller, author);
-        reads_products(&self.lines, touches);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("order", author, &self.number)?);
+        access.upserts(own_subject("credit", author, "self")?);
+        access.reads_party(&self.buyer, author);
+        access.reads_party(&self.seller, author);
+        reads_products(&self.lines, access);
         Ok(())
     }
 
-    fn confides_in(&self, _author: &Party, _look: &Lookup<'_>) -> Vec<Who> {
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
         vec![self.buyer.clone(), self.seller.clone()]
     }
 }
 
-impl Statement for Confirmed {
+impl RecordBody for Confirmed {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
+        check_order(&self.order)?;
         check::subject(&self.partner, &["partner"], "partner")
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.order);
-        touches.opens(own("credit", author, "self")?);
-        // Who entered the order answers for it from now on as well.
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.order);
+        access.upserts(own_subject("credit", author, "self")?);
+        // From now on the order also counts in the credit file of the party that entered it.
         if let Some(other) = self.order.owner() {
-            touches.opens(own("credit", &other, "self")?);
-            touches.reads(&Subject::party(&other));
+            access.upserts(own_subject("credit", &other, "self")?);
+            access.reads(&Subject::party(&other));
         }
-        touches.reads(&self.partner);
-        touches.refers.push(self.record);
+        access.reads(&self.partner);
+        access.refers.push(self.record);
         Ok(())
     }
 }
 
-fn change(change: &Change, field: &str) -> Result<(), Violation> {
+fn check_change(change: &Change, field: &str) -> Result<(), Violation> {
     match change {
-        Change::Lines(changed) => lines(changed, &format!("{field}.lines")),
-        Change::Delivery(changed) => delivery(changed, &format!("{field}.delivery")),
+        Change::Lines(changed) => check_lines(changed, &format!("{field}.lines")),
+        Change::Delivery(changed) => check_delivery(changed, &format!("{field}.delivery")),
         Change::Cancel {} => Ok(()),
     }
 }
 
-impl Statement for ChangeOffered {
+impl RecordBody for ChangeOffered {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
-        change(&self.change, "change")
+        check_order(&self.order)?;
+        check_change(&self.change, "change")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.order);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
         if let Change::Lines(lines) = &self.change {
-            reads_products(lines, touches);
+            reads_products(lines, access);
         }
         Ok(())
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 }
 
-impl Statement for ChangeAnswered {
+impl RecordBody for ChangeAnswered {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
-        self.agreed.as_ref().map_or(Ok(()), |agreed| change(agreed, "agreed"))
+        check_order(&self.order)?;
+        self.agreed
+            .as_ref()
+            .map_or(Ok(()), |agreed| check_change(agreed, "agreed"))
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.exclusive(&self.order);
-        touches.refers.push(self.offer);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.exclusive(&self.order);
+        access.refers.push(self.offer);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         self.agreed.is_some()
     }
 }
 
-fn counted(lines: &[ReceivedLine], field: &str) -> Result<(), Violation> {
-    check::list(lines, 1, LINES, field)?;
-    once(lines.iter().map(|line| &line.product), field)?;
+fn check_received_lines(lines: &[ReceivedLine], field: &str) -> Result<(), Violation> {
+    check::list(lines, 1, MAX_LINES, field)?;
+    check_unique_products(lines.iter().map(|line| &line.product), field)?;
     for (i, line) in lines.iter().enumerate() {
-        let came = check::quantity(&line.received, &format!("{field}.{i}.received"))?;
+        let received = check::quantity(&line.received, &format!("{field}.{i}.received"))?;
         if let Some(rejected) = &line.rejected {
             let field = format!("{field}.{i}.rejected");
-            let back = check::some(rejected, &field)?;
-            let part = back <= came && rejected.unit == line.received.unit;
-            demand(part, "marketplace.rejected", &field)?;
+            let rejected_amount = check::positive_quantity(rejected, &field)?;
+            let part = rejected_amount <= received && rejected.unit == line.received.unit;
+            require(part, "marketplace.rejected", &field)?;
         }
     }
     Ok(())
 }
 
-impl Statement for Received {
+impl RecordBody for Received {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
+        check_order(&self.order)?;
         check::subject(&self.shipment, &["shipment"], "shipment")?;
-        counted(&self.lines, "lines")?;
+        check_received_lines(&self.lines, "lines")?;
         if let Some(instead) = &self.instead {
-            counted(instead, "instead")?;
+            check_received_lines(instead, "instead")?;
             let products =
                 |lines: &[ReceivedLine]| -> Vec<Subject> { lines.iter().map(|line| line.product.clone()).collect() };
             let same = products(instead) == products(&self.lines);
-            demand(same, "marketplace.counted", "instead")?;
+            require(same, "marketplace.counted", "instead")?;
         }
-        check::when(&self.at, "at")
+        check::event_time(&self.at, "at")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        // Commuting: two shipments counted at two gates do not shut each other out.
-        touches.commuting(&self.order);
-        touches.reads(&self.shipment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        // Commuting: concurrent receipts for two shipments do not conflict.
+        access.commuting(&self.order);
+        access.reads(&self.shipment);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 }

@@ -1,161 +1,165 @@
-//! Of invoices, payments and returns. All commute: what may still be said an invoice or order decides by itself, and neither side can hold up
-//! the other's payment or withdrawal by speaking first.
+//! Stateless validation and access sets of invoice, payment and return records. All commute: the invoice's or order's
+//! state decides what is allowed, so neither side can block the other's payment or withdrawal by writing first.
 
-use super::order::{LINES, once, order};
+use super::order::{MAX_LINES, check_order, check_unique_products};
 use crate::State;
 use crate::marketplace::records::{
     InvoiceAnswered, Invoiced, Paid, PaymentConfirmed, RefundAnswered, ReturnAnswered, ReturnAsked, ReturnClosed,
 };
 use crate::shared::check;
-use crate::shared::confiding::other_side;
-use crate::shared::context::{Lookup, Touches, Violation};
-use crate::shared::goods::{When, Who};
+use crate::shared::confiding::order_counterparty;
+use crate::shared::context::{AccessSet, Lookup, Violation};
+use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::money;
-use crate::shared::statement::{Statement, own};
+use crate::shared::statement::{RecordBody, own_subject};
 use ledger::{Party, Subject};
 
-fn invoice(subject: &Subject) -> Result<(), Violation> {
+fn check_invoice(subject: &Subject) -> Result<(), Violation> {
     check::subject(subject, &["invoice"], "invoice")
 }
 
-/// Who is paid: the seller, and the lender to whom the invoice is pledged.
-fn payees(invoice: &Subject, look: &Lookup<'_>) -> Vec<Who> {
-    let lender = match look(invoice).as_deref() {
+/// The payees: the seller, and the lender if the invoice is pledged.
+fn payees(invoice: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+    let lender = match lookup(invoice).as_deref() {
         Some(State::Invoice(invoice)) => invoice.pledged.as_ref().map(|pledge| pledge.lender),
         _ => None,
     };
-    invoice.owner().into_iter().chain(lender).map(Who::Party).collect()
+    invoice.owner().into_iter().chain(lender).map(PartyRef::Party).collect()
 }
 
-impl Statement for Invoiced {
+impl RecordBody for Invoiced {
     fn validate(&self) -> Result<(), Violation> {
         check::text(&self.number, 1, 60, "number")?;
-        order(&self.order)?;
-        self.buyer.as_ref().map_or(Ok(()), |buyer| check::who(buyer, "buyer"))
+        check_order(&self.order)?;
+        self.buyer
+            .as_ref()
+            .map_or(Ok(()), |buyer| check::party_ref(buyer, "buyer"))
     }
 
-    fn touch(&self, author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.founds(own("invoice", author, &self.number)?);
-        touches.commuting(&self.order);
+    fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.creates(own_subject("invoice", author, &self.number)?);
+        access.commuting(&self.order);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 }
 
-impl Statement for InvoiceAnswered {
+impl RecordBody for InvoiceAnswered {
     fn validate(&self) -> Result<(), Violation> {
-        invoice(&self.invoice)
+        check_invoice(&self.invoice)
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.invoice);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.invoice);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, _author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        payees(&self.invoice, look)
+    fn readers(&self, _author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        payees(&self.invoice, lookup)
     }
 }
 
-impl Statement for Paid {
+impl RecordBody for Paid {
     fn validate(&self) -> Result<(), Violation> {
-        invoice(&self.invoice)?;
-        check::when(&self.at, "at")
+        check_invoice(&self.invoice)?;
+        check::event_time(&self.at, "at")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.invoice);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.invoice);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, _author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        payees(&self.invoice, look)
+    fn readers(&self, _author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        payees(&self.invoice, lookup)
     }
 }
 
-impl Statement for PaymentConfirmed {
+impl RecordBody for PaymentConfirmed {
     fn validate(&self) -> Result<(), Violation> {
-        invoice(&self.invoice)?;
-        check::when(&self.at, "at")
+        check_invoice(&self.invoice)?;
+        check::event_time(&self.at, "at")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.invoice);
-        touches.refers.extend(self.payment);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.invoice);
+        access.refers.extend(self.payment);
         Ok(())
     }
 
-    fn at(&self) -> Option<&When> {
+    fn event_time(&self) -> Option<&EventTime> {
         Some(&self.at)
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 }
 
-impl Statement for ReturnAsked {
+impl RecordBody for ReturnAsked {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
-        check::list(&self.lines, 1, LINES, "lines")?;
-        once(self.lines.iter().map(|line| &line.product), "lines")?;
+        check_order(&self.order)?;
+        check::list(&self.lines, 1, MAX_LINES, "lines")?;
+        check_unique_products(self.lines.iter().map(|line| &line.product), "lines")?;
         let mut lines = self.lines.iter().enumerate();
-        lines.try_for_each(|(i, line)| check::some(&line.quantity, &format!("lines.{i}.quantity")).map(|_| ()))
+        lines.try_for_each(|(i, line)| {
+            check::positive_quantity(&line.quantity, &format!("lines.{i}.quantity")).map(|_| ())
+        })
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.order);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.order);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 }
 
-/// Answers to what the other side said of a return.
+/// Implements `RecordBody` for the answers to a return or refund.
 macro_rules! answers {
     ($($kind:ident),+) => {
-        $(impl Statement for $kind {
+        $(impl RecordBody for $kind {
             fn validate(&self) -> Result<(), Violation> {
-                order(&self.order)
+                check_order(&self.order)
             }
 
-            fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
+            fn declare_access(&self, _author: &Party, touches: &mut AccessSet) -> Result<(), Violation> {
                 touches.commuting(&self.order);
                 touches.refers.push(self.request);
                 Ok(())
             }
 
-            fn is_heard(&self) -> bool {
+            fn propagates(&self) -> bool {
                 true
             }
 
-            fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-                other_side(&self.order, author, look)
+            fn readers(&self, author: &Party, look: &Lookup<'_>) -> Vec<PartyRef> {
+                order_counterparty(&self.order, author, look)
             }
         })+
     };
@@ -163,27 +167,27 @@ macro_rules! answers {
 
 answers!(ReturnAnswered, RefundAnswered);
 
-impl Statement for ReturnClosed {
+impl RecordBody for ReturnClosed {
     fn validate(&self) -> Result<(), Violation> {
-        order(&self.order)?;
+        check_order(&self.order)?;
         if let Some(shipment) = &self.shipment {
             check::subject(shipment, &["shipment"], "shipment")?;
         }
-        money::share(self.refund, 0, 10_000, "refund")
+        money::check_share(self.refund, 0, 10_000, "refund")
     }
 
-    fn touch(&self, _author: &Party, touches: &mut Touches) -> Result<(), Violation> {
-        touches.commuting(&self.order);
-        self.shipment.iter().for_each(|shipment| touches.commuting(shipment));
-        touches.refers.push(self.request);
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<(), Violation> {
+        access.commuting(&self.order);
+        self.shipment.iter().for_each(|shipment| access.commuting(shipment));
+        access.refers.push(self.request);
         Ok(())
     }
 
-    fn is_heard(&self) -> bool {
+    fn propagates(&self) -> bool {
         true
     }
 
-    fn confides_in(&self, author: &Party, look: &Lookup<'_>) -> Vec<Who> {
-        other_side(&self.order, author, look)
+    fn readers(&self, author: &Party, lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        order_counterparty(&self.order, author, lookup)
     }
 }

@@ -1,9 +1,9 @@
-//! What the claims of a seller are worth at a time. Nobody sets it and no record says it: it follows from the evidence as that stands, so it
-//! changes by itself when a certificate runs out or is taken back.
+//! Evaluates a listing's claims against their evidence at a given time. The status is never stored, so it changes as
+//! soon as a certificate expires or is revoked.
 
 use crate::State;
 use crate::marketplace::records::ClaimAbout;
-use crate::marketplace::state::{CertificateState, Claimed, ListingState, Validity};
+use crate::marketplace::state::{CertificateState, ClaimRef, ListingState, Validity};
 use crate::shared::context::Lookup;
 use crate::shared::facts::GoodsFacts;
 use crate::shared::standing::{Inspection, owner};
@@ -13,36 +13,36 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use ts_rs::TS;
 
-/// What a claim is worth.
+/// How well a claim is supported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum ClaimStanding {
-    /// Another than the seller bears it out.
+pub enum ClaimStatus {
+    /// Supported by a party other than the seller.
     Backed,
-    /// Only records of the seller, or of who inspected its own goods, bear it out.
+    /// Self-declared: supported only by records of the seller or the goods' maker.
     OwnWord,
-    /// Nothing was given for it.
+    /// No evidence was given.
     Unbacked,
-    /// What was given is about other goods, or does not speak of this.
+    /// The evidence concerns other goods or another topic.
     NotCovered,
     /// The certificate is not valid yet.
     Early,
-    /// The certificate has run out.
+    /// The certificate has expired.
     Expired,
-    /// The certificate was taken back.
+    /// The certificate was revoked.
     Revoked,
-    /// What was given shows otherwise.
+    /// The evidence contradicts the claim.
     Contradicted,
 }
 
-/// How one claim of a page stands.
+/// The evaluation of one claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ClaimView {
-    /// What it is worth.
-    pub standing: ClaimStanding,
-    /// On whose word it rests: did:keys of certifier, maker or inspectors.
+    /// Its status.
+    pub standing: ClaimStatus,
+    /// The did:keys of the supporting certifier, maker or inspectors.
     pub by: Vec<String>,
-    /// Who found otherwise.
+    /// The did:keys of the parties that contradict it.
     pub against: Vec<String>,
     /// Standard of the certificate.
     pub standard: Option<String>,
@@ -53,9 +53,9 @@ pub struct ClaimView {
 }
 
 impl ClaimView {
-    fn plain(standing: ClaimStanding) -> Self {
+    fn with_status(status: ClaimStatus) -> Self {
         Self {
-            standing,
+            standing: status,
             by: Vec::new(),
             against: Vec::new(),
             standard: None,
@@ -64,63 +64,69 @@ impl ClaimView {
         }
     }
 
-    fn said(standing: ClaimStanding, by: Vec<String>) -> Self {
+    fn supported_by(status: ClaimStatus, by: Vec<String>) -> Self {
         Self {
             by,
-            ..Self::plain(standing)
+            ..Self::with_status(status)
         }
     }
 }
 
-/// How the claims of a listing stand at this time, in the order of its page.
+/// Evaluates a listing's claims at `time`, in page order.
 #[must_use]
 pub fn claims(subject: &Subject, listing: &ListingState, time: Time, lookup: &Lookup<'_>) -> Vec<ClaimView> {
-    let view = |claim: &Claimed| worth(subject, listing, claim, time, lookup);
+    let view = |claim: &ClaimRef| evaluate_claim(subject, listing, claim, time, lookup);
     listing.claims.iter().map(view).collect()
 }
 
-fn worth(subject: &Subject, listing: &ListingState, claim: &Claimed, time: Time, lookup: &Lookup<'_>) -> ClaimView {
+fn evaluate_claim(
+    subject: &Subject,
+    listing: &ListingState,
+    claim: &ClaimRef,
+    time: Time,
+    lookup: &Lookup<'_>,
+) -> ClaimView {
     let Some(evidence) = &claim.evidence else {
-        return ClaimView::plain(ClaimStanding::Unbacked);
+        return ClaimView::with_status(ClaimStatus::Unbacked);
     };
     match lookup(evidence).as_deref() {
         Some(State::Certificate(certificate)) => {
-            let (validity, lots) = (certificate.validity(time), covered(listing, certificate, lookup));
-            certified(claim, certificate, validity, lots, owner(evidence))
+            let (validity, lots) = (certificate.validity(time), covered_lots(listing, certificate, lookup));
+            evaluate_certificate(claim, certificate, validity, lots, owner(evidence))
         }
-        Some(state) => made(
+        Some(state) => evaluate_lot(
             listing,
             claim,
             state.goods(),
             [owner(subject), owner(evidence)],
             evidence,
         ),
-        None => ClaimView::plain(ClaimStanding::NotCovered),
+        None => ClaimView::with_status(ClaimStatus::NotCovered),
     }
 }
 
-/// A claim for which evidence was given.
+/// A claim with evidence, and the period in which that supports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Backing {
-    /// What it is about.
+pub struct ClaimBacking {
+    /// The topic.
     pub about: ClaimAbout,
     /// The evidence.
     pub evidence: Subject,
-    /// First and last moment at which that backs it, unless something more is said of it; none: it does not.
+    /// The period in which the evidence supports the claim, barring later records; none if it never does.
     pub times: Option<(Time, Time)>,
 }
 
-/// When the claims of a listing are backed: a search among many does not reckon each anew.
+/// Precomputes when each claim is supported, so that a search need not evaluate every listing.
 #[must_use]
-pub fn backings(subject: &Subject, listing: &ListingState, lookup: &Lookup<'_>) -> Vec<Backing> {
-    let backing = |claim: &Claimed| {
+pub fn backings(subject: &Subject, listing: &ListingState, lookup: &Lookup<'_>) -> Vec<ClaimBacking> {
+    let backing = |claim: &ClaimRef| {
         let evidence = claim.evidence.clone()?;
         let times = match lookup(&evidence).as_deref() {
             Some(State::Certificate(certificate)) => (certificate.valid_from, certificate.valid_until),
             _ => (Time::MIN, Time::MIN.plus_millis(i64::MAX)),
         };
-        let backed = worth(subject, listing, claim, times.0, lookup).standing == ClaimStanding::Backed;
-        Some(Backing {
+        let backed = evaluate_claim(subject, listing, claim, times.0, lookup).standing == ClaimStatus::Backed;
+        Some(ClaimBacking {
             about: claim.about,
             evidence,
             times: backed.then_some(times),
@@ -129,9 +135,10 @@ pub fn backings(subject: &Subject, listing: &ListingState, lookup: &Lookup<'_>) 
     listing.claims.iter().filter_map(backing).collect()
 }
 
-/// The lots of the product that a certificate covers, none if it covers all of it. `None` if it is about other goods.
-fn covered(listing: &ListingState, certificate: &CertificateState, lookup: &Lookup<'_>) -> Option<Vec<String>> {
-    let product = listing.offered()?;
+/// The product's lots that a certificate covers: empty if it covers the whole product, `None` if it concerns other
+/// goods.
+fn covered_lots(listing: &ListingState, certificate: &CertificateState, lookup: &Lookup<'_>) -> Option<Vec<String>> {
+    let product = listing.offered_product()?;
     if certificate.links.contains(product) {
         return Some(Vec::new());
     }
@@ -148,37 +155,37 @@ fn covered(listing: &ListingState, certificate: &CertificateState, lookup: &Look
     (!lots.is_empty()).then_some(lots)
 }
 
-fn certified(
-    claim: &Claimed,
+fn evaluate_certificate(
+    claim: &ClaimRef,
     certificate: &CertificateState,
     validity: Validity,
     lots: Option<Vec<String>>,
     issuer: String,
 ) -> ClaimView {
-    let standing = match validity {
-        _ if lots.is_none() || !certificate.about.contains(&claim.about) => ClaimStanding::NotCovered,
-        Validity::Early => ClaimStanding::Early,
-        Validity::Valid => ClaimStanding::Backed,
-        Validity::Expired => ClaimStanding::Expired,
-        Validity::Revoked => ClaimStanding::Revoked,
+    let status = match validity {
+        _ if lots.is_none() || !certificate.about.contains(&claim.about) => ClaimStatus::NotCovered,
+        Validity::Early => ClaimStatus::Early,
+        Validity::Valid => ClaimStatus::Backed,
+        Validity::Expired => ClaimStatus::Expired,
+        Validity::Revoked => ClaimStatus::Revoked,
     };
     ClaimView {
         standard: Some(certificate.standard.clone()),
         until: Some(certificate.valid_until.to_string()),
         lots: lots.unwrap_or_default(),
-        ..ClaimView::said(standing, vec![issuer])
+        ..ClaimView::supported_by(status, vec![issuer])
     }
 }
 
-/// What a lot shows: where it comes from, and whether it was found good.
-fn made(
+/// Evaluates an origin or quality claim against a lot.
+fn evaluate_lot(
     listing: &ListingState,
-    claim: &Claimed,
+    claim: &ClaimRef,
     facts: Option<GoodsFacts<'_>>,
     [seller, maker]: [String; 2],
     lot: &Subject,
 ) -> ClaimView {
-    let not_covered = ClaimView::plain(ClaimStanding::NotCovered);
+    let not_covered = ClaimView::with_status(ClaimStatus::NotCovered);
     let Some(GoodsFacts::Lot {
         product,
         origin,
@@ -189,17 +196,17 @@ fn made(
     else {
         return not_covered;
     };
-    if product != listing.offered() {
+    if product != listing.offered_product() {
         return not_covered;
     }
     let view = match (claim.about, origin) {
         (ClaimAbout::Origin, Some(origin)) if origin != listing.origin => ClaimView {
             against: vec![maker],
-            ..ClaimView::plain(ClaimStanding::Contradicted)
+            ..ClaimView::with_status(ClaimStatus::Contradicted)
         },
-        (ClaimAbout::Origin, Some(_)) if maker == seller => ClaimView::said(ClaimStanding::OwnWord, vec![maker]),
-        (ClaimAbout::Origin, Some(_)) => ClaimView::said(ClaimStanding::Backed, vec![maker]),
-        (ClaimAbout::Quality, _) => inspected(inspections, &[seller, maker]),
+        (ClaimAbout::Origin, Some(_)) if maker == seller => ClaimView::supported_by(ClaimStatus::OwnWord, vec![maker]),
+        (ClaimAbout::Origin, Some(_)) => ClaimView::supported_by(ClaimStatus::Backed, vec![maker]),
+        (ClaimAbout::Quality, _) => evaluate_inspections(inspections, &[seller, maker]),
         _ => return not_covered,
     };
     ClaimView {
@@ -208,28 +215,28 @@ fn made(
     }
 }
 
-/// The newest word of each inspector counts. Both sides are named, so that neither a friend's praise nor a rival's slander hides the other.
-fn inspected(inspections: &[Inspection], interested: &[String]) -> ClaimView {
+/// Each inspector's newest result counts. Both supporters and objectors are listed, so that neither hides the other.
+fn evaluate_inspections(inspections: &[Inspection], interested: &[String]) -> ClaimView {
     let newest: BTreeMap<String, Outcome> = inspections
         .iter()
         .map(|inspection| (inspection.party.to_string(), inspection.outcome))
         .collect();
     let who = |outcome: Outcome, own: bool| -> Vec<String> {
-        let said = newest
+        let results = newest
             .iter()
-            .filter(|(party, said)| **said == outcome && interested.contains(party) == own);
-        said.map(|(party, _)| party.clone()).collect()
+            .filter(|(party, results)| **results == outcome && interested.contains(party) == own);
+        results.map(|(party, _)| party.clone()).collect()
     };
     let (passed, own) = (who(Outcome::Passed, false), who(Outcome::Passed, true));
     let against = who(Outcome::Failed, false);
-    let (standing, by) = match (passed.is_empty(), against.is_empty(), own.is_empty()) {
-        (false, _, _) => (ClaimStanding::Backed, passed),
-        (true, false, _) => (ClaimStanding::Contradicted, own),
-        (true, true, false) => (ClaimStanding::OwnWord, own),
-        (true, true, true) => (ClaimStanding::NotCovered, own),
+    let (status, by) = match (passed.is_empty(), against.is_empty(), own.is_empty()) {
+        (false, _, _) => (ClaimStatus::Backed, passed),
+        (true, false, _) => (ClaimStatus::Contradicted, own),
+        (true, true, false) => (ClaimStatus::OwnWord, own),
+        (true, true, true) => (ClaimStatus::NotCovered, own),
     };
     ClaimView {
         against,
-        ..ClaimView::said(standing, by)
+        ..ClaimView::supported_by(status, by)
     }
 }

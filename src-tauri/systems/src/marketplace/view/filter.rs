@@ -1,10 +1,10 @@
-//! What goods on offer are chosen by.
+//! Search filters for listings.
 
 use crate::marketplace::records::ClaimAbout;
 use serde::Deserialize;
 use ts_rs::TS;
 
-/// What goods on offer are to be, beside the words that are searched for.
+/// Criteria that listings must meet in addition to the search text.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, TS)]
 #[serde(default, deny_unknown_fields)]
 pub struct OfferFilter {
@@ -14,13 +14,13 @@ pub struct OfferFilter {
     /// Chapter of the Harmonized System, 2 digits.
     #[ts(optional)]
     pub chapter: Option<String>,
-    /// Seat of the seller, ISO 3166-1 alpha-2.
+    /// The seller's country, ISO 3166-1 alpha-2.
     #[ts(optional)]
     pub seat: Option<String>,
-    /// Another than the seller bears this out, at the time of asking.
+    /// A claim on this topic is supported by a third party at query time.
     #[ts(optional)]
     pub backed: Option<ClaimAbout>,
-    /// So many stars on average, at least; 1–5.
+    /// Minimum average rating, 1–5.
     #[ts(optional)]
     pub stars: Option<u8>,
 }

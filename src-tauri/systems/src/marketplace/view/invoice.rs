@@ -1,27 +1,27 @@
-//! What people see of invoices.
+//! Builds the views of invoices and their payments.
 
 use crate::marketplace::state::InvoiceState;
-use crate::shared::context::{Lookup, Said, Told};
-use crate::shared::goods::{When, Who};
+use crate::shared::context::{CommittedRecord, Lookup, RecordMeta};
+use crate::shared::goods::{EventTime, PartyRef};
 use crate::shared::standing::{number, owner, subject_of};
-use crate::shared::statement::own;
+use crate::shared::statement::own_subject;
 use crate::view::Row;
 use crate::{Payload, RuleSet};
 use ledger::{Subject, Time};
 use serde::Serialize;
 use ts_rs::TS;
 
-/// Where an invoice stands.
+/// The status of an invoice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum InvoiceStanding {
+pub enum InvoiceStatus {
     /// The buyer has not answered.
     Open,
-    /// The buyer says that it owes it.
+    /// The buyer has acknowledged it.
     Owed,
-    /// The buyer says that it does not.
+    /// The buyer disputes it.
     Disputed,
-    /// The buyer says that it has paid; who gets the money has not confirmed it.
+    /// The buyer has reported a payment that the payee has not confirmed.
     Reported,
     /// Nothing is left to pay.
     Settled,
@@ -34,62 +34,67 @@ pub struct InvoiceView {
     pub subject: String,
     /// The seller's own number.
     pub number: String,
-    /// Who made it out.
+    /// The issuer.
     pub seller: String,
-    /// Who owes it.
-    pub buyer: Who,
+    /// The debtor.
+    pub buyer: PartyRef,
     /// Its order.
     pub order: String,
-    /// The record that made it out; its private `amount` is what is to be paid.
+    /// The record that issued it; its private `amount` is the sum due.
     pub record: String,
-    /// When it was made out.
+    /// When it was issued.
     pub made: String,
-    /// Last moment to pay.
+    /// Payment deadline.
     pub due: String,
-    /// Where it stands.
-    pub standing: InvoiceStanding,
-    /// What the buyer has said: that it owes it, or not.
+    /// Current status.
+    pub standing: InvoiceStatus,
+    /// The buyer's answer: acknowledged or disputed.
     pub owed: Option<bool>,
-    /// The last moment has passed and something is left to pay.
+    /// The deadline has passed and it is not settled.
     pub overdue: bool,
     /// The loan that it is pledged to.
     pub pledged: Option<String>,
-    /// Who gets the money instead of the seller.
+    /// The payee while it is pledged.
     pub lender: Option<String>,
     /// Payments, oldest first.
     pub payments: Vec<PaymentView>,
 }
 
-/// A payment: what the buyer says of it, what the payee says, or both.
+/// A payment as reported by the buyer, the payee or both.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct PaymentView {
     /// The buyer's record; its private `amount` is what was paid.
     pub record: Option<String>,
-    /// When the money left, says the buyer.
-    pub paid: Option<When>,
-    /// When it came, says the payee.
-    pub came: Option<When>,
+    /// When the buyer reports sending the money.
+    pub paid: Option<EventTime>,
+    /// When the payee reports receiving it.
+    pub came: Option<EventTime>,
 }
 
 /// The view of an invoice at a time, from its records, oldest first.
 #[must_use]
-pub fn invoice(subject: &Subject, told: &[Told<'_>], now: Time) -> Option<InvoiceView> {
-    invoices(told, now).find(|view| view.subject == subject.as_str())
+pub fn invoice(subject: &Subject, committed: &[CommittedRecord<'_>], now: Time) -> Option<InvoiceView> {
+    invoices(committed, now).find(|view| view.subject == subject.as_str())
 }
 
-/// All invoices among these records, which may be those of an order: it hears what happens to them.
-pub(super) fn invoices<'a>(told: &'a [Told<'a>], now: Time) -> impl Iterator<Item = InvoiceView> + 'a {
-    told.iter().enumerate().filter_map(move |(i, first)| {
+/// Builds all invoices from these records, which may be an order's history, since invoice records propagate to the
+/// order.
+pub(super) fn invoices<'a>(committed: &'a [CommittedRecord<'a>], now: Time) -> impl Iterator<Item = InvoiceView> + 'a {
+    committed.iter().enumerate().filter_map(move |(i, first)| {
         let Payload::Invoiced(record) = first.payload else {
             return None;
         };
-        let subject = own("invoice", first.record.party(), &record.number).ok()?;
-        let later = told[i + 1..]
+        let subject = own_subject("invoice", first.record.party(), &record.number).ok()?;
+        let later = committed[i + 1..]
             .iter()
-            .filter(|told| told.record.subjects().contains(&subject));
-        let made_out = InvoiceState::made_out(&Said::of(first.record), record)?;
-        let state = later.clone().fold(made_out, |state, told| {
-            state.after(&Said::of(told.record), told.payload, RuleSet::NEWEST)
+            .filter(|committed| committed.record.subjects().contains(&subject));
+        let initial = InvoiceState::from_record(&RecordMeta::from_record(first.record), record)?;
+        let state = later.clone().fold(initial, |state, committed| {
+            state.next_state(
+                &RecordMeta::from_record(committed.record),
+                committed.payload,
+                RuleSet::NEWEST,
+            )
         });
         Some(InvoiceView {
             number: number(&subject),
@@ -99,7 +104,7 @@ pub(super) fn invoices<'a>(told: &'a [Told<'a>], now: Time) -> impl Iterator<Ite
             record: first.record.id().to_string(),
             made: first.time.to_string(),
             due: state.due.to_string(),
-            standing: state.standing(),
+            standing: state.status(),
             owed: state.owed,
             overdue: !state.settled && now > state.due,
             pledged: state.pledged.as_ref().map(|pledge| pledge.finance.to_string()),
@@ -110,12 +115,12 @@ pub(super) fn invoices<'a>(told: &'a [Told<'a>], now: Time) -> impl Iterator<Ite
     })
 }
 
-fn payments<'a>(told: impl Iterator<Item = &'a Told<'a>>) -> Vec<PaymentView> {
+fn payments<'a>(committed: impl Iterator<Item = &'a CommittedRecord<'a>>) -> Vec<PaymentView> {
     let mut found: Vec<PaymentView> = Vec::new();
-    for told in told {
-        match told.payload {
+    for committed in committed {
+        match committed.payload {
             Payload::InvoicePaid(record) => found.push(PaymentView {
-                record: Some(told.record.id().to_string()),
+                record: Some(committed.record.id().to_string()),
                 paid: Some(record.at.clone()),
                 came: None,
             }),
@@ -140,21 +145,21 @@ fn payments<'a>(told: impl Iterator<Item = &'a Told<'a>>) -> Vec<PaymentView> {
 }
 
 impl InvoiceState {
-    fn standing(&self) -> InvoiceStanding {
+    fn status(&self) -> InvoiceStatus {
         match (self.settled, self.paid.is_empty(), self.owed) {
-            (true, ..) => InvoiceStanding::Settled,
-            (_, false, _) => InvoiceStanding::Reported,
-            (.., Some(true)) => InvoiceStanding::Owed,
-            (.., Some(false)) => InvoiceStanding::Disputed,
-            (.., None) => InvoiceStanding::Open,
+            (true, ..) => InvoiceStatus::Settled,
+            (_, false, _) => InvoiceStatus::Reported,
+            (.., Some(true)) => InvoiceStatus::Owed,
+            (.., Some(false)) => InvoiceStatus::Disputed,
+            (.., None) => InvoiceStatus::Open,
         }
     }
 
-    /// Its line in a table: due when it is to be paid. That it is overdue the reader's clock says.
+    /// Fills in the invoice's row. Only the due date is stored; the reader's clock decides whether it is overdue.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
-        row.between([subject_of(&self.payer)], lookup);
-        let standing = serde_json::to_value(self.standing()).unwrap_or_default();
-        row.status = standing.as_str().unwrap_or_default().to_owned();
+        row.set_counterparty([subject_of(&self.payer)], lookup);
+        let status = serde_json::to_value(self.status()).unwrap_or_default();
+        row.status = status.as_str().unwrap_or_default().to_owned();
         row.due = (!self.settled).then(|| self.due.to_string());
     }
 }

@@ -1,10 +1,10 @@
-//! The page of a product, certificates and reviews, as people see them.
+//! Builds the views of listings, certificates and reviews.
 
 use super::claims::{ClaimView, claims};
-use super::missing::{Missing, missing};
+use super::missing::{MissingInfo, missing_info};
 use crate::marketplace::records::{ClaimAbout, Identifiers, Page};
 use crate::marketplace::state::{CertificateState, ListingState, ReviewState, Validity};
-use crate::shared::context::{Entry, Lookup, Told};
+use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::standing::{number, owner};
 use crate::view::{Row, name_of};
@@ -14,7 +14,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use ts_rs::TS;
 
-/// Goods on offer.
+/// A listing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ListingView {
     /// Subject.
@@ -34,21 +34,21 @@ pub struct ListingView {
     /// Net mass of one unit in grams.
     #[ts(type = "number | null")]
     pub net_grams: Option<i64>,
-    /// Who sells it.
+    /// The seller.
     pub seller: String,
-    /// It can be ordered: neither taken off nor called back.
+    /// It can be ordered: neither ended nor recalled.
     pub on_offer: bool,
-    /// A recall of the product stands.
+    /// The product is under recall.
     pub recalled: bool,
-    /// What the seller says.
+    /// The seller's page.
     pub page: Page,
-    /// What its claims are worth now, in the order of the page.
+    /// The current status of its claims, in page order.
     pub claims: Vec<ClaimView>,
     /// Identifiers for customs, with those that follow from the product.
     pub identifiers: Identifiers,
-    /// What the law wants on the page and is missing.
-    pub missing: Vec<Missing>,
-    /// How many reviews gave one star, two … five.
+    /// Legally required information that the page lacks.
+    pub missing: Vec<MissingInfo>,
+    /// Review counts for one to five stars.
     #[ts(type = "Array<number>")]
     pub stars: [u64; 5],
     /// The newest reviews, newest first.
@@ -60,7 +60,7 @@ pub struct ListingView {
 pub struct ReviewView {
     /// Subject.
     pub subject: String,
-    /// Who bought the goods.
+    /// The buyer that wrote it.
     pub author: String,
     /// The listing it is about.
     pub listing: String,
@@ -68,18 +68,18 @@ pub struct ReviewView {
     pub order: String,
     /// 1 (bad) to 5 (good).
     pub stars: u8,
-    /// In words.
+    /// The text.
     pub text: LocalText,
     /// Witnessed time.
     pub at: String,
-    /// What the seller replied.
+    /// The seller's reply.
     pub reply: Option<ReplyView>,
 }
 
 /// The seller's reply to a review.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ReplyView {
-    /// In words.
+    /// The text.
     pub text: LocalText,
     /// Witnessed time.
     pub at: String,
@@ -94,13 +94,13 @@ pub struct CertificateView {
     pub number: String,
     /// Standard or scheme.
     pub standard: String,
-    /// Who issued it.
+    /// The issuer.
     pub issuer: String,
-    /// Whose goods.
+    /// The party whose goods are certified.
     pub holder: String,
     /// Products and lots it covers.
     pub scope: Vec<String>,
-    /// What claims of a seller it bears out.
+    /// The claim topics it supports.
     pub about: Vec<ClaimAbout>,
     /// First moment of validity.
     pub valid_from: String,
@@ -108,31 +108,31 @@ pub struct CertificateView {
     pub valid_until: String,
     /// Whether it can be relied on now.
     pub validity: Validity,
-    /// Why it was taken back.
+    /// The reason for revocation, if it was revoked.
     pub revoked: Option<String>,
     /// SHA-256 of the document.
     pub document: Option<String>,
 }
 
-/// The view of a listing at a time, from its state and its records, oldest first. There may be a hundred thousand reviews: the record that
-/// holds the page ([`ListingState::page`]) and the newest ones do.
+/// Builds the view of a listing at `time` from its state and its records, oldest first. As there may be a hundred
+/// thousand reviews, the page record ([`ListingState::page`]) and the newest records suffice.
 #[must_use]
 pub fn listing(
     subject: &Subject,
     entry: &Entry,
-    told: &[Told<'_>],
+    committed: &[CommittedRecord<'_>],
     time: Time,
     lookup: &Lookup<'_>,
 ) -> Option<ListingView> {
     let State::Listing(state) = entry.state.as_ref() else {
         return None;
     };
-    let page = told.iter().find_map(|told| match told.payload {
-        Payload::Listed(record) if told.record.id() == state.page => Some(&record.page),
-        Payload::ListingChanged(record) if told.record.id() == state.page => Some(&record.page),
+    let page = committed.iter().find_map(|committed| match committed.payload {
+        Payload::Listed(record) if committed.record.id() == state.page => Some(&record.page),
+        Payload::ListingChanged(record) if committed.record.id() == state.page => Some(&record.page),
         _ => None,
     })?;
-    let product = state.offered()?;
+    let product = state.offered_product()?;
     let found = lookup(product);
     let facts = found.as_deref().and_then(State::product);
     let gtin = facts.and_then(|facts| facts.gtin).map(str::to_owned);
@@ -154,9 +154,9 @@ pub fn listing(
             manufacturer: own.manufacturer.clone(),
             standard: own.standard.clone().or_else(|| gtin.clone()),
         },
-        missing: missing(page, facts.as_ref()),
+        missing: missing_info(page, facts.as_ref()),
         stars: state.stars,
-        reviews: reviews(told),
+        reviews: reviews(committed),
         page: page.clone(),
         gtin,
     })
@@ -164,41 +164,47 @@ pub fn listing(
 
 /// The reviews among records of a listing, or of one review, with their replies; newest first.
 #[must_use]
-pub fn reviews(told: &[Told<'_>]) -> Vec<ReviewView> {
-    let replies = told.iter().filter_map(|told| match told.payload {
+pub fn reviews(committed: &[CommittedRecord<'_>]) -> Vec<ReviewView> {
+    let replies = committed.iter().filter_map(|committed| match committed.payload {
         Payload::ReviewAnswered(record) => {
-            let (text, at) = (record.text.clone(), told.time.to_string());
+            let (text, at) = (record.text.clone(), committed.time.to_string());
             Some((&record.review, ReplyView { text, at }))
         }
         _ => None,
     });
     let mut replies: BTreeMap<&Subject, ReplyView> = replies.collect();
-    let view = |told: &Told<'_>| {
-        let Payload::Reviewed(record) = told.payload else {
+    let view = |committed: &CommittedRecord<'_>| {
+        let Payload::Reviewed(record) = committed.payload else {
             return None;
         };
-        let subject = record.subject(told.record.party()).ok()?;
+        let subject = record.subject(committed.record.party()).ok()?;
         Some(ReviewView {
-            author: told.record.party().to_string(),
+            author: committed.record.party().to_string(),
             listing: record.listing.to_string(),
             order: record.order.to_string(),
             stars: record.stars,
             text: record.text.clone(),
-            at: told.time.to_string(),
+            at: committed.time.to_string(),
             reply: replies.remove(&subject),
             subject: subject.to_string(),
         })
     };
-    told.iter().rev().filter_map(view).collect()
+    committed.iter().rev().filter_map(view).collect()
 }
 
 /// The view of a certificate at a time, from its state and its records, oldest first.
 #[must_use]
-pub fn certificate(subject: &Subject, entry: &Entry, told: &[Told<'_>], time: Time) -> Option<CertificateView> {
-    let (State::Certificate(state), Payload::Certified(record)) = (entry.state.as_ref(), told.first()?.payload) else {
+pub fn certificate(
+    subject: &Subject,
+    entry: &Entry,
+    committed: &[CommittedRecord<'_>],
+    time: Time,
+) -> Option<CertificateView> {
+    let (State::Certificate(state), Payload::Certified(record)) = (entry.state.as_ref(), committed.first()?.payload)
+    else {
         return None;
     };
-    let revoked = told.iter().find_map(|told| match told.payload {
+    let revoked = committed.iter().find_map(|committed| match committed.payload {
         Payload::CertificateRevoked(record) => Some(record.reason.clone()),
         _ => None,
     });
@@ -219,19 +225,19 @@ pub fn certificate(subject: &Subject, entry: &Entry, told: &[Told<'_>], time: Ti
 }
 
 /// Name, code and unit of the product that a listing offers.
-fn goods(row: &mut Row, listing: &ListingState, lookup: &Lookup<'_>) {
-    let product = listing.offered().and_then(lookup);
+fn fill_product_columns(row: &mut Row, listing: &ListingState, lookup: &Lookup<'_>) {
+    let product = listing.offered_product().and_then(lookup);
     if let Some(facts) = product.as_deref().and_then(State::product) {
         row.name = facts.name.clone();
         row.code = facts.gtin.map(str::to_owned);
-        row.quantity = Some(Quantity::of_millionths(0, facts.unit));
+        row.quantity = Some(Quantity::from_millionths(0, facts.unit));
     }
 }
 
 impl ListingState {
-    /// Its line in a table: of the country its goods come from; `on-offer`, `recalled` or `ended`.
+    /// Fills in the listing's row, with the country of origin and the status `on-offer`, `recalled` or `ended`.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
-        goods(row, self, lookup);
+        fill_product_columns(row, self, lookup);
         row.country = Some(self.origin.clone());
         row.recalled = self.recalls > 0;
         let status = match (row.recalled, self.ended) {
@@ -244,23 +250,24 @@ impl ListingState {
 }
 
 impl CertificateState {
-    /// Its line in a table: with whose goods it covers, due when it runs out; `revoked` or `ok`, since a line does not know what time it is read.
+    /// Fills in the certificate's row, with its holder and expiry. The status is `revoked` or `ok`, since a stored row
+    /// cannot depend on the time.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
-        // All that it covers is of one firm.
+        // All covered goods have the same owner.
         let holder = self.links.first().and_then(Subject::owner);
         row.other = holder.map(|holder| name_of(&Subject::party(&holder), lookup));
-        row.name = LocalText::everywhere(&self.standard);
+        row.name = LocalText::in_all_languages(&self.standard);
         row.due = Some(self.valid_until.to_string());
         row.status = if self.revoked { "revoked" } else { "ok" }.to_owned();
     }
 }
 
 impl ReviewState {
-    /// Its line in a table: of the goods it is about; its status is the number of stars.
+    /// Fills in the review's row, with the product and the number of stars as status.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
         let listing = self.tells.first().and_then(lookup);
         if let Some(State::Listing(listing)) = listing.as_deref() {
-            goods(row, listing, lookup);
+            fill_product_columns(row, listing, lookup);
         }
         row.status = self.stars.to_string();
     }

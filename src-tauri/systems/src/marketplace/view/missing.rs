@@ -1,6 +1,7 @@
-//! What the law wants on the page of a product that people in the EU can buy, and is not there.
+//! Finds the information that EU law requires on a product listing and that the page lacks.
 //!
-//! It is shown and not refused: a firm that sells to firms, or outside the EU, owes none of it, and a page that is mended is better than none.
+//! Gaps are flagged rather than rejected: sales to businesses or outside the EU need none of it, and an incomplete page
+//! can be fixed later.
 
 use crate::marketplace::records::{Operator, Page};
 use crate::shared::facts::ProductFacts;
@@ -8,24 +9,24 @@ use serde::Serialize;
 use ts_rs::TS;
 
 /// Member states of the European Union.
-const EU: &[&str] = &[
+const EU_COUNTRIES: &[&str] = &[
     "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE", "IT", "LT", "LU", "LV",
     "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK",
 ];
 
-/// What can be missing.
+/// A kind of required information.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum Gap {
-    /// Who made it.
+pub enum RequiredInfo {
+    /// The manufacturer.
     Manufacturer,
-    /// Who answers for it in the EU, where its manufacturer has no seat there.
+    /// The responsible person in the EU, if the manufacturer is not established there.
     Responsible,
     /// A picture.
     Picture,
-    /// Warnings, or the word that it needs none.
+    /// Warnings, or a statement that none are needed.
     Warnings,
-    /// The fibres of textiles, all of them.
+    /// The full fibre composition of a textile.
     Fibres,
     /// The HS code.
     Tariff,
@@ -35,7 +36,7 @@ pub enum Gap {
     ManufacturerNumber,
 }
 
-impl Gap {
+impl RequiredInfo {
     const ALL: [Self; 8] = [
         Self::Manufacturer,
         Self::Responsible,
@@ -47,7 +48,7 @@ impl Gap {
         Self::ManufacturerNumber,
     ];
 
-    /// Where it is written.
+    /// The legal citation.
     const fn law(self) -> &'static str {
         match self {
             Self::Manufacturer => "Regulation (EU) 2023/988, Article 19 (a)",
@@ -61,8 +62,8 @@ impl Gap {
         }
     }
 
-    fn is_in(self, page: &Page, product: Option<&ProductFacts<'_>>) -> bool {
-        let in_eu = |operator: &Operator| EU.contains(&operator.country.as_str());
+    fn is_missing_from(self, page: &Page, product: Option<&ProductFacts<'_>>) -> bool {
+        let in_eu = |operator: &Operator| EU_COUNTRIES.contains(&operator.country.as_str());
         let hs = product.and_then(|product| product.hs);
         match self {
             Self::Manufacturer => page.manufacturer.is_none(),
@@ -85,18 +86,20 @@ impl Gap {
     }
 }
 
-/// Something that is missing.
+/// A missing piece of information.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
-pub struct Missing {
-    /// What.
-    pub what: Gap,
-    /// The law that wants it.
+pub struct MissingInfo {
+    /// The kind of information.
+    pub what: RequiredInfo,
+    /// The law that requires it.
     pub law: &'static str,
 }
 
-/// All that is missing on a page.
+/// Lists the required information that a page lacks.
 #[must_use]
-pub fn missing(page: &Page, product: Option<&ProductFacts<'_>>) -> Vec<Missing> {
-    let gaps = Gap::ALL.into_iter().filter(|gap| gap.is_in(page, product));
-    gaps.map(|what| Missing { what, law: what.law() }).collect()
+pub fn missing_info(page: &Page, product: Option<&ProductFacts<'_>>) -> Vec<MissingInfo> {
+    let gaps = RequiredInfo::ALL
+        .into_iter()
+        .filter(|gap| gap.is_missing_from(page, product));
+    gaps.map(|what| MissingInfo { what, law: what.law() }).collect()
 }

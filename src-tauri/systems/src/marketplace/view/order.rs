@@ -1,10 +1,10 @@
-//! What people see of orders.
+//! Builds the view of an order with its shipments, returns and invoices.
 
 use super::invoice::{InvoiceView, invoices};
 use crate::marketplace::records::{Change, Delivery, Periods, ReturnAsked, ReturnLine, ReturnReason};
-use crate::marketplace::state::{OrderStage, OrderState, ReturnStage, terms};
-use crate::shared::context::{Entry, Lookup, Told};
-use crate::shared::goods::{LocalText, Quantity, Who};
+use crate::marketplace::state::{OrderStage, OrderState, ReturnStage, stored_terms};
+use crate::shared::context::{CommittedRecord, Entry, Lookup};
+use crate::shared::goods::{LocalText, PartyRef, Quantity};
 use crate::shared::money::Bps;
 use crate::shared::places;
 use crate::shared::standing::{number, owner, subject_of};
@@ -19,79 +19,79 @@ use ts_rs::TS;
 pub struct OrderView {
     /// Subject.
     pub subject: String,
-    /// Own number of who founded it.
+    /// The creator's own order number.
     pub number: String,
-    /// Who founded it.
+    /// The party that created it.
     pub owner: String,
-    /// Who buys.
-    pub buyer: Who,
-    /// Who sells.
-    pub seller: Who,
+    /// The buyer.
+    pub buyer: PartyRef,
+    /// The seller.
+    pub seller: PartyRef,
     /// One side entered it for a partner who has not confirmed it.
     pub single_sourced: bool,
-    /// How far it is.
+    /// Current stage.
     pub stage: OrderStage,
-    /// What was ordered, and what has come of it.
+    /// The lines with their received and returned quantities.
     pub lines: Vec<OrderLineView>,
-    /// All that was ordered has come.
+    /// Everything ordered has been received.
     pub complete: bool,
-    /// Until when it is to be there.
+    /// Delivery deadline.
     pub by: String,
-    /// On which terms, where and until when, as it was last said.
+    /// The current delivery terms in full.
     pub delivery: Option<Delivery>,
-    /// That moment has passed, or had passed when goods came.
+    /// The goods arrived after the deadline or are overdue.
     pub late: bool,
-    /// Nothing has come, 30 days after that moment: either side alone may let it go.
+    /// Nothing was received 30 days after the deadline, so either side may cancel alone.
     pub in_vain: bool,
-    /// In how many days what comes after is to be done.
+    /// Payment and withdrawal periods.
     pub periods: Option<Periods>,
-    /// The record whose private `prices` hold.
+    /// The record whose private `prices` apply.
     pub prices: Option<String>,
-    /// The record that the next word answers: a quotation or the order.
+    /// The open offer: the quotation or order that the next record answers.
     pub offer: Option<String>,
-    /// Until when it can be answered.
+    /// When the offer expires.
     pub until: Option<String>,
-    /// That moment has passed.
+    /// The offer has expired.
     pub over: bool,
-    /// A change that is on offer.
+    /// The open change proposal.
     pub change: Option<OpenChangeView>,
     /// Its contract.
     pub contract: Option<String>,
     /// Shipments that carry its goods, oldest first.
     pub shipments: Vec<OrderShipmentView>,
-    /// Until when the buyer can send back what came without a reason.
+    /// The end of the withdrawal period.
     pub withdrawal_until: Option<String>,
-    /// What went back, or was to, oldest first.
+    /// Returns, including ended ones, oldest first.
     pub returns: Vec<ReturnView>,
     /// Its invoices, oldest first.
     pub invoices: Vec<InvoiceView>,
 }
 
-/// A line.
+/// An order line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OrderLineView {
     /// The product.
     pub product: String,
-    /// Ordered.
+    /// Ordered quantity.
     pub ordered: Quantity,
-    /// Its part of the order's value.
+    /// Its share of the order value.
     pub share: Option<Bps>,
-    /// Came.
+    /// Received quantity.
     pub received: Quantity,
-    /// Of that not taken.
+    /// Rejected quantity.
     pub rejected: Quantity,
-    /// Of that went back, or may go.
+    /// Quantity returned or in an open return.
     pub returned: Quantity,
 }
 
-/// A change on offer.
+/// An open change proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct OpenChangeView {
     /// RecordId.
     pub record: String,
-    /// Whose offer.
+    /// The proposer.
     pub by: String,
-    /// What.
+    /// The proposed change.
     pub change: Change,
 }
 
@@ -100,77 +100,78 @@ pub struct OpenChangeView {
 pub struct OrderShipmentView {
     /// Subject.
     pub subject: String,
-    /// When its goods were first where they are to be.
+    /// When its goods first reached the delivery place.
     pub arrived: Option<String>,
-    /// Too late, or not there and the last moment has passed.
+    /// It arrived after the deadline or is overdue.
     pub late: bool,
     /// The buyer has counted its goods.
     pub counted: bool,
-    /// The buyer has them and has not counted them: those that it fetches come to it later than they arrive.
+    /// The buyer has the goods and has not counted them. Goods that it collects reach it later than they arrive.
     pub to_count: bool,
-    /// How much of each line is packed in it, in their order. Filled in by who reads what the shipment itself tells.
+    /// The packed quantity of each line, in line order. The caller fills it in from the shipment's own records.
     pub holds: Vec<Quantity>,
 }
 
-/// How far a return is.
+/// The status of a return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
 #[serde(rename_all = "kebab-case")]
-pub enum ReturnStanding {
+pub enum ReturnStatus {
     /// The seller has not answered.
     Asked,
-    /// The goods may go: the seller agreed, or the buyer withdrew in time.
+    /// Approved: the seller agreed, or the buyer withdrew in time.
     Agreed,
-    /// The seller says that it has refunded, and the buyer has not answered.
+    /// The seller has reported a refund that the buyer has not answered.
     Reported,
-    /// The buyer says that no money has come.
+    /// The buyer denies receiving the refund.
     Unpaid,
     /// The seller declined, or the buyer keeps them.
     Ended,
-    /// The seller has refunded, and nothing is left to say.
+    /// Refunded and closed.
     Refunded,
 }
 
-/// Goods that go back.
+/// A return.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
 pub struct ReturnView {
     /// RecordId of the request.
     pub record: String,
-    /// When it was asked: the acknowledgement of a withdrawal.
+    /// When it was requested; this acknowledges a withdrawal.
     pub asked: String,
     /// Why.
     pub reason: ReturnReason,
-    /// What.
+    /// The returned lines.
     pub lines: Vec<ReturnLine>,
-    /// How far it is.
-    pub standing: ReturnStanding,
+    /// Current stage.
+    pub standing: ReturnStatus,
     /// How much of what was paid for the goods was refunded.
     pub refund: Option<Bps>,
-    /// The shipment they came back with.
+    /// The return shipment.
     pub shipment: Option<String>,
 }
 
 /// The view of an order at a time, from its state and its records, oldest first.
 #[must_use]
-pub fn order(subject: &Subject, entry: &Entry, told: &[Told<'_>], now: Time) -> Option<OrderView> {
+pub fn order(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_>], now: Time) -> Option<OrderView> {
     let State::Order(order) = entry.state.as_ref() else {
         return None;
     };
     let (by, complete) = (order.delivery.by, order.is_complete());
-    let shipments = order.shipments.iter().map(|carried| OrderShipmentView {
-        subject: carried.shipment.to_string(),
-        arrived: carried.came().map(|came| came.to_string()),
-        // Once all has come nothing else is awaited.
-        late: (carried.found > 0 || !complete) && carried.came().unwrap_or(now) > by,
-        counted: carried.counted.is_some(),
-        to_count: carried.counted.is_none()
-            && match order.delivery.incoterm.is_fetched() {
-                true => carried.delivered,
-                false => carried.is_there(),
+    let shipments = order.shipments.iter().map(|tracked| OrderShipmentView {
+        subject: tracked.shipment.to_string(),
+        arrived: tracked.arrival_time().map(|arrival| arrival.to_string()),
+        // Once the order is complete, no other shipment is awaited.
+        late: (tracked.found > 0 || !complete) && tracked.arrival_time().unwrap_or(now) > by,
+        counted: tracked.counted.is_some(),
+        to_count: tracked.counted.is_none()
+            && match order.delivery.incoterm.is_collected_by_buyer() {
+                true => tracked.delivered,
+                false => tracked.has_arrived(),
             },
         holds: Vec::new(),
     });
-    let priced = |told: &&Told<'_>| {
-        told.record
+    let priced = |committed: &&CommittedRecord<'_>| {
+        committed
+            .record
             .commits()
             .iter()
             .any(|commitment| Some(commitment.hash) == order.prices)
@@ -186,20 +187,23 @@ pub fn order(subject: &Subject, entry: &Entry, told: &[Told<'_>], now: Time) -> 
         lines: lines(order),
         complete,
         by: by.to_string(),
-        delivery: delivery(order, told),
-        in_vain: order.stage == OrderStage::Agreed && order.is_in_vain(now),
-        late: order.stage == OrderStage::Agreed && order.all_there().unwrap_or(now) > by,
+        delivery: delivery(order, committed),
+        in_vain: order.stage == OrderStage::Agreed && order.is_long_undelivered(now),
+        late: order.stage == OrderStage::Agreed && order.completed_at().unwrap_or(now) > by,
         periods: order.periods,
-        prices: told.iter().find(priced).map(|told| told.record.id().to_string()),
+        prices: committed
+            .iter()
+            .find(priced)
+            .map(|committed| committed.record.id().to_string()),
         offer: order.offer.map(|offer| offer.to_string()),
         until: order.until.map(|until| until.to_string()),
         over: order.until.is_some_and(|until| now > until),
-        change: change(order, told),
+        change: change(order, committed),
         contract: order.contract.as_ref().map(ToString::to_string),
         shipments: shipments.collect(),
         withdrawal_until: order.withdrawal_until().map(|until| until.to_string()),
-        returns: returns(order, told),
-        invoices: invoices(told, now).collect(),
+        returns: returns(order, committed),
+        invoices: invoices(committed, now).collect(),
     })
 }
 
@@ -207,7 +211,7 @@ fn lines(order: &OrderState) -> Vec<OrderLineView> {
     let lines = order.lines.iter().enumerate().map(|(i, line)| {
         let amount = |amounts: &[i64]| {
             let amount = amounts.get(i).copied().unwrap_or_default();
-            Quantity::of_millionths(amount, line.quantity.unit)
+            Quantity::from_millionths(amount, line.quantity.unit)
         };
         OrderLineView {
             product: line.product.to_string(),
@@ -221,9 +225,9 @@ fn lines(order: &OrderState) -> Vec<OrderLineView> {
     lines.collect()
 }
 
-/// What states keep of terms of delivery is less than was said.
-fn delivery(order: &OrderState, told: &[Told<'_>]) -> Option<Delivery> {
-    let said = |told: &Told<'_>| match told.payload {
+/// Finds the full delivery terms in the history; the state keeps only a compact form.
+fn delivery(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<Delivery> {
+    let stated = |committed: &CommittedRecord<'_>| match committed.payload {
         Payload::Enquired(record) => Some(record.delivery.clone()),
         Payload::Quoted(record) => Some(record.delivery.clone()),
         Payload::Ordered(record) => Some(record.delivery.clone()),
@@ -234,14 +238,16 @@ fn delivery(order: &OrderState, told: &[Told<'_>]) -> Option<Delivery> {
         },
         _ => None,
     };
-    let mut said = told.iter().rev().filter_map(said);
-    said.find(|delivery| terms(delivery) == order.delivery)
+    let mut stated = committed.iter().rev().filter_map(stated);
+    stated.find(|delivery| stored_terms(delivery) == order.delivery)
 }
 
-fn change(order: &OrderState, told: &[Told<'_>]) -> Option<OpenChangeView> {
+fn change(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Option<OpenChangeView> {
     let open = order.change.as_ref()?;
-    let told = told.iter().find(|told| told.record.id() == open.record)?;
-    let Payload::ChangeOffered(record) = told.payload else {
+    let committed = committed
+        .iter()
+        .find(|committed| committed.record.id() == open.record)?;
+    let Payload::ChangeOffered(record) = committed.payload else {
         return None;
     };
     Some(OpenChangeView {
@@ -251,16 +257,16 @@ fn change(order: &OrderState, told: &[Told<'_>]) -> Option<OpenChangeView> {
     })
 }
 
-fn returns(order: &OrderState, told: &[Told<'_>]) -> Vec<ReturnView> {
+fn returns(order: &OrderState, committed: &[CommittedRecord<'_>]) -> Vec<ReturnView> {
     let mut found: Vec<ReturnView> = Vec::new();
-    for told in told {
-        match told.payload {
-            Payload::ReturnAsked(record) => found.push(return_view(order, told, record)),
+    for committed in committed {
+        match committed.payload {
+            Payload::ReturnAsked(record) => found.push(return_view(order, committed, record)),
             Payload::ReturnClosed(record) => {
                 let request = record.request.to_string();
                 for view in found.iter_mut().filter(|view| view.record == request) {
-                    if view.standing == ReturnStanding::Ended {
-                        view.standing = ReturnStanding::Refunded;
+                    if view.standing == ReturnStatus::Ended {
+                        view.standing = ReturnStatus::Refunded;
                     }
                     view.refund = Some(record.refund);
                     view.shipment = record.shipment.as_ref().map(ToString::to_string);
@@ -272,28 +278,29 @@ fn returns(order: &OrderState, told: &[Told<'_>]) -> Vec<ReturnView> {
     found
 }
 
-fn return_view(order: &OrderState, told: &Told<'_>, record: &ReturnAsked) -> ReturnView {
-    let request: Hash = told.record.id();
+fn return_view(order: &OrderState, committed: &CommittedRecord<'_>, record: &ReturnAsked) -> ReturnView {
+    let request: Hash = committed.record.id();
     let open = order.returns.iter().find(|open| open.record == request);
     ReturnView {
         record: request.to_string(),
-        asked: told.time.to_string(),
+        asked: committed.time.to_string(),
         reason: record.reason,
         lines: record.lines.clone(),
         standing: match open.map(|open| open.stage) {
-            Some(ReturnStage::Asked) => ReturnStanding::Asked,
-            Some(ReturnStage::Agreed) => ReturnStanding::Agreed,
-            Some(ReturnStage::Reported) => ReturnStanding::Reported,
-            Some(ReturnStage::Unpaid) => ReturnStanding::Unpaid,
-            None => ReturnStanding::Ended,
+            Some(ReturnStage::Asked) => ReturnStatus::Asked,
+            Some(ReturnStage::Agreed) => ReturnStatus::Agreed,
+            Some(ReturnStage::Reported) => ReturnStatus::Reported,
+            Some(ReturnStage::Unpaid) => ReturnStatus::Unpaid,
+            None => ReturnStatus::Ended,
         },
         refund: None,
         shipment: None,
     }
 }
 
-/// The first of several, and how many more there are: a number that needs no words, in brackets lest it be read as part of a size.
-fn and_more(first: LocalText, more: usize) -> LocalText {
+/// Appends the number of further items as `(+N)`, which needs no translation. The brackets keep it from being read as
+/// part of a size.
+fn with_extra_count(first: LocalText, more: usize) -> LocalText {
     let text = |text: Option<String>| match more {
         0 => text,
         _ => text.map(|text| format!("{text} (+{more})")),
@@ -306,12 +313,12 @@ fn and_more(first: LocalText, more: usize) -> LocalText {
 }
 
 impl OrderState {
-    /// Its line in a table: of the goods, with how much where it is one product, due at its last moment as long as something is not there. Its
-    /// status is its stage; `received` once all has come.
+    /// Fills in the order's row: the goods, the quantity if there is one line, and the deadline while goods are
+    /// outstanding. The status is the stage, or `received` once complete.
     pub(crate) fn row(&self, row: &mut Row, lookup: &Lookup<'_>) {
-        row.between([&self.buyer, &self.seller].map(subject_of), lookup);
+        row.set_counterparty([&self.buyer, &self.seller].map(subject_of), lookup);
         if let Some(first) = self.lines.first() {
-            row.name = and_more(name_of(&first.product, lookup), self.lines.len() - 1);
+            row.name = with_extra_count(name_of(&first.product, lookup), self.lines.len() - 1);
             row.quantity = (self.lines.len() == 1).then(|| first.quantity.clone());
         }
         let received = self.stage == OrderStage::Agreed && self.is_complete();
@@ -322,8 +329,8 @@ impl OrderState {
             stage.as_str().unwrap_or_default()
         }
         .to_owned();
-        row.place = Some(places::named(&self.delivery.place));
-        row.due = self.all_there().is_none().then(|| self.delivery.by.to_string());
+        row.place = Some(places::localised_name(&self.delivery.place));
+        row.due = self.completed_at().is_none().then(|| self.delivery.by.to_string());
         row.single_sourced = !self.awaiting.is_empty();
     }
 }

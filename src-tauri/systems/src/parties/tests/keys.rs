@@ -1,11 +1,11 @@
-//! Keys that live: roots are replaced, stolen keys marked, firms recover by their printed kit.
+//! Tests the key lifecycle: root rotation, marking of stolen keys and recovery with the kit.
 
 mod ends;
 
-use super::{grant, with};
+use super::{grant, profile_with};
 use crate::State;
 use crate::parties::state::PartyState;
-use crate::testing::{Step, Story, World, key, party, tell_in};
+use crate::testing::{Scenario, Step, World, key, party, run_scenario_in};
 use ledger::{Kind, Time};
 use serde_json::{Value, json};
 
@@ -28,64 +28,64 @@ fn revokes(who: &'static str, clerk: &str, rule: &'static str) -> Step {
     Step("", who, "parties.mandate-revoked", body, rule)
 }
 
-fn describes(who: &'static str, rule: &'static str) -> Step {
-    Step("", who, "parties.updated", with("country", json!("CN")), rule)
+fn updates_profile(who: &'static str, rule: &'static str) -> Step {
+    Step("", who, "parties.updated", profile_with("country", json!("CN")), rule)
 }
 
 fn same_block() -> Step {
     Step("", "", "same-block", Value::Null, "")
 }
 
-fn days_pass(days: i64) -> Step {
+fn advance_days(days: i64) -> Step {
     Step("", "", "days-pass", json!(days), "")
 }
 
-fn is(at: &str, is: Value) -> Step {
+fn expect_state(at: &str, is: Value) -> Step {
     Step("", "", "is", json!({"of": "party:@M:self", "at": at, "is": is}), "")
 }
 
-fn rotation() -> Vec<Story> {
+fn rotation() -> Vec<Scenario> {
     let product = || json!({"number": "P", "name": {"en": "Cover"}, "unit": "H87"});
     let defines = |who, rule| Step("", who, "supply-chain.product-defined", product(), rule);
     vec![
-        Story(
+        Scenario(
             "another key is root from the next block on, and the firm is who it was",
             vec![
                 replaces("M", "R", ""),
-                describes("M", "shared.mandate"),
-                describes("M/R", ""),
+                updates_profile("M", "shared.mandate"),
+                updates_profile("M/R", ""),
                 grants("M/R", "K", ""),
-                is("/keys/0/key", json!("@M")),
-                is("/keys/0/revoked", json!(4)),
-                is("/keys/1/key", json!("@R")),
-                is("/keys/1/from", json!(4)),
-                is("/keys/1/holder", Value::Null),
-                is("/keys/1/kinds", json!(["*"])),
+                expect_state("/keys/0/key", json!("@M")),
+                expect_state("/keys/0/revoked", json!(4)),
+                expect_state("/keys/1/key", json!("@R")),
+                expect_state("/keys/1/from", json!(4)),
+                expect_state("/keys/1/holder", Value::Null),
+                expect_state("/keys/1/kinds", json!(["*"])),
             ],
         ),
-        Story(
+        Scenario(
             "the old root key counts to the end of the block, but decides no more who may speak",
             vec![
                 replaces("M", "R", ""),
                 same_block(),
-                describes("M", ""),
+                updates_profile("M", ""),
                 same_block(),
                 grants("M", "K", "parties.root-only"),
                 same_block(),
                 replaces("M", "T", "parties.root-only"),
-                describes("M", "shared.mandate"),
+                updates_profile("M", "shared.mandate"),
             ],
         ),
-        Story(
+        Scenario(
             "the new root key waits for the next block",
             vec![
                 replaces("M", "R", ""),
                 same_block(),
-                describes("M/R", "shared.mandate"),
-                describes("M/R", ""),
+                updates_profile("M/R", "shared.mandate"),
+                updates_profile("M/R", ""),
             ],
         ),
-        Story(
+        Scenario(
             "what the old root key said stands, and the new one goes on from there",
             vec![
                 defines("M", ""),
@@ -103,38 +103,38 @@ fn rotation() -> Vec<Story> {
     ]
 }
 
-fn heirs() -> Vec<Story> {
+fn key_succession() -> Vec<Scenario> {
     vec![
-        Story(
+        Scenario(
             "mandates of clerks outlive the root key that gave them",
             vec![
                 grants("M", "K", ""),
                 replaces("M", "R", ""),
-                describes("M/K", ""),
+                updates_profile("M/K", ""),
                 revokes("M", "K", "shared.mandate"),
                 revokes("M/R", "K", ""),
-                describes("M/K", "shared.mandate"),
+                updates_profile("M/K", "shared.mandate"),
             ],
         ),
-        Story(
+        Scenario(
             "the root key that stands is replaced, not revoked",
             vec![
                 replaces("M", "R", ""),
                 revokes("M/R", "R", "parties.root-stays"),
                 revokes("M/R", "M", "parties.key-unknown"),
-                Step("", "M/R", "parties.mandate-revoked", since("M", "20"), ""),
+                Step("", "M/R", "parties.mandate-revoked", theft_report("M", "20"), ""),
                 Step(
                     "",
                     "M/R",
                     "parties.mandate-revoked",
-                    since("M", "21"),
+                    theft_report("M", "21"),
                     "parties.key-unknown",
                 ),
-                is("/keys/0/revoked", json!(4)),
-                is("/keys/0/suspected_since", json!("2026-02-20T00:00:00.000Z")),
+                expect_state("/keys/0/revoked", json!(4)),
+                expect_state("/keys/0/suspected_since", json!("2026-02-20T00:00:00.000Z")),
             ],
         ),
-        Story(
+        Scenario(
             "root keys and kits are keys of their own",
             vec![
                 grants("M", "K", ""),
@@ -154,56 +154,56 @@ fn heirs() -> Vec<Story> {
     ]
 }
 
-fn since(key: &str, day: &str) -> Value {
+fn theft_report(key: &str, day: &str) -> Value {
     json!({"key": format!("@{key}"), "reason": "stolen", "suspected_since": format!("2026-02-{day}T00:00:00.000Z")})
 }
 
-fn theft() -> Vec<Story> {
-    let stolen = since("R", "20");
+fn theft() -> Vec<Scenario> {
+    let stolen = theft_report("R", "20");
     vec![
-        Story(
+        Scenario(
             "a thief who replaced the key first does not hide what he signed with it",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M", "T", ""),
                 Step("", "M/E", "parties.root-replaced", stolen.clone(), ""),
-                is("/keys/0/suspected_since", json!("2026-02-20T00:00:00.000Z")),
-                is("/keys/2/suspected_since", json!("2026-02-20T00:00:00.000Z")),
-                is("/keys/3/suspected_since", Value::Null),
+                expect_state("/keys/0/suspected_since", json!("2026-02-20T00:00:00.000Z")),
+                expect_state("/keys/2/suspected_since", json!("2026-02-20T00:00:00.000Z")),
+                expect_state("/keys/3/suspected_since", Value::Null),
             ],
         ),
-        Story(
+        Scenario(
             "a theft is noted with its date and unmakes nothing",
             vec![
-                describes("M", ""),
+                updates_profile("M", ""),
                 Step("", "M", "parties.root-replaced", stolen.clone(), ""),
-                is("/keys/0/suspected_since", json!("2026-02-20T00:00:00.000Z")),
-                is("/keys/1/suspected_since", Value::Null),
-                is("/country", json!("CN")),
+                expect_state("/keys/0/suspected_since", json!("2026-02-20T00:00:00.000Z")),
+                expect_state("/keys/1/suspected_since", Value::Null),
+                expect_state("/country", json!("CN")),
             ],
         ),
-        Story(
+        Scenario(
             "of two that replace the root key in one block the first decides: the owner's kit",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M/E", "R", ""),
                 same_block(),
                 replaces("M", "T", "parties.root-only"),
-                describes("M/R", ""),
+                updates_profile("M/R", ""),
             ],
         ),
-        Story(
+        Scenario(
             "the kit outdoes a thief who was first, and the thief's key never speaks",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M", "T", ""),
                 same_block(),
                 replaces("M/E", "R", ""),
-                describes("M/T", "shared.mandate"),
-                describes("M/R", ""),
+                updates_profile("M/T", "shared.mandate"),
+                updates_profile("M/R", ""),
             ],
         ),
-        Story(
+        Scenario(
             "a clerk replaces no root key and names no kit, whatever it may sign",
             vec![
                 Step(
@@ -222,64 +222,64 @@ fn theft() -> Vec<Story> {
     ]
 }
 
-fn recovery() -> Vec<Story> {
+fn recovery() -> Vec<Scenario> {
     vec![
-        Story(
+        Scenario(
             "who lost the root key recovers by the kit, and clerks work on meanwhile",
             vec![
                 names_kit("M", "E", ""),
-                is("/keys/1/holder", json!("kit")),
-                is("/keys/1/kinds", json!(["parties.root-replaced"])),
+                expect_state("/keys/1/holder", json!("kit")),
+                expect_state("/keys/1/kinds", json!(["parties.root-replaced"])),
                 grants("M", "K", ""),
-                describes("M/K", ""),
+                updates_profile("M/K", ""),
                 replaces("M/E", "R", ""),
-                describes("M", "shared.mandate"),
-                describes("M/R", ""),
-                describes("M/K", ""),
+                updates_profile("M", "shared.mandate"),
+                updates_profile("M/R", ""),
+                updates_profile("M/K", ""),
             ],
         ),
-        Story(
+        Scenario(
             "a kit says nothing else",
             vec![
                 names_kit("M", "E", ""),
                 same_block(),
                 replaces("M/E", "R", "shared.mandate"),
-                describes("M", ""),
-                describes("M/E", "shared.mandate"),
+                updates_profile("M", ""),
+                updates_profile("M/E", "shared.mandate"),
                 grants("M/E", "K", "shared.mandate"),
                 revokes("M/E", "E", "shared.mandate"),
                 names_kit("M/E", "D", "shared.mandate"),
             ],
         ),
-        Story(
+        Scenario(
             "a kit is good as often as it is needed",
             vec![
                 names_kit("M", "E", ""),
                 replaces("M/E", "R", ""),
                 replaces("M/E", "T", ""),
-                describes("M/R", "shared.mandate"),
-                describes("M/T", ""),
-                is("/keys/1/revoked", Value::Null),
+                updates_profile("M/R", "shared.mandate"),
+                updates_profile("M/T", ""),
+                expect_state("/keys/1/revoked", Value::Null),
             ],
         ),
-        Story(
+        Scenario(
             "another kit takes the place of the first",
             vec![
                 names_kit("M", "E", ""),
                 names_kit("M", "D", ""),
                 replaces("M/E", "R", "shared.mandate"),
                 replaces("M/D", "R", ""),
-                describes("M/R", ""),
+                updates_profile("M/R", ""),
             ],
         ),
     ]
 }
 
-fn kits() -> Vec<Story> {
+fn kits() -> Vec<Scenario> {
     let mut kit = grant("E", json!(["parties.root-replaced"]));
     kit["holder"] = json!("kit");
     vec![
-        Story(
+        Scenario(
             "the new root key names the next kit",
             vec![
                 names_kit("M", "E", ""),
@@ -290,7 +290,7 @@ fn kits() -> Vec<Story> {
                 replaces("M/D", "T", ""),
             ],
         ),
-        Story(
+        Scenario(
             "a lost kit is revoked; it is not granted like a clerk's key",
             vec![
                 names_kit("M", "E", ""),
@@ -302,8 +302,8 @@ fn kits() -> Vec<Story> {
     ]
 }
 
-/// However many clerks a firm has had, its root key can be replaced; and a state holds no more than it can.
-fn full() -> Story {
+/// The root key can be replaced however many clerks there are, within the state size limit.
+fn rotation_with_full_state() -> Scenario {
     let mut steps = Vec::new();
     let kinds = [
         "logistics.exception-resolved",
@@ -333,52 +333,64 @@ fn full() -> Story {
     steps.push(replaces("M/k43", "E", ""));
     steps.push(replaces("M/k43", "D", "parties.mandates-full"));
     let long = "\u{1F600}".repeat(200);
-    let body = with("name", json!({"en": long, "zh": long, "de": long}));
+    let body = profile_with("name", json!({"en": long, "zh": long, "de": long}));
     steps.push(Step("", "M/E", "parties.updated", body, ""));
-    Story("a root key can be replaced however many clerks there are", steps)
+    Scenario("a root key can be replaced however many clerks there are", steps)
 }
 
-pub(super) fn stories() -> Vec<Story> {
-    let mut stories = [rotation(), heirs(), theft(), recovery(), kits(), ends::stories()]
-        .into_iter()
-        .flatten()
-        .collect::<Vec<_>>();
-    stories.push(full());
-    stories
+pub(super) fn scenarios() -> Vec<Scenario> {
+    let mut all = [
+        rotation(),
+        key_succession(),
+        theft(),
+        recovery(),
+        kits(),
+        ends::scenarios(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect::<Vec<_>>();
+    all.push(rotation_with_full_state());
+    all
 }
 
-fn m(world: &World) -> &PartyState {
+fn state_of_m(world: &World) -> &PartyState {
     match world.state("party:@M:self") {
         State::Party(party) => party,
         other => panic!("{other:?}"),
     }
 }
 
-fn told(steps: Vec<Step>) -> World {
-    tell_in(World::with(&["M"]), Story("keys", steps))
+fn world_after(steps: Vec<Step>) -> World {
+    run_scenario_in(World::with_parties(&["M"]), Scenario("keys", steps))
 }
 
 #[test]
-fn a_key_that_was_root_still_vouches_for_what_it_signed_then() {
-    let world = told(vec![describes("M", ""), replaces("M", "R", ""), describes("M/R", "")]);
+fn former_root_key_stays_valid_for_earlier_blocks() {
+    let world = world_after(vec![
+        updates_profile("M", ""),
+        replaces("M", "R", ""),
+        updates_profile("M/R", ""),
+    ]);
     let kind: Kind = "parties.updated.1".parse().unwrap();
-    let holds = |name: &str, height| m(&world).mandates(&party("M"), &key(name).public(), &kind, height, World::now());
-    // Registered at 1, described at 2, replaced at 3.
+    let holds =
+        |name: &str, height| state_of_m(&world).may_sign(&party("M"), &key(name).public(), &kind, height, World::now());
+    // Registered at height 1, updated at 2, replaced at 3.
     assert_eq!([1, 2, 3, 4].map(|height| holds("M", height)), [true, true, true, false]);
     assert_eq!(
         [2, 3, 4, 5].map(|height| holds("R", height)),
         [false, false, true, true]
     );
-    assert_eq!(m(&world).root_key(), Some(&key("R").public()));
-    assert_eq!(m(&world).kit_key(), None);
+    assert_eq!(state_of_m(&world).root_key(), Some(&key("R").public()));
+    assert_eq!(state_of_m(&world).kit_key(), None);
 }
 
 #[test]
-fn the_verifier_reads_the_same_mandates_from_the_state() {
-    let world = told(vec![
+fn ledger_verifier_agrees_on_mandates() {
+    let world = world_after(vec![
         names_kit("M", "E", ""),
         replaces("M/E", "R", ""),
-        describes("M/R", ""),
+        updates_profile("M/R", ""),
     ]);
     let state = serde_json::to_value(world.state("party:@M:self")).unwrap();
     for name in ["M", "E", "R"] {
@@ -387,7 +399,7 @@ fn the_verifier_reads_the_same_mandates_from_the_state() {
             for height in 1..6 {
                 let (us, signer, now) = (party("M"), key(name).public(), World::now());
                 assert_eq!(
-                    m(&world).mandates(&us, &signer, &kind, height, now),
+                    state_of_m(&world).may_sign(&us, &signer, &kind, height, now),
                     ledger::mandate::holds(&state, &signer, &us, &kind, height, now),
                     "{name} {kind} {height}"
                 );
@@ -397,14 +409,14 @@ fn the_verifier_reads_the_same_mandates_from_the_state() {
 }
 
 #[test]
-fn records_are_suspect_from_the_date_of_the_theft() {
+fn records_are_suspect_from_theft_date() {
     let stolen = json!({"key": "@R", "reason": "stolen", "suspected_since": "2026-02-20T00:00:00.000Z"});
-    let world = told(vec![Step("", "M", "parties.root-replaced", stolen, "")]);
+    let world = world_after(vec![Step("", "M", "parties.root-replaced", stolen, "")]);
     let (before, since): (Time, Time) = (
         "2026-02-19T23:59:59.999Z".parse().unwrap(),
         "2026-02-20T00:00:00.000Z".parse().unwrap(),
     );
-    let suspected = |name: &str, height, time| m(&world).suspected(&key(name).public(), height, time);
+    let suspected = |name: &str, height, time| state_of_m(&world).is_suspect(&key(name).public(), height, time);
     assert!(!suspected("M", 2, before));
     assert!(suspected("M", 2, since));
     assert!(
@@ -412,10 +424,10 @@ fn records_are_suspect_from_the_date_of_the_theft() {
         "revoked at 2: nothing of it is in a later block"
     );
     assert!(!suspected("R", 3, since));
-    let told: Vec<_> = world
-        .told
+    let history: Vec<_> = world
+        .history
         .iter()
-        .map(|(record, payload, height)| crate::Told {
+        .map(|(record, payload, height)| crate::CommittedRecord {
             record,
             payload,
             height: *height,
@@ -423,7 +435,7 @@ fn records_are_suspect_from_the_date_of_the_theft() {
         })
         .collect();
     let subject = world.subject("party:@M:self");
-    let view = crate::view::party(&subject, &world.entries[&subject], &told).unwrap();
+    let view = crate::view::party(&subject, &world.entries[&subject], &history).unwrap();
     assert_eq!(
         view.mandates[0].suspected_since.as_deref(),
         Some("2026-02-20T00:00:00.000Z")
@@ -431,13 +443,13 @@ fn records_are_suspect_from_the_date_of_the_theft() {
 }
 
 #[test]
-fn mandates_that_end_soon_are_known_and_the_root_is_never_among_them() {
+fn expiring_lists_mandates_but_never_root_key() {
     let until = |clerk: &str, day: &str| {
         let mut body = grant(clerk, json!(["*"]));
         body["until"] = json!(format!("2026-03-{day}T12:00:00.000Z"));
         Step("", "M", "parties.mandate-granted", body, "")
     };
-    let world = told(vec![
+    let world = world_after(vec![
         until("K", "31"),
         until("S", "08"),
         until("T", "09"),
@@ -445,7 +457,7 @@ fn mandates_that_end_soon_are_known_and_the_root_is_never_among_them() {
         revokes("M", "T", ""),
     ]);
     let expiring = |time: Time, days| -> Vec<_> {
-        let ending = m(&world).expiring(time, days);
+        let ending = state_of_m(&world).expiring(time, days);
         ending.into_iter().map(|mandate| mandate.key).collect()
     };
     let [k, s] = ["K", "S"].map(|name| key(name).public());

@@ -1,4 +1,4 @@
-//! Freight container numbers.
+//! Parses and validates freight container numbers.
 //!
 //! Source: ISO 6346:2022: three letters of the owner, the letter of the equipment category, six digits, a check digit.
 
@@ -15,7 +15,7 @@ impl ContainerNumber {
     /// Reads a container number; the category is U (container), J (detachable equipment) or Z (trailer).
     ///
     /// # Errors
-    /// When a character may not stand at its place, the length is not 11, or the check digit is wrong.
+    /// When a character is not allowed at its position, the length is not 11, or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
@@ -38,7 +38,7 @@ impl ContainerNumber {
             .bytes()
             .take(10)
             .zip(0..)
-            .map(|(byte, place)| value(byte) << place)
+            .map(|(byte, place)| char_value(byte) << place)
             .sum();
         if u32::from(code.as_bytes()[10] - b'0') != sum % 11 % 10 {
             return Err(CodeError::new(CodeRule::CheckDigit, 10));
@@ -53,8 +53,9 @@ impl ContainerNumber {
 }
 checked_text!(ContainerNumber);
 
-/// Digits count themselves; letters count from 10 on, leaving out 11, 22 and 33: A 10, B 12 … K 21, L 23 … U 32, V 34.
-fn value(byte: u8) -> u32 {
+/// The ISO 6346 value of a character. Letters count from 10, skipping 11, 22 and 33: A 10, B 12 … K 21, L 23 … U 32, V
+/// 34.
+fn char_value(byte: u8) -> u32 {
     let skipped = match byte {
         b'0'..=b'9' => return u32::from(byte - b'0'),
         b'A' => 0,
@@ -70,14 +71,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_leave_out_the_multiples_of_eleven() {
-        let values: Vec<u32> = (b'A'..=b'Z').map(value).collect();
+    fn letter_values_skip_multiples_of_eleven() {
+        let values: Vec<u32> = (b'A'..=b'Z').map(char_value).collect();
         let expected: Vec<u32> = (10..=38).filter(|n| n % 11 != 0).collect();
         assert_eq!(values, expected);
     }
 
     #[test]
-    fn the_check_digit_decides() {
+    fn validates_format_and_check_digit() {
         assert_eq!(ContainerNumber::parse("csqu 305438-3").unwrap().owner(), "CSQU");
         assert_eq!(
             ContainerNumber::parse("CSQU3054384").unwrap_err(),

@@ -1,4 +1,4 @@
-//! Countries.
+//! Validates ISO 3166-1 country codes.
 //!
 //! Source: ISO 3166-1:2020, the officially assigned codes, read from the lists GS1's syntax dictionary of 2026-07-27
 //! tests for; `XK` is not assigned and is not among them.
@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use super::{CodeError, CodeRule, checked_text};
 
 /// The 249 assigned two-letter codes, in order.
-const LETTERS: &str = "\
+const ALPHA2_CODES: &str = "\
     AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BV BW BY \
     BZ CA CC CD CF CG CH CI CK CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK \
     FM FO FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR GS GT GU GW GY HK HM HN HR HT HU ID IE IL IM IN IO IQ IR \
@@ -19,7 +19,7 @@ const LETTERS: &str = "\
     TG TH TJ TK TL TM TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS YE YT ZA ZM ZW";
 
 /// The 249 assigned three-digit codes, in order.
-const NUMBERS: &str = "\
+const NUMERIC_CODES: &str = "\
     004 008 010 012 016 020 024 028 031 032 036 040 044 048 050 051 052 056 060 064 068 070 072 074 076 084 086 \
     090 092 096 100 104 108 112 116 120 124 132 136 140 144 148 152 156 158 162 166 170 174 175 178 180 184 188 \
     191 192 196 203 204 208 212 214 218 222 226 231 232 233 234 238 239 242 246 248 250 254 258 260 262 266 268 \
@@ -37,56 +37,56 @@ const NUMBERS: &str = "\
 pub struct CountryCode(String);
 
 impl CountryCode {
-    /// Reads a code; small letters are accepted.
+    /// Parses a code, ignoring case.
     ///
     /// # Errors
     /// When the text is not one of the assigned codes.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = text.trim().to_ascii_uppercase();
-        listed(&code, LETTERS)?;
+        check_listed(&code, ALPHA2_CODES)?;
         Ok(Self(code))
     }
 }
 checked_text!(CountryCode);
 
 /// Whether `text` is an assigned two-letter code in capitals.
-pub(super) fn check_letters(text: &str) -> Result<(), CodeError> {
-    listed(text, LETTERS)
+pub(super) fn check_alpha2(text: &str) -> Result<(), CodeError> {
+    check_listed(text, ALPHA2_CODES)
 }
 
 /// Whether `text` is an assigned three-digit code.
-pub(super) fn check_number(text: &str) -> Result<(), CodeError> {
-    listed(text, NUMBERS)
+pub(super) fn check_numeric(text: &str) -> Result<(), CodeError> {
+    check_listed(text, NUMERIC_CODES)
 }
 
-/// Whether `text` is an assigned two-letter code in capitals and nothing beside it.
+/// Whether `text` is exactly an assigned two-letter code in capitals.
 pub(crate) fn is_country(text: &str) -> bool {
-    holds(LETTERS, text)
+    list_contains(ALPHA2_CODES, text)
 }
 
-fn listed(text: &str, list: &str) -> Result<(), CodeError> {
+fn check_listed(text: &str, list: &str) -> Result<(), CodeError> {
     if text.is_empty() {
         return Err(CodeError::new(CodeRule::Empty, 0));
     }
-    if holds(list, text) {
+    if list_contains(list, text) {
         Ok(())
     } else {
         Err(CodeError::new(CodeRule::Country, 0))
     }
 }
 
-/// Whether a list of ascending codes, all of one length and one space apart, holds `text`.
-fn holds(list: &str, text: &str) -> bool {
+/// Binary search in a list of ascending, equal-length codes separated by single spaces.
+fn list_contains(list: &str, text: &str) -> bool {
     let (list, text) = (list.as_bytes(), text.as_bytes());
-    let Some(wide) = list
+    let Some(width) = list
         .iter()
         .position(|byte| *byte == b' ')
-        .filter(|wide| *wide == text.len())
+        .filter(|width| *width == text.len())
     else {
         return false;
     };
-    let code = |place: usize| list.get(place * (wide + 1)..place * (wide + 1) + wide);
-    let (mut from, mut to) = (0, (list.len() + 1) / (wide + 1));
+    let code = |place: usize| list.get(place * (width + 1)..place * (width + 1) + width);
+    let (mut from, mut to) = (0, (list.len() + 1) / (width + 1));
     while from < to {
         let middle = usize::midpoint(from, to);
         match code(middle).cmp(&Some(text)) {
@@ -109,29 +109,38 @@ mod tests {
             assert!(CountryCode::parse(text).is_err(), "{text}");
         }
         assert_eq!(
-            LETTERS.split_ascii_whitespace().count(),
-            NUMBERS.split_ascii_whitespace().count()
+            ALPHA2_CODES.split_ascii_whitespace().count(),
+            NUMERIC_CODES.split_ascii_whitespace().count()
         );
-        assert!(LETTERS.split_ascii_whitespace().is_sorted() && NUMBERS.split_ascii_whitespace().is_sorted());
+        assert!(
+            ALPHA2_CODES.split_ascii_whitespace().is_sorted() && NUMERIC_CODES.split_ascii_whitespace().is_sorted()
+        );
     }
 
     #[test]
-    fn searching_by_halves_finds_what_looking_through_finds() {
-        for (list, wide) in [(LETTERS, 2), (NUMBERS, 3)] {
-            assert_eq!(list.len() + 1, 249 * (wide + 1), "codes stand one space apart");
-            assert!(list.split(' ').all(|code| code.len() == wide && holds(list, code)));
+    fn binary_search_matches_linear_search() {
+        for (list, width) in [(ALPHA2_CODES, 2), (NUMERIC_CODES, 3)] {
+            assert_eq!(list.len() + 1, 249 * (width + 1), "codes stand one space apart");
+            assert!(
+                list.split(' ')
+                    .all(|code| code.len() == width && list_contains(list, code))
+            );
         }
         for a in b'@'..=b'[' {
             for b in b'@'..=b'[' {
                 let text = String::from_utf8(vec![a, b]).unwrap();
-                assert_eq!(is_country(&text), LETTERS.split(' ').any(|code| code == text), "{text}");
+                assert_eq!(
+                    is_country(&text),
+                    ALPHA2_CODES.split(' ').any(|code| code == text),
+                    "{text}"
+                );
             }
         }
         for number in 0..1000 {
             let text = format!("{number:03}");
             assert_eq!(
-                holds(NUMBERS, &text),
-                NUMBERS.split(' ').any(|code| code == text),
+                list_contains(NUMERIC_CODES, &text),
+                NUMERIC_CODES.split(' ').any(|code| code == text),
                 "{text}"
             );
         }

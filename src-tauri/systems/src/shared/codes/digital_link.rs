@@ -1,4 +1,4 @@
-//! GS1 keys as Digital Link URIs.
+//! Parses and canonicalises GS1 Digital Link URIs.
 //!
 //! Source: GS1 Digital Link Standard: URI Syntax, release 1.2, sections 4 (syntax) and 4.11 (canonical form); the
 //! constrained canonical form is rule 18 of the event hash in GS1 CBV 2.0, section 8.9.
@@ -18,22 +18,22 @@ pub struct DigitalLink {
     elements: Vec<(&'static str, String)>,
 }
 
-/// How a value of an application identifier is built.
+/// The format of an application identifier's value.
 #[derive(Clone, Copy)]
 enum Shape {
     /// Exactly this many digits.
     Digits(usize),
-    /// This many digits, then at most so many characters of set 82.
+    /// A fixed number of digits, then up to a maximum of set 82 characters.
     DigitsThenText(usize, usize),
-    /// This many digits, then at most so many digits.
+    /// A fixed number of digits, then up to a maximum of further digits.
     DigitsThenDigits(usize, usize),
-    /// One to so many characters of set 82, the first four of them digits of a company prefix.
+    /// Up to this many set 82 characters, the first four being digits of a company prefix.
     PrefixedText(usize),
-    /// One to so many characters of set 39, the first four of them digits of a company prefix.
+    /// Up to this many set 39 characters, the first four being digits of a company prefix.
     PrefixedPart(usize),
-    /// One to so many characters of set 82.
+    /// One up to this many set 82 characters.
     Text(usize),
-    /// One to so many digits.
+    /// One up to this many digits.
     UpToDigits(usize),
 }
 
@@ -68,8 +68,8 @@ const QUALIFIERS: [Ai; 8] = [
     Ai("8019", "", Shape::UpToDigits(10)),
 ];
 
-/// Which qualifier of a key names the finest level, best first; others are dropped in the constrained form.
-fn finest(key: &str) -> &'static [&'static str] {
+/// A key's qualifiers, most specific first; the constrained form retains only the first one present.
+fn qualifiers_by_precedence(key: &str) -> &'static [&'static str] {
     match key {
         "01" => &["21", "235", "10"],
         "8006" => &["21", "10"],
@@ -86,7 +86,7 @@ impl DigitalLink {
     /// a wrong check digit must still be readable and comparable.
     ///
     /// # Errors
-    /// When the text is neither, or a value has not the shape of its application identifier.
+    /// When the text is neither, or a value does not match the format of its application identifier.
     pub fn parse(uri: &str) -> Result<Self, CodeError> {
         if uri.starts_with("urn:epc:") {
             epc_urn::read(uri)
@@ -129,14 +129,14 @@ impl DigitalLink {
     pub fn canonical(&self) -> String {
         let (key, value) = &self.elements[0];
         let mut uri = format!("{CANONICAL}/{key}/{}", escape(value));
-        if let Some(ai) = finest(key).iter().find(|ai| self.value(ai).is_some()) {
+        if let Some(ai) = qualifiers_by_precedence(key).iter().find(|ai| self.value(ai).is_some()) {
             uri.push_str(&format!("/{ai}/{}", escape(self.value(ai).unwrap_or_default())));
         }
         uri
     }
 
-    /// The EPC URN, when the key has one; `prefix_digits` is the length of the GS1 company prefix, 6 to 12, which the
-    /// key itself does not tell.
+    /// The EPC URN, if the key has one. `prefix_digits` is the length of the GS1 company prefix, 6 to 12, which cannot
+    /// be derived from the key.
     pub fn epc_urn(&self, prefix_digits: usize) -> Option<String> {
         epc_urn::write(self, prefix_digits)
     }
@@ -159,7 +159,7 @@ impl DigitalLink {
         }
     }
 
-    /// Builds a link from values the caller has taken apart; every shape is checked.
+    /// Builds a link from parsed elements and checks their formats.
     pub(super) fn from_elements(elements: Vec<(&'static str, String)>) -> Result<Self, CodeError> {
         for (place, (ai, value)) in elements.iter().enumerate() {
             let list: &[Ai] = if place == 0 { &KEYS } else { &QUALIFIERS };
@@ -190,24 +190,24 @@ fn from_link(uri: &str) -> Result<DigitalLink, CodeError> {
         .ok_or(form)?;
     let path = rest.split(['?', '#']).next().unwrap_or_default();
     let segments: Vec<&str> = path.trim_end_matches('/').split('/').skip(1).collect();
-    let mut refusal = form;
+    let mut last_error = form;
     for start in 0..segments.len().saturating_sub(1) {
         let pairs = &segments[start..];
-        if pairs.len() % 2 == 1 || !KEYS.iter().any(|key| names(key, pairs[0])) {
+        if pairs.len() % 2 == 1 || !KEYS.iter().any(|key| matches_segment(key, pairs[0])) {
             continue;
         }
         match from_pairs(pairs) {
             Ok(link) => return Ok(link),
             Err(error) => {
                 let offset = pairs[0].as_ptr() as usize - uri.as_ptr() as usize;
-                refusal = error.shifted(offset);
+                last_error = error.shifted(offset);
             }
         }
     }
-    Err(refusal)
+    Err(last_error)
 }
 
-fn names(ai: &Ai, segment: &str) -> bool {
+fn matches_segment(ai: &Ai, segment: &str) -> bool {
     ai.0 == segment || !ai.1.is_empty() && ai.1 == segment
 }
 
@@ -217,7 +217,7 @@ fn from_pairs(pairs: &[&str]) -> Result<DigitalLink, CodeError> {
         let list: &[Ai] = if place == 0 { &KEYS } else { &QUALIFIERS };
         let ai = list
             .iter()
-            .find(|ai| names(ai, pair[0]))
+            .find(|ai| matches_segment(ai, pair[0]))
             .ok_or(CodeError::new(CodeRule::Form, 0))?;
         let mut value = unescape(pair[1]).ok_or(CodeError::new(CodeRule::Character, 0))?;
         if ai.0 == "01" && matches!(value.len(), 8 | 12 | 13) {
@@ -229,8 +229,8 @@ fn from_pairs(pairs: &[&str]) -> Result<DigitalLink, CodeError> {
 }
 
 fn check_shape(shape: Shape, value: &str) -> Result<(), CodeError> {
-    let length = |least: usize, most: usize| {
-        let ok = (least..=most).contains(&value.len());
+    let length = |min: usize, max: usize| {
+        let ok = (min..=max).contains(&value.len());
         if ok {
             Ok(())
         } else {
@@ -251,10 +251,10 @@ fn check_shape(shape: Shape, value: &str) -> Result<(), CodeError> {
         Shape::Digits(n) => length(n, n).and_then(|()| csetnumeric(value)),
         Shape::DigitsThenText(n, more) => length(n, n + more).and_then(|()| tail(n, cset82)),
         Shape::DigitsThenDigits(n, more) => length(n, n + more).and_then(|()| csetnumeric(value)),
-        Shape::PrefixedText(most) => length(4, most).and_then(|()| tail(4, cset82)),
-        Shape::PrefixedPart(most) => length(4, most).and_then(|()| tail(4, cset39)),
-        Shape::Text(most) => length(1, most).and_then(|()| cset82(value)),
-        Shape::UpToDigits(most) => length(1, most).and_then(|()| csetnumeric(value)),
+        Shape::PrefixedText(max) => length(4, max).and_then(|()| tail(4, cset82)),
+        Shape::PrefixedPart(max) => length(4, max).and_then(|()| tail(4, cset39)),
+        Shape::Text(max) => length(1, max).and_then(|()| cset82(value)),
+        Shape::UpToDigits(max) => length(1, max).and_then(|()| csetnumeric(value)),
     }
 }
 
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn every_form_of_a_link_has_one_canonical_form() {
+    fn link_variants_share_one_canonical_form() {
         for (given, expected) in [
             (
                 "https://example.com/gtin/9780345418913/21/765tz?abc=211121",
@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn other_addresses_are_left_alone() {
+    fn other_uris_are_not_normalised() {
         for uri in [
             "https://example.org/01/0978",
             "https://example.org/a/b",
@@ -349,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn check_digits_are_a_second_question() {
+    fn check_digits_are_validated_separately() {
         assert!(
             DigitalLink::parse("https://id.gs1.org/01/09780345418913")
                 .unwrap()

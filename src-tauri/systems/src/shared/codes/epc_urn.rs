@@ -1,4 +1,4 @@
-//! GS1 keys as EPC URNs.
+//! Converts GS1 keys to and from EPC URNs.
 //!
 //! Source: GS1 EPC Tag Data Standard, release 2.0 (pure identity, correspondence with GS1 keys, patterns);
 //! GS1 CBV 2.0 (class URIs).
@@ -9,10 +9,10 @@ use super::{CodeError, CodeRule};
 
 /// How the parts of a URN make up the key.
 #[derive(Clone, Copy)]
-enum Build {
+enum KeyLayout {
     /// Prefix and item reference whose first digit goes to the front: 13 digits, then the check digit.
     Indicator(usize),
-    /// Prefix and reference of together so many digits, then the check digit.
+    /// Prefix and reference with this many digits in total, then the check digit.
     Plain(usize),
     /// As `Plain(12)` with a zero in front: the returnable asset.
     Asset,
@@ -20,7 +20,7 @@ enum Build {
     Free,
 }
 
-/// What the part after the reference becomes.
+/// How the part after the reference maps to the key or a qualifier.
 #[derive(Clone, Copy)]
 enum Tail {
     /// There is none.
@@ -38,34 +38,34 @@ enum Tail {
 struct Scheme {
     urn: &'static str,
     key: &'static str,
-    build: Build,
+    build: KeyLayout,
     tail: Tail,
 }
 
-const fn scheme(urn: &'static str, key: &'static str, build: Build, tail: Tail) -> Scheme {
+const fn scheme(urn: &'static str, key: &'static str, build: KeyLayout, tail: Tail) -> Scheme {
     Scheme { urn, key, build, tail }
 }
 
 const SCHEMES: [Scheme; 16] = [
-    scheme("id:sgtin", "01", Build::Indicator(13), Tail::Qualifier("21")),
-    scheme("id:upui", "01", Build::Indicator(13), Tail::Qualifier("235")),
-    scheme("class:lgtin", "01", Build::Indicator(13), Tail::Qualifier("10")),
-    scheme("id:sscc", "00", Build::Indicator(17), Tail::None),
-    scheme("id:sgln", "414", Build::Plain(12), Tail::Extension("254")),
-    scheme("id:pgln", "417", Build::Plain(12), Tail::None),
-    scheme("id:grai", "8003", Build::Asset, Tail::Joined),
-    scheme("id:giai", "8004", Build::Free, Tail::None),
-    scheme("id:gsrn", "8018", Build::Plain(17), Tail::None),
-    scheme("id:gsrnp", "8017", Build::Plain(17), Tail::None),
-    scheme("id:gdti", "253", Build::Plain(12), Tail::Joined),
-    scheme("id:cpi", "8010", Build::Free, Tail::Qualifier("8011")),
-    scheme("id:sgcn", "255", Build::Plain(12), Tail::Joined),
-    scheme("id:ginc", "401", Build::Free, Tail::None),
-    scheme("id:gsin", "402", Build::Plain(16), Tail::None),
-    scheme("id:itip", "8006", Build::Indicator(13), Tail::Pieces("21")),
+    scheme("id:sgtin", "01", KeyLayout::Indicator(13), Tail::Qualifier("21")),
+    scheme("id:upui", "01", KeyLayout::Indicator(13), Tail::Qualifier("235")),
+    scheme("class:lgtin", "01", KeyLayout::Indicator(13), Tail::Qualifier("10")),
+    scheme("id:sscc", "00", KeyLayout::Indicator(17), Tail::None),
+    scheme("id:sgln", "414", KeyLayout::Plain(12), Tail::Extension("254")),
+    scheme("id:pgln", "417", KeyLayout::Plain(12), Tail::None),
+    scheme("id:grai", "8003", KeyLayout::Asset, Tail::Joined),
+    scheme("id:giai", "8004", KeyLayout::Free, Tail::None),
+    scheme("id:gsrn", "8018", KeyLayout::Plain(17), Tail::None),
+    scheme("id:gsrnp", "8017", KeyLayout::Plain(17), Tail::None),
+    scheme("id:gdti", "253", KeyLayout::Plain(12), Tail::Joined),
+    scheme("id:cpi", "8010", KeyLayout::Free, Tail::Qualifier("8011")),
+    scheme("id:sgcn", "255", KeyLayout::Plain(12), Tail::Joined),
+    scheme("id:ginc", "401", KeyLayout::Free, Tail::None),
+    scheme("id:gsin", "402", KeyLayout::Plain(16), Tail::None),
+    scheme("id:itip", "8006", KeyLayout::Indicator(13), Tail::Pieces("21")),
 ];
 
-/// Reads an EPC, EPC class or EPC pattern URN; a pattern stands for the class, so its `*` adds nothing.
+/// Parses an EPC, EPC class or EPC pattern URN. A pattern denotes the class, so its `*` adds nothing.
 pub(super) fn read(urn: &str) -> Result<DigitalLink, CodeError> {
     let body = urn.strip_prefix("urn:epc:").ok_or(CodeError::new(CodeRule::Form, 0))?;
     let unknown = CodeError::new(CodeRule::Form, 8);
@@ -119,20 +119,20 @@ fn elements(scheme: &Scheme, value: &str, pattern: bool) -> Result<Vec<(&'static
     Ok(std::iter::once((scheme.key, key)).chain(qualifier).collect())
 }
 
-fn key_digits(build: Build, prefix: &str, reference: &str) -> Result<String, CodeError> {
+fn key_digits(build: KeyLayout, prefix: &str, reference: &str) -> Result<String, CodeError> {
     let wrong = CodeError::new(CodeRule::Length, prefix.len() + 1);
     let digits = match build {
-        Build::Free => {
+        KeyLayout::Free => {
             return unescape(reference)
                 .map(|text| format!("{prefix}{text}"))
                 .ok_or(CodeError::new(CodeRule::Character, prefix.len() + 1));
         }
-        Build::Indicator(total) if prefix.len() + reference.len() == total && reference.is_ascii() => {
+        KeyLayout::Indicator(total) if prefix.len() + reference.len() == total && reference.is_ascii() => {
             let (first, others) = reference.split_at_checked(1).ok_or(wrong)?;
             format!("{first}{prefix}{others}")
         }
-        Build::Plain(total) if prefix.len() + reference.len() == total => format!("{prefix}{reference}"),
-        Build::Asset if prefix.len() + reference.len() == 12 => format!("0{prefix}{reference}"),
+        KeyLayout::Plain(total) if prefix.len() + reference.len() == total => format!("{prefix}{reference}"),
+        KeyLayout::Asset if prefix.len() + reference.len() == 12 => format!("0{prefix}{reference}"),
         _ => return Err(wrong),
     };
     let check = mod10_check_digit(&digits).ok_or(CodeError::new(CodeRule::Character, prefix.len() + 1))?;
@@ -170,8 +170,8 @@ pub(super) fn write(link: &DigitalLink, prefix_digits: usize) -> Option<String> 
         scheme.urn.to_owned()
     };
     let urn = format!("urn:epc:{urn}:{reference}{tail}");
-    // Not every key has a URN for every prefix: letters in the prefix, stars that would be read as a pattern. What does not read
-    // back as the same key is none.
+    // Some keys have no URN for a given prefix length (letters in the prefix, or a star that reads as a pattern), so
+    // require a round trip.
     (super::normalise(&urn).as_ref() == Some(&link.canonical())).then_some(urn)
 }
 
@@ -184,25 +184,25 @@ fn serial(text: Option<String>) -> (String, bool) {
 }
 
 /// Prefix and reference joined by a point, and what follows the check digit.
-fn split_key(build: Build, key: &str, prefix_digits: usize) -> Option<(String, &str)> {
+fn split_key(build: KeyLayout, key: &str, prefix_digits: usize) -> Option<(String, &str)> {
     match build {
-        Build::Indicator(total) => {
+        KeyLayout::Indicator(total) => {
             let prefix = key.get(1..=prefix_digits)?;
             let reference = key.get(prefix_digits + 1..total)?;
             Some((format!("{prefix}.{}{reference}", key.get(..1)?), key.get(total + 1..)?))
         }
-        Build::Plain(total) => {
+        KeyLayout::Plain(total) => {
             let reference = key.get(prefix_digits..total)?;
             Some((
                 format!("{}.{reference}", key.get(..prefix_digits)?),
                 key.get(total + 1..)?,
             ))
         }
-        Build::Asset => {
+        KeyLayout::Asset => {
             let reference = key.get(prefix_digits + 1..13)?;
             Some((format!("{}.{reference}", key.get(1..=prefix_digits)?), key.get(14..)?))
         }
-        Build::Free => {
+        KeyLayout::Free => {
             let text = escape_except(key.get(prefix_digits..)?, "!')(*+,.-:;=_");
             Some((format!("{}.{text}", key.get(..prefix_digits)?), ""))
         }
@@ -253,7 +253,7 @@ mod tests {
     ];
 
     #[test]
-    fn urn_and_link_name_the_same_key_both_ways() {
+    fn urn_and_link_round_trip() {
         for (urn, path) in PAIRS {
             let link = read(urn).unwrap_or_else(|error| panic!("{urn}: {error}"));
             assert_eq!(link.canonical(), format!("https://id.gs1.org{path}"));
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn malformed_names_are_refused() {
+    fn rejects_malformed_urns() {
         for urn in [
             "urn:epc:id:sgtin:4012345.01111.9876",
             "urn:epc:id:sgtin:40123.01111111.9876",

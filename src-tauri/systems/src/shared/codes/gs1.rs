@@ -1,10 +1,10 @@
-//! GTIN, GLN and SSCC, the numeric keys of GS1.
+//! Parses and validates the numeric GS1 keys: GTIN, GLN and SSCC.
 //!
 //! Source: GS1 General Specifications, release 24, sections 3.2 to 3.3 (structures) and 7.9.1 (check digit).
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, checked_text, compact, every_char};
+use super::{CodeError, CodeRule, check_chars, checked_text, compact};
 
 /// The GS1 check digit of `digits`, which do not yet contain it: weights 3, 1, 3 … from the right, modulo 10.
 /// `None` when a character is not a digit.
@@ -21,7 +21,7 @@ pub(super) fn check_mod10(text: &str) -> Result<(), CodeError> {
     if text.is_empty() {
         return Err(CodeError::new(CodeRule::Empty, 0));
     }
-    every_char(text, |c| c.is_ascii_digit())?;
+    check_chars(text, |c| c.is_ascii_digit())?;
     let (body, last) = text.split_at(text.len() - 1);
     if mod10_check_digit(body).is_some_and(|digit| last.starts_with(digit)) {
         Ok(())
@@ -36,7 +36,7 @@ fn numeric_key(text: &str, lengths: &[usize]) -> Result<String, CodeError> {
     if digits.is_empty() {
         return Err(CodeError::new(CodeRule::Empty, 0));
     }
-    every_char(&digits, |c| c.is_ascii_digit())?;
+    check_chars(&digits, |c| c.is_ascii_digit())?;
     if !lengths.contains(&digits.len()) {
         return Err(CodeError::new(CodeRule::Length, digits.len()));
     }
@@ -53,7 +53,7 @@ impl Gtin {
     /// Reads a GTIN of 8, 12, 13 or 14 digits.
     ///
     /// # Errors
-    /// When a character is not a digit, the length is another, or the check digit is wrong.
+    /// When a character is not a digit, or the length or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let digits = numeric_key(text, &[8, 12, 13, 14])?;
         Ok(Self(format!("{digits:0>14}")))
@@ -80,7 +80,7 @@ impl Gln {
     /// Reads a GLN of 13 digits.
     ///
     /// # Errors
-    /// When a character is not a digit, the length is another, or the check digit is wrong.
+    /// When a character is not a digit, or the length or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         numeric_key(text, &[13]).map(Self)
     }
@@ -96,7 +96,7 @@ impl Sscc {
     /// Reads an SSCC of 18 digits; the `00` application identifier in front is accepted, as on labels.
     ///
     /// # Errors
-    /// When a character is not a digit, the length is another, or the check digit is wrong.
+    /// When a character is not a digit, or the length or the check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let plain = compact(text).replace("(00)", "00");
         let digits = if plain.len() == 20 {
@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_gtin_of_each_length_is_held_with_fourteen_digits() {
+    fn gtin_is_padded_to_fourteen_digits() {
         for (text, long) in [
             ("96385074", "00000096385074"),
             ("614141007349", "00614141007349"),
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_check_digit_is_named_at_its_place() {
+    fn errors_report_rule_and_position() {
         assert_eq!(
             Gtin::parse("4006381333932").unwrap_err(),
             CodeError::new(CodeRule::CheckDigit, 12)
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn an_sscc_is_read_with_and_without_its_application_identifier() {
+    fn sscc_parses_with_or_without_application_identifier() {
         let plain = Sscc::parse("140123451122233341").unwrap();
         assert_eq!(Sscc::parse("(00) 1 4012345 112223334 1").unwrap(), plain);
         assert_eq!(Sscc::parse("00140123451122233341").unwrap(), plain);

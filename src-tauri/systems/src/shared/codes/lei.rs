@@ -1,10 +1,10 @@
-//! Legal Entity Identifier.
+//! Parses and validates Legal Entity Identifiers (LEI).
 //!
 //! Source: ISO 17442-1:2020: 18 capital letters or digits and two check digits by ISO/IEC 7064 MOD 97-10.
 
 use serde::{Deserialize, Serialize};
 
-use super::{CodeError, CodeRule, checked_text, compact, every_char};
+use super::{CodeError, CodeRule, check_chars, checked_text, compact};
 
 /// A Legal Entity Identifier, 20 characters.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -21,11 +21,11 @@ impl Lei {
         if code.is_empty() {
             return Err(CodeError::new(CodeRule::Empty, 0));
         }
-        every_char(&code, |c| c.is_ascii_alphanumeric())?;
+        check_chars(&code, |c| c.is_ascii_alphanumeric())?;
         if code.len() != 20 {
             return Err(CodeError::new(CodeRule::Length, code.len()));
         }
-        every_char(&code[18..], |c| c.is_ascii_digit()).map_err(|e| e.shifted(18))?;
+        check_chars(&code[18..], |c| c.is_ascii_digit()).map_err(|e| e.shifted(18))?;
         if mod97(&code) != Some(1) {
             return Err(CodeError::new(CodeRule::CheckDigit, 18));
         }
@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_check_digits_decide() {
+    fn validates_check_digits() {
         assert!(Lei::parse("213800 1CY61HDFJ5ZA27").is_ok());
         assert_eq!(
             Lei::parse("2138001CY61HDFJ5ZA28").unwrap_err(),

@@ -20,11 +20,11 @@
 //! `importeridx`, `pcenc`, `posinseqslash`, `winding`, `yesno`, `iban` (attributes on labels, not identifiers of goods,
 //! places or parties).
 
-use super::country::{check_letters, check_number};
+use super::country::{check_alpha2, check_numeric};
 use super::gs1::check_mod10;
-use super::{CodeError, CodeRule, every_char};
+use super::{CodeError, CodeRule, check_chars};
 
-/// One check: passes, or says what is wrong and where.
+/// A linter, which returns the violated rule and its position on failure.
 pub type Lint = fn(&str) -> Result<(), CodeError>;
 
 /// The checks in use, by GS1's name.
@@ -33,8 +33,8 @@ pub const LINTERS: [(&str, Lint); 9] = [
     ("cset82", cset82),
     ("csetnumeric", csetnumeric),
     ("csum", check_mod10),
-    ("iso3166", check_number),
-    ("iso3166alpha2", check_letters),
+    ("iso3166", check_numeric),
+    ("iso3166alpha2", check_alpha2),
     ("nozeroprefix", nozeroprefix),
     ("pieceoftotal", pieceoftotal),
     ("zero", zero),
@@ -42,21 +42,21 @@ pub const LINTERS: [(&str, Lint); 9] = [
 
 /// GS1 AI encodable character set 82 (General Specifications).
 pub(super) fn cset82(text: &str) -> Result<(), CodeError> {
-    every_char(text, |c| {
+    check_chars(text, |c| {
         c.is_ascii_alphanumeric() || "!\"%&'()*+,-./:;<=>?_".contains(c)
     })
 }
 
 /// GS1 AI encodable character set 39 (General Specifications).
 pub(super) fn cset39(text: &str) -> Result<(), CodeError> {
-    every_char(text, |c| {
+    check_chars(text, |c| {
         c.is_ascii_digit() || c.is_ascii_uppercase() || "#-/".contains(c)
     })
 }
 
 /// Digits only.
 pub(super) fn csetnumeric(text: &str) -> Result<(), CodeError> {
-    every_char(text, |c| c.is_ascii_digit())
+    check_chars(text, |c| c.is_ascii_digit())
 }
 
 /// Digits that do not begin with zero.

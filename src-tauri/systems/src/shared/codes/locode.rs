@@ -1,12 +1,12 @@
 //! UN/LOCODE, the code for trade and transport locations.
 //!
 //! Source: UN/CEFACT Recommendation 16, third edition: two letters of the country (ISO 3166-1) and three characters of
-//! the place, letters or, when the letters are used up, the digits 2 to 9. This is the form; whether the place exists is
-//! a question to the list.
+//! the place, letters or, when the letters are used up, the digits 2 to 9. Only the format is checked, not whether the
+//! place exists.
 
 use serde::{Deserialize, Serialize};
 
-use super::country::check_letters;
+use super::country::check_alpha2;
 use super::{CodeError, CodeRule, checked_text, compact};
 
 /// A code of the right form, 5 characters.
@@ -19,7 +19,7 @@ impl UnLocode {
     /// uses it) are accepted besides the assigned countries.
     ///
     /// # Errors
-    /// When the length is not 5, the country is not in the list, or a character may not stand at its place.
+    /// When the length is not 5, the country is not in the list, or a character is not allowed at its position.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
@@ -33,7 +33,7 @@ impl UnLocode {
         }
         let country = &code[..2];
         if !matches!(country, "XZ" | "XK") {
-            check_letters(country)?;
+            check_alpha2(country)?;
         }
         Ok(Self(code))
     }
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_form_decides() {
+    fn validates_format_and_country() {
         assert_eq!(UnLocode::parse("de duI").unwrap().as_str(), "DEDUI");
         assert_eq!(UnLocode::parse("CNXIA").unwrap().country(), "CN");
         assert!(UnLocode::parse("US2N9").is_ok());

@@ -1,7 +1,7 @@
-//! Identifiers of trade, each with the check its issuer defines.
+//! Trade identifiers, each validated as its issuer specifies.
 //!
-//! Every type here is built by `parse` only, so a value of the type has passed its check. A refusal names the rule and
-//! the place in the text; the words for the reader are chosen elsewhere.
+//! Every type is built only by `parse`, so a value is always valid. An error names the rule and the position; the
+//! message is localised elsewhere.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
@@ -32,15 +32,15 @@ pub use vat::EuVat;
 
 use serde::Serialize;
 
-/// Why a code was refused.
+/// The reason why a code is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CodeRule {
-    /// Nothing was given.
+    /// The input is empty.
     Empty,
     /// Too many or too few characters.
     Length,
-    /// A character that may not stand at this place.
+    /// A character is not allowed at its position.
     Character,
     /// The check digit or check characters do not agree with the rest.
     CheckDigit,
@@ -48,12 +48,12 @@ pub enum CodeRule {
     Country,
     /// The parts are right, but their order or number is not that of the code.
     Form,
-    /// A number outside the range the place allows.
+    /// A number is out of range for its position.
     Range,
 }
 
 impl CodeRule {
-    /// The identifier of the rule, under which its wording is found.
+    /// The rule's message key.
     pub fn id(self) -> &'static str {
         match self {
             CodeRule::Empty => "code.empty",
@@ -67,7 +67,7 @@ impl CodeRule {
     }
 }
 
-/// A refused code.
+/// An invalid code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{} at character {at}", .code.id())]
 pub struct CodeError {
@@ -82,7 +82,7 @@ impl CodeError {
         Self { code, at }
     }
 
-    /// The same refusal seen from a longer text that has `offset` characters before this one.
+    /// The same error with its position moved by `offset` characters.
     pub(crate) fn shifted(self, offset: usize) -> Self {
         Self {
             code: self.code,
@@ -91,7 +91,7 @@ impl CodeError {
     }
 }
 
-/// Removes spaces and hyphens people write between groups, and makes letters capital.
+/// Removes separating spaces and hyphens and converts to upper case.
 pub(crate) fn compact(text: &str) -> String {
     text.chars()
         .filter(|c| !matches!(c, ' ' | '-' | '\u{a0}'))
@@ -99,15 +99,15 @@ pub(crate) fn compact(text: &str) -> String {
         .collect()
 }
 
-/// Index of the first character for which `allowed` is false, as an error.
-pub(crate) fn every_char(text: &str, allowed: impl Fn(char) -> bool) -> Result<(), CodeError> {
+/// Fails at the first character for which `allowed` is false.
+pub(crate) fn check_chars(text: &str, allowed: impl Fn(char) -> bool) -> Result<(), CodeError> {
     match text.chars().position(|c| !allowed(c)) {
         Some(at) => Err(CodeError::new(CodeRule::Character, at)),
         None => Ok(()),
     }
 }
 
-/// Gives a checked text type its common shape: `as_str`, `Display`, `FromStr`, and serde through the check.
+/// Implements `as_str`, `Display`, `FromStr` and validating conversions for a code type.
 macro_rules! checked_text {
     ($name:ident) => {
         impl $name {
@@ -156,7 +156,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_text_does_harm(text in "(AT|BE|BG|CY|CZ|EL|ES|FR|IE|IT|LT|LV|NL|RO|SE|XI|)[0-9A-Zé+*]{0,14}", any in ".{0,30}") {
+        fn parsers_never_panic(text in "(AT|BE|BG|CY|CZ|EL|ES|FR|IE|IT|LT|LV|NL|RO|SE|XI|)[0-9A-Zé+*]{0,14}", any in ".{0,30}") {
             for text in [&text, &any] {
                 let _ = (EuVat::parse(text), EuVat::check_form(text), S10::parse(text), Uscc::parse(text), Lei::parse(text));
                 let _ = (Gtin::parse(text), Gln::parse(text), Sscc::parse(text), UnLocode::parse(text));
@@ -168,7 +168,7 @@ mod tests {
         }
 
         #[test]
-        fn no_link_does_harm(
+        fn parsed_links_round_trip_without_panic(
             scheme in "sgtin|upui|sscc|sgln|pgln|grai|giai|gsrn|gsrnp|gdti|cpi|sgcn|ginc|gsin|itip",
             kind in "id|idpat|class",
             rest in "[0-9]{6,13}[.][0-9*.é%A-Z]{0,14}",

@@ -1,4 +1,4 @@
-//! Numbers of postal items.
+//! Parses and validates UPU S10 postal tracking numbers.
 //!
 //! Source: UPU standard S10-12: two letters of the service, eight digits, one check digit (weights 8 6 4 2 3 5 9 7,
 //! modulo 11), two letters of the issuing country (ISO 3166-1).
@@ -14,7 +14,7 @@ const WEIGHTS: [u32; 8] = [8, 6, 4, 2, 3, 5, 9, 7];
 #[serde(try_from = "String", into = "String")]
 pub struct S10(String);
 
-/// What the first letter of the number says about the item (UPU S10-12, annex A).
+/// The mail class encoded by the service letters (UPU S10-12, annex A).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MailClass {
@@ -46,8 +46,8 @@ impl S10 {
     /// Reads a number; spaces between the groups are accepted.
     ///
     /// # Errors
-    /// When a character may not stand at its place, the length is not 13, the country is not in the list, or the check
-    /// digit is wrong.
+    /// When a character is not allowed at its position, the length is not 13, the country is not in the list, or the
+    /// check digit is wrong.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let code = compact(text);
         if code.is_empty() {
@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_check_digit_and_the_country_decide() {
+    fn validates_check_digit_and_country() {
         let number = S10::parse("RB 123456785 GB").unwrap();
         assert_eq!((number.country(), number.class()), ("GB", MailClass::RegisteredLetter));
         assert_eq!(

@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_check_character_decides() {
+    fn validates_check_character() {
         assert_eq!(Uscc::parse("91110000600037341L").unwrap().division(), "110000");
         assert_eq!(
             Uscc::parse("91110000600037341M").unwrap_err(),

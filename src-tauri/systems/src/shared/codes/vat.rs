@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{CodeError, CodeRule, checked_text, vat_checks};
 
-/// Who issues VAT numbers of one prefix.
+/// The format and check-digit rule of one VAT prefix.
 struct VatIssuer {
     /// The two letters in front of the number; Greece uses `EL`.
     prefix: &'static str,
@@ -87,7 +87,7 @@ impl EuVat {
     /// # Errors
     /// When one of these fails; [`CodeRule::CheckDigit`] means that only the last does.
     pub fn parse(text: &str) -> Result<Self, CodeError> {
-        let (number, issuer) = form(text)?;
+        let (number, issuer) = parse_format(text)?;
         if !(issuer.check)(&number[2..]) {
             return Err(CodeError::new(CodeRule::CheckDigit, number.len() - 1));
         }
@@ -99,7 +99,7 @@ impl EuVat {
     /// # Errors
     /// When the prefix is not known or the rest has none of its forms.
     pub fn check_form(text: &str) -> Result<(), CodeError> {
-        form(text).map(|_| ())
+        parse_format(text).map(|_| ())
     }
 
     /// The prefix.
@@ -109,7 +109,7 @@ impl EuVat {
 }
 checked_text!(EuVat);
 
-fn form(text: &str) -> Result<(String, &'static VatIssuer), CodeError> {
+fn parse_format(text: &str) -> Result<(String, &'static VatIssuer), CodeError> {
     let number: String = text
         .chars()
         .filter(|c| !matches!(c, ' ' | '-' | '.' | '/' | '\u{a0}'))
@@ -121,19 +121,19 @@ fn form(text: &str) -> Result<(String, &'static VatIssuer), CodeError> {
     let issuer = ISSUERS.iter().find(|issuer| number.starts_with(issuer.prefix));
     let issuer = issuer.ok_or(CodeError::new(CodeRule::Country, 0))?;
     let rest = &number[2..];
-    if issuer.forms.iter().any(|form| misfit(form, rest).is_none()) {
+    if issuer.forms.iter().any(|form| first_mismatch(form, rest).is_none()) {
         return Ok((number, issuer));
     }
     let same_length = issuer.forms.iter().filter(|form| form.len() == rest.chars().count());
-    let furthest = same_length.filter_map(|form| misfit(form, rest)).max();
+    let furthest = same_length.filter_map(|form| first_mismatch(form, rest)).max();
     Err(match furthest {
         Some(at) => CodeError::new(CodeRule::Character, at + 2),
         None => CodeError::new(CodeRule::Length, number.chars().count()),
     })
 }
 
-/// Where the text leaves the form; `None` when it fits.
-fn misfit(form: &str, text: &str) -> Option<usize> {
+/// The position of the first mismatch with the format; `None` if the text matches.
+fn first_mismatch(form: &str, text: &str) -> Option<usize> {
     let mut chars = text.chars();
     for (at, wanted) in form.chars().enumerate() {
         let fits = chars.next().is_some_and(|c| match wanted {
@@ -154,7 +154,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn form_and_check_digits_are_two_questions() {
+    fn format_and_check_digits_are_validated_separately() {
         assert_eq!(EuVat::parse("de 111.111.125").unwrap().prefix(), "DE");
         assert_eq!(
             EuVat::parse("DE111111126").unwrap_err(),

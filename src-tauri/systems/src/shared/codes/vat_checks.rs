@@ -12,16 +12,16 @@ fn digit(text: &str, at: usize) -> u32 {
         .map_or(0, |byte| u32::from(byte - b'0'))
 }
 
-/// The number in `text`, 0 when it is none.
+/// Parses `text` as a number; 0 if it is not one.
 fn number(text: &str) -> u64 {
     text.parse().unwrap_or(0)
 }
 
-fn last(text: &str) -> u32 {
+fn last_digit(text: &str) -> u32 {
     digit(text, text.len() - 1)
 }
 
-fn weighted(text: &str, weights: &[u32]) -> u32 {
+fn weighted_sum(text: &str, weights: &[u32]) -> u32 {
     weights
         .iter()
         .enumerate()
@@ -29,8 +29,8 @@ fn weighted(text: &str, weights: &[u32]) -> u32 {
         .sum()
 }
 
-/// As [`weighted`], of each product the sum of its digits.
-fn cross_weighted(text: &str, weights: &[u32]) -> u32 {
+/// Like [`weighted_sum`], but adds the digit sum of each product.
+fn weighted_digit_sum(text: &str, weights: &[u32]) -> u32 {
     let cross = |n: u32| n / 10 + n % 10;
     weights
         .iter()
@@ -48,12 +48,12 @@ pub(super) fn mod11_10(text: &str) -> bool {
         };
         2 * sum % 11
     });
-    (11 - product) % 10 == last(text)
+    (11 - product) % 10 == last_digit(text)
 }
 
 pub(super) fn austria(text: &str) -> bool {
-    let sum = cross_weighted(&text[1..], &[1, 2, 1, 2, 1, 2, 1]);
-    (10 - (sum + 4) % 10) % 10 == last(text)
+    let sum = weighted_digit_sum(&text[1..], &[1, 2, 1, 2, 1, 2, 1]);
+    (10 - (sum + 4) % 10) % 10 == last_digit(text)
 }
 
 pub(super) fn belgium(text: &str) -> bool {
@@ -63,20 +63,20 @@ pub(super) fn belgium(text: &str) -> bool {
 
 pub(super) fn bulgaria(text: &str) -> bool {
     if text.len() == 9 {
-        let first = weighted(text, &[1, 2, 3, 4, 5, 6, 7, 8]) % 11;
+        let first = weighted_sum(text, &[1, 2, 3, 4, 5, 6, 7, 8]) % 11;
         let check = if first < 10 {
             first
         } else {
-            weighted(text, &[3, 4, 5, 6, 7, 8, 9, 10]) % 11 % 10
+            weighted_sum(text, &[3, 4, 5, 6, 7, 8, 9, 10]) % 11 % 10
         };
-        return check == last(text);
+        return check == last_digit(text);
     }
     let month = number(&text[2..4]);
     let born = matches!(month, 1..=12 | 21..=32 | 41..=52) && (1..=31).contains(&number(&text[4..6]));
-    let person = weighted(text, &[2, 4, 8, 5, 10, 9, 7, 3, 6]) % 11 % 10;
-    let foreigner = weighted(text, &[21, 19, 17, 13, 11, 9, 7, 3, 1]) % 10;
-    let other = 11 - weighted(text, &[4, 3, 2, 7, 6, 5, 4, 3, 2]) % 11;
-    born && person == last(text) || foreigner == last(text) || other != 10 && other % 11 == last(text)
+    let person = weighted_sum(text, &[2, 4, 8, 5, 10, 9, 7, 3, 6]) % 11 % 10;
+    let foreigner = weighted_sum(text, &[21, 19, 17, 13, 11, 9, 7, 3, 1]) % 10;
+    let other = 11 - weighted_sum(text, &[4, 3, 2, 7, 6, 5, 4, 3, 2]) % 11;
+    born && person == last_digit(text) || foreigner == last_digit(text) || other != 10 && other % 11 == last_digit(text)
 }
 
 pub(super) fn cyprus(text: &str) -> bool {
@@ -92,21 +92,21 @@ pub(super) fn cyprus(text: &str) -> bool {
 pub(super) fn czechia(text: &str) -> bool {
     match (text.len(), text.as_bytes()[0]) {
         (8, _) => {
-            let rest = 11 - weighted(text, &[8, 7, 6, 5, 4, 3, 2]) % 11;
-            !text.starts_with('9') && if rest == 11 { 1 } else { rest % 10 } == last(text)
+            let rest = 11 - weighted_sum(text, &[8, 7, 6, 5, 4, 3, 2]) % 11;
+            !text.starts_with('9') && if rest == 11 { 1 } else { rest % 10 } == last_digit(text)
         }
         (9, b'6') => {
-            let rest = weighted(&text[1..], &[8, 7, 6, 5, 4, 3, 2]) % 11;
+            let rest = weighted_sum(&text[1..], &[8, 7, 6, 5, 4, 3, 2]) % 11;
             let check = [8, 9, 0, 1, 2, 3, 4, 5, 6, 7, 8][rest as usize];
-            check == last(text)
+            check == last_digit(text)
         }
-        (9, _) => number(&text[..2]) <= 53 && birth(text, &[0, 50]),
-        _ => number(text).is_multiple_of(11) && birth(text, &[0, 20, 50, 70]),
+        (9, _) => number(&text[..2]) <= 53 && has_birth_date(text, &[0, 50]),
+        _ => number(text).is_multiple_of(11) && has_birth_date(text, &[0, 20, 50, 70]),
     }
 }
 
 /// Whether digits 3 to 6 are a month, raised by one of `added`, and a day.
-fn birth(text: &str, added: &[u64]) -> bool {
+fn has_birth_date(text: &str, added: &[u64]) -> bool {
     let (month, day) = (number(&text[2..4]), number(&text[4..6]));
     added.iter().any(|more| (more + 1..=more + 12).contains(&month)) && (1..=31).contains(&day)
 }
@@ -116,15 +116,15 @@ pub(super) fn germany(text: &str) -> bool {
 }
 
 pub(super) fn denmark(text: &str) -> bool {
-    !text.starts_with('0') && weighted(text, &[2, 7, 6, 5, 4, 3, 2, 1]).is_multiple_of(11)
+    !text.starts_with('0') && weighted_sum(text, &[2, 7, 6, 5, 4, 3, 2, 1]).is_multiple_of(11)
 }
 
 pub(super) fn estonia(text: &str) -> bool {
-    (10 - weighted(text, &[3, 7, 1, 3, 7, 1, 3, 7]) % 10) % 10 == last(text)
+    (10 - weighted_sum(text, &[3, 7, 1, 3, 7, 1, 3, 7]) % 10) % 10 == last_digit(text)
 }
 
 pub(super) fn greece(text: &str) -> bool {
-    weighted(text, &[256, 128, 64, 32, 16, 8, 4, 2]) % 11 % 10 == last(text)
+    weighted_sum(text, &[256, 128, 64, 32, 16, 8, 4, 2]) % 11 % 10 == last_digit(text)
 }
 
 /// The letter of a Spanish personal number.
@@ -135,7 +135,7 @@ fn spanish_letter(digits: &str) -> u8 {
 pub(super) fn spain(text: &str) -> bool {
     let bytes = text.as_bytes();
     let (first, check) = (bytes[0], bytes[8]);
-    let sum = (10 - cross_weighted(&text[1..], &[2, 1, 2, 1, 2, 1, 2]) % 10) % 10;
+    let sum = (10 - weighted_digit_sum(&text[1..], &[2, 1, 2, 1, 2, 1, 2]) % 10) % 10;
     match (first, check) {
         (b'0'..=b'9', _) => check == spanish_letter(&text[..8]),
         (b'X' | b'K' | b'L' | b'M', b'A'..=b'Z') => check == spanish_letter(&text[1..8]),
@@ -155,8 +155,8 @@ pub(super) fn one_stop_shop(text: &str) -> bool {
 }
 
 pub(super) fn finland(text: &str) -> bool {
-    let rest = weighted(text, &[7, 9, 10, 5, 8, 4, 2]) % 11;
-    rest != 1 && (11 - rest) % 11 == last(text)
+    let rest = weighted_sum(text, &[7, 9, 10, 5, 8, 4, 2]) % 11;
+    rest != 1 && (11 - rest) % 11 == last_digit(text)
 }
 
 /// Keys with letters follow a rule the tax office does not publish; they pass, without I and O.
@@ -169,7 +169,7 @@ pub(super) fn france(text: &str) -> bool {
 }
 
 pub(super) fn hungary(text: &str) -> bool {
-    (10 - weighted(text, &[9, 7, 3, 1, 9, 7, 3]) % 10) % 10 == last(text)
+    (10 - weighted_sum(text, &[9, 7, 3, 1, 9, 7, 3]) % 10) % 10 == last_digit(text)
 }
 
 pub(super) fn ireland(text: &str) -> bool {
@@ -188,26 +188,26 @@ pub(super) fn ireland(text: &str) -> bool {
         Some(b'W') | None => 0,
         Some(_) => return false,
     };
-    let rest = (weighted(&digits, &[8, 7, 6, 5, 4, 3, 2]) + extra) % 23;
+    let rest = (weighted_sum(&digits, &[8, 7, 6, 5, 4, 3, 2]) + extra) % 23;
     bytes[7] == b"WABCDEFGHIJKLMNOPQRSTUV"[rest as usize]
 }
 
 pub(super) fn italy(text: &str) -> bool {
     let office = number(&text[7..10]);
-    let sum = cross_weighted(text, &[1, 2, 1, 2, 1, 2, 1, 2, 1, 2]);
-    !text.starts_with("0000000") && matches!(office, 1..=201 | 888 | 999) && (10 - sum % 10) % 10 == last(text)
+    let sum = weighted_digit_sum(text, &[1, 2, 1, 2, 1, 2, 1, 2, 1, 2]);
+    !text.starts_with("0000000") && matches!(office, 1..=201 | 888 | 999) && (10 - sum % 10) % 10 == last_digit(text)
 }
 
 pub(super) fn lithuania(text: &str) -> bool {
     let places = text.len() - 1;
     let cycle = |start: usize| -> Vec<u32> { (0..places).map(|at| ((at + start) % 9) as u32 + 1).collect() };
-    let first = weighted(text, &cycle(0)) % 11;
+    let first = weighted_sum(text, &cycle(0)) % 11;
     let check = if first < 10 {
         first
     } else {
-        weighted(text, &cycle(2)) % 11 % 10
+        weighted_sum(text, &cycle(2)) % 11 % 10
     };
-    digit(text, places - 1) == 1 && check == last(text)
+    digit(text, places - 1) == 1 && check == last_digit(text)
 }
 
 pub(super) fn luxembourg(text: &str) -> bool {
@@ -218,7 +218,7 @@ pub(super) fn latvia(text: &str) -> bool {
     if matches!(text.as_bytes()[0], b'0'..=b'3') {
         return text.starts_with("32") || number(&text[..2]) <= 31 && (1..=12).contains(&number(&text[2..4]));
     }
-    let sum = weighted(text, &[9, 1, 4, 8, 3, 10, 2, 5, 7, 6]);
+    let sum = weighted_sum(text, &[9, 1, 4, 8, 3, 10, 2, 5, 7, 6]);
     let rest = if sum % 11 == 4 && text.starts_with('9') {
         (sum - 45) % 11
     } else {
@@ -229,17 +229,17 @@ pub(super) fn latvia(text: &str) -> bool {
         5.. => 14 - rest,
         _ => 3 - rest,
     };
-    check == last(text)
+    check == last_digit(text)
 }
 
 pub(super) fn malta(text: &str) -> bool {
-    let check = 37 - weighted(text, &[3, 4, 6, 7, 8, 9]) % 37;
+    let check = 37 - weighted_sum(text, &[3, 4, 6, 7, 8, 9]) % 37;
     !text.starts_with('0') && u64::from(check) == number(&text[6..])
 }
 
 /// Companies by modulo 11; sole traders since 2020 by ISO/IEC 7064 MOD 97-10 over the whole number.
 pub(super) fn netherlands(text: &str) -> bool {
-    let company = weighted(text, &[9, 8, 7, 6, 5, 4, 3, 2]) % 11;
+    let company = weighted_sum(text, &[9, 8, 7, 6, 5, 4, 3, 2]) % 11;
     let whole = format!("2321{}11{}", &text[..9], &text[10..]);
     let trader = whole
         .bytes()
@@ -249,27 +249,27 @@ pub(super) fn netherlands(text: &str) -> bool {
 }
 
 pub(super) fn poland(text: &str) -> bool {
-    weighted(text, &[6, 5, 7, 2, 3, 4, 5, 6, 7]) % 11 == last(text)
+    weighted_sum(text, &[6, 5, 7, 2, 3, 4, 5, 6, 7]) % 11 == last_digit(text)
 }
 
 pub(super) fn portugal(text: &str) -> bool {
-    let check = 11 - weighted(text, &[9, 8, 7, 6, 5, 4, 3, 2]) % 11;
-    !text.starts_with('0') && if check > 9 { 0 } else { check } == last(text)
+    let check = 11 - weighted_sum(text, &[9, 8, 7, 6, 5, 4, 3, 2]) % 11;
+    !text.starts_with('0') && if check > 9 { 0 } else { check } == last_digit(text)
 }
 
 pub(super) fn romania(text: &str) -> bool {
     let body = format!("{:0>9}", &text[..text.len() - 1]);
-    !text.starts_with('0') && weighted(&body, &[7, 5, 3, 2, 1, 7, 5, 3, 2]) * 10 % 11 % 10 == last(text)
+    !text.starts_with('0') && weighted_sum(&body, &[7, 5, 3, 2, 1, 7, 5, 3, 2]) * 10 % 11 % 10 == last_digit(text)
 }
 
 pub(super) fn sweden(text: &str) -> bool {
-    let sum = cross_weighted(text, &[2, 1, 2, 1, 2, 1, 2, 1, 2]);
+    let sum = weighted_digit_sum(text, &[2, 1, 2, 1, 2, 1, 2, 1, 2]);
     (10 - sum % 10) % 10 == digit(text, 9) && (1..=94).contains(&number(&text[10..]))
 }
 
 pub(super) fn slovenia(text: &str) -> bool {
-    let check = 11 - weighted(text, &[8, 7, 6, 5, 4, 3, 2]) % 11;
-    !text.starts_with('0') && check != 11 && check % 10 == last(text)
+    let check = 11 - weighted_sum(text, &[8, 7, 6, 5, 4, 3, 2]) % 11;
+    !text.starts_with('0') && check != 11 && check % 10 == last_digit(text)
 }
 
 pub(super) fn slovakia(text: &str) -> bool {
@@ -286,7 +286,7 @@ pub(super) fn northern_ireland(text: &str) -> bool {
         return number(office) >= 500;
     }
     let body = number(&text[..7]);
-    let sum = u64::from(weighted(text, &[8, 7, 6, 5, 4, 3, 2])) + number(&text[7..9]);
+    let sum = u64::from(weighted_sum(text, &[8, 7, 6, 5, 4, 3, 2])) + number(&text[7..9]);
     let old_block = body < 9_990_001 && !matches!(body, 100_000..=999_999 | 9_490_001..=9_700_000);
     let old = sum.is_multiple_of(97) && old_block;
     let new = (sum + 55).is_multiple_of(97) && body > 1_000_000;

@@ -1,3 +1,3 @@
-//! Documents of other systems, read and written.
+//! Readers and writers of external supply-chain document formats.
 
 pub mod epcis;

@@ -1,108 +1,118 @@
-//! Invoices, as both sides speak of them.
+//! Derives the buyer's payment marks from the invoice events of a deal.
 
 use super::super::DAY;
-use super::verdict::{Found, Mark, Proof};
-use super::{Deal, Word};
+use super::verdict::{DealMark, Mark, SupportingRecords};
+use super::{Deal, DealEventKind};
 use ledger::{Party, Subject, Time};
 use std::collections::BTreeMap;
 
-/// How long money may be on its way from bank to bank.
-const TRANSIT: i64 = 5 * DAY;
+/// The time allowed for a bank transfer.
+const TRANSFER_GRACE: i64 = 5 * DAY;
 
-/// One invoice.
+/// The events of one invoice, aggregated.
 #[derive(Default)]
-pub(super) struct Bill {
+pub(super) struct InvoiceHistory {
     pub(super) due: Option<Time>,
-    /// The seller's own word.
-    pub(super) made: Proof,
-    /// The buyer says that it owes it …
-    owed: Proof,
-    /// … or that it does not.
-    pub(super) denied: Proof,
-    /// The buyer says that it has paid; when it did last.
-    pub(super) paid: Proof,
-    sent: Option<Time>,
-    /// Who gets the money says that nothing is left to pay; when it came, and whether that answers a payment.
-    settled: Proof,
-    got: Option<Time>,
-    both: bool,
+    /// The seller issued it.
+    pub(super) issued: SupportingRecords,
+    /// The buyer acknowledged it.
+    acknowledged: SupportingRecords,
+    /// The buyer denied owing it.
+    pub(super) denied: SupportingRecords,
+    /// The buyer's reports of payment, and the latest payment time.
+    pub(super) paid: SupportingRecords,
+    sent_at: Option<Time>,
+    /// The payee's confirmation of full payment, the time of receipt, and whether it answers a report by the buyer.
+    settled: SupportingRecords,
+    received_at: Option<Time>,
+    confirmed_by_both: bool,
 }
 
 impl Deal {
-    pub(super) fn bills(&self) -> BTreeMap<&Subject, Bill> {
-        let mut bills: BTreeMap<&Subject, Bill> = BTreeMap::new();
-        for (record, said) in &self.said {
-            match &said.word {
-                Word::Billed { invoice, due } => {
-                    let bill = bills.entry(invoice).or_default();
-                    bill.made.add(record, said);
-                    bill.due = Some(*due);
+    pub(super) fn invoices(&self) -> BTreeMap<&Subject, InvoiceHistory> {
+        let mut invoices: BTreeMap<&Subject, InvoiceHistory> = BTreeMap::new();
+        for (record, event) in &self.said {
+            match &event.word {
+                DealEventKind::Billed { invoice, due } => {
+                    let history = invoices.entry(invoice).or_default();
+                    history.issued.add(record, event);
+                    history.due = Some(*due);
                 }
-                Word::Owed { invoice, owed: true } => bills.entry(invoice).or_default().owed.add(record, said),
-                Word::Owed { invoice, owed: false } => bills.entry(invoice).or_default().denied.add(record, said),
-                Word::Paid { invoice, at } => {
-                    let bill = bills.entry(invoice).or_default();
-                    bill.paid.add(record, said);
-                    bill.sent = bill.sent.max(Some(*at));
+                DealEventKind::Owed { invoice, owed: true } => {
+                    invoices.entry(invoice).or_default().acknowledged.add(record, event)
                 }
-                Word::Settled { invoice, at, both } => {
-                    let bill = bills.entry(invoice).or_default();
-                    bill.settled.add(record, said);
-                    (bill.got, bill.both) = (bill.got.max(Some(*at)), bill.both || *both);
+                DealEventKind::Owed { invoice, owed: false } => {
+                    invoices.entry(invoice).or_default().denied.add(record, event)
+                }
+                DealEventKind::Paid { invoice, at } => {
+                    let history = invoices.entry(invoice).or_default();
+                    history.paid.add(record, event);
+                    history.sent_at = history.sent_at.max(Some(*at));
+                }
+                DealEventKind::Settled { invoice, at, both } => {
+                    let history = invoices.entry(invoice).or_default();
+                    history.settled.add(record, event);
+                    (history.received_at, history.confirmed_by_both) =
+                        (history.received_at.max(Some(*at)), history.confirmed_by_both || *both);
                 }
                 _ => {}
             }
         }
-        bills
+        invoices
     }
 
-    /// What the buyer promised: to pay, and in time.
-    pub(super) fn payments(&self, now: Time) -> Vec<Found> {
-        let bills = self.bills().into_values();
-        bills.flat_map(|bill| bill.found(self.seller, now)).collect()
+    /// The marks for the buyer's promises to pay, and to pay on time.
+    pub(super) fn payment_marks(&self, now: Time) -> Vec<DealMark> {
+        let invoices = self.invoices().into_values();
+        invoices
+            .flat_map(|history| history.into_marks(self.seller, now))
+            .collect()
     }
 }
 
-impl Bill {
+impl InvoiceHistory {
     pub(super) const fn is_settled_by_both(&self) -> bool {
-        self.both
+        self.confirmed_by_both
     }
 
-    /// Nobody has said that nothing is left to pay.
+    /// Whether full payment is still unconfirmed.
     pub(super) const fn is_open(&self) -> bool {
         self.settled.time.is_none()
     }
 
-    /// The buyer has never said that it owes it.
+    /// Whether the buyer denied it and never acknowledged it.
     pub(super) const fn is_denied(&self) -> bool {
-        self.owed.time.is_none() && self.denied.time.is_some()
+        self.acknowledged.time.is_none() && self.denied.time.is_some()
     }
 
-    /// The buyer has said nothing to it.
+    /// Whether the buyer has not responded to it.
     pub(super) const fn is_ignored(&self) -> bool {
-        self.owed.time.is_none() && self.denied.time.is_none() && self.paid.time.is_none()
+        self.acknowledged.time.is_none() && self.denied.time.is_none() && self.paid.time.is_none()
     }
 
-    fn found(self, with: Party, now: Time) -> Vec<Found> {
-        let late = self.due.map_or(now, |due| due.plus_millis(TRANSIT));
+    fn into_marks(self, with: Party, now: Time) -> Vec<DealMark> {
+        let late = self.due.map_or(now, |due| due.plus_millis(TRANSFER_GRACE));
         if self.is_open() {
-            // By its own word it owes the money. That lasts until it is paid, and so does not age.
-            let overdue = self.owed.time.is_some() && self.paid.time.is_none() && now > late;
-            let (time, records) = (overdue.then_some(now), self.owed.records);
-            return Proof { time, records }.found(Mark::Overdue, with).into_iter().collect();
+            // The buyer acknowledged the debt. It stays overdue until paid, so the mark does not age.
+            let overdue = self.acknowledged.time.is_some() && self.paid.time.is_none() && now > late;
+            let (time, records) = (overdue.then_some(now), self.acknowledged.records);
+            return SupportingRecords { time, records }
+                .into_mark(Mark::Overdue, with)
+                .into_iter()
+                .collect();
         }
-        let in_time = match (self.got, self.sent) {
+        let in_time = match (self.received_at, self.sent_at) {
             (Some(got), _) if got <= late => Some(Mark::PaidInTime),
             (_, sent) if sent > self.due => Some(Mark::PaidLate),
             _ => None,
         };
-        let (time, mut records) = (self.settled.time.filter(|_| self.both), self.paid.records);
+        let (time, mut records) = (self.settled.time.filter(|_| self.confirmed_by_both), self.paid.records);
         records.extend(self.settled.records);
         let marks = [Some(Mark::Paid), in_time].into_iter().flatten();
-        let proof = || Proof {
+        let proof = || SupportingRecords {
             time,
             records: records.clone(),
         };
-        marks.filter_map(|mark| proof().found(mark, with)).collect()
+        marks.filter_map(|mark| proof().into_mark(mark, with)).collect()
     }
 }

@@ -1,15 +1,15 @@
-//! Goods that an authority does not let go on, and whose delay that is.
+//! Attributes a deal's customs holds to the party at fault, and extends the deadline by the excused ones.
 
-use super::verdict::Proof;
-use super::{Deal, Said, Word};
+use super::verdict::SupportingRecords;
+use super::{Deal, DealEvent, DealEventKind};
 use crate::customs::records::Decision;
 use ledger::{Hash, Party, Subject, Time};
 
 impl Deal {
-    /// What was held because of this party.
-    pub(super) fn held(&self, cause: Party) -> Proof {
-        self.proof(|said| match &said.word {
-            Word::Decided {
+    /// The holds that this party caused.
+    pub(super) fn holds_caused_by(&self, cause: Party) -> SupportingRecords {
+        self.records_where(|event| match &event.word {
+            DealEventKind::Decided {
                 filing,
                 decision,
                 at_fault: true,
@@ -20,14 +20,14 @@ impl Deal {
         })
     }
 
-    /// Until when goods that came then were to be there: the seller has as much longer as they were held and it gave no cause; what overlaps
-    /// counts once.
-    pub(super) fn due(&self, came: Option<Time>) -> Time {
+    /// The deadline for goods that arrived at `came`, extended by holds that were not the seller's fault; overlaps
+    /// count once.
+    pub(super) fn extended_deadline(&self, came: Option<Time>) -> Time {
         let came = came.unwrap_or(Time::MIN);
         let holds = self
             .said
             .iter()
-            .filter_map(|(record, said)| self.not_its_fault(record, said, came));
+            .filter_map(|(record, event)| self.excused_interval(record, event, came));
         let mut holds: Vec<[Time; 2]> = holds.collect();
         holds.sort_unstable();
         let (mut sum, mut until) = (0, Time::MIN);
@@ -38,26 +38,27 @@ impl Deal {
         self.by.plus_millis(sum)
     }
 
-    /// From when until when a decision held the goods, if that is not to be laid at the seller's door. Other goods can be sent instead of those
-    /// that were refused, unless that was wrong.
-    fn not_its_fault(&self, record: &Hash, said: &Said, came: Time) -> Option<[Time; 2]> {
-        let Word::Decided {
+    /// The start and end of a decision's hold, if the seller was not at fault. A refusal is not excused, since other
+    /// goods can be sent, unless it was overturned.
+    fn excused_interval(&self, record: &Hash, event: &DealEvent, came: Time) -> Option<[Time; 2]> {
+        let DealEventKind::Decided {
             filing,
             at,
             decision,
             at_fault,
             undone,
-        } = &said.word
+        } = &event.word
         else {
             return None;
         };
         let by_buyer = *at_fault && filing.owner() == Some(self.buyer);
-        // A refusal ends a filing. What the buyer has to put right then lasts until customs decide on another of its filings.
-        let anew = by_buyer && *decision == Decision::Refuse;
-        let goes_on = |next: &Subject| next == filing || (anew && next.owner() == Some(self.buyer));
-        let innocent = by_buyer || undone.is_some() || !(*at_fault || *decision == Decision::Refuse);
-        let next = self.said.iter().filter_map(|(other, said)| match &said.word {
-            Word::Decided {
+        // A refusal ends a filing. A hold caused by the buyer then lasts until customs decides on another of its
+        // filings.
+        let must_refile = by_buyer && *decision == Decision::Refuse;
+        let goes_on = |next: &Subject| next == filing || (must_refile && next.owner() == Some(self.buyer));
+        let excused = by_buyer || undone.is_some() || !(*at_fault || *decision == Decision::Refuse);
+        let next = self.said.iter().filter_map(|(other, event)| match &event.word {
+            DealEventKind::Decided {
                 filing: next,
                 at: later,
                 ..
@@ -65,6 +66,6 @@ impl Deal {
             _ => None,
         });
         let until = next.chain(*undone).chain([came]).min()?;
-        (decision.holds() && innocent).then_some([*at, until])
+        (decision.holds() && excused).then_some([*at, until])
     }
 }

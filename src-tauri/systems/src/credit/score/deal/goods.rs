@@ -1,53 +1,58 @@
-//! Goods that came, as the buyer, the seller and others say.
+//! Derives the seller's delivery marks from the arrival reports of buyer, seller and third parties.
 
 use super::super::{DAY, Side};
-use super::verdict::{Found, Mark, Proof, earlier};
-use super::{Deal, Voice, Word};
+use super::verdict::{DealMark, Mark, SupportingRecords, set_earliest};
+use super::{Deal, DealEventKind, Reporter};
 use ledger::{Party, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long goods may stand at the buyer's before they are counted.
-const COUNTING: i64 = 7 * DAY;
+/// How long the buyer may take to count goods after they arrive.
+const RECEIPT_GRACE: i64 = 7 * DAY;
 
-/// When a shipment was where it should be, as each says.
+/// A shipment's earliest arrival time according to each kind of reporter.
 #[derive(Default)]
 pub(super) struct Arrival {
     buyer: Option<Time>,
     seller: Option<Time>,
     other: Option<Time>,
-    pub(super) proof: Proof,
+    pub(super) proof: SupportingRecords,
 }
 
 impl Arrival {
-    /// The earliest that anybody says.
-    pub(super) fn came(&self) -> Option<Time> {
+    /// The earliest reported arrival.
+    pub(super) fn earliest(&self) -> Option<Time> {
         [self.buyer, self.seller, self.other].into_iter().flatten().min()
     }
 
-    /// Whether it was in time. A carrier may be the seller's friend: that goods came in time is believed if it fits to when the buyer counted them.
+    /// Whether it was on time; `None` if unclear. A carrier may collude with the seller, so a timely arrival must fit
+    /// the buyer's receipt date.
     fn in_time(&self, by: Time) -> Option<bool> {
-        let mut said = [self.other, self.seller].into_iter().flatten();
+        let mut reported = [self.other, self.seller].into_iter().flatten();
         match self.buyer {
             Some(at) if at <= by => Some(true),
-            _ if said.any(|at| at > by) => Some(false),
-            Some(at) if at <= by.plus_millis(COUNTING) && self.other.or(self.seller).is_some() => Some(true),
+            _ if reported.any(|at| at > by) => Some(false),
+            Some(at) if at <= by.plus_millis(RECEIPT_GRACE) && self.other.or(self.seller).is_some() => Some(true),
             _ => None,
         }
     }
 
-    /// The buyer says that it was late, and nobody else does.
-    pub(super) fn is_blamed(&self, by: Time) -> bool {
-        self.in_time(by).is_none() && self.buyer > Some(by.plus_millis(COUNTING))
+    /// Whether only the buyer reports it as late.
+    pub(super) fn is_late_by_buyer_only(&self, by: Time) -> bool {
+        self.in_time(by).is_none() && self.buyer > Some(by.plus_millis(RECEIPT_GRACE))
     }
 }
 
 impl Deal {
-    /// What the seller promised: that goods come, and in time; and what it owed to lenders.
-    pub(super) fn goods(&self) -> Vec<Found> {
-        let (mut taken, mut in_time, mut late) = (self.taken(), Proof::default(), Proof::default());
+    /// The marks for the seller's promises: delivery, punctuality and repayment of lenders.
+    pub(super) fn delivery_marks(&self) -> Vec<DealMark> {
+        let (mut taken, mut in_time, mut late) = (
+            self.accepted_receipts(),
+            SupportingRecords::default(),
+            SupportingRecords::default(),
+        );
         let mut sure = taken.time.is_some();
         for arrival in self.arrivals().into_values() {
-            match arrival.in_time(self.due(arrival.came())) {
+            match arrival.in_time(self.extended_deadline(arrival.earliest())) {
                 Some(true) => in_time.join(arrival.proof),
                 Some(false) => late.join(arrival.proof),
                 None => sure = false,
@@ -55,25 +60,25 @@ impl Deal {
         }
         sure = sure && late.time.is_none();
         taken.records.push(self.record);
-        let taken = taken.found(Mark::Delivered, self.buyer);
-        let in_time = in_time.found(Mark::InTime, self.buyer).filter(|_| sure);
-        let late = late.found(Mark::Late, self.buyer);
+        let taken = taken.into_mark(Mark::Delivered, self.buyer);
+        let in_time = in_time.into_mark(Mark::InTime, self.buyer).filter(|_| sure);
+        let late = late.into_mark(Mark::Late, self.buyer);
         let lenders = self
-            .lenders()
-            .map(|(lender, repaid)| repaid.found(Mark::Repaid, lender));
+            .repaid_lenders()
+            .map(|(lender, repaid)| repaid.into_mark(Mark::Repaid, lender));
         [taken, in_time, late].into_iter().chain(lenders).flatten().collect()
     }
 
-    /// Goods receipts by which the buyer took something.
-    pub(super) fn taken(&self) -> Proof {
-        self.proof(|said| matches!(said.word, Word::Counted { taken: true, .. }))
+    /// The goods receipts in which the buyer accepted anything.
+    pub(super) fn accepted_receipts(&self) -> SupportingRecords {
+        self.records_where(|event| matches!(event.word, DealEventKind::Counted { taken: true, .. }))
     }
 
-    /// How much the buyer has found in each shipment that it has counted.
-    pub(super) fn counted(&self) -> BTreeMap<&Subject, i64> {
+    /// The quantity that the buyer counted in each shipment.
+    pub(super) fn counted_quantities(&self) -> BTreeMap<&Subject, i64> {
         let mut found = BTreeMap::new();
-        for said in self.said.values() {
-            if let Word::Counted { shipment, more, .. } = &said.word {
+        for event in self.said.values() {
+            if let DealEventKind::Counted { shipment, more, .. } = &event.word {
                 let sum: &mut i64 = found.entry(shipment).or_default();
                 *sum = sum.saturating_add(*more);
             }
@@ -81,49 +86,50 @@ impl Deal {
         found
     }
 
-    /// Of each shipment to the buyer when it was there. Where the buyer has found nothing, nothing came.
+    /// The arrival of each shipment to the buyer, except those counted as empty.
     pub(super) fn arrivals(&self) -> BTreeMap<&Subject, Arrival> {
-        let words = self.said.values().map(|said| &said.word);
-        let back: BTreeSet<&Subject> = words
-            .filter_map(|word| match word {
-                Word::Back(shipment) => Some(shipment),
+        let kinds = self.said.values().map(|event| &event.word);
+        let back: BTreeSet<&Subject> = kinds
+            .filter_map(|kind| match kind {
+                DealEventKind::Back(shipment) => Some(shipment),
                 _ => None,
             })
             .collect();
-        let found = self.counted();
+        let found = self.counted_quantities();
         let mut arrivals: BTreeMap<&Subject, Arrival> = BTreeMap::new();
-        for (record, said) in &self.said {
-            let (shipment, at) = match &said.word {
-                Word::There { shipment, at } => (shipment, at),
-                Word::Counted { shipment, at, more, .. } if *more > 0 => (shipment, at),
+        for (record, event) in &self.said {
+            let (shipment, at) = match &event.word {
+                DealEventKind::There { shipment, at } => (shipment, at),
+                DealEventKind::Counted { shipment, at, more, .. } if *more > 0 => (shipment, at),
                 _ => continue,
             };
             if !back.contains(shipment) && found.get(shipment).is_none_or(|found| *found > 0) {
                 let arrival = arrivals.entry(shipment).or_default();
-                arrival.proof.add(record, said);
-                // When the buyer has goods that it fetched says nothing of when it could have them.
-                if self.incoterm.is_fetched() && said.voice == Voice::Side(Side::Buyer) && *at > self.by {
+                arrival.proof.add(record, event);
+                // If the buyer collects the goods, its receipt date does not show when they were available.
+                if self.incoterm.is_collected_by_buyer() && event.voice == Reporter::Side(Side::Buyer) && *at > self.by
+                {
                     continue;
                 }
-                let voice = match said.voice {
-                    Voice::Side(Side::Buyer) => &mut arrival.buyer,
-                    Voice::Side(Side::Seller) => &mut arrival.seller,
-                    Voice::Other(_) => &mut arrival.other,
+                let slot = match event.voice {
+                    Reporter::Side(Side::Buyer) => &mut arrival.buyer,
+                    Reporter::Side(Side::Seller) => &mut arrival.seller,
+                    Reporter::Other(_) => &mut arrival.other,
                 };
-                earlier(voice, *at);
+                set_earliest(slot, *at);
             }
         }
         arrivals
     }
 
-    /// Lenders that have their advances back.
-    pub(super) fn lenders(&self) -> impl Iterator<Item = (Party, Proof)> {
+    /// The lenders whose advances were repaid.
+    pub(super) fn repaid_lenders(&self) -> impl Iterator<Item = (Party, SupportingRecords)> {
         self.said
             .iter()
-            .filter_map(|(record, said)| match (&said.word, said.voice) {
-                (Word::Repaid, Voice::Other(lender)) => {
-                    let mut repaid = Proof::default();
-                    repaid.add(record, said);
+            .filter_map(|(record, event)| match (&event.word, event.voice) {
+                (DealEventKind::Repaid, Reporter::Other(lender)) => {
+                    let mut repaid = SupportingRecords::default();
+                    repaid.add(record, event);
                     Some((lender, repaid))
                 }
                 _ => None,

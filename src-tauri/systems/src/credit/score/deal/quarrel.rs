@@ -1,125 +1,139 @@
-//! Where the two sides of a deal say different things, and where they have made good what went wrong.
+//! Finds the open disputes of a deal, and the problems that its two sides have remedied.
 
 use super::super::{DAY, Side};
-use super::bill::Bill;
-use super::verdict::Proof;
-use super::{Deal, Said, Voice, Word};
+use super::bill::InvoiceHistory;
+use super::verdict::SupportingRecords;
+use super::{Deal, DealEvent, DealEventKind, Reporter};
 use ledger::Time;
 use std::collections::BTreeMap;
 
-/// How long the other side may take to say that money or goods have come, before it seems that they have not.
-const SILENCE: i64 = 30 * DAY;
-/// The longest time that a contract gives to dispute a claim; a refund may take as long.
-const DISPUTE: i64 = 60 * DAY;
+/// How long an unconfirmed payment or delivery may stay so before it counts as a dispute.
+const CONFIRMATION_TIMEOUT: i64 = 30 * DAY;
+/// The longest dispute period that a contract allows; a refund may take as long.
+const MAX_DISPUTE_PERIOD: i64 = 60 * DAY;
 
 #[derive(Default)]
-pub(super) struct Quarrel {
-    /// What the firm owed because something went wrong, and has settled.
-    pub(super) made_good: Proof,
-    /// It says that it has refunded, and the buyer that no money came.
-    pub(super) unpaid: bool,
-    /// What stands open between the two.
-    pub(super) open: Proof,
+pub(super) struct Disputes {
+    /// Refunds and penalties that the firm owed and has settled.
+    pub(super) remedied: SupportingRecords,
+    /// Whether the firm reported a refund that the buyer denies receiving.
+    pub(super) refund_missing: bool,
+    /// The unresolved disputes.
+    pub(super) open: SupportingRecords,
 }
 
-/// What a clause of the contract has come to.
+/// The claims on one contract clause, aggregated.
 #[derive(Default)]
-struct Claim {
-    /// Who is owed it.
-    creditor: Option<Voice>,
-    claimed: Proof,
-    disputed: Proof,
-    /// Both have agreed: on something, or on nothing.
+struct ClauseClaims {
+    /// The claimant.
+    creditor: Option<Reporter>,
+    claimed: SupportingRecords,
+    disputed: SupportingRecords,
+    /// If settled: whether for an amount above zero.
     agreed: Option<bool>,
     met: bool,
 }
 
-impl Quarrel {
-    /// Seen from this side.
-    pub(super) fn of(deal: &Deal, side: Side, now: Time) -> Self {
-        let mut quarrel = Self::default();
+impl Disputes {
+    /// Collects the disputes of a deal from this side's point of view.
+    pub(super) fn from_deal(deal: &Deal, side: Side, now: Time) -> Self {
+        let mut disputes = Self::default();
         let past = |since: Option<Time>, days: i64| since.is_some_and(|since| now > since.plus_millis(days));
-        quarrel.claims(deal, side, &past);
-        quarrel.returns(deal, side, &past);
-        // Who has goods and says nothing to their invoice stands no better than who denies it. The seller has done nothing wrong by that. Who says that
-        // nothing came has them if somebody who is neither side says so.
-        let others = |said: &Said| matches!((said.voice, &said.word), (Voice::Other(_), Word::There { .. }));
+        disputes.add_claims(deal, side, &past);
+        disputes.add_returns(deal, side, &past);
+        // A buyer that has the goods and ignores their invoice counts like one that denies it; this is not held against
+        // the seller. A buyer that denies delivery has the goods if a third party reports their arrival.
+        let others = |event: &DealEvent| {
+            matches!(
+                (event.voice, &event.word),
+                (Reporter::Other(_), DealEventKind::There { .. })
+            )
+        };
         let has_goods = side == Side::Buyer && (!deal.arrivals().is_empty() || deal.said.values().any(others));
-        for bill in deal.bills().into_values().filter(Bill::is_open) {
-            let unheard = past(bill.paid.time, SILENCE);
-            let ignored = has_goods && bill.is_ignored() && past(bill.due, SILENCE);
-            let said = [
-                (bill.is_denied(), bill.denied),
-                (unheard, bill.paid),
-                (ignored, bill.made),
+        for invoice in deal.invoices().into_values().filter(InvoiceHistory::is_open) {
+            let unconfirmed = past(invoice.paid.time, CONFIRMATION_TIMEOUT);
+            let ignored = has_goods && invoice.is_ignored() && past(invoice.due, CONFIRMATION_TIMEOUT);
+            let event = [
+                (invoice.is_denied(), invoice.denied),
+                (unconfirmed, invoice.paid),
+                (ignored, invoice.issued),
             ];
-            said.into_iter()
+            event
+                .into_iter()
                 .filter(|(open, _)| *open)
-                .for_each(|(_, proof)| quarrel.open.join(proof));
+                .for_each(|(_, proof)| disputes.open.join(proof));
         }
         if side == Side::Seller {
-            quarrel.arrivals(deal, past(Some(deal.due(Some(now))), SILENCE));
+            disputes.add_deliveries(
+                deal,
+                past(Some(deal.extended_deadline(Some(now))), CONFIRMATION_TIMEOUT),
+            );
         }
-        quarrel
+        disputes
     }
 
-    /// Goods came late, as the buyer alone says, or not at all.
-    fn arrivals(&mut self, deal: &Deal, overdue: bool) {
+    /// Adds deliveries that never arrived, or that only the buyer reports as late.
+    fn add_deliveries(&mut self, deal: &Deal, overdue: bool) {
         let arrivals = deal.arrivals();
-        // What no file tells the buyer does: it lets such an order go.
-        let let_go = |said: &Said| said.voice == Voice::Side(Side::Buyer) && said.word == Word::InVain;
-        let known = !deal.entered || deal.said.values().any(let_go);
+        // An entered order may have been delivered before any file tracked it, so it counts only if the buyer cancels
+        // it.
+        let cancelled_by_buyer =
+            |event: &DealEvent| event.voice == Reporter::Side(Side::Buyer) && event.word == DealEventKind::InVain;
+        let known = !deal.entered || deal.said.values().any(cancelled_by_buyer);
         if overdue && known && arrivals.is_empty() {
             let (time, records) = (Some(deal.by), vec![deal.record]);
-            self.open.join(Proof { time, records });
+            self.open.join(SupportingRecords { time, records });
         }
         let blamed = arrivals
             .into_values()
-            .filter(|arrival| arrival.is_blamed(deal.due(arrival.came())));
+            .filter(|arrival| arrival.is_late_by_buyer_only(deal.extended_deadline(arrival.earliest())));
         blamed.for_each(|arrival| self.open.join(arrival.proof));
     }
 
-    fn claims(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
-        let us = Voice::Side(side);
+    fn add_claims(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
+        let us = Reporter::Side(side);
         for claim in deal.claims().into_values() {
             let (we_owe, disputed) = (claim.creditor != Some(us), claim.disputed.time.is_some());
             match claim.agreed {
-                Some(true) if we_owe => self.made_good.join(claim.claimed),
-                None if claim.met && !disputed && we_owe => self.made_good.join(claim.claimed),
-                // Who says of a disputed claim that it is met lets it go.
+                Some(true) if we_owe => self.remedied.join(claim.claimed),
+                None if claim.met && !disputed && we_owe => self.remedied.join(claim.claimed),
+                // Marking a disputed claim as met waives it.
                 Some(_) => {}
                 None if claim.met => {}
                 None if disputed => self.open.join(claim.disputed),
-                None if we_owe && past(claim.claimed.time, DISPUTE) => self.open.join(claim.claimed),
+                None if we_owe && past(claim.claimed.time, MAX_DISPUTE_PERIOD) => self.open.join(claim.claimed),
                 None => {}
             }
         }
     }
 
-    fn returns(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
-        for (record, asked) in &deal.said {
-            let Word::Return { withdrawn } = asked.word else {
+    fn add_returns(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
+        for (record, request_event) in &deal.said {
+            let DealEventKind::Return { withdrawn } = request_event.word else {
                 continue;
             };
             let (request, agreed) = (*record, false);
-            let said = |voice, word: Word| {
-                let mut said = deal.said.values();
-                said.any(|said| said.voice == Voice::Side(voice) && said.word == word)
+            let event = |reporter_side, kind: DealEventKind| {
+                let mut event = deal.said.values();
+                event.any(|event| event.voice == Reporter::Side(reporter_side) && event.word == kind)
             };
-            let refunded = said(Side::Seller, Word::Refunded { request });
-            let declined = |voice| said(voice, Word::ReturnAnswered { request, agreed });
-            let came = |came| said(Side::Buyer, Word::RefundAnswered { request, came });
+            let refunded = event(Side::Seller, DealEventKind::Refunded { request });
+            let declined = |reporter_side| event(reporter_side, DealEventKind::ReturnAnswered { request, agreed });
+            let came = |came| event(Side::Buyer, DealEventKind::RefundAnswered { request, came });
             let unpaid = refunded && came(false) && !came(true);
-            let mut proof = Proof::default();
-            proof.add(record, asked);
+            let mut proof = SupportingRecords::default();
+            proof.add(record, request_event);
             if unpaid {
-                self.unpaid |= !withdrawn && side == Side::Seller;
+                self.refund_missing |= !withdrawn && side == Side::Seller;
                 self.open.join(proof);
             } else if withdrawn {
-                // Nobody has done wrong.
+                // A withdrawal is no party's fault.
             } else if refunded && side == Side::Seller {
-                self.made_good.join(proof);
-            } else if !refunded && !declined(Side::Buyer) && (declined(Side::Seller) || past(proof.time, DISPUTE)) {
+                self.remedied.join(proof);
+            } else if !refunded
+                && !declined(Side::Buyer)
+                && (declined(Side::Seller) || past(proof.time, MAX_DISPUTE_PERIOD))
+            {
                 self.open.join(proof);
             }
         }
@@ -128,31 +142,33 @@ impl Quarrel {
 
 impl Deal {
     /// Claims by their clause.
-    fn claims(&self) -> BTreeMap<u8, Claim> {
-        let mut claims: BTreeMap<u8, Claim> = BTreeMap::new();
-        for (record, said) in &self.said {
-            let clause = match &said.word {
-                Word::Claimed { clause } | Word::Met { clause } => *clause,
-                Word::Disputed { claim } | Word::Agreed { claim, .. } => {
-                    match self.said.get(claim).map(|said| &said.word) {
-                        Some(Word::Claimed { clause }) => *clause,
+    fn claims(&self) -> BTreeMap<u8, ClauseClaims> {
+        let mut claims: BTreeMap<u8, ClauseClaims> = BTreeMap::new();
+        for (record, event) in &self.said {
+            let clause = match &event.word {
+                DealEventKind::Claimed { clause } | DealEventKind::Met { clause } => *clause,
+                DealEventKind::Disputed { claim } | DealEventKind::Agreed { claim, .. } => {
+                    match self.said.get(claim).map(|event| &event.word) {
+                        Some(DealEventKind::Claimed { clause }) => *clause,
                         _ => continue,
                     }
                 }
                 _ => continue,
             };
             let claim = claims.entry(clause).or_default();
-            match &said.word {
-                Word::Claimed { .. } => {
-                    claim.creditor = Some(said.voice);
-                    claim.claimed.add(record, said);
+            match &event.word {
+                DealEventKind::Claimed { .. } => {
+                    claim.creditor = Some(event.voice);
+                    claim.claimed.add(record, event);
                 }
-                Word::Disputed { .. } => claim.disputed.add(record, said),
-                Word::Agreed { something, .. } => claim.agreed = Some(*something || claim.agreed == Some(true)),
+                DealEventKind::Disputed { .. } => claim.disputed.add(record, event),
+                DealEventKind::Agreed { something, .. } => {
+                    claim.agreed = Some(*something || claim.agreed == Some(true))
+                }
                 _ => claim.met = true,
             }
         }
-        // A deposit that was met without ever having been claimed is no quarrel.
+        // A deposit that was met without a claim is not a dispute.
         claims.retain(|_, claim| claim.creditor.is_some());
         claims
     }

@@ -1,159 +1,163 @@
-//! What became of the promises in a deal.
+//! Turns a deal into marks: the promises that a side honoured, broke or is in dispute over.
 
 use super::super::Side;
-use super::bill::Bill;
-use super::quarrel::Quarrel;
-use super::{Deal, Said};
+use super::bill::InvoiceHistory;
+use super::quarrel::Disputes;
+use super::{Deal, DealEvent};
 use ledger::{Hash, Party, Time};
 
-/// What there is to say of a promise, in the order in which points are added up.
+/// The outcome of a promise, in the order in which points are summed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in super::super) enum Mark {
-    /// The buyer took the goods.
+    /// The buyer accepted the goods.
     Delivered,
-    /// They came in time.
+    /// The goods arrived on time.
     InTime,
-    /// Both say that the invoice is paid.
+    /// Both sides confirm that the invoice is paid.
     Paid,
-    /// The money came in time.
+    /// The payment arrived on time.
     PaidInTime,
-    /// A lender has its advance back.
+    /// A lender's advance was repaid.
     Repaid,
-    /// Something went wrong, and the two have settled it.
-    MadeGood,
+    /// The two sides remedied a problem.
+    Remedied,
     /// The goods came late.
     Late,
-    /// An authority held them, and the firm gave cause.
+    /// An authority held the goods through the firm's fault.
     Held,
-    /// The money went out late.
+    /// The payment was sent late.
     PaidLate,
-    /// The firm says that it owes the money, and does not say that it has paid.
+    /// The firm acknowledged an invoice and has not reported paying it.
     Overdue,
-    /// The two sides say different things.
-    AtOdds,
+    /// The two sides disagree.
+    Disputed,
 }
 
-/// What a mark does to the score.
+/// The effect of a mark on the score.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in super::super) enum Says {
-    Kept,
-    Neither,
+pub(in super::super) enum MarkEffect {
+    Honoured,
+    Neutral,
     Broken,
-    AtOdds,
+    Disputed,
 }
 
 impl Mark {
-    pub(in super::super) const fn says(self) -> Says {
+    pub(in super::super) const fn effect(self) -> MarkEffect {
         match self {
-            Self::Delivered | Self::InTime | Self::Paid | Self::PaidInTime | Self::Repaid => Says::Kept,
-            Self::MadeGood => Says::Neither,
-            Self::Late | Self::Held | Self::PaidLate | Self::Overdue => Says::Broken,
-            Self::AtOdds => Says::AtOdds,
+            Self::Delivered | Self::InTime | Self::Paid | Self::PaidInTime | Self::Repaid => MarkEffect::Honoured,
+            Self::Remedied => MarkEffect::Neutral,
+            Self::Late | Self::Held | Self::PaidLate | Self::Overdue => MarkEffect::Broken,
+            Self::Disputed => MarkEffect::Disputed,
         }
     }
 }
 
-/// A promise of which something can be said.
+/// A mark with its counterparty and evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in super::super) struct Found {
+pub(in super::super) struct DealMark {
     pub(in super::super) mark: Mark,
-    /// To whom it was made.
-    pub(in super::super) with: Party,
-    /// Witnessed time of what decided it.
+    /// The party to which the promise was made.
+    pub(in super::super) counterparty: Party,
+    /// Witnessed time of the deciding record.
     pub(in super::super) time: Time,
-    /// Among how many marks of the same deal it shares what one counts.
-    pub(in super::super) among: i64,
-    /// What says so.
+    /// The number of marks of the same deal that share one weight.
+    pub(in super::super) shared_by: i64,
+    /// The supporting records.
     pub(in super::super) records: Vec<Hash>,
 }
 
-/// The records that say something, and the witnessed time of the first of them.
+/// A set of supporting records, with the witnessed time of the earliest.
 #[derive(Debug, Default)]
-pub(super) struct Proof {
+pub(super) struct SupportingRecords {
     pub(super) time: Option<Time>,
     pub(super) records: Vec<Hash>,
 }
 
-impl Proof {
-    pub(super) fn add(&mut self, record: &Hash, said: &Said) {
-        earlier(&mut self.time, said.time);
+impl SupportingRecords {
+    pub(super) fn add(&mut self, record: &Hash, event: &DealEvent) {
+        set_earliest(&mut self.time, event.time);
         self.records.push(*record);
     }
 
     pub(super) fn join(&mut self, other: Self) {
-        other.time.into_iter().for_each(|time| earlier(&mut self.time, time));
+        other
+            .time
+            .into_iter()
+            .for_each(|time| set_earliest(&mut self.time, time));
         self.records.extend(other.records);
     }
 
-    /// As a mark, if anything says so.
-    pub(super) fn found(self, mark: Mark, with: Party) -> Option<Found> {
+    /// Makes a mark from these records, if there are any.
+    pub(super) fn into_mark(self, mark: Mark, counterparty: Party) -> Option<DealMark> {
         let records = self.records;
-        self.time.map(|time| Found {
+        self.time.map(|time| DealMark {
             mark,
-            with,
+            counterparty,
             time,
-            among: 1,
+            shared_by: 1,
             records,
         })
     }
 }
 
-/// The earlier of two times, if one is known.
-pub(super) fn earlier(known: &mut Option<Time>, at: Time) {
+/// Lowers `known` to `at` if that is earlier, or sets it if unset.
+pub(super) fn set_earliest(known: &mut Option<Time>, at: Time) {
     *known = Some(known.map_or(at, |known| known.min(at)));
 }
 
 impl Deal {
-    /// What became of what this side had promised.
-    pub(in super::super) fn found(&self, side: Side, now: Time) -> Vec<Found> {
+    /// The marks for this side's promises.
+    pub(in super::super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
         if self.cancelled {
             return Vec::new();
         }
-        let mut found = match side {
-            Side::Seller => self.goods(),
-            Side::Buyer => self.payments(now),
+        let mut marks = match side {
+            Side::Seller => self.delivery_marks(),
+            Side::Buyer => self.payment_marks(now),
         };
-        let held = self.held(self.who(side));
-        found.extend(held.found(Mark::Held, self.other(side)));
-        let quarrel = Quarrel::of(self, side, now);
-        if quarrel.unpaid || quarrel.made_good.time.is_some() {
-            // What had to be mended was not kept, and is held against nobody who mended it.
-            found.retain(|found| !matches!(found.mark, Mark::Delivered | Mark::Paid));
+        let held = self.holds_caused_by(self.party_on(side));
+        marks.extend(held.into_mark(Mark::Held, self.counterparty(side)));
+        let disputes = Disputes::from_deal(self, side, now);
+        if disputes.refund_missing || disputes.remedied.time.is_some() {
+            // A promise that needed a remedy counts neither as honoured nor as broken.
+            marks.retain(|marks| !matches!(marks.mark, Mark::Delivered | Mark::Paid));
         }
-        found.extend(quarrel.made_good.found(Mark::MadeGood, self.other(side)));
-        found.extend(quarrel.open.found(Mark::AtOdds, self.other(side)));
-        let broken = |found: &Found| found.mark.says() == Says::Broken;
-        let among = found.iter().filter(|found| broken(found)).count();
+        marks.extend(disputes.remedied.into_mark(Mark::Remedied, self.counterparty(side)));
+        marks.extend(disputes.open.into_mark(Mark::Disputed, self.counterparty(side)));
+        let broken = |marks: &DealMark| marks.mark.effect() == MarkEffect::Broken;
+        let among = marks.iter().filter(|marks| broken(marks)).count();
         let among = i64::try_from(among).unwrap_or(i64::MAX);
-        found
+        marks
             .iter_mut()
-            .filter(|found| broken(found))
-            .for_each(|found| found.among = among);
-        found
+            .filter(|marks| broken(marks))
+            .for_each(|marks| marks.shared_by = among);
+        marks
     }
 
-    /// All that was said of this kind.
-    pub(super) fn proof(&self, of_kind: impl Fn(&Said) -> bool) -> Proof {
-        let mut proof = Proof::default();
-        let said = self.said.iter().filter(|(_, said)| of_kind(said));
-        said.for_each(|(record, said)| proof.add(record, said));
+    /// The records of all events that match.
+    pub(super) fn records_where(&self, of_kind: impl Fn(&DealEvent) -> bool) -> SupportingRecords {
+        let mut proof = SupportingRecords::default();
+        let event = self.said.iter().filter(|(_, event)| of_kind(event));
+        event.for_each(|(record, event)| proof.add(record, event));
         proof
     }
 
-    /// With whom a party has settled something in this deal, by that one's word too: a buyer could call anybody its partner by counting goods.
+    /// The parties with which `party` has settled something in this deal, by their own confirmation; otherwise a buyer
+    /// could gain any partner by counting goods.
     pub(in super::super) fn settled_with(&self, party: &Party) -> Vec<Party> {
-        let taken = *party == self.seller && self.taken().time.is_some();
-        let settled = taken || self.bills().values().any(Bill::is_settled_by_both);
-        let partner = self.side(party).filter(|_| settled).map(|side| self.other(side));
-        let lenders = self.lenders().filter(|_| *party == self.seller);
+        let taken = *party == self.seller && self.accepted_receipts().time.is_some();
+        let settled = taken || self.invoices().values().any(InvoiceHistory::is_settled_by_both);
+        let partner = self.side(party).filter(|_| settled).map(|side| self.counterparty(side));
+        let lenders = self.repaid_lenders().filter(|_| *party == self.seller);
         lenders.map(|(lender, _)| lender).chain(partner).collect()
     }
 
-    /// Whether something is still to come from this side.
+    /// Whether this side still has to deliver or pay.
     pub(in super::super) fn is_open(&self, side: Side) -> bool {
         match side {
-            Side::Seller => self.taken().time.is_none(),
-            Side::Buyer => self.bills().values().any(Bill::is_open),
+            Side::Seller => self.accepted_receipts().time.is_none(),
+            Side::Buyer => self.invoices().values().any(InvoiceHistory::is_open),
         }
     }
 }

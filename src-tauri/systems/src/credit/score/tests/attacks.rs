@@ -1,98 +1,105 @@
-//! Who lies gains nothing: the bounds of the table in `score.rs`.
+//! Tests that attacks on the credit score stay within the bounds of the table in `score.rs`.
 
 use super::super::Side::{Buyer, Seller};
-use super::super::{CAP, points};
-use super::town::Town;
+use super::super::{MAX_PARTNER_WEIGHT, points};
+use super::town::Market;
 
 /// Firms that trade with each other only, as often as they like.
-fn ring(town: &mut Town, members: usize) -> Vec<String> {
+fn ring(market: &mut Market, members: usize) -> Vec<String> {
     let names: Vec<String> = (0..members).map(|member| format!("ring{member}")).collect();
     for (at, seller) in names.iter().enumerate() {
         for step in [1, 2, 5] {
-            drop(town.trades(&names[(at + step) % members], seller, 10));
+            drop(market.complete_trade(&names[(at + step) % members], seller, 10));
         }
     }
     names
 }
 
 #[test]
-fn a_ring_gets_what_outsiders_give_it_and_nothing_else() {
+fn ring_score_is_bounded_by_its_outsiders() {
     for outsiders in 0..3_usize {
-        let mut town = Town::with(&["B", "K", "R"]);
-        let names = ring(&mut town, 24);
-        // Some of its members really sell something to somebody.
+        let mut market = Market::with_known(&["B", "K", "R"]);
+        let names = ring(&mut market, 24);
+        // Some ring members make real sales to outsiders.
         for (member, buyer) in names.iter().zip(["B", "K"]).take(outsiders) {
-            drop(town.trades(buyer, member, 20));
+            drop(market.complete_trade(buyer, member, 20));
         }
-        let most = points(CAP * i64::try_from(outsiders).unwrap(), 0);
-        let scores: Vec<i32> = names.iter().map(|name| town.score(name, Seller, 60).score).collect();
+        let bound = points(MAX_PARTNER_WEIGHT * i64::try_from(outsiders).unwrap(), 0);
+        let scores: Vec<i32> = names.iter().map(|name| market.score(name, Seller, 60).score).collect();
         assert!(
-            scores.iter().all(|score| *score <= most),
-            "{outsiders}: {scores:?}, at most {most}"
+            scores.iter().all(|score| *score <= bound),
+            "{outsiders}: {scores:?}, at most {bound}"
         );
-        assert_eq!((points(0, 0), points(CAP, 0), points(2 * CAP, 0)), (200, 333, 428));
+        assert_eq!(
+            (
+                points(0, 0),
+                points(MAX_PARTNER_WEIGHT, 0),
+                points(2 * MAX_PARTNER_WEIGHT, 0)
+            ),
+            (200, 333, 428)
+        );
         if outsiders == 0 {
-            assert!(names.iter().all(|name| town.score(name, Buyer, 60).score == 200));
+            assert!(names.iter().all(|name| market.score(name, Buyer, 60).score == 200));
         }
     }
 }
 
 #[test]
-fn who_governs_the_ledger_gets_nothing_from_firms_of_its_own() {
-    let mut town = Town::with(&["B"]);
-    (0..9).for_each(|puppet| drop(town.trades(&format!("puppet{puppet}"), "V", 10)));
+fn operator_gains_nothing_from_own_shell_firms() {
+    let mut market = Market::with_known(&["B"]);
+    (0..9).for_each(|puppet| drop(market.complete_trade(&format!("puppet{puppet}"), "V", 10)));
     // B is known by its trade with V alone.
-    assert_eq!(town.score("V", Seller, 60).score, 200);
+    assert_eq!(market.score("V", Seller, 60).score, 200);
 }
 
 #[test]
-fn who_counts_goods_that_nobody_sent_has_no_partner_by_that() {
-    let mut town = Town::with(&[]);
+fn unilateral_goods_receipt_creates_no_partner() {
+    let mut market = Market::with_known(&[]);
     for puppet in (0..8).map(|puppet| format!("puppet{puppet}")) {
-        // V takes the order and hears no more of it.
-        let order = town.orders(&puppet, "V", 0);
-        town.counts(&order, 5, true);
-        drop(town.trades(&puppet, "M", 10));
+        // V accepts the order and confirms nothing more.
+        let order = market.place_order(&puppet, "V", 0);
+        market.receive_goods(&order, 5, true);
+        drop(market.complete_trade(&puppet, "M", 10));
     }
-    assert_eq!(town.score("M", Seller, 60).score, 200);
+    assert_eq!(market.score("M", Seller, 60).score, 200);
 }
 
 #[test]
-fn a_new_name_is_never_better_than_the_old_one() {
-    let mut town = Town::with(&["B", "K", "R"]);
+fn new_identity_never_scores_higher() {
+    let mut market = Market::with_known(&["B", "K", "R"]);
     for buyer in ["B", "K", "R"] {
         for on in 10..14 {
-            let order = town.orders(buyer, "M", on);
-            town.arrives(&order, "M", 60);
+            let order = market.place_order(buyer, "M", on);
+            market.report_arrival(&order, "M", 60);
         }
     }
-    let (old, new) = (town.score("M", Seller, 70), town.score("M2", Seller, 70));
+    let (old, new) = (market.score("M", Seller, 70), market.score("M2", Seller, 70));
     assert!(old.score >= new.score && old.faults == 12 && new.faults == 0, "{old:?}");
 }
 
 #[test]
-fn a_partner_that_disputes_everything_costs_nothing_and_two_cost_one_broken_promise() {
+fn one_disputing_partner_is_free_and_two_cost_one_fault() {
     let scores = |slanderers: &[&str]| {
-        let mut town = Town::with(&["B", "K", "R", "S", "T"]);
-        town.is_trusted("M");
+        let mut market = Market::with_known(&["B", "K", "R", "S", "T"]);
+        market.build_reputation("M");
         for buyer in slanderers {
             for on in 0..6 {
-                let order = town.orders(buyer, "M", on);
-                town.arrives(&order, "C", on + 10);
-                town.counts(&order, 20, false);
-                town.returns(&order, 21, "description", Some(false));
-                let claim = town.claims(&order, buyer, 22, 0);
-                town.disputes(&order, "M", 23, claim);
-                town.bills(&order, 12, 25);
-                town.owes(&order, 24, false);
+                let order = market.place_order(buyer, "M", on);
+                market.report_arrival(&order, "C", on + 10);
+                market.receive_goods(&order, 20, false);
+                market.request_return(&order, 21, "description", Some(false));
+                let claim = market.make_claim(&order, buyer, 22, 0);
+                market.dispute_claim(&order, "M", 23, claim);
+                market.issue_invoice(&order, 12, 25);
+                market.answer_invoice(&order, 24, false);
             }
         }
-        let score = town.score("M", Seller, 30);
+        let score = market.score("M", Seller, 30);
         (score.score, score.faults > 0)
     };
     let honest = scores(&[]);
     assert_eq!(scores(&["B"]), honest);
-    // Who has never traded with anybody else is not even heard.
+    // Disputes by firms with no other trade are ignored.
     assert_eq!(scores(&["new1", "new2", "new3"]), honest);
     let two = scores(&["B", "S"]);
     assert!(
@@ -102,28 +109,30 @@ fn a_partner_that_disputes_everything_costs_nothing_and_two_cost_one_broken_prom
 }
 
 #[test]
-fn who_disputes_with_everybody_is_seen_to() {
-    let mut town = Town::with(&["B", "K", "R", "S", "M"]);
-    ["K", "R"].iter().for_each(|seller| drop(town.trades("B", seller, -40)));
-    let before = town.score("B", Buyer, 30).score;
+fn disputes_with_many_partners_lower_score() {
+    let mut market = Market::with_known(&["B", "K", "R", "S", "M"]);
+    ["K", "R"]
+        .iter()
+        .for_each(|seller| drop(market.complete_trade("B", seller, -40)));
+    let before = market.score("B", Buyer, 30).score;
     for seller in ["K", "R", "S", "M"] {
-        let order = town.orders("B", seller, 10);
-        town.bills(&order, 12, 25);
-        town.owes(&order, 13, false);
+        let order = market.place_order("B", seller, 10);
+        market.issue_invoice(&order, 12, 25);
+        market.answer_invoice(&order, 13, false);
     }
-    let after = town.score("B", Buyer, 30);
+    let after = market.score("B", Buyer, 30);
     assert!(after.score < before && after.faults == 4, "{before} {after:?}");
 }
 
 #[test]
-fn faults_towards_strangers_are_not_hidden_by_praise_of_strangers() {
-    let mut town = Town::with(&["B", "K", "R"]);
-    town.is_trusted("M");
-    let before = town.score("M", Seller, 60).score;
-    let order = town.orders("X", "M", 10);
-    town.arrives(&order, "M", 50);
-    let after = town.score("M", Seller, 60).score;
-    (0..9).for_each(|puppet| drop(town.trades(&format!("puppet{puppet}"), "M", 10)));
+fn uncorroborated_trades_do_not_offset_faults() {
+    let mut market = Market::with_known(&["B", "K", "R"]);
+    market.build_reputation("M");
+    let before = market.score("M", Seller, 60).score;
+    let order = market.place_order("X", "M", 10);
+    market.report_arrival(&order, "M", 50);
+    let after = market.score("M", Seller, 60).score;
+    (0..9).for_each(|puppet| drop(market.complete_trade(&format!("puppet{puppet}"), "M", 10)));
     assert!(after < before);
-    assert_eq!(town.score("M", Seller, 60).score, after);
+    assert_eq!(market.score("M", Seller, 60).score, after);
 }

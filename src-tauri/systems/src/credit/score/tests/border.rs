@@ -1,16 +1,16 @@
-//! What customs do to the score of who declares, and of who waits.
+//! Score cases for customs holds, for the declarant and for its counterparty.
 
 use super::super::Side::Seller;
-use super::stories::Story;
+use super::stories::ScoreCase;
 
-pub(super) const BORDER: &[Story] = &[
-    Story(
+pub(super) const CUSTOMS_CASES: &[ScoreCase] = &[
+    ScoreCase(
         "what an authority holds through the firm's fault counts against it, whatever else is late by that",
-        |town| {
-            town.is_trusted("M");
-            let order = town.orders("B", "M", 10);
-            town.holds(&order, "M", 25, true);
-            town.arrives(&order, "C", 31);
+        |market| {
+            market.build_reputation("M");
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 25, true);
+            market.report_arrival(&order, "C", 31);
         },
         ("M", Seller, 31),
         &[
@@ -20,50 +20,50 @@ pub(super) const BORDER: &[Story] = &[
             ("Goods held", -17),
         ],
     ),
-    Story(
+    ScoreCase(
         "what it holds without that, or wrongly, or through another's does not",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.holds(&order, "M", 25, false);
-            town.holds(&order, "B", 25, true);
-            let decision = town.holds(&order, "M", 26, true);
-            town.appeals(&order, "M", 27, decision);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 25, false);
+            market.customs_hold(&order, "B", 25, true);
+            let decision = market.customs_hold(&order, "M", 26, true);
+            market.uphold_appeal(&order, "M", 27, decision);
         },
         ("M", Seller, 30),
         &[],
     ),
-    Story(
+    ScoreCase(
         "what comes late by that alone comes in time",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.holds(&order, "M", 28, false);
-            town.decides(&order, "M", 34, ("release", false));
-            town.arrives(&order, "C", 35);
-            town.counts(&order, 36, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 28, false);
+            market.customs_decision(&order, "M", 34, ("release", false));
+            market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
         },
         ("M", Seller, 36),
         &[("Orders delivered and", 38), ("Delivered in time", 34)],
     ),
-    Story(
+    ScoreCase(
         "and what would have been late all the same is late",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.holds(&order, "M", 33, false);
-            town.decides(&order, "M", 34, ("release", false));
-            town.arrives(&order, "C", 35);
-            town.counts(&order, 36, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 33, false);
+            market.customs_decision(&order, "M", 34, ("release", false));
+            market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
         },
         ("M", Seller, 36),
         &[("Orders delivered and", 38), ("Orders delivered late", -30)],
     ),
-    Story(
+    ScoreCase(
         "a refusal that the buyer caused ends when its next declaration is taken",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.decides(&order, "B/F", 25, ("refuse", true));
-            town.decides(&order, "B/G", 26, ("release", false));
-            town.arrives(&order, "C", 35);
-            town.counts(&order, 36, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_decision(&order, "B/F", 25, ("refuse", true));
+            market.customs_decision(&order, "B/G", 26, ("release", false));
+            market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
         },
         ("M", Seller, 36),
         &[("Orders delivered and", 38), ("Orders delivered late", -30)],

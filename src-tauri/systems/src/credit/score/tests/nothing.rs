@@ -1,43 +1,43 @@
-//! What a buyer does that finds nothing where goods are said to be: it counts none.
+//! Score cases in which goods are reported as arrived but the buyer counts none.
 
 use super::super::Side::{Buyer, Seller};
-use super::stories::Story;
-use super::town::Town;
+use super::stories::ScoreCase;
+use super::town::Market;
 
-/// Somebody says that goods are there, and B finds none; who sold them wants money for them.
-fn nothing(town: &mut Town, seller: &str, says: &str) {
-    let order = town.orders("B", seller, 10);
-    town.arrives(&order, says, 25);
-    town.finds(&order, 26, None, 0);
-    town.bills(&order, 27, 30);
+/// `reporter` reports the arrival, B counts nothing, and the seller invoices the goods.
+fn empty_delivery(market: &mut Market, seller: &str, reporter: &str) {
+    let order = market.place_order("B", seller, 10);
+    market.report_arrival(&order, reporter, 25);
+    market.count_pieces(&order, 26, None, 0);
+    market.issue_invoice(&order, 27, 30);
 }
 
-pub(super) const NOTHING: &[Story] = &[
-    Story(
+pub(super) const EMPTY_RECEIPT_CASES: &[ScoreCase] = &[
+    ScoreCase(
         "goods of which the buyer finds none have not come",
-        |town| nothing(town, "M", "M"),
+        |market| empty_delivery(market, "M", "M"),
         ("M", Seller, 61),
         &[("Orders in dispute", 0)],
     ),
-    Story(
+    ScoreCase(
         "nobody need answer an invoice for goods that only the seller has seen",
-        |town| nothing(town, "K", "K"),
+        |market| empty_delivery(market, "K", "K"),
         ("B", Buyer, 61),
         &[],
     ),
-    Story(
+    ScoreCase(
         "who alone sees nothing is at odds with the seller",
-        |town| nothing(town, "K", "C"),
+        |market| empty_delivery(market, "K", "C"),
         ("B", Buyer, 61),
         &[("Orders in dispute", 0)],
     ),
-    Story(
+    ScoreCase(
         "goods that come after all come when the buyer finds them",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "M", 25);
-            town.finds(&order, 26, None, 0);
-            town.finds(&order, 40, Some(0), 1);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "M", 25);
+            market.count_pieces(&order, 26, None, 0);
+            market.count_pieces(&order, 40, Some(0), 1);
         },
         ("M", Seller, 40),
         &[("Orders delivered and taken", 38), ("Orders in dispute", 0)],

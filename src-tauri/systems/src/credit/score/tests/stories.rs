@@ -1,76 +1,77 @@
-//! What a trade does to the score of each side. M sells, B buys; B, K and R trade with others too, X does not.
+//! Table tests of how a trade affects each side's score. M sells and B buys; B, K and R also trade with others, X does
+//! not.
 
 use super::super::Side::{self, Buyer, Seller};
-use super::border::BORDER;
-use super::nothing::NOTHING;
-use super::town::Town;
+use super::border::CUSTOMS_CASES;
+use super::nothing::EMPTY_RECEIPT_CASES;
+use super::town::Market;
 
-/// What is promised, what happens, whose score as what and on which day, and its parts: how the reason begins, points.
-pub(super) struct Story(
+/// Description, setup, the firm, side and day to score, and the expected components as (reason prefix, points).
+pub(super) struct ScoreCase(
     pub(super) &'static str,
-    pub(super) fn(&mut Town),
+    pub(super) fn(&mut Market),
     pub(super) (&'static str, Side, i64),
     pub(super) &'static [(&'static str, i32)],
 );
 
-const GOODS: &[Story] = &[
-    Story("who is new begins at 200", |_| {}, ("M", Seller, 50), &[]),
-    Story(
+const DELIVERY_CASES: &[ScoreCase] = &[
+    ScoreCase("who is new begins at 200", |_| {}, ("M", Seller, 50), &[]),
+    ScoreCase(
         "goods that a carrier brings in time are two promises kept",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 25);
-            town.counts(&order, 26, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 25);
+            market.receive_goods(&order, 26, true);
         },
         ("M", Seller, 26),
         &[("Orders delivered", 38), ("Delivered in time", 34)],
     ),
-    Story(
+    ScoreCase(
         "so they are if the buyer says when they came",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.counts(&order, 30, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.receive_goods(&order, 30, true);
         },
         ("M", Seller, 30),
         &[("Orders delivered", 38), ("Delivered in time", 34)],
     ),
-    Story(
+    ScoreCase(
         "the seller's word that it was in time counts if the buyer counts them soon after",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "M", 25);
-            town.counts(&order, 36, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "M", 25);
+            market.receive_goods(&order, 36, true);
         },
         ("M", Seller, 36),
         &[("Orders delivered and taken", 38), ("Delivered in time", 34)],
     ),
-    Story(
+    ScoreCase(
         "the seller's word that it was in time does not outdo the buyer's",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "M", 25);
-            town.counts(&order, 40, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "M", 25);
+            market.receive_goods(&order, 40, true);
         },
         ("M", Seller, 40),
         &[("Orders delivered", 38), ("Orders in dispute", 0)],
     ),
-    Story(
+    ScoreCase(
         "goods that came to where they are no longer to be have not come in time",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 25);
-            town.redirects(&order, 26, 30);
-            town.counts(&order, 36, true);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 25);
+            market.redirect_order(&order, 26, 30);
+            market.receive_goods(&order, 36, true);
         },
         ("M", Seller, 36),
         &[("Orders delivered", 38)],
     ),
-    Story(
+    ScoreCase(
         "a late scan counts at once, before anybody has counted the goods",
-        |town| {
-            town.is_trusted("M");
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 31);
+        |market| {
+            market.build_reputation("M");
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 31);
         },
         ("M", Seller, 31),
         &[
@@ -79,12 +80,12 @@ const GOODS: &[Story] = &[
             ("Orders delivered late", -37),
         ],
     ),
-    Story(
+    ScoreCase(
         "who says that he was late is believed",
-        |town| {
-            town.is_trusted("M");
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "M", 31);
+        |market| {
+            market.build_reputation("M");
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "M", 31);
         },
         ("M", Seller, 31),
         &[
@@ -93,12 +94,12 @@ const GOODS: &[Story] = &[
             ("Orders delivered late", -37),
         ],
     ),
-    Story(
+    ScoreCase(
         "the buyer's word alone that they were late is a dispute",
-        |town| {
-            town.is_trusted("M");
-            let order = town.orders("B", "M", 10);
-            town.counts(&order, 40, true);
+        |market| {
+            market.build_reputation("M");
+            let order = market.place_order("B", "M", 10);
+            market.receive_goods(&order, 40, true);
         },
         ("M", Seller, 40),
         &[
@@ -107,87 +108,87 @@ const GOODS: &[Story] = &[
             ("Orders in dispute", 0),
         ],
     ),
-    Story(
+    ScoreCase(
         "a carrier that corrects itself corrects the score",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            let arrival = town.arrives(&order, "C", 35);
-            town.counts(&order, 36, true);
-            town.corrects(&order, "C", arrival, Some(29));
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            let arrival = market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
+            market.correct_arrival(&order, "C", arrival, Some(29));
         },
         ("M", Seller, 36),
         &[("Orders delivered", 38), ("Delivered in time", 34)],
     ),
-    Story(
+    ScoreCase(
         "an arrival that did not occur is none",
-        |town| {
-            town.is_trusted("M");
-            let order = town.orders("B", "M", 10);
-            let arrival = town.arrives(&order, "C", 35);
-            town.corrects(&order, "C", arrival, None);
+        |market| {
+            market.build_reputation("M");
+            let order = market.place_order("B", "M", 10);
+            let arrival = market.report_arrival(&order, "C", 35);
+            market.correct_arrival(&order, "C", arrival, None);
         },
         ("M", Seller, 36),
         &[("Orders delivered and taken", 70), ("Delivered in time", 58)],
     ),
-    Story(
+    ScoreCase(
         "an order that both let go is as if it had never been",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 35);
-            town.cancels(&order, 40);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 35);
+            market.cancel_order(&order, 40);
         },
         ("M", Seller, 40),
         &[],
     ),
-    Story(
+    ScoreCase(
         "goods that the buyer fetches were there when they left, however long it carries them",
-        |town| {
-            let order = town.orders_to("B", "M", 10, ("FCA", "CNXIA"));
-            town.moves(&order, "C", 25, ("departed", "CNXIA"));
-            town.counts(&order, 70, true);
+        |market| {
+            let order = market.place_order_with_terms("B", "M", 10, ("FCA", "CNXIA"));
+            market.report_movement(&order, "C", 25, ("departed", "CNXIA"));
+            market.receive_goods(&order, 70, true);
         },
         ("M", Seller, 71),
         &[("Orders delivered and", 38)],
     ),
-    Story(
+    ScoreCase(
         "and they are not missing while they are at sea",
-        |town| {
-            let order = town.orders_to("B", "M", 10, ("FCA", "CNXIA"));
-            town.moves(&order, "C", 25, ("departed", "CNXIA"));
+        |market| {
+            let order = market.place_order_with_terms("B", "M", 10, ("FCA", "CNXIA"));
+            market.report_movement(&order, "C", 25, ("departed", "CNXIA"));
         },
         ("M", Seller, 65),
         &[],
     ),
-    Story(
+    ScoreCase(
         "an advance that a lender has back is a promise kept to the lender",
-        |town| {
-            let order = town.orders("X", "M", 10);
-            town.repays(&order, "V", 50);
+        |market| {
+            let order = market.place_order("X", "M", 10);
+            market.repay_advance(&order, "V", 50);
         },
         ("M", Seller, 50),
         &[("Advances repaid", 38)],
     ),
 ];
 
-const QUARRELS: &[Story] = &[
-    Story(
+const DISPUTE_CASES: &[ScoreCase] = &[
+    ScoreCase(
         "goods taken back and refunded count neither way",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 25);
-            town.counts(&order, 26, true);
-            town.returns(&order, 30, "defect", Some(true));
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 25);
+            market.receive_goods(&order, 26, true);
+            market.request_return(&order, 30, "defect", Some(true));
         },
         ("M", Seller, 30),
         &[("Delivered in time", 37), ("Made good", 0)],
     ),
-    Story(
+    ScoreCase(
         "a refund that was promised and never came is a dispute",
-        |town| {
+        |market| {
             for (buyer, on) in [("B", 30), ("K", 31)] {
-                let order = town.orders(buyer, "M", 10);
-                town.counts(&order, 26, true);
-                town.returns(&order, on, "defect", None);
+                let order = market.place_order(buyer, "M", 10);
+                market.receive_goods(&order, 26, true);
+                market.request_return(&order, on, "defect", None);
             }
         },
         ("M", Seller, 91),
@@ -197,20 +198,20 @@ const QUARRELS: &[Story] = &[
             ("Orders in dispute", 0),
         ],
     ),
-    Story(
+    ScoreCase(
         "a refund that never came, as the buyer says, is a dispute until the money is there",
-        |town| {
+        |market| {
             for (buyer, reason, comes) in [
                 ("B", "defect", true),
                 ("K", "defect", false),
                 ("R", "withdrawal", false),
             ] {
-                let order = town.orders(buyer, "M", 10);
-                town.counts(&order, 26, true);
-                let request = town.returns(&order, 30, reason, Some(true));
-                town.answers(&order, 31, request, false);
+                let order = market.place_order(buyer, "M", 10);
+                market.receive_goods(&order, 26, true);
+                let request = market.request_return(&order, 30, reason, Some(true));
+                market.answer_refund(&order, 31, request, false);
                 if comes {
-                    town.answers(&order, 32, request, true);
+                    market.answer_refund(&order, 32, request, true);
                 }
             }
         },
@@ -222,24 +223,24 @@ const QUARRELS: &[Story] = &[
             ("Orders in dispute; one partner alone does not count: 2", -37),
         ],
     ),
-    Story(
+    ScoreCase(
         "a buyer that thinks again takes nothing from the seller",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.counts(&order, 26, true);
-            town.returns(&order, 30, "withdrawal", Some(true));
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.receive_goods(&order, 26, true);
+            market.request_return(&order, 30, "withdrawal", Some(true));
         },
         ("M", Seller, 30),
         &[("Orders delivered and taken", 37), ("Delivered in time", 35)],
     ),
-    Story(
+    ScoreCase(
         "one partner with whom the firm is at odds does not count, two count as one",
-        |town| {
-            town.is_trusted("M");
+        |market| {
+            market.build_reputation("M");
             for buyer in ["B", "K"] {
-                let order = town.orders(buyer, "M", 10);
-                town.counts(&order, 26, false);
-                town.returns(&order, 27, "wrong", Some(false));
+                let order = market.place_order(buyer, "M", 10);
+                market.receive_goods(&order, 26, false);
+                market.request_return(&order, 27, "wrong", Some(false));
             }
         },
         ("M", Seller, 30),
@@ -249,12 +250,12 @@ const QUARRELS: &[Story] = &[
             ("Orders in dispute", -37),
         ],
     ),
-    Story(
+    ScoreCase(
         "goods that never came are at odds with what was promised",
-        |town| {
-            town.is_trusted("M");
-            town.orders("B", "M", 10);
-            town.orders("K", "M", 10);
+        |market| {
+            market.build_reputation("M");
+            market.place_order("B", "M", 10);
+            market.place_order("K", "M", 10);
         },
         ("M", Seller, 61),
         &[
@@ -263,17 +264,17 @@ const QUARRELS: &[Story] = &[
             ("Orders in dispute", -36),
         ],
     ),
-    Story(
+    ScoreCase(
         "a penalty agreed on is made good, one disputed is open, one let go is nothing",
-        |town| {
+        |market| {
             for (share, buyer) in [(Some(100), "B"), (None, "K"), (Some(0), "R")] {
-                let order = town.orders(buyer, "M", 10);
-                town.counts(&order, 26, true);
-                let claim = town.claims(&order, buyer, 30, 0);
-                town.disputes(&order, "M", 31, claim);
+                let order = market.place_order(buyer, "M", 10);
+                market.receive_goods(&order, 26, true);
+                let claim = market.make_claim(&order, buyer, 30, 0);
+                market.dispute_claim(&order, "M", 31, claim);
                 share
                     .into_iter()
-                    .for_each(|share| town.settle(&order, 32, claim, share));
+                    .for_each(|share| market.settle(&order, 32, claim, share));
             }
         },
         ("M", Seller, 32),
@@ -284,15 +285,15 @@ const QUARRELS: &[Story] = &[
             ("Orders in dispute", 0),
         ],
     ),
-    Story(
+    ScoreCase(
         "a claim that nobody disputes and that is met is made good; one that is not answered stands open",
-        |town| {
+        |market| {
             for buyer in ["B", "K"] {
-                let order = town.orders(buyer, "M", 10);
-                town.counts(&order, 26, true);
-                town.claims(&order, buyer, 30, 0);
+                let order = market.place_order(buyer, "M", 10);
+                market.receive_goods(&order, 26, true);
+                market.make_claim(&order, buyer, 30, 0);
                 if buyer == "B" {
-                    town.meets(&order, buyer, 40, 0);
+                    market.mark_met(&order, buyer, 40, 0);
                 }
             }
         },
@@ -306,41 +307,41 @@ const QUARRELS: &[Story] = &[
     ),
 ];
 
-const MONEY: &[Story] = &[
-    Story(
+const PAYMENT_CASES: &[ScoreCase] = &[
+    ScoreCase(
         "an invoice of which both say that it was paid in time is two promises kept",
-        |town| drop(town.trades("B", "K", 10)),
+        |market| drop(market.complete_trade("B", "K", 10)),
         ("B", Buyer, 41),
         &[("Invoices paid", 38), ("Paid in time", 34)],
     ),
-    Story(
+    ScoreCase(
         "who says that he paid late is believed",
-        |town| {
-            let order = town.orders("B", "K", 10);
-            town.bills(&order, 20, 30);
-            let payment = town.pays(&order, 40);
-            town.confirms(&order, 41, Some(payment));
+        |market| {
+            let order = market.place_order("B", "K", 10);
+            market.issue_invoice(&order, 20, 30);
+            let payment = market.report_payment(&order, 40);
+            market.confirm_payment(&order, 41, Some(payment));
         },
         ("B", Buyer, 41),
         &[("Invoices paid, as both", 38), ("Invoices paid late", -30)],
     ),
-    Story(
+    ScoreCase(
         "what the payee lets go is not paid",
-        |town| {
-            let order = town.orders("B", "K", 10);
-            town.bills(&order, 20, 30);
-            town.confirms(&order, 41, None);
+        |market| {
+            let order = market.place_order("B", "K", 10);
+            market.issue_invoice(&order, 20, 30);
+            market.confirm_payment(&order, 41, None);
         },
         ("B", Buyer, 41),
         &[],
     ),
-    Story(
+    ScoreCase(
         "who owes and does not pay is overdue after the days that banks take",
-        |town| {
-            drop(town.trades("B", "K", -40));
-            let order = town.orders("B", "R", 10);
-            town.bills(&order, 20, 30);
-            town.owes(&order, 21, true);
+        |market| {
+            drop(market.complete_trade("B", "K", -40));
+            let order = market.place_order("B", "R", 10);
+            market.issue_invoice(&order, 20, 30);
+            market.answer_invoice(&order, 21, true);
         },
         ("B", Buyer, 36),
         &[
@@ -349,77 +350,77 @@ const MONEY: &[Story] = &[
             ("Invoices that the firm", -32),
         ],
     ),
-    Story(
+    ScoreCase(
         "who denies an invoice, and who pays and is not heard, are at odds with the payee",
-        |town| {
-            let order = town.orders("B", "K", 10);
-            town.bills(&order, 20, 30);
-            town.owes(&order, 21, false);
-            let order = town.orders("B", "R", 10);
-            town.bills(&order, 20, 30);
-            town.pays(&order, 30);
+        |market| {
+            let order = market.place_order("B", "K", 10);
+            market.issue_invoice(&order, 20, 30);
+            market.answer_invoice(&order, 21, false);
+            let order = market.place_order("B", "R", 10);
+            market.issue_invoice(&order, 20, 30);
+            market.report_payment(&order, 30);
         },
         ("B", Buyer, 61),
         &[("Orders in dispute", 0)],
     ),
-    Story(
+    ScoreCase(
         "who has goods and says nothing to their invoice for a month is at odds with the payee",
-        |town| {
-            let order = town.orders("B", "K", 10);
-            town.arrives(&order, "C", 20);
-            town.bills(&order, 20, 30);
-            // Of these goods nobody says that they came.
-            let order = town.orders("B", "R", 10);
-            town.bills(&order, 20, 30);
+        |market| {
+            let order = market.place_order("B", "K", 10);
+            market.report_arrival(&order, "C", 20);
+            market.issue_invoice(&order, 20, 30);
+            // No arrival is reported for these goods.
+            let order = market.place_order("B", "R", 10);
+            market.issue_invoice(&order, 20, 30);
         },
         ("B", Buyer, 61),
         &[("Orders in dispute; one partner alone does not count: 1", 0)],
     ),
-    Story(
+    ScoreCase(
         "a seller whose buyer says nothing is at odds with nobody",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 20);
-            town.bills(&order, 20, 30);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 20);
+            market.issue_invoice(&order, 20, 30);
         },
         ("M", Seller, 61),
         &[],
     ),
-    Story(
+    ScoreCase(
         "who buys well has not sold",
-        |town| drop(town.trades("M", "K", 10)),
+        |market| drop(market.complete_trade("M", "K", 10)),
         ("M", Seller, 41),
         &[],
     ),
 ];
 
-const TIME: &[Story] = &[
-    Story(
+const DECAY_CASES: &[ScoreCase] = &[
+    ScoreCase(
         "one partner counts for four promises, however much it buys",
-        |town| (0..9).for_each(|trade| drop(town.trades("B", "M", trade))),
+        |market| (0..9).for_each(|trade| drop(market.complete_trade("B", "M", trade))),
         ("M", Seller, 30),
         &[("Orders delivered and taken", 72), ("Delivered in time", 61)],
     ),
-    Story(
+    ScoreCase(
         "every two years a promise counts half",
-        |town| drop(town.trades("B", "M", 10)),
+        |market| drop(market.complete_trade("B", "M", 10)),
         ("M", Seller, 26 + 730),
         &[("Orders delivered and taken", 19), ("Delivered in time", 19)],
     ),
-    Story(
+    ScoreCase(
         "after five years nothing speaks against anybody",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 40);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 40);
         },
         ("M", Seller, 40 + 1_825),
         &[],
     ),
-    Story(
+    ScoreCase(
         "one day before it did",
-        |town| {
-            let order = town.orders("B", "M", 10);
-            town.arrives(&order, "C", 40);
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.report_arrival(&order, "C", 40);
         },
         ("M", Seller, 40 + 1_824),
         &[("Orders delivered late", 0)],
@@ -427,14 +428,22 @@ const TIME: &[Story] = &[
 ];
 
 #[test]
-fn stories() {
+fn cases_give_expected_score_components() {
     let mut wrong = Vec::new();
-    for Story(promise, happens, (name, side, on), parts) in
-        [GOODS, BORDER, NOTHING, QUARRELS, MONEY, TIME].into_iter().flatten()
+    for ScoreCase(description, setup, (name, side, on), parts) in [
+        DELIVERY_CASES,
+        CUSTOMS_CASES,
+        EMPTY_RECEIPT_CASES,
+        DISPUTE_CASES,
+        PAYMENT_CASES,
+        DECAY_CASES,
+    ]
+    .into_iter()
+    .flatten()
     {
-        let mut town = Town::with(&["B", "K", "R"]);
-        happens(&mut town);
-        let score = town.score(name, *side, *on);
+        let mut market = Market::with_known(&["B", "K", "R"]);
+        setup(&mut market);
+        let score = market.score(name, *side, *on);
         let found: Vec<(&str, i32)> = score.parts[1..]
             .iter()
             .map(|part| (part.reason.en.as_deref().unwrap(), part.points))
@@ -445,7 +454,7 @@ fn stories() {
                 .zip(*parts)
                 .all(|(found, part)| found.0.starts_with(part.0) && found.1 == part.1);
         if !same {
-            wrong.push(format!("{promise}: {found:?}"));
+            wrong.push(format!("{description}: {found:?}"));
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");

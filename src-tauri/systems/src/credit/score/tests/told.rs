@@ -1,16 +1,16 @@
-//! A trade as the ledger tells it: what the score needs reaches the credit files of both by itself.
+//! Tests on a ledger that a trade's records propagate to both credit files and determine their scores.
 
 use super::super::Side::{self, Buyer, Seller};
-use super::super::{Around, AsOf, Profile, Score, score};
-use crate::Told;
+use super::super::{AsOf, Profile, Score, TradeGraph, score};
+use crate::CommittedRecord;
 use crate::testing::trade::{self, ORDER, SHIPMENT};
-use crate::testing::{Step, Story, World, amount, day, party, tell_in};
+use crate::testing::{Scenario, Step, World, amount, day, party, run_scenario_in};
 use ledger::{Hash, Subject};
 use serde_json::json;
 
-fn trade() -> World {
+fn settled_trade() -> World {
     let mut steps = trade::packed();
-    steps.extend(trade::carried(25));
+    steps.extend(trade::transported(25));
     steps.extend(trade::delivered(25));
     let line = json!({"product": "product:@M:COVER", "received": amount(20, "H87")});
     let received = json!({"order": ORDER, "shipment": SHIPMENT, "lines": [line], "at": day(26)});
@@ -32,31 +32,34 @@ fn trade() -> World {
         ),
         Step("", "M", "marketplace.payment-confirmed", confirmed, ""),
     ]);
-    tell_in(World::with(&["M", "C", "B"]), Story("a trade is settled", steps))
+    run_scenario_in(
+        World::with_parties(&["M", "C", "B"]),
+        Scenario("a trade is settled", steps),
+    )
 }
 
-/// The score of a party on a ledger that the other governs.
-pub(super) fn scored(world: &World, name: &str, side: Side) -> Score {
-    scored_at(world, name, side, World::now())
+/// The score of a party, treating every other party as an operator.
+pub(super) fn score_of(world: &World, name: &str, side: Side) -> Score {
+    score_at(world, name, side, World::now())
 }
 
-pub(super) fn scored_at(world: &World, name: &str, side: Side, now: ledger::Time) -> Score {
+pub(super) fn score_at(world: &World, name: &str, side: Side, now: ledger::Time) -> Score {
     let mut profile = Profile::new(party(name));
     let file: Subject = format!("credit:{}:self", profile.party()).parse().unwrap();
     let find = |id: &Hash| {
-        let found = world.told.iter().find(|(record, ..)| record.id() == *id);
+        let found = world.history.iter().find(|(record, ..)| record.id() == *id);
         found.map(|(_, payload, _)| payload.clone())
     };
     let time = World::now();
     for (record, payload, height) in world
-        .told
+        .history
         .iter()
         .filter(|(record, ..)| record.subjects().contains(&file))
     {
         let height = *height;
         profile
             .add(
-                &Told {
+                &CommittedRecord {
                     record,
                     payload,
                     height,
@@ -66,14 +69,14 @@ pub(super) fn scored_at(world: &World, name: &str, side: Side, now: ledger::Time
             )
             .unwrap();
     }
-    let around = Around {
-        governs: &|other| *other != party(name),
+    let graph = TradeGraph {
+        is_operator: &|other| *other != party(name),
         partners: &|_| Vec::new(),
     };
-    score(&profile, side, &around, AsOf { height: 1, time: now })
+    score(&profile, side, &graph, AsOf { height: 1, time: now })
 }
 
-/// How the reasons of a score begin.
+/// The first three words of each reason in a score.
 pub(super) fn headings(score: Score) -> Vec<String> {
     let parts = score.parts.into_iter().skip(1);
     parts
@@ -89,13 +92,14 @@ pub(super) fn headings(score: Score) -> Vec<String> {
         .collect()
 }
 
-/// M has entered an order for B, who comes with a key and confirms it: this happened before, and that after.
-fn entered(before: Vec<Step>, after: Vec<Step>) -> Vec<String> {
+/// The score headings when M enters an order for B, which later confirms it with its own key; `before` and `after` are
+/// the steps around the confirmation.
+fn entered_order_headings(before: Vec<Step>, after: Vec<Step>) -> Vec<String> {
     let partner = "partner:@M:Y";
     let order = json!({"number": "E1", "buyer": {"partner": partner}, "seller": {"party": "@M"},
         "lines": trade::covers(20), "delivery": trade::delivery()});
-    let confirmed = json!({"order": ENTERED, "record": "#entered", "partner": partner});
-    let mut steps = trade::before();
+    let confirmed = json!({"order": ENTERED_ORDER, "record": "#entered", "partner": partner});
+    let mut steps = trade::setup();
     steps.push(Step("entered", "M", "marketplace.order-entered", order, ""));
     steps.extend(before);
     steps.extend([
@@ -109,36 +113,42 @@ fn entered(before: Vec<Step>, after: Vec<Step>) -> Vec<String> {
         Step("", "B", "marketplace.confirmed", confirmed, ""),
     ]);
     steps.extend(after);
-    let world = tell_in(World::with(&["M", "C", "B"]), Story("an order is entered", steps));
-    headings(scored(&world, "M", Seller))
+    let world = run_scenario_in(
+        World::with_parties(&["M", "C", "B"]),
+        Scenario("an order is entered", steps),
+    );
+    headings(score_of(&world, "M", Seller))
 }
 
-const ENTERED: &str = "order:@M:E1";
+const ENTERED_ORDER: &str = "order:@M:E1";
 
 #[test]
-fn who_enters_an_order_answers_for_it_once_it_is_confirmed() {
+fn entered_order_counts_once_confirmed() {
     let late = || {
         let mut steps = trade::plan_and_pack();
-        steps[0].3["orders"] = json!([ENTERED]);
-        steps.extend(trade::carried(25));
+        steps[0].3["orders"] = json!([ENTERED_ORDER]);
+        steps.extend(trade::transported(25));
         steps
     };
-    assert_eq!(entered(Vec::new(), late()), ["Orders delivered late"]);
-    // No file tells what came before, and so none that nothing did; unless the buyer says so.
-    assert!(entered(late(), Vec::new()).is_empty());
-    let let_go = Step("", "B", "marketplace.declined", json!({"order": ENTERED}), "");
-    assert_eq!(entered(Vec::new(), vec![let_go]), ["Orders in dispute;"]);
+    assert_eq!(entered_order_headings(Vec::new(), late()), ["Orders delivered late"]);
+    // Events before the confirmation are in no file, so non-delivery counts only if the buyer reports it.
+    assert!(entered_order_headings(late(), Vec::new()).is_empty());
+    let cancellation = Step("", "B", "marketplace.declined", json!({"order": ENTERED_ORDER}), "");
+    assert_eq!(
+        entered_order_headings(Vec::new(), vec![cancellation]),
+        ["Orders in dispute;"]
+    );
 }
 
 #[test]
-fn both_sides_of_a_trade_move_by_its_own_records() {
-    let world = trade();
+fn trade_records_score_both_sides() {
+    let world = settled_trade();
     assert_eq!(
-        headings(scored(&world, "M", Seller)),
+        headings(score_of(&world, "M", Seller)),
         ["Orders delivered and", "Orders delivered late"]
     );
     assert_eq!(
-        headings(scored(&world, "B", Buyer)),
+        headings(score_of(&world, "B", Buyer)),
         ["Invoices paid, as", "Paid in time,"]
     );
 }

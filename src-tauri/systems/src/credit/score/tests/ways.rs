@@ -1,16 +1,17 @@
-//! The search for outsiders against all the ways there are, in small towns.
+//! Checks the search for disjoint paths against a brute-force minimum cut on small random graphs.
 
-use super::super::{Around, outsiders};
+use super::super::{TradeGraph, outsiders};
 use crate::testing::party;
 use ledger::Party;
 use std::collections::BTreeSet;
 
-/// The fewest firms without which no partner reaches a governor: by Menger's theorem as many as there are ways apart.
-fn fewest_gates(trades: &[(usize, usize)], firms: usize) -> u32 {
-    // Firm 0 is scored, firm 1 governs; its partners are the others that it has traded with.
+/// The size of the minimum vertex cut between the partners and the operator; by Menger's theorem, the number of
+/// disjoint paths.
+fn min_vertex_cut(trades: &[(usize, usize)], firms: usize) -> u32 {
+    // Firm 0 is scored and firm 1 is the operator; the partners are the other firms that 0 has traded with.
     let near = |a: usize, b: usize| trades.contains(&(a, b)) || trades.contains(&(b, a));
-    let shut = |gates: u32| {
-        let open = |firm: &usize| gates & (1 << firm) == 0;
+    let separates = |cut: u32| {
+        let open = |firm: &usize| cut & (1 << firm) == 0;
         let mut reached: Vec<usize> = (2..firms).filter(|firm| near(0, *firm)).filter(open).collect();
         let mut at = 0;
         while let Some(firm) = reached.get(at).copied() {
@@ -26,12 +27,12 @@ fn fewest_gates(trades: &[(usize, usize)], firms: usize) -> u32 {
         }
         true
     };
-    let gates = (0..1_u32 << firms).filter(|gates| gates & 3 == 0);
-    gates.filter(|gates| shut(*gates)).map(u32::count_ones).min().unwrap()
+    let cut = (0..1_u32 << firms).filter(|cut| cut & 3 == 0);
+    cut.filter(|cut| separates(*cut)).map(u32::count_ones).min().unwrap()
 }
 
 #[test]
-fn as_many_partners_count_as_there_are_ways_apart() {
+fn corroborated_partners_equal_minimum_cut() {
     let names: Vec<Party> = (0..8).map(|firm| party(&format!("firm{firm}"))).collect();
     let mut seed = 5_u64;
     for _ in 0..400 {
@@ -57,22 +58,22 @@ fn as_many_partners_count_as_there_are_ways_apart() {
             };
             trades.iter().filter_map(other).collect()
         };
-        let around = Around {
-            governs: &|party| *party == names[1],
+        let graph = TradeGraph {
+            is_operator: &|party| *party == names[1],
             partners: &partners,
         };
         let ours = partners(&names[0]);
-        let counted = outsiders::borne_out(&names[0], ours.iter(), &around);
-        let backwards = outsiders::borne_out(&names[0], ours.iter().rev(), &around);
-        let most = usize::try_from(fewest_gates(&trades, names.len())).unwrap();
+        let counted = outsiders::corroborated_partners(&names[0], ours.iter(), &graph);
+        let backwards = outsiders::corroborated_partners(&names[0], ours.iter().rev(), &graph);
+        let most = usize::try_from(min_vertex_cut(&trades, names.len())).unwrap();
         assert_eq!((counted.len(), backwards.len()), (most, most), "{trades:?}");
-        // Who comes first counts if it can at all.
+        // The first partner counts if it has any path.
         for partner in &ours {
-            let alone = !outsiders::borne_out(&names[0], std::iter::once(partner), &around).is_empty();
+            let alone = !outsiders::corroborated_partners(&names[0], std::iter::once(partner), &graph).is_empty();
             let first: Vec<&Party> = std::iter::once(partner)
                 .chain(ours.iter().filter(|other| *other != partner))
                 .collect();
-            let counted: BTreeSet<Party> = outsiders::borne_out(&names[0], first.into_iter(), &around);
+            let counted: BTreeSet<Party> = outsiders::corroborated_partners(&names[0], first.into_iter(), &graph);
             assert_eq!(counted.contains(partner), alone);
         }
     }

@@ -1,14 +1,14 @@
-//! Filings on the ledger, where an absent paper or cost is a finding too.
+//! Check cases for filings on the ledger, where a missing document or cost is also a finding.
 
-use super::Story;
+use super::CheckCase;
 use serde_json::json;
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn cases() -> Vec<CheckCase> {
     [coverage(), valuation()].concat()
 }
 
-fn coverage() -> Vec<Story> {
-    stories! {
+fn coverage() -> Vec<CheckCase> {
+    check_cases! {
         "everything is there": parcel {} => [];
         "no order": parcel {"orders": [], "payments": []} => ["amount.no-order"];
         "an order without prices": parcel {"orders.0.goods": null} => ["amount.no-prices"];
@@ -22,8 +22,8 @@ fn coverage() -> Vec<Story> {
     }
 }
 
-fn valuation() -> Vec<Story> {
-    stories! {
+fn valuation() -> Vec<CheckCase> {
+    check_cases! {
         "CIF is the value at the border": container {"declaration.incoterm": "CIF"} => [];
         "no Incoterm": container {} => ["valuation.no-incoterm"];
         "another Incoterm than ordered": container {

@@ -1,14 +1,14 @@
-//! Filings that are true, some of them untidy: nobody is accused.
+//! Check cases for truthful filings, some untidy, that must produce no findings.
 
-use super::Story;
+use super::CheckCase;
 use serde_json::json;
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn cases() -> Vec<CheckCase> {
     [sales(), goods()].concat()
 }
 
-fn sales() -> Vec<Story> {
-    stories! {
+fn sales() -> Vec<CheckCase> {
+    check_cases! {
         "a parcel under IOSS": parcel {} => [];
         "toys by rail": container {} => [];
         "a parcel out of China": retail {} => [];
@@ -56,8 +56,8 @@ fn sales() -> Vec<Story> {
     }
 }
 
-fn goods() -> Vec<Story> {
-    stories! {
+fn goods() -> Vec<CheckCase> {
+    check_cases! {
         "forty cartons on two pallets": container {"waybill.packages": 2, "waybill.package_kind": "PX"} => [];
         "made in Vietnam, sent from China, traced": container {
             "declaration.lines.0.origin": "VN", "packed.0.origin": "VN",

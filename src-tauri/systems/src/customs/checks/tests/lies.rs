@@ -1,14 +1,14 @@
-//! Each thing that can be wrong, alone.
+//! Check cases with one defect each, and the findings it must produce.
 
-use super::Story;
+use super::CheckCase;
 use serde_json::json;
 
-pub(super) fn stories() -> Vec<Story> {
+pub(super) fn cases() -> Vec<CheckCase> {
     [money(), goods(), tariff(), law(), others()].concat()
 }
 
-fn money() -> Vec<Story> {
-    stories! {
+fn money() -> Vec<CheckCase> {
+    check_cases! {
         "a line declared at a tenth": parcel {
             "declaration.lines.1.price": "4", "declaration.lines.1.total": "4", "declaration.goods": "64",
         } => ["amount.line"];
@@ -54,8 +54,8 @@ fn money() -> Vec<Story> {
     }
 }
 
-fn goods() -> Vec<Story> {
-    stories! {
+fn goods() -> Vec<CheckCase> {
+    check_cases! {
         "net above gross": parcel {"declaration.lines.1.gross": "0.05"} => ["mass.net"];
         "lines heavier than the whole": container {"declaration.lines.0.gross": "2500"} => ["mass.sum"];
         "half the mass of the waybill": container {"waybill.gross": "2500"} => ["mass.waybill"];
@@ -93,8 +93,8 @@ fn goods() -> Vec<Story> {
     }
 }
 
-fn tariff() -> Vec<Story> {
-    stories! {
+fn tariff() -> Vec<CheckCase> {
+    check_cases! {
         "gifts": parcel {"declaration.lines.1.description": "Gifts"} => ["description.vague"];
         "a parcel, in Chinese": retail {"waybill.description": "包裹"} => ["description.vague"];
         "three general words": parcel {
@@ -124,8 +124,8 @@ fn tariff() -> Vec<Story> {
     }
 }
 
-fn law() -> Vec<Story> {
-    stories! {
+fn law() -> Vec<CheckCase> {
+    check_cases! {
         "a toy without certificate": container {"certificates": []} => ["certificate.missing"];
         "a revoked certificate": container {
             "certificates.0.revoked": true,
@@ -182,12 +182,12 @@ fn law() -> Vec<Story> {
     }
 }
 
-fn others() -> Vec<Story> {
+fn others() -> Vec<CheckCase> {
     let before = |order: &str, euros: &str| {
         json!([{"number": "LRN-0", "date": "2026-11-29", "transport_document": "LX123456771CN", "order": order,
             "consignee": {"name": "Anna Mueller", "address": "Hauptstr. 1, Düsseldorf"}, "euros": euros}])
     };
-    stories! {
+    check_cases! {
         "another order's number": parcel {"declaration.order": "W-2001"} => ["number.order"];
         "another waybill": parcel {"waybill.number": "LX123456771CN"} => ["number.transport"];
         "another consignee": parcel {"waybill.consignee.name": "Peter Schulz"} => ["party.consignee"];

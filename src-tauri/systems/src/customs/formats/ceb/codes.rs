@@ -1,7 +1,7 @@
-//! The codes of China's customs and those that our papers use.
+//! Converts between China's customs codes and the ISO and UN/ECE codes used internally.
 //!
-//! Source: JGS-20 海关业务代码集. Only what goes between China and Europe, and the currencies it is paid in; a code that is not here
-//! stays as it is written. Of several codes for one of ours the first is written.
+//! Source: JGS-20 海关业务代码集. Covers only trade between China and Europe and its currencies; other codes pass through
+//! unchanged. If several codes map to one standard code, the first is written.
 
 /// ISO 4217.
 pub(super) const CURRENCIES: &str = "142=CNY 300=EUR 502=USD 110=HKD 116=JPY 121=MOP 129=PHP 132=SGD 133=KRW 136=THB 143=TWD 302=DKK \
@@ -19,13 +19,13 @@ pub(super) const UNITS: &str = "011=H87 007=H87 001=H87 003=H87 008=H87 010=H87 
 /// UN/ECE Recommendation 21: cartons, drums, pallets.
 pub(super) const PACKAGES: &str = "2=CT 3=DR 5=PX";
 
-/// Ours for a code of China's customs.
-pub(super) fn ours<'a>(table: &'static str, code: &'a str) -> &'a str {
+/// The standard code for a Chinese customs code.
+pub(super) fn to_standard<'a>(table: &'static str, code: &'a str) -> &'a str {
     pairs(table).find(|pair| pair.0 == code).map_or(code, |pair| pair.1)
 }
 
-/// The code of China's customs for ours; codes of their own length are theirs already.
-pub(super) fn theirs<'a>(table: &'static str, code: &'a str) -> Option<&'a str> {
+/// The Chinese customs code for a standard code; numeric codes are taken as already converted.
+pub(super) fn to_chinese<'a>(table: &'static str, code: &'a str) -> Option<&'a str> {
     let known = pairs(table).find(|pair| pair.1 == code).map(|pair| pair.0);
     known.or_else(|| code.bytes().all(|byte| byte.is_ascii_digit()).then_some(code))
 }

@@ -7,12 +7,12 @@
 //! | waybill | 505 | 511 |
 //! | declaration list | 603 | 621 |
 //!
-//! These are read as papers; all others (replies of customs, withdrawals, returns, summaries) are read and checked for their form. The
-//! form is a table, `202205.txt`: the reader says where a message departs from it, the writer writes by it. A second table,
-//! `papers.rs`, says which element is which cell of our papers.
+//! These are read as trade documents; all others (customs replies, withdrawals, returns, summaries) are only checked
+//! against the schema. The schema is a table, `202205.txt`, used by both reader and writer. A second table,
+//! `mapping.rs`, maps elements to document fields.
 //!
-//! Messages are signed with SM2 by the customs client, which has the key card. We write them unsigned and read them without looking
-//! at the signature: what a file says is no evidence here, only something to compare.
+//! The customs client, which has the key card, signs messages with SM2. We write them unsigned and ignore signatures
+//! when reading: a file is data to compare, not evidence.
 //!
 //! Source: 海关跨境电子商务统一版系统企业对接报文规范 (202205) with its XML schemas, General Administration of Customs of China.
 
@@ -26,13 +26,13 @@ mod xml;
 pub use units::{KnownUnit, StatutoryUnit, StatutoryUnits, known_units};
 pub use write::{Document, Message, Particulars, write};
 
-use super::consignments::Pile;
-use super::{FormatError, shown};
+use super::consignments::CollectedDocuments;
+use super::{FormatError, excerpt};
 
 const NAMESPACE: &str = "http://www.chinaport.gov.cn/ceb";
 
-/// The element of the declaration list that is this cell of the declaration, or of one of its lines.
-pub(super) fn element(is_line: bool, name: &str) -> Option<&'static str> {
+/// The element of the declaration list for a field of the declaration or of one of its lines.
+pub(super) fn element_name(is_line: bool, name: &str) -> Option<&'static str> {
     let rows = if is_line {
         papers::DECLARED_LINE
     } else {
@@ -41,12 +41,12 @@ pub(super) fn element(is_line: bool, name: &str) -> Option<&'static str> {
     rows.iter().find(|row| row.1 == name).map(|row| row.0)
 }
 
-/// Adds the papers of a message to the others; says where it departs from its form.
-pub(super) fn read(text: &str, pile: &mut Pile) -> Result<Vec<FormatError>, FormatError> {
+/// Collects the documents of a message; returns its deviations from the schema.
+pub(super) fn read(text: &str, collected: &mut CollectedDocuments) -> Result<Vec<FormatError>, FormatError> {
     let message = xml::parse(text)?;
     let mut deviations = schema::deviations(&message);
-    if !papers::collect(&message, pile) {
-        deviations.push(FormatError::new("format.reply", "").with("message", shown(&message.name)));
+    if !papers::collect(&message, collected) {
+        deviations.push(FormatError::new("format.reply", "").with("message", excerpt(&message.name)));
     }
     Ok(deviations)
 }

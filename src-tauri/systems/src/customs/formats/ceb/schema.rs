@@ -1,60 +1,60 @@
-//! What may stand where in a message, and how long it may be.
+//! Validates CEB messages against a compact schema: permitted child elements, their order, counts and lengths.
 
 use super::NAMESPACE;
 use super::xml::Element;
-use crate::customs::formats::{FormatError, shown};
+use crate::customs::formats::{FormatError, excerpt};
 use crate::customs::papers::Decimal;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Deviations that are told of one message; a file of another kind would have no end of them.
-const TOLD: usize = 100;
+/// Maximum number of deviations reported per message; a file of the wrong kind would produce countless ones.
+const MAX_DEVIATIONS: usize = 100;
 
-/// What an element may hold: parts in this order.
-pub(super) type Form = BTreeMap<&'static str, Vec<Part>>;
+/// The permitted children of each element, in order.
+pub(super) type Schema = BTreeMap<&'static str, Vec<ChildRule>>;
 
-/// A part of an element.
+/// The rule for one child element.
 #[derive(Debug)]
-pub(super) struct Part {
+pub(super) struct ChildRule {
     pub(super) name: &'static str,
-    pub(super) needed: bool,
-    /// How often it may stand there.
-    most: usize,
-    limit: Limit,
+    pub(super) required: bool,
+    /// The maximum number of occurrences.
+    max_occurs: usize,
+    limit: ContentRule,
 }
 
 #[derive(Debug)]
-enum Limit {
-    /// It has parts of its own, or is nothing to us.
-    Parts,
-    /// From so many characters to so many.
+enum ContentRule {
+    /// It has children of its own, or its text is not checked.
+    Children,
+    /// Text of a minimum and a maximum length.
     Characters(usize, usize),
-    /// A number of 19 digits, 5 of them behind the point.
+    /// A number of 19 digits, 5 of them decimals.
     Number,
-    /// A whole number of so many digits.
-    Whole(usize),
+    /// An integer of at most this many digits.
+    Integer(usize),
 }
 
-/// The forms of exports and of imports, which give the same names to different things.
-static FORMS: LazyLock<[Form; 2]> = LazyLock::new(|| {
-    let mut forms = include_str!("202205.txt").split("\n\n").skip(1).map(form);
+/// The schemas for exports and for imports, which use the same names for different things.
+static SCHEMAS: LazyLock<[Schema; 2]> = LazyLock::new(|| {
+    let mut forms = include_str!("202205.txt").split("\n\n").skip(1).map(parse_schema);
     [(); 2].map(|()| forms.next().unwrap_or_default())
 });
 
-/// The form of exports.
-pub(super) fn exports() -> &'static Form {
-    &FORMS[0]
+/// The schema for exports.
+pub(super) fn exports() -> &'static Schema {
+    &SCHEMAS[0]
 }
 
-fn form(text: &'static str) -> Form {
+fn parse_schema(text: &'static str) -> Schema {
     let elements = text.lines().filter_map(|line| line.split_once(' '));
     elements
-        .map(|(name, parts)| (name, parts.split(' ').map(part).collect()))
+        .map(|(name, parts)| (name, parts.split(' ').map(parse_child_rule).collect()))
         .collect()
 }
 
-/// Reads `orderNo:0-60?`.
-fn part(text: &'static str) -> Part {
+/// Parses a rule such as `orderNo:0-60?`.
+fn parse_child_rule(text: &'static str) -> ChildRule {
     let number = |text: &str| text.parse().unwrap_or(usize::MAX);
     let (text, needed) = text.strip_suffix('?').map_or((text, true), |text| (text, false));
     let at = text.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(text.len());
@@ -63,27 +63,27 @@ fn part(text: &'static str) -> Part {
     let (limit, most) = match kind {
         ":" => {
             let (least, most) = rule.split_once('-').unwrap_or((rule, rule));
-            (Limit::Characters(number(least), number(most)), 1)
+            (ContentRule::Characters(number(least), number(most)), 1)
         }
-        "#" => (Limit::Number, 1),
-        "%" => (Limit::Whole(number(rule)), 1),
-        "*" => (Limit::Parts, number(rule)),
-        _ => (Limit::Parts, 1),
+        "#" => (ContentRule::Number, 1),
+        "%" => (ContentRule::Integer(number(rule)), 1),
+        "*" => (ContentRule::Children, number(rule)),
+        _ => (ContentRule::Children, 1),
     };
-    Part {
+    ChildRule {
         name,
-        needed,
-        most,
+        required: needed,
+        max_occurs: most,
         limit,
     }
 }
 
-impl Part {
-    /// What is wrong with a text in this place.
-    pub(super) fn fault(&self, text: &str, field: &str) -> Option<FormatError> {
+impl ChildRule {
+    /// Validates an element's text.
+    pub(super) fn validate_text(&self, text: &str, field: &str) -> Option<FormatError> {
         match self.limit {
-            Limit::Parts => None,
-            Limit::Characters(least, most) => {
+            ContentRule::Children => None,
+            ContentRule::Characters(least, most) => {
                 let found = text.chars().count();
                 let allowed = if least == most {
                     most.to_string()
@@ -93,30 +93,30 @@ impl Part {
                 let error = FormatError::new("format.length", field).with("allowed", allowed);
                 (!(least..=most).contains(&found)).then(|| error.with("found", found))
             }
-            Limit::Number => {
+            ContentRule::Number => {
                 let decimals = |number: Decimal| number.to_string().split_once('.').map_or(0, |(_, part)| part.len());
                 let fits = Decimal::parse(text).is_ok_and(|number| decimals(number) <= 5);
-                (!fits).then(|| number(text, field, 5))
+                (!fits).then(|| number_error(text, field, 5))
             }
-            Limit::Whole(digits) => {
+            ContentRule::Integer(digits) => {
                 let text = text.trim();
                 let fits = text.len() <= digits && text.parse::<u32>().is_ok();
-                (!fits).then(|| number(text, field, 0))
+                (!fits).then(|| number_error(text, field, 0))
             }
         }
     }
 }
 
-fn number(found: &str, field: &str, decimals: u8) -> FormatError {
+fn number_error(found: &str, field: &str, decimals: u8) -> FormatError {
     let error = FormatError::new("format.number", field).with("decimals", decimals);
-    error.with("found", shown(found))
+    error.with("found", excerpt(found))
 }
 
-/// Where a message departs from its form.
+/// Lists a message's deviations from its schema.
 pub(super) fn deviations(message: &Element) -> Vec<FormatError> {
     let mut found = Vec::new();
     let named = |name: &str| {
-        FORMS
+        SCHEMAS
             .iter()
             .find_map(|form| form.get_key_value(name).map(|(name, _)| (form, *name)))
     };
@@ -126,31 +126,31 @@ pub(super) fn deviations(message: &Element) -> Vec<FormatError> {
         let mut attributes = message.attributes.iter();
         attributes.find(|(key, _)| key == name).map_or("", |(_, value)| value)
     };
-    let ours = message
+    let has_namespace = message
         .attributes
         .iter()
         .any(|(key, value)| key.starts_with("xmlns") && value == NAMESPACE);
-    if !ours || known.is_none_or(|(_, name)| name != message.name) {
-        found.push(FormatError::new("format.root", "").with("found", shown(&message.name)));
+    if !has_namespace || known.is_none_or(|(_, name)| name != message.name) {
+        found.push(FormatError::new("format.root", "").with("found", excerpt(&message.name)));
     }
     for text in ["guid:36", "version:1-10"] {
-        let part = part(text);
-        found.extend(part.fault(attribute(part.name), &format!("@{}", part.name)));
+        let part = parse_child_rule(text);
+        found.extend(part.validate_text(attribute(part.name), &format!("@{}", part.name)));
     }
     if let Some((form, name)) = known {
-        inside(form, name, message, "", &mut found);
+        validate_children(form, name, message, "", &mut found);
     }
-    found.truncate(TOLD);
+    found.truncate(MAX_DEVIATIONS);
     found
 }
 
-/// Compares an element with its form; places are written as in XPath, `Order[2]/OrderHead/freight`.
-fn inside(form: &Form, name: &str, element: &Element, path: &str, found: &mut Vec<FormatError>) {
+/// Validates an element's children recursively; locations are written as in XPath, `Order[2]/OrderHead/freight`.
+fn validate_children(form: &Schema, name: &str, element: &Element, path: &str, found: &mut Vec<FormatError>) {
     let Some(parts) = form.get(name) else { return };
     let mut reached = 0;
-    for part in &element.parts {
+    for part in &element.children {
         let field = || format!("{path}{}", part.name);
-        if found.len() > TOLD {
+        if found.len() > MAX_DEVIATIONS {
             return;
         }
         match parts.iter().position(|known| known.name == part.name) {
@@ -160,15 +160,15 @@ fn inside(form: &Form, name: &str, element: &Element, path: &str, found: &mut Ve
         }
     }
     for part in parts {
-        let here = element.all(part.name).count();
-        if here == 0 && part.needed {
+        let here = element.children_named(part.name).count();
+        if here == 0 && part.required {
             found.push(FormatError::new("format.missing", format!("{path}{}", part.name)));
-        } else if here > part.most {
+        } else if here > part.max_occurs {
             let error = FormatError::new("format.many", format!("{path}{}", part.name));
-            found.push(error.with("most", part.most).with("found", here));
+            found.push(error.with("most", part.max_occurs).with("found", here));
         }
-        for (at, inner) in (1..).zip(element.all(part.name)) {
-            if found.len() > TOLD {
+        for (at, inner) in (1..).zip(element.children_named(part.name)) {
+            if found.len() > MAX_DEVIATIONS {
                 return;
             }
             let field = if here > 1 {
@@ -176,8 +176,8 @@ fn inside(form: &Form, name: &str, element: &Element, path: &str, found: &mut Ve
             } else {
                 format!("{path}{}", part.name)
             };
-            found.extend(part.fault(&inner.text, &field));
-            inside(form, part.name, inner, &format!("{field}/"), found);
+            found.extend(part.validate_text(&inner.text, &field));
+            validate_children(form, part.name, inner, &format!("{field}/"), found);
         }
     }
 }

@@ -1,6 +1,7 @@
-//! Statutory units: China's tariff fixes a first and sometimes a second unit for each code, whatever the goods are sold in.
+//! Converts quantities to statutory units: China's tariff fixes a first and sometimes a second unit for each code,
+//! regardless of the sales unit.
 //!
-//! The tariff does not come with the app, so the user names the units. Source of the codes: JGS-20 海关业务代码集, 计量单位代码.
+//! The tariff is not bundled, so the user enters the units. Source of the codes: JGS-20 海关业务代码集, 计量单位代码.
 
 use crate::customs::formats::FormatError;
 use crate::customs::papers::{Decimal, DeclaredLine, Measure};
@@ -35,7 +36,8 @@ pub struct StatutoryUnits {
 pub struct StatutoryUnit {
     /// Three digits: `015` is 条.
     pub code: String,
-    /// How many of it one sales unit holds. Needed where neither the net mass nor the quantity sold gives the quantity.
+    /// The number of these units per sales unit. Needed if the quantity follows from neither the net mass nor the
+    /// quantity sold.
     #[serde(default)]
     pub factor: Option<Decimal>,
 }
@@ -46,7 +48,7 @@ pub struct StatutoryUnit {
 pub struct KnownUnit {
     /// Three digits.
     pub code: String,
-    /// What it is called.
+    /// Its display name.
     pub name: LocalText,
     /// The sales unit that equals it, if there is one.
     pub equals: Option<Unit>,
@@ -75,7 +77,7 @@ pub fn known_units() -> &'static [KnownUnit] {
 }
 
 impl StatutoryUnits {
-    /// Those of a line, not named yet.
+    /// Empty statutory units for a line.
     #[must_use]
     pub fn blank(line: &DeclaredLine) -> Self {
         Self {
@@ -87,13 +89,13 @@ impl StatutoryUnits {
         }
     }
 
-    /// What they hold for: under another tariff code or sales unit they are asked again.
+    /// The key under which they are remembered; another tariff code or sales unit needs a new entry.
     #[must_use]
     pub fn key(&self) -> String {
         format!("{} {} {}", self.product, self.tariff, self.sold_in)
     }
 
-    /// The goods of a line in these units.
+    /// The quantities of a line in these units.
     ///
     /// # Errors
     /// For a unit or factor that is missing or impossible; the field is below `path`.
@@ -124,7 +126,9 @@ impl StatutoryUnit {
             .and_then(|unit| unit.equals);
         let same = equals.is_some_and(|unit| line.unit == Some(format!("{unit:?}")));
         let quantity = match (equals.and_then(Unit::grams), self.factor) {
-            (Some(grams), _) => line.net.map(|net| net.share(1000.into(), Decimal::of_minor(grams, 0))),
+            (Some(grams), _) => line
+                .net
+                .map(|net| net.share(1000.into(), Decimal::from_minor(grams, 0))),
             (None, Some(factor)) if factor > Decimal::ZERO => line.quantity.map(|quantity| quantity.times(factor)),
             (None, None) if same => line.quantity,
             (None, _) => return Err(error("format.unit-factor", "factor")),
@@ -152,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn quantities_follow_from_the_line_or_from_a_factor() {
+    fn quantities_follow_from_line_or_factor() {
         let code = |code: &str| json!({ "code": code });
         let three = json!({ "code": "015", "factor": "3" });
         for (sold_in, first, second, wanted) in [
@@ -182,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn every_row_of_the_table_is_read() {
+    fn every_table_row_parses() {
         let rows: Vec<&str> = include_str!("units.tsv").lines().collect();
         assert_eq!(rows.len(), known_units().len());
         for (row, unit) in rows.iter().zip(known_units()) {

@@ -1,12 +1,14 @@
-//! Messages for the customs client of an exporter.
+//! Writes unsigned CEB export messages (order, waybill, declaration list) for an exporter's customs client.
 
 use super::NAMESPACE;
 use super::codes::CURRENCIES;
-use super::papers::{DECLARATION, DECLARED_LINE, DESTINATION, Kind, MEASURES, ORDER, ORDER_LINE, Row, WAYBILL};
+use super::papers::{
+    DECLARATION, DECLARED_LINE, DESTINATION, FieldMapping, Kind, MEASURES, ORDER, ORDER_LINE, WAYBILL,
+};
 use super::schema;
 use super::units::StatutoryUnits;
 use crate::customs::formats::FormatError;
-use crate::customs::formats::cells::cell;
+use crate::customs::formats::cells::field_at;
 use crate::customs::papers::{Day, Named, Papers};
 use crate::customs::records::Regime;
 use crate::shared::goods::Mode;
@@ -16,10 +18,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use ts_rs::TS;
 
-/// Lines of goods that a paper may have.
-const LINES: usize = 100;
+/// Maximum number of goods lines per document.
+const MAX_LINES: usize = 100;
 
-/// A message that we write.
+/// The types of message that can be written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 #[ts(rename = "CebMessage")]
@@ -32,35 +34,35 @@ pub enum Message {
     Declaration,
 }
 
-/// What only China's customs ask. Most of it is the same for each consignment of a firm.
+/// The data that only China's customs requires. Most of it is the same for all of a firm's consignments.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "CebParticulars")]
 pub struct Particulars {
-    /// When the messages are made.
+    /// The creation time of the messages.
     #[ts(type = "string")]
     pub at: Time,
-    /// Who sends them, as the customs client knows it.
+    /// The sender, as registered in the customs client.
     pub sender: Named,
     /// The sender's number at the data exchange of China's Electronic Port.
     pub exchange: String,
     /// The platform that sold the goods, or the warehouse abroad. Without a number where it has none in China.
     pub platform: Named,
-    /// Who carries the goods.
+    /// The carrier.
     pub carrier: Named,
-    /// Who declares: the exporter or its agent.
+    /// The declarant: the exporter or its agent.
     pub agent: Named,
-    /// Who made the goods or sold them to the exporter. Without a number where customs do not know it.
+    /// The manufacturer or the exporter's supplier. Without a number if it is not registered with customs.
     pub producer: Named,
-    /// Customs office that is declared to, four digits.
+    /// The customs office of declaration, four digits.
     pub office: String,
     /// Customs office where goods leave the country.
     pub border: String,
-    /// The day they leave.
+    /// The day of departure.
     pub leaves: Day,
-    /// How.
+    /// The mode of transport.
     pub transport: Mode,
-    /// Code of the port they go to.
+    /// Code of the destination port.
     pub port: String,
     /// A simplified list: no licence, no export duty, no tax refund.
     pub simplified: bool,
@@ -72,22 +74,22 @@ pub struct Particulars {
     pub units: Option<Vec<StatutoryUnits>>,
 }
 
-/// A file that is ready but for the signature.
+/// A message file, ready to be signed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
-    /// A name for it.
+    /// The suggested file name.
     pub name: String,
     /// Its text.
     pub text: String,
 }
 
-/// Writes the papers of a consignment that leaves China under 9610, 9710 or 9810. The customs client signs the message.
+/// Writes a message for a consignment that leaves China under 9610, 9710 or 9810. The customs client signs it.
 ///
 /// # Errors
-/// For everything that is missing, too long or without a code of China's customs. The place is a cell of the papers,
+/// One for each value that is missing, too long or has no Chinese customs code. The location is a document field,
 /// `declaration.lines.0.item`, or a member of the particulars, `particulars.port`.
-pub fn write(message: Message, papers: &Papers, particulars: &Particulars) -> Result<Document, Vec<FormatError>> {
-    let regime = papers.declaration.as_ref().and_then(|paper| paper.regime);
+pub fn write(message: Message, documents: &Papers, particulars: &Particulars) -> Result<Document, Vec<FormatError>> {
+    let regime = documents.declaration.as_ref().and_then(|document| document.regime);
     // Supervision mode, and the type of an order: to a consumer, to a firm, to our own warehouse.
     let (mode, order_type) = match regime {
         Some(Regime::Cn9610) => ("9610", "E"),
@@ -95,31 +97,33 @@ pub fn write(message: Message, papers: &Papers, particulars: &Particulars) -> Re
         Some(Regime::Cn9810) => ("9810", "W"),
         _ => return Err(vec![FormatError::new("format.regime", "declaration.regime")]),
     };
-    let mut sheet = Sheet {
-        papers: serde_json::to_value(papers).unwrap_or_default(),
+    let mut writer = MessageWriter {
+        documents: serde_json::to_value(documents).unwrap_or_default(),
         particulars,
         text: String::new(),
         errors: Vec::new(),
     };
     let (code, number) = match message {
         Message::Order => {
-            (0..papers.orders.len().max(1)).for_each(|at| sheet.order(at, order_type));
+            (0..documents.orders.len().max(1)).for_each(|at| writer.write_order(at, order_type));
             ("CEB303", "orders.0.number")
         }
         Message::Waybill => {
-            sheet.waybill();
+            writer.write_waybill();
             ("CEB505", "waybill.number")
         }
         Message::Declaration => {
-            sheet.declaration(mode);
+            writer.write_declaration(mode);
             ("CEB603", "declaration.number")
         }
     };
-    sheet.transfer();
-    if !sheet.errors.is_empty() {
-        return Err(sheet.errors);
+    writer.write_transfer();
+    if !writer.errors.is_empty() {
+        return Err(writer.errors);
     }
-    let number = cell(&sheet.papers, number).and_then(Value::as_str).unwrap_or_default();
+    let number = field_at(&writer.documents, number)
+        .and_then(Value::as_str)
+        .unwrap_or_default();
     let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
     Ok(Document {
         name: format!("{code}-{}-unsigned.xml", number.chars().map(plain).collect::<String>()),
@@ -127,162 +131,168 @@ pub fn write(message: Message, papers: &Papers, particulars: &Particulars) -> Re
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
              <!-- 未签名，由海关客户端签名后发送。 Unsigned: the customs client signs and sends it. Unsigniert: Der Zoll-Client signiert und sendet es. -->\n\
              <ceb:{code}Message guid=\"{}\" version=\"1.0\" xmlns:ceb=\"{NAMESPACE}\">\n{}</ceb:{code}Message>\n",
-            guid(&sheet.text),
-            sheet.text,
+            guid(&writer.text),
+            writer.text,
         ),
     })
 }
 
-/// What an element may say: its name, the text, and where that comes from. The first that has a text is written.
-type Given = (&'static str, Option<String>, String);
+/// A candidate value for an element: name, text and source path. The first candidate with a text is written.
+type Candidate = (&'static str, Option<String>, String);
 
-fn said(name: &'static str, text: &str) -> Given {
+fn literal(name: &'static str, text: &str) -> Candidate {
     (name, Some(text.to_owned()), String::new())
 }
 
-struct Sheet<'a> {
-    papers: Value,
+struct MessageWriter<'a> {
+    documents: Value,
     particulars: &'a Particulars,
     text: String,
     errors: Vec<FormatError>,
 }
 
-impl Sheet<'_> {
-    fn order(&mut self, at: usize, order_type: &str) {
+impl MessageWriter<'_> {
+    fn write_order(&mut self, at: usize, order_type: &str) {
         let path = format!("orders.{at}");
-        let mut head = self.head(&path);
-        head.push(said("orderType", order_type));
-        head.extend(platform(self.particulars));
-        head.extend(self.rows(ORDER, &path));
+        let mut head = self.header_values(&path);
+        head.push(literal("orderType", order_type));
+        head.extend(platform_values(self.particulars));
+        head.extend(self.mapped_values(ORDER, &path));
         self.text += "  <ceb:Order>\n";
-        self.element("OrderHead", &head);
-        self.lines("OrderList", &path, |sheet, line, _| sheet.rows(ORDER_LINE, line));
+        self.write_element("OrderHead", &head);
+        self.write_lines("OrderList", &path, |writer, line, _| {
+            writer.mapped_values(ORDER_LINE, line)
+        });
         self.text += "  </ceb:Order>\n";
     }
 
-    fn waybill(&mut self) {
-        let mut parts = self.head("waybill");
-        parts.extend(carrier(self.particulars));
-        parts.extend(self.rows(WAYBILL, "waybill"));
-        self.element("Logistics", &parts);
+    fn write_waybill(&mut self) {
+        let mut parts = self.header_values("waybill");
+        parts.extend(carrier_values(self.particulars));
+        parts.extend(self.mapped_values(WAYBILL, "waybill"));
+        self.write_element("Logistics", &parts);
     }
 
-    fn declaration(&mut self, mode: &str) {
+    fn write_declaration(&mut self, mode: &str) {
         let path = "declaration";
         let particulars = self.particulars;
-        let mut head = self.head(path);
-        head.push(said("tradeMode", mode));
-        head.extend(border(particulars));
-        head.extend(self.rows(DECLARATION, path));
-        head.extend(self.rows(&[DESTINATION], path));
+        let mut head = self.header_values(path);
+        head.push(literal("tradeMode", mode));
+        head.extend(border_values(particulars));
+        head.extend(self.mapped_values(DECLARATION, path));
+        head.extend(self.mapped_values(&[DESTINATION], path));
         // Freight and insurance are sums, in the currency of the goods.
-        head.extend([said("fFlag", "3"), said("iFlag", "3")]);
-        head.extend(["fCurrency", "iCurrency"].map(|name| self.row(&(name, "currency", Kind::Code(CURRENCIES)), path)));
-        // Packages of another kind than customs list.
-        head.push(said("wrapType", "7"));
+        head.extend([literal("fFlag", "3"), literal("iFlag", "3")]);
+        head.extend(
+            ["fCurrency", "iCurrency"].map(|name| self.mapped_value(&(name, "currency", Kind::Code(CURRENCIES)), path)),
+        );
+        // Fallback code for a kind of package that customs does not list.
+        head.push(literal("wrapType", "7"));
         self.text += "  <ceb:Inventory>\n";
-        self.element("InventoryHead", &head);
-        self.lines("InventoryList", path, |sheet, line, at| {
-            let mut parts = sheet.rows(DECLARED_LINE, line);
+        self.write_element("InventoryHead", &head);
+        self.write_lines("InventoryList", path, |writer, line, at| {
+            let mut parts = writer.mapped_values(DECLARED_LINE, line);
             for (place, rows) in MEASURES.iter().enumerate() {
-                parts.extend(sheet.rows(rows, &format!("{line}.measures.{place}")));
+                parts.extend(writer.mapped_values(rows, &format!("{line}.measures.{place}")));
             }
-            parts.push(sheet.row(&DESTINATION, path));
+            parts.push(writer.mapped_value(&DESTINATION, path));
             parts.push((
                 "gmodel",
                 particulars.models.get(at).cloned(),
                 format!("particulars.models.{at}"),
             ));
             parts.extend([
-                sheet.row(&("barCode", "standard", Kind::Text), line),
-                said("barCode", "无"),
+                writer.mapped_value(&("barCode", "standard", Kind::Text), line),
+                literal("barCode", "无"),
             ]);
             parts
         });
         self.text += "  </ceb:Inventory>\n";
     }
 
-    /// Who sends the message; without it the exchange does not take it.
-    fn transfer(&mut self) {
-        let mut parts = party(&self.particulars.sender, "sender", ["copCode", "copName"]).to_vec();
-        parts.push(said("dxpMode", "DXP"));
+    /// Writes the sender block, which the data exchange requires.
+    fn write_transfer(&mut self) {
+        let mut parts = party_values(&self.particulars.sender, "sender", ["copCode", "copName"]).to_vec();
+        parts.push(literal("dxpMode", "DXP"));
         parts.push((
             "dxpId",
             Some(self.particulars.exchange.clone()),
             "particulars.exchange".to_owned(),
         ));
-        self.element("BaseTransfer", &parts);
+        self.write_element("BaseTransfer", &parts);
     }
 
-    /// With what each paper begins: a new one, declared now.
-    fn head(&self, path: &str) -> Vec<Given> {
+    /// The header of each document: a new one, declared now.
+    fn header_values(&self, path: &str) -> Vec<Candidate> {
         let china = self.particulars.at.plus_millis(8 * 3_600_000).to_string();
         let time: String = china.chars().filter(char::is_ascii_digit).take(14).collect();
-        let paper = cell(&self.papers, path).map(Value::to_string).unwrap_or_default();
-        let guid = guid(&format!("{path} {time} {paper}"));
+        let document = field_at(&self.documents, path)
+            .map(Value::to_string)
+            .unwrap_or_default();
+        let guid = guid(&format!("{path} {time} {document}"));
         [
             ("guid", guid.as_str()),
             ("appType", "1"),
             ("appTime", &time),
             ("appStatus", "2"),
         ]
-        .map(|(name, text)| said(name, text))
+        .map(|(name, text)| literal(name, text))
         .to_vec()
     }
 
-    fn rows(&self, rows: &[Row], path: &str) -> Vec<Given> {
-        rows.iter().map(|row| self.row(row, path)).collect()
+    fn mapped_values(&self, rows: &[FieldMapping], path: &str) -> Vec<Candidate> {
+        rows.iter().map(|row| self.mapped_value(row, path)).collect()
     }
 
-    fn row(&self, (name, inner, kind): &Row, path: &str) -> Given {
+    fn mapped_value(&self, (name, inner, kind): &FieldMapping, path: &str) -> Candidate {
         let path = format!("{path}.{inner}");
         (
             name,
-            cell(&self.papers, &path).and_then(|value| kind.write(value)),
+            field_at(&self.documents, &path).and_then(|value| kind.write(value)),
             path,
         )
     }
 
-    /// The lines of a paper; what they do not say for themselves, the paper says for them.
-    fn lines(&mut self, name: &'static str, path: &str, parts: impl Fn(&Self, &str, usize) -> Vec<Given>) {
-        let lines = cell(&self.papers, &format!("{path}.lines"))
+    /// Writes a document's lines; missing line numbers and currencies are filled in from the document.
+    fn write_lines(&mut self, name: &'static str, path: &str, parts: impl Fn(&Self, &str, usize) -> Vec<Candidate>) {
+        let lines = field_at(&self.documents, &format!("{path}.lines"))
             .and_then(Value::as_array)
             .map_or(0, Vec::len);
         let error = |rule| FormatError::new(rule, format!("{path}.lines"));
         if lines == 0 {
             self.errors.push(error("format.missing"));
-        } else if lines > LINES {
+        } else if lines > MAX_LINES {
             self.errors
-                .push(error("format.many").with("most", LINES).with("found", lines));
+                .push(error("format.many").with("most", MAX_LINES).with("found", lines));
         }
         for at in 0..lines {
             let mut parts = parts(self, &format!("{path}.lines.{at}"), at);
-            parts.push(said("gnum", &(at + 1).to_string()));
-            parts.push(self.row(&("currency", "currency", Kind::Code(CURRENCIES)), path));
-            self.element(name, &parts);
+            parts.push(literal("gnum", &(at + 1).to_string()));
+            parts.push(self.mapped_value(&("currency", "currency", Kind::Code(CURRENCIES)), path));
+            self.write_element(name, &parts);
         }
     }
 
-    /// Writes an element with its parts in the order of the form.
-    fn element(&mut self, name: &str, given: &[Given]) {
+    /// Writes an element with its children in schema order.
+    fn write_element(&mut self, name: &str, candidates: &[Candidate]) {
         self.text += &format!("    <ceb:{name}>\n");
         for part in schema::exports().get(name).into_iter().flatten() {
-            let all = || given.iter().filter(|(name, ..)| *name == part.name);
+            let all = || candidates.iter().filter(|(name, ..)| *name == part.name);
             let text = all().find_map(|(_, text, path)| Some((text.as_deref().filter(|text| !text.is_empty())?, path)));
             if let Some((text, path)) = text {
-                if text.chars().any(forbidden) {
+                if text.chars().any(is_forbidden) {
                     self.errors.push(FormatError::new("format.characters", path));
                 }
-                self.errors.extend(part.fault(text, path));
+                self.errors.extend(part.validate_text(text, path));
                 self.text += &format!("      <ceb:{0}>{1}</ceb:{0}>\n", part.name, escape(text));
                 continue;
             }
-            // A value that has no text here has no code.
-            let value = all().find_map(|(_, _, path)| Some((path, cell(&self.papers, path)?.as_str()?)));
+            // A value that exists but has no text could not be mapped to a code.
+            let value = all().find_map(|(_, _, path)| Some((path, field_at(&self.documents, path)?.as_str()?)));
             if let Some((path, value)) = value.filter(|(_, value)| !value.is_empty()) {
                 self.errors
                     .push(FormatError::new("format.code", path).with("found", value));
-            } else if part.needed {
+            } else if part.required {
                 let path = all().next().map_or(part.name, |(_, _, path)| path);
                 self.errors.push(FormatError::new("format.missing", path));
             }
@@ -291,58 +301,66 @@ impl Sheet<'_> {
     }
 }
 
-/// Characters that XML has no place for.
-fn forbidden(c: char) -> bool {
+/// Whether XML forbids the character.
+fn is_forbidden(c: char) -> bool {
     c.is_control() && !matches!(c, '\t' | '\n' | '\r') || matches!(c, '\u{fffe}' | '\u{ffff}')
 }
 
-fn party(party: &Named, member: &str, [number, name]: [&'static str; 2]) -> [Given; 2] {
+fn party_values(party: &Named, member: &str, [number, name]: [&'static str; 2]) -> [Candidate; 2] {
     [
         (number, party.number.clone(), format!("particulars.{member}.number")),
         (name, party.name.clone(), format!("particulars.{member}.name")),
     ]
 }
 
-fn platform(more: &Particulars) -> Vec<Given> {
-    let mut parts = party(&more.platform, "platform", ["ebpCode", "ebpName"]).to_vec();
-    parts.push(said("ebpCode", "无"));
+fn platform_values(particulars: &Particulars) -> Vec<Candidate> {
+    let mut parts = party_values(&particulars.platform, "platform", ["ebpCode", "ebpName"]).to_vec();
+    parts.push(literal("ebpCode", "无"));
     parts
 }
 
-fn carrier(more: &Particulars) -> [Given; 2] {
-    party(&more.carrier, "carrier", ["logisticsCode", "logisticsName"])
+fn carrier_values(particulars: &Particulars) -> [Candidate; 2] {
+    party_values(&particulars.carrier, "carrier", ["logisticsCode", "logisticsName"])
 }
 
-/// What customs ask at the border.
-fn border(more: &Particulars) -> Vec<Given> {
-    let transport = match more.transport {
+/// The header values that come from the particulars.
+fn border_values(particulars: &Particulars) -> Vec<Candidate> {
+    let transport = match particulars.transport {
         Mode::Vessel | Mode::Barge => "2",
         Mode::Rail => "3",
         Mode::Truck => "4",
         Mode::Air => "5",
     };
-    let mut parts = platform(more);
-    parts.extend(carrier(more));
-    parts.extend(party(&more.agent, "agent", ["agentCode", "agentName"]));
-    parts.extend(party(&more.producer, "producer", ["ownerCode", "ownerName"]));
+    let mut parts = platform_values(particulars);
+    parts.extend(carrier_values(particulars));
+    parts.extend(party_values(&particulars.agent, "agent", ["agentCode", "agentName"]));
+    parts.extend(party_values(
+        &particulars.producer,
+        "producer",
+        ["ownerCode", "ownerName"],
+    ));
     parts.extend([
-        said("ownerCode", "NO"),
+        literal("ownerCode", "NO"),
         (
             "customsCode",
-            Some(more.office.clone()),
+            Some(particulars.office.clone()),
             "particulars.office".to_owned(),
         ),
-        ("portCode", Some(more.border.clone()), "particulars.border".to_owned()),
-        ("POD", Some(more.port.clone()), "particulars.port".to_owned()),
-        said("ieFlag", "E"),
-        said("ieDate", &more.leaves.to_string().replace('-', "")),
-        said("statisticsFlag", if more.simplified { "A" } else { "B" }),
-        said("trafMode", transport),
+        (
+            "portCode",
+            Some(particulars.border.clone()),
+            "particulars.border".to_owned(),
+        ),
+        ("POD", Some(particulars.port.clone()), "particulars.port".to_owned()),
+        literal("ieFlag", "E"),
+        literal("ieDate", &particulars.leaves.to_string().replace('-', "")),
+        literal("statisticsFlag", if particulars.simplified { "A" } else { "B" }),
+        literal("trafMode", transport),
     ]);
     parts
 }
 
-/// A number of 36 characters that is always the same for the same content: version 8 of RFC 9562.
+/// A deterministic 36-character UUID of the content: version 8 of RFC 9562.
 fn guid(content: &str) -> String {
     let hash = Hash::of(content.as_bytes()).to_string().to_uppercase();
     let part = |from: usize, to: usize| hash.get(from..to).unwrap_or_default();

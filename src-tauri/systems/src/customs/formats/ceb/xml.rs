@@ -1,14 +1,14 @@
-//! XML as a tree, of which a stranger's file cannot make a forest.
+//! Parses untrusted XML into a tree, with limits on depth and size and without DTDs or custom entities.
 
 use crate::customs::formats::FormatError;
 use quick_xml::events::{BytesRef, BytesStart, Event};
 use quick_xml::{Error, Reader};
 use std::mem::replace;
 
-/// Messages are four levels deep.
-const DEPTH: usize = 32;
-/// A hundred lists of a hundred lines of goods, twice.
-const MOST: usize = 500_000;
+/// Maximum nesting depth; real messages are four levels deep.
+const MAX_DEPTH: usize = 32;
+/// Maximum number of elements: twice that of a hundred lists with a hundred lines each.
+const MAX_ELEMENTS: usize = 500_000;
 
 /// An element, without its namespace.
 #[derive(Debug, Default)]
@@ -16,70 +16,72 @@ pub(super) struct Element {
     pub(super) name: String,
     /// Its text with all white space.
     pub(super) text: String,
-    pub(super) parts: Vec<Element>,
-    /// Only of the outermost one.
+    pub(super) children: Vec<Element>,
+    /// Filled in for the root element only.
     pub(super) attributes: Vec<(String, String)>,
 }
 
 impl Element {
-    /// The text of a part; empty is as good as not there.
-    pub(super) fn get(&self, name: &str) -> Option<&str> {
-        let part = self.parts.iter().find(|part| part.name == name)?;
+    /// The trimmed text of a child; `None` if it is absent or empty.
+    pub(super) fn child_text(&self, name: &str) -> Option<&str> {
+        let part = self.children.iter().find(|part| part.name == name)?;
         Some(part.text.trim()).filter(|text| !text.is_empty())
     }
 
-    /// All parts of a name.
-    pub(super) fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Element> {
-        self.parts.iter().filter(move |part| part.name == name)
+    /// All children with this name.
+    pub(super) fn children_named<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Element> {
+        self.children.iter().filter(move |part| part.name == name)
     }
 }
 
-/// Reads the outermost element.
+/// Parses the root element.
 pub(super) fn parse(text: &str) -> Result<Element, FormatError> {
     let mut reader = Reader::from_str(text);
     reader.config_mut().expand_empty_elements = true;
-    // The element that is being read, and those around it; the first stands for the file.
-    let (mut here, mut around) = (Element::default(), Vec::new());
+    // The current element and its ancestors; the first represents the document.
+    let (mut current, mut ancestors) = (Element::default(), Vec::new());
     let mut count = 0;
     loop {
         let place = usize::try_from(reader.buffer_position()).unwrap_or_default();
-        let broken = |_: Error| fault(text, place);
+        let broken = |_: Error| syntax_error(text, place);
         match reader.read_event().map_err(broken)? {
             Event::Start(tag) => {
                 count += 1;
-                if around.len() == DEPTH || count > MOST {
+                if ancestors.len() == MAX_DEPTH || count > MAX_ELEMENTS {
                     return Err(FormatError::new("format.large", ""));
                 }
                 let mut element = Element {
                     name: tag.local_name().as_ref().to_owned(),
                     ..Element::default()
                 };
-                if around.is_empty() {
+                if ancestors.is_empty() {
                     element.attributes = attributes(&tag).map_err(broken)?;
                 }
-                // Whose it is and whether it holds is for the customs client to say.
+                // Verifying the signature is left to the customs client.
                 if element.name == "Signature" {
                     reader.read_to_end(tag.name()).map_err(broken)?;
-                    here.parts.push(element);
+                    current.children.push(element);
                 } else {
-                    around.push(replace(&mut here, element));
+                    ancestors.push(replace(&mut current, element));
                 }
             }
             Event::End(_) => {
-                let element = replace(&mut here, around.pop().unwrap_or_default());
-                here.parts.push(element);
+                let element = replace(&mut current, ancestors.pop().unwrap_or_default());
+                current.children.push(element);
             }
-            Event::Text(words) => here.text.push_str(&words.xml10_content()),
-            Event::CData(words) => here.text.push_str(&words.xml10_content()),
-            Event::GeneralRef(name) => here.text.push(character(&name).ok_or_else(outside)?),
-            // Messages have no use for one, attackers do.
-            Event::DocType(_) => return Err(outside()),
-            Event::Eof if around.is_empty() => break,
-            Event::Eof => return Err(fault(text, place)),
+            Event::Text(content) => current.text.push_str(&content.xml10_content()),
+            Event::CData(content) => current.text.push_str(&content.xml10_content()),
+            Event::GeneralRef(name) => current
+                .text
+                .push(resolve_reference(&name).ok_or_else(external_reference_error)?),
+            // Messages never need a DTD, and it enables entity attacks.
+            Event::DocType(_) => return Err(external_reference_error()),
+            Event::Eof if ancestors.is_empty() => break,
+            Event::Eof => return Err(syntax_error(text, place)),
             Event::Comment(_) | Event::Decl(_) | Event::PI(_) | Event::Empty(_) => {}
         }
     }
-    here.parts.into_iter().next().ok_or_else(|| fault(text, 0))
+    current.children.into_iter().next().ok_or_else(|| syntax_error(text, 0))
 }
 
 fn attributes(tag: &BytesStart<'_>) -> Result<Vec<(String, String)>, Error> {
@@ -91,8 +93,8 @@ fn attributes(tag: &BytesStart<'_>) -> Result<Vec<(String, String)>, Error> {
     Ok(attributes)
 }
 
-/// A character that is written by its number or one of XML's five names.
-fn character(name: &BytesRef<'_>) -> Option<char> {
+/// Resolves a numeric character reference or one of XML's five predefined entities.
+fn resolve_reference(name: &BytesRef<'_>) -> Option<char> {
     match name.as_ref() {
         "amp" => Some('&'),
         "lt" => Some('<'),
@@ -103,11 +105,11 @@ fn character(name: &BytesRef<'_>) -> Option<char> {
     }
 }
 
-fn outside() -> FormatError {
+fn external_reference_error() -> FormatError {
     FormatError::new("format.outside", "")
 }
 
-fn fault(text: &str, place: usize) -> FormatError {
+fn syntax_error(text: &str, place: usize) -> FormatError {
     let before = text.as_bytes().get(..place).unwrap_or_default();
     let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
     FormatError::new("format.broken", "").with("line", line)

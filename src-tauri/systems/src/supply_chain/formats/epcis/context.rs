@@ -1,4 +1,4 @@
-//! The JSON-LD context of a document: which prefixes stand for which namespaces.
+//! The JSON-LD context of a document, which maps prefixes to namespaces.
 //!
 //! Source: W3C JSON-LD 1.1, section 4.1 (as far as EPCIS 2.0 documents use it: prefixes); the EPCIS 2.0 context
 //! <https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld> for the prefixes every document has. Nothing is
@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::json::Json;
 
 /// Prefixes the EPCIS context defines.
-const STANDARD: [(&str, &str); 6] = [
+const STANDARD_PREFIXES: [(&str, &str); 6] = [
     ("cbv", "https://ref.gs1.org/cbv/"),
     ("cbvmda", "urn:epcglobal:cbv:mda:"),
     ("epcis", "https://ref.gs1.org/epcis/"),
@@ -27,7 +27,7 @@ pub struct Context {
 
 impl Default for Context {
     fn default() -> Self {
-        let prefixes = STANDARD
+        let prefixes = STANDARD_PREFIXES
             .iter()
             .map(|(name, space)| ((*name).to_owned(), (*space).to_owned()))
             .collect();
@@ -40,7 +40,7 @@ impl Default for Context {
 
 impl Context {
     /// The context of an object: the standard prefixes and those of its `@context`.
-    pub fn of(object: &Json) -> Self {
+    pub fn from_object(object: &Json) -> Self {
         Self::default().within(object)
     }
 
@@ -114,11 +114,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prefixes_come_from_every_part_of_the_context_and_inner_ones_win() {
+    fn collects_prefixes_and_inner_context_wins() {
         let outer = Json::parse(
             br#"{"@context":["https://x.example/c.jsonld",{"a":"https://a.example/"},{"b":{"@id":"urn:b:"}}]}"#,
         );
-        let context = Context::of(&outer.unwrap());
+        let context = Context::from_object(&outer.unwrap());
         assert_eq!(context.expand_name("a:x"), "{https://a.example/}x");
         assert_eq!(context.expand_name("b:y"), "{urn:b:}y");
         assert_eq!(context.expand_name("https://c.example/n#z"), "{https://c.example/n#}z");

@@ -1,17 +1,17 @@
-//! Whole documents: capture documents, query results, and single events.
+//! Parses and writes EPCIS documents: capture documents, query results and single events.
 //!
 //! Source: EPCIS 2.0, sections 9 (capture document) and 8.2.7 (query document), with the JSON schema.
 
 use serde::Serialize;
 
 use super::context::Context;
-use super::error::{EpcisError, Expected, shown};
+use super::error::{EpcisError, Expected, truncated};
 use super::event::{Event, EventType};
 use super::json::{Json, JsonRule, write_string};
 use super::normal::Instant;
 use super::validate::is_extension;
 
-/// What a document is.
+/// The type of an EPCIS document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DocumentKind {
@@ -23,20 +23,20 @@ pub enum DocumentKind {
     SingleEvent,
 }
 
-/// A document that has passed the checks.
+/// A validated document.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EpcisDocument {
     kind: DocumentKind,
     context: Context,
     events: Vec<Event>,
-    /// The document without its events; a `null` stands where they were.
-    frame: Json,
+    /// The document with its events replaced by `null`.
+    envelope: Json,
     /// The member names from the document down to the events.
-    place: Vec<String>,
+    events_path: Vec<String>,
 }
 
 impl EpcisDocument {
-    /// What the document is.
+    /// The document's type.
     pub fn kind(&self) -> DocumentKind {
         self.kind
     }
@@ -53,7 +53,7 @@ impl EpcisDocument {
 
     /// A member of the document itself, such as `creationDate` or `sender`.
     pub fn member(&self, name: &str) -> Option<&Json> {
-        self.frame.get(name)
+        self.envelope.get(name)
     }
 
     /// A new capture document. `creation` is a date-time; `namespaces` are prefixes and addresses of the extensions.
@@ -62,7 +62,7 @@ impl EpcisDocument {
     /// When `creation` is not a date-time with offset.
     pub fn capture(creation: &str, namespaces: &[(&str, &str)], events: Vec<Event>) -> Result<Self, EpcisError> {
         if Instant::parse(creation).is_none() {
-            return Err(outside("/creationDate", creation, Expected::DateTime));
+            return Err(envelope_error("/creationDate", creation, Expected::DateTime));
         }
         let text = |value: &str| Json::String(value.to_owned());
         let member = |name: &str, value: Json| (name.to_owned(), value);
@@ -72,98 +72,98 @@ impl EpcisDocument {
                 .iter()
                 .map(|(prefix, space)| Json::Object(vec![member(prefix, text(space))])),
         );
-        let frame = Json::Object(vec![
+        let envelope = Json::Object(vec![
             member("@context", Json::Array(contexts)),
             member("type", text("EPCISDocument")),
             member("schemaVersion", text("2.0")),
             member("creationDate", text(creation)),
             member("epcisBody", Json::Object(vec![member("eventList", Json::Null)])),
         ]);
-        let place = vec!["epcisBody".to_owned(), "eventList".to_owned()];
+        let path = vec!["epcisBody".to_owned(), "eventList".to_owned()];
         Ok(Self {
             kind: DocumentKind::Capture,
-            context: Context::of(&frame),
+            context: Context::from_object(&envelope),
             events,
-            frame,
-            place,
+            envelope,
+            events_path: path,
         })
     }
 }
 
-/// A document whose good events can be taken while its bad ones cannot.
+/// The result of lenient parsing: the valid events, and the errors of the invalid ones.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sifted {
-    /// The document with its good events only.
+pub struct LenientParse {
+    /// The document with only its valid events.
     pub document: EpcisDocument,
-    /// For each of them its place among all events, counted from 0.
-    pub places: Vec<usize>,
-    /// Every broken rule of the bad events; each names its event.
-    pub faults: Vec<EpcisError>,
+    /// The original index of each valid event.
+    pub indices: Vec<usize>,
+    /// Every error of the invalid events; each names its event.
+    pub errors: Vec<EpcisError>,
 }
 
 /// Reads a document of at most `max_bytes`.
 ///
 /// # Errors
-/// Every broken rule with its place; for text that is not JSON, the first.
+/// Every error with its path; for invalid JSON, only the first.
 pub fn parse(bytes: &[u8], max_bytes: usize) -> Result<EpcisDocument, Vec<EpcisError>> {
-    let sifted = sift(bytes, max_bytes)?;
-    if sifted.faults.is_empty() {
-        Ok(sifted.document)
+    let parsed = parse_lenient(bytes, max_bytes)?;
+    if parsed.errors.is_empty() {
+        Ok(parsed.document)
     } else {
-        Err(sifted.faults)
+        Err(parsed.errors)
     }
 }
 
-/// Reads a document of at most `max_bytes` and checks its events one by one.
+/// Parses a document of at most `max_bytes`, skipping invalid events.
 ///
 /// # Errors
-/// A rule is broken outside the events: every broken rule with its place; for text that is not JSON, the first.
-pub fn sift(bytes: &[u8], max_bytes: usize) -> Result<Sifted, Vec<EpcisError>> {
-    let mut frame = read_object(bytes, max_bytes)?;
+/// If the envelope is invalid: every error with its path; for invalid JSON, only the first.
+pub fn parse_lenient(bytes: &[u8], max_bytes: usize) -> Result<LenientParse, Vec<EpcisError>> {
+    let mut envelope = read_object(bytes, max_bytes)?;
     let mut errors = Vec::new();
     if !matches!(
-        frame.get("@context"),
+        envelope.get("@context"),
         Some(Json::String(_) | Json::Object(_) | Json::Array(_))
     ) {
-        errors.push(at(&frame, "@context", Expected::Member));
+        errors.push(member_error(&envelope, "@context", Expected::Member));
     }
-    let mut context = Context::of(&frame);
-    context.note_ignored(&frame);
-    let kind = match frame.get("type").and_then(Json::text) {
+    let mut context = Context::from_object(&envelope);
+    context.note_ignored(&envelope);
+    let kind = match envelope.get("type").and_then(Json::text) {
         Some("EPCISDocument") => DocumentKind::Capture,
         Some("EPCISQueryDocument") => DocumentKind::Query,
-        Some(name) if EventType::of(name).is_some() => DocumentKind::SingleEvent,
+        Some(name) if EventType::from_name(name).is_some() => DocumentKind::SingleEvent,
         _ => {
-            errors.push(at(&frame, "type", Expected::DocumentType));
+            errors.push(member_error(&envelope, "type", Expected::DocumentType));
             return Err(errors);
         }
     };
     if kind == DocumentKind::SingleEvent {
-        return single(frame, context, errors);
+        return parse_single_event(envelope, context, errors);
     }
-    check_frame(&frame, kind, &mut errors);
-    let place = place_of(&frame, kind);
-    let Some(list) = take(&mut frame, &place) else {
-        errors.push(outside(&format!("/{}", place.join("/")), "", Expected::Member));
+    check_envelope(&envelope, kind, &mut errors);
+    let path = find_events_path(&envelope, kind);
+    let Some(list) = take(&mut envelope, &path) else {
+        errors.push(envelope_error(&format!("/{}", path.join("/")), "", Expected::Member));
         return Err(errors);
     };
-    if let Some(results) = frame.get("epcisBody").and_then(|body| body.get("queryResults")) {
+    if let Some(results) = envelope.get("epcisBody").and_then(|body| body.get("queryResults")) {
         context.note_ignored(results);
     }
     let list = match list {
         Json::Array(list) => list,
-        one @ Json::Object(_) if place.last().is_some_and(|name| name == "event") => vec![one],
+        one @ Json::Object(_) if path.last().is_some_and(|name| name == "event") => vec![one],
         _ => {
-            errors.push(outside(&format!("/{}", place.join("/")), "", Expected::Array));
+            errors.push(envelope_error(&format!("/{}", path.join("/")), "", Expected::Array));
             return Err(errors);
         }
     };
-    let (mut events, mut places, mut faults) = (Vec::with_capacity(list.len()), Vec::new(), Vec::new());
+    let (mut events, mut indices, mut faults) = (Vec::with_capacity(list.len()), Vec::new(), Vec::new());
     for (index, json) in list.into_iter().enumerate() {
         match Event::new(json, Some(index)) {
             Ok(event) => {
                 events.push(event);
-                places.push(index);
+                indices.push(index);
             }
             Err(more) => faults.extend(more),
         }
@@ -176,54 +176,62 @@ pub fn sift(bytes: &[u8], max_bytes: usize) -> Result<Sifted, Vec<EpcisError>> {
         kind,
         context,
         events,
-        frame,
-        place,
+        envelope,
+        events_path: path,
     };
-    Ok(Sifted {
+    Ok(LenientParse {
         document,
-        places,
-        faults,
+        indices,
+        errors: faults,
     })
 }
 
 /// Writes a document; reading it again gives the same document.
 pub fn write(document: &EpcisDocument) -> String {
     let mut out = String::new();
-    write_frame(&document.frame, &document.place, &document.events, &mut out);
+    write_envelope(&document.envelope, &document.events_path, &document.events, &mut out);
     out
 }
 
 /// Reads the JSON object of a document or query.
 pub(super) fn read_object(bytes: &[u8], max_bytes: usize) -> Result<Json, Vec<EpcisError>> {
     if bytes.len() > max_bytes {
-        return Err(vec![outside("", &bytes.len().to_string(), Expected::Size)]);
+        return Err(vec![envelope_error("", &bytes.len().to_string(), Expected::Size)]);
     }
-    let frame = Json::parse(bytes).map_err(|fault| {
+    let envelope = Json::parse(bytes).map_err(|fault| {
         let expected = match fault.rule {
             JsonRule::Syntax | JsonRule::Encoding => Expected::Json,
             JsonRule::Depth => Expected::Depth,
             JsonRule::DuplicateName => Expected::UniqueName,
         };
-        vec![outside(&format!("{}:{}", fault.line, fault.column), "", expected)]
+        vec![envelope_error(
+            &format!("{}:{}", fault.line, fault.column),
+            "",
+            expected,
+        )]
     })?;
-    if !matches!(frame, Json::Object(_)) {
-        return Err(vec![outside("", "", Expected::Object)]);
+    if !matches!(envelope, Json::Object(_)) {
+        return Err(vec![envelope_error("", "", Expected::Object)]);
     }
-    Ok(frame)
+    Ok(envelope)
 }
 
-fn single(frame: Json, context: Context, mut errors: Vec<EpcisError>) -> Result<Sifted, Vec<EpcisError>> {
-    match Event::new(frame, Some(0)) {
-        Ok(event) if errors.is_empty() => Ok(Sifted {
+fn parse_single_event(
+    envelope: Json,
+    context: Context,
+    mut errors: Vec<EpcisError>,
+) -> Result<LenientParse, Vec<EpcisError>> {
+    match Event::new(envelope, Some(0)) {
+        Ok(event) if errors.is_empty() => Ok(LenientParse {
             document: EpcisDocument {
                 kind: DocumentKind::SingleEvent,
                 context,
                 events: vec![event],
-                frame: Json::Null,
-                place: Vec::new(),
+                envelope: Json::Null,
+                events_path: Vec::new(),
             },
-            places: vec![0],
-            faults: Vec::new(),
+            indices: vec![0],
+            errors: Vec::new(),
         }),
         Ok(_) => Err(errors),
         Err(more) => {
@@ -233,7 +241,7 @@ fn single(frame: Json, context: Context, mut errors: Vec<EpcisError>) -> Result<
     }
 }
 
-fn check_frame(frame: &Json, kind: DocumentKind, errors: &mut Vec<EpcisError>) {
+fn check_envelope(envelope: &Json, kind: DocumentKind, errors: &mut Vec<EpcisError>) {
     const KNOWN: [&str; 10] = [
         "@context",
         "id",
@@ -250,10 +258,10 @@ fn check_frame(frame: &Json, kind: DocumentKind, errors: &mut Vec<EpcisError>) {
         DocumentKind::Capture => &["schemaVersion", "creationDate", "epcisBody"],
         _ => &["epcisBody"],
     };
-    for name in required.iter().filter(|name| frame.get(name).is_none()) {
-        errors.push(at(frame, name, Expected::Member));
+    for name in required.iter().filter(|name| envelope.get(name).is_none()) {
+        errors.push(member_error(envelope, name, Expected::Member));
     }
-    for (name, value) in frame.members() {
+    for (name, value) in envelope.members() {
         let version = |text: &str| {
             text.split('.')
                 .all(|part| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit()))
@@ -265,25 +273,25 @@ fn check_frame(frame: &Json, kind: DocumentKind, errors: &mut Vec<EpcisError>) {
             known if KNOWN.contains(&known) || is_extension(known) => continue,
             _ => Expected::KnownMember,
         };
-        errors.push(at(frame, name, expected));
+        errors.push(member_error(envelope, name, expected));
     }
 }
 
-/// Where the events lie; `event` instead of `eventList` holds one.
-fn place_of(frame: &Json, kind: DocumentKind) -> Vec<String> {
+/// The path to the events; `event` instead of `eventList` holds a single one.
+fn find_events_path(envelope: &Json, kind: DocumentKind) -> Vec<String> {
     let holder: &[&str] = match kind {
         DocumentKind::Query => &["epcisBody", "queryResults", "resultsBody"],
         _ => &["epcisBody"],
     };
-    let body = holder.iter().try_fold(frame, |json, name| json.get(name));
+    let body = holder.iter().try_fold(envelope, |json, name| json.get(name));
     let list = body.is_some_and(|body| body.get("eventList").is_none() && body.get("event").is_some());
     let last = if list { "event" } else { "eventList" };
     holder.iter().chain([&last]).map(|name| (*name).to_owned()).collect()
 }
 
-/// Takes the value at `place` out, leaving `null`.
-fn take(json: &mut Json, place: &[String]) -> Option<Json> {
-    let Some((first, rest)) = place.split_first() else {
+/// Removes the value at `path`, leaving `null`.
+fn take(json: &mut Json, path: &[String]) -> Option<Json> {
+    let Some((first, rest)) = path.split_first() else {
         return Some(std::mem::replace(json, Json::Null));
     };
     let Json::Object(members) = json else { return None };
@@ -291,8 +299,8 @@ fn take(json: &mut Json, place: &[String]) -> Option<Json> {
     take(value, rest)
 }
 
-fn write_frame(json: &Json, place: &[String], events: &[Event], out: &mut String) {
-    let Some((first, rest)) = place.split_first() else {
+fn write_envelope(json: &Json, path: &[String], events: &[Event], out: &mut String) {
+    let Some((first, rest)) = path.split_first() else {
         events.iter().for_each(|event| event.json().write(out));
         return;
     };
@@ -315,30 +323,30 @@ fn write_frame(json: &Json, place: &[String], events: &[Event], out: &mut String
                 }
                 out.push(']');
             }
-            _ if name == first => write_frame(value, rest, events, out),
+            _ if name == first => write_envelope(value, rest, events, out),
             _ => value.write(out),
         }
     }
     out.push('}');
 }
 
-fn outside(path: &str, value: &str, expected: Expected) -> EpcisError {
+fn envelope_error(path: &str, value: &str, expected: Expected) -> EpcisError {
     EpcisError {
         event_index: None,
         path: path.to_owned(),
-        value: shown(value),
+        value: truncated(value),
         expected,
     }
 }
 
-fn at(frame: &Json, name: &str, expected: Expected) -> EpcisError {
+fn member_error(envelope: &Json, name: &str, expected: Expected) -> EpcisError {
     let mut value = String::new();
-    match frame.get(name) {
+    match envelope.get(name) {
         Some(Json::String(text)) => value.clone_from(text),
         Some(Json::Array(_) | Json::Object(_)) | None => {}
         Some(other) => other.write(&mut value),
     }
-    outside(&format!("/{name}"), &value, expected)
+    envelope_error(&format!("/{name}"), &value, expected)
 }
 
 #[cfg(test)]
@@ -356,7 +364,7 @@ mod tests {
         "quantity":-1.0e-3}],"e:x":[{"y":[1]},"urn:epc:id:cpi:0614141.1-A%23%2F.1234"],"sensorElementList":[{"sensorReport":
         [{"type":"Temperature","value":1,"time":"2026-03-04T11:00:30.9999Z"}]}]}]}}"#;
 
-    fn places(text: &str) -> Vec<(Option<usize>, String, Expected)> {
+    fn error_locations(text: &str) -> Vec<(Option<usize>, String, Expected)> {
         let errors = parse(text.as_bytes(), 10_000).unwrap_err();
         errors
             .into_iter()
@@ -365,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn faults_of_the_frame_are_named() {
+    fn reports_envelope_errors() {
         let cases = [
             (
                 "\"schemaVersion\":\"2.0\"",
@@ -395,36 +403,36 @@ mod tests {
         ];
         for (from, to, path, expected) in cases {
             assert_eq!(
-                places(&TEXT.replace(from, to)),
+                error_locations(&TEXT.replace(from, to)),
                 [(None, path.to_owned(), expected)],
                 "{to}"
             );
         }
-        assert_eq!(places("[]")[0].2, Expected::Object);
+        assert_eq!(error_locations("[]")[0].2, Expected::Object);
         assert_eq!(
-            places("{\"a\":1,\n\"a\":2}"),
+            error_locations("{\"a\":1,\n\"a\":2}"),
             [(None, "2:4".to_owned(), Expected::UniqueName)]
         );
         assert_eq!(parse(TEXT.as_bytes(), 100).unwrap_err()[0].expected, Expected::Size);
     }
 
     #[test]
-    fn good_events_are_read_beside_a_bad_one() {
+    fn lenient_parse_keeps_valid_events() {
         let list = TEXT.find("[\n").unwrap() + 1;
         let end = TEXT.len() - 3;
         let good = &TEXT[list..end];
         let bad = good.replace("ADD", "PUT");
         let text = format!("{}{good},{bad},{good}{}", &TEXT[..list], &TEXT[end..]);
-        let sifted = sift(text.as_bytes(), 10_000).unwrap();
-        assert_eq!((sifted.document.events().len(), sifted.places), (2, vec![0, 2]));
+        let parsed = parse_lenient(text.as_bytes(), 10_000).unwrap();
+        assert_eq!((parsed.document.events().len(), parsed.indices), (2, vec![0, 2]));
         let fault = |e: &EpcisError| (e.event_index, e.path.clone(), e.value.clone());
-        let faults: Vec<_> = sifted.faults.iter().map(fault).collect();
+        let faults: Vec<_> = parsed.errors.iter().map(fault).collect();
         assert_eq!(faults, [(Some(1), "/action".to_owned(), "PUT".to_owned())]);
-        assert_eq!(parse(text.as_bytes(), 10_000).unwrap_err(), sifted.faults);
+        assert_eq!(parse(text.as_bytes(), 10_000).unwrap_err(), parsed.errors);
     }
 
     #[test]
-    fn faults_of_an_event_are_named() {
+    fn reports_event_errors() {
         let cases = [
             ("\"action\":\"ADD\",", "", "/action", Expected::Member),
             ("-1.0e-3", "\"3\"", "/childQuantityList/0/quantity", Expected::Number),
@@ -445,14 +453,14 @@ mod tests {
         ];
         for (from, to, path, expected) in cases {
             assert_eq!(
-                places(&TEXT.replace(from, to))[0],
+                error_locations(&TEXT.replace(from, to))[0],
                 (Some(0), path.to_owned(), expected),
                 "{to}"
             );
         }
     }
 
-    /// Whatever is read can be written, read again, summed up and hashed.
+    /// Any document that parses can be written, parsed again, summarised and hashed.
     fn exercise(bytes: &[u8]) {
         let _ = check_query(bytes, 10_000);
         let Ok(document) = parse(bytes, 10_000) else { return };
@@ -469,12 +477,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn hostile_bytes_do_no_harm(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+        fn random_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
             exercise(&bytes);
         }
 
         #[test]
-        fn damaged_documents_do_no_harm(at in 0..TEXT.len(), cut in 0..6_usize, put in "[\"{}\\[\\]:,0-9a-zé\\\\%.*]{0,4}") {
+        fn mutated_documents_never_panic(at in 0..TEXT.len(), cut in 0..6_usize, put in "[\"{}\\[\\]:,0-9a-zé\\\\%.*]{0,4}") {
             let mut bytes = TEXT.as_bytes().to_vec();
             let end = (at + cut).min(bytes.len());
             bytes.splice(at..end, put.bytes());

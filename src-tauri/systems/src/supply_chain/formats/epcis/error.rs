@@ -1,22 +1,22 @@
-//! What is wrong with a document, and where.
+//! EPCIS validation errors with their location.
 
 use serde::Serialize;
 
 /// One broken rule in a document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EpcisError {
-    /// The event, counted from 0; `None` when the fault lies outside the events.
+    /// The event's index, counted from 0; `None` for an error outside the events.
     pub event_index: Option<usize>,
     /// The place: names and indices from the event (or from the document) downwards, such as
     /// `/quantityList/0/quantity`; `line:column` for text that is not JSON.
     pub path: String,
-    /// What stands there, cut after 120 characters; empty when something is missing.
+    /// The value found, truncated to 120 characters; empty if it is missing.
     pub value: String,
-    /// What should stand there.
+    /// The expected value.
     pub expected: Expected,
 }
 
-/// What a place of a document should hold.
+/// The kind of value expected at a location.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Expected {
@@ -91,6 +91,6 @@ pub enum Expected {
 }
 
 /// Cuts a value for an error message.
-pub(super) fn shown(text: &str) -> String {
+pub(super) fn truncated(text: &str) -> String {
     text.chars().take(120).collect()
 }

@@ -1,4 +1,4 @@
-//! One event of a document.
+//! A validated EPCIS event and its type.
 
 use serde::Serialize;
 
@@ -43,13 +43,13 @@ impl EventType {
         }
     }
 
-    /// The type of a name.
-    pub fn of(name: &str) -> Option<Self> {
+    /// Looks up a type by its name.
+    pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 }
 
-/// An event that has passed the checks; it keeps every member it came with.
+/// A validated event, with all of its original members.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Event {
     event_type: EventType,
@@ -57,10 +57,10 @@ pub struct Event {
 }
 
 impl Event {
-    /// Checks one event. `index` is its place in the document, for the errors.
+    /// Validates one event. `index` is its position in the document, for error reports.
     ///
     /// # Errors
-    /// Every broken rule with its place.
+    /// Every error with its path.
     pub fn new(json: Json, index: Option<usize>) -> Result<Self, Vec<EpcisError>> {
         let event_type = validate::event(&json, index)?;
         Ok(Self { event_type, json })
@@ -71,7 +71,7 @@ impl Event {
         self.event_type
     }
 
-    /// The event as it stood in the document.
+    /// The event's original JSON.
     pub fn json(&self) -> &Json {
         &self.json
     }

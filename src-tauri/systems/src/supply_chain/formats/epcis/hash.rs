@@ -1,12 +1,12 @@
-//! The event hash: one name for one event, whatever document and form it came in.
+//! Computes the CBV 2.0 event hash, which identifies an event regardless of its document and encoding.
 //!
 //! Source: GS1 CBV 2.0 (June 2022), section 8.9; RFC 6920 for the `ni` address. Where the wording and the published
 //! vectors (RalphTro/epcis-event-hash-generator) differ, the vectors decide: the type of a business transaction, source
-//! or destination stands before the value, and those lists, `ilmd` and the extensions follow the sensor elements in the
-//! order of their text. Where no vector decides, the wording does, and the reference implementation 1.9.3 differs: it
-//! puts `parentID` before `epcList`, leaves prefixes of the EPCIS context unexpanded when the document does not repeat
-//! them, writes `True` for `true`, passes long numbers through binary floating point, and moves extensions whose
-//! namespace does not end in `/` out of their element.
+//! or destination precedes the value, and those lists, `ilmd` and the extensions follow the sensor elements in lexical
+//! order. Where no vector decides, the wording does, and the reference implementation 1.9.3 differs: it puts `parentID`
+//! before `epcList`, leaves prefixes of the EPCIS context unexpanded when the document does not repeat them, writes
+//! `True` for `true`, passes long numbers through binary floating point, and moves extensions whose namespace does not
+//! end in `/` out of their element.
 
 use sha2::{Digest, Sha256};
 
@@ -22,7 +22,7 @@ use crate::shared::codes;
 enum Part {
     Text,
     Time,
-    Word(Vocabulary),
+    Term(Vocabulary),
     /// A list of texts under the given name.
     Names(&'static str),
     Quantities,
@@ -48,23 +48,23 @@ const ORDER: [(&str, Part); 20] = [
     ("outputQuantityList", Part::Quantities),
     ("action", Part::Text),
     ("transformationID", Part::Text),
-    ("bizStep", Part::Word(Vocabulary::BizStep)),
-    ("disposition", Part::Word(Vocabulary::Disposition)),
+    ("bizStep", Part::Term(Vocabulary::BizStep)),
+    ("disposition", Part::Term(Vocabulary::Disposition)),
     ("persistentDisposition", Part::Persistent),
     ("readPoint", Part::Place),
     ("bizLocation", Part::Place),
     ("sensorElementList", Part::Sensors),
 ];
 
-/// Lists of a typed value: the list, the member of the value, the words of the type.
+/// Lists of typed values: the list name, the value member and the vocabulary of the type.
 const TYPED: [(&str, &str, Vocabulary); 3] = [
     ("bizTransactionList", "bizTransaction", Vocabulary::BizTransaction),
     ("sourceList", "source", Vocabulary::SourceDestination),
     ("destinationList", "destination", Vocabulary::SourceDestination),
 ];
 
-/// Members that take no part: they say when and how the event was recorded, not what happened.
-const OUTSIDE: [&str; 6] = [
+/// Members excluded from the hash: they describe the recording, not the event.
+const EXCLUDED: [&str; 6] = [
     "type",
     "recordTime",
     "eventID",
@@ -76,8 +76,8 @@ const OUTSIDE: [&str; 6] = [
 const QUANTITY: [(&str, Part); 3] = [("epcClass", Part::Text), ("quantity", Part::Text), ("uom", Part::Text)];
 
 const PERSISTENT: [(&str, Part); 2] = [
-    ("set", Part::Word(Vocabulary::Disposition)),
-    ("unset", Part::Word(Vocabulary::Disposition)),
+    ("set", Part::Term(Vocabulary::Disposition)),
+    ("unset", Part::Term(Vocabulary::Disposition)),
 ];
 
 const METADATA: [(&str, Part); 8] = [
@@ -92,8 +92,8 @@ const METADATA: [(&str, Part); 8] = [
 ];
 
 const REPORT: [(&str, Part); 23] = [
-    ("type", Part::Word(Vocabulary::Measurement)),
-    ("exception", Part::Word(Vocabulary::Alert)),
+    ("type", Part::Term(Vocabulary::Measurement)),
+    ("exception", Part::Term(Vocabulary::Alert)),
     ("deviceID", Part::Text),
     ("deviceMetadata", Part::Text),
     ("rawData", Part::Text),
@@ -102,7 +102,7 @@ const REPORT: [(&str, Part); 23] = [
     ("microorganism", Part::Text),
     ("chemicalSubstance", Part::Text),
     ("value", Part::Text),
-    ("component", Part::Word(Vocabulary::Component)),
+    ("component", Part::Term(Vocabulary::Component)),
     ("stringValue", Part::Text),
     ("booleanValue", Part::Text),
     ("hexBinaryValue", Part::Text),
@@ -129,12 +129,12 @@ pub fn event_hash(event: &Event, context: &Context) -> String {
 /// The canonical text the hash is taken of.
 pub fn prehash(event: &Event, context: &Context) -> String {
     let context = context.within(event.json());
-    let canon = Canon { context: &context };
+    let canon = Canonicaliser { context: &context };
     let mut out = format!("eventType={}", event.event_type().name());
     out.push_str(&canon.ordered(event.json(), &ORDER));
     let mut rest: Vec<String> = TYPED
         .iter()
-        .filter_map(|(list, member, words)| canon.typed(event.json(), list, member, *words))
+        .filter_map(|(list, member, vocabulary)| canon.typed(event.json(), list, member, *vocabulary))
         .collect();
     if let Some(ilmd) = event.json().get("ilmd") {
         rest.push(format!("ilmd{}", canon.extensions(ilmd, &[]).concat()));
@@ -146,18 +146,18 @@ pub fn prehash(event: &Event, context: &Context) -> String {
         .json()
         .members()
         .iter()
-        .filter(|(name, _)| !known(name) && !OUTSIDE.contains(&name.as_str()));
+        .filter(|(name, _)| !known(name) && !EXCLUDED.contains(&name.as_str()));
     rest.extend(others.flat_map(|(name, value)| canon.extension(name, value)));
     rest.sort();
     out.push_str(&rest.concat());
     out
 }
 
-struct Canon<'a> {
+struct Canonicaliser<'a> {
     context: &'a Context,
 }
 
-impl Canon<'_> {
+impl Canonicaliser<'_> {
     /// The members of `object` in the given order.
     fn ordered(&self, object: &Json, order: &[(&str, Part)]) -> String {
         order
@@ -173,7 +173,7 @@ impl Canon<'_> {
                 let text = self.scalar(text);
                 Instant::parse(&text).map_or(text, Instant::text)
             }),
-            Part::Word(words) => self.sorted(name, value, |text| self.word(text, words)),
+            Part::Term(vocabulary) => self.sorted(name, value, |text| self.term(text, vocabulary)),
             Part::Names(child) => prefixed(name, self.sorted(child, value, |text| self.scalar(text))),
             Part::Quantities => prefixed(name, self.objects("quantityElement", value, &QUANTITY)),
             Part::Persistent => prefixed(name, self.ordered(value, &PERSISTENT)),
@@ -186,7 +186,7 @@ impl Canon<'_> {
         }
     }
 
-    /// `name=value` for a value or for each value of a list, in the order of the text.
+    /// `name=value` for a value or for each value of a list, in lexical order.
     fn sorted(&self, name: &str, value: &Json, canonical: impl Fn(&Json) -> String) -> String {
         let values = if let Json::Array(elements) = value {
             elements.as_slice()
@@ -205,7 +205,7 @@ impl Canon<'_> {
         self.ordered(object, order) + &self.extensions(object, &known).concat()
     }
 
-    /// Each object of a list under `name`, in the order of the text.
+    /// Each object of a list under `name`, in lexical order.
     fn objects(&self, name: &str, list: &Json, order: &[(&str, Part)]) -> String {
         let mut texts: Vec<String> = list
             .elements()
@@ -230,12 +230,12 @@ impl Canon<'_> {
         )
     }
 
-    fn typed(&self, event: &Json, list: &str, member: &str, words: Vocabulary) -> Option<String> {
+    fn typed(&self, event: &Json, list: &str, member: &str, vocabulary: Vocabulary) -> Option<String> {
         let mut texts: Vec<String> = event
             .get(list)?
             .elements()
             .iter()
-            .map(|entry| self.ordered(entry, &[("type", Part::Word(words)), (member, Part::Text)]))
+            .map(|entry| self.ordered(entry, &[("type", Part::Term(vocabulary)), (member, Part::Text)]))
             .collect();
         texts.sort();
         Some(prefixed(list, texts.concat()))
@@ -272,10 +272,10 @@ impl Canon<'_> {
         }
     }
 
-    fn word(&self, value: &Json, words: Vocabulary) -> String {
+    fn term(&self, value: &Json, vocabulary: Vocabulary) -> String {
         value
             .text()
-            .and_then(|text| words.address(text.trim()))
+            .and_then(|text| vocabulary.address(text.trim()))
             .unwrap_or_else(|| self.scalar(value))
     }
 
@@ -296,7 +296,7 @@ impl Canon<'_> {
     }
 }
 
-/// `name` before a text that is not empty; nothing before an empty one.
+/// Prefixes `text` with `name`, unless it is empty.
 fn prefixed(name: &str, text: String) -> String {
     if text.is_empty() { text } else { format!("{name}{text}") }
 }

@@ -1,9 +1,9 @@
-//! JSON text as a tree that loses nothing: members keep their order, numbers keep their digits.
+//! A lossless JSON parser and writer that preserves member order and the digits of numbers.
 //!
 //! Source: RFC 8259. A number here is the text the document had, because the event hash and the quantities of goods must
 //! not pass through binary floating point.
 
-/// How deep arrays and objects may lie in each other.
+/// Maximum nesting depth of arrays and objects.
 pub const MAX_DEPTH: usize = 64;
 
 /// A JSON value.
@@ -23,10 +23,10 @@ pub enum Json {
     Object(Vec<(String, Json)>),
 }
 
-/// Text that is not JSON, or not JSON we accept.
+/// A JSON parse error with its position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JsonFault {
-    /// What was found at the place.
+    /// The kind of error.
     pub rule: JsonRule,
     /// Line, counted from 1.
     pub line: usize,
@@ -60,7 +60,7 @@ impl Json {
         reader
             .value(0)
             .and_then(|value| {
-                reader.blank();
+                reader.skip_whitespace();
                 if reader.at == text.len() {
                     Ok(value)
                 } else {
@@ -110,8 +110,8 @@ impl Json {
             Json::String(text) => write_string(text, out),
             Json::Array(elements) => {
                 out.push('[');
-                for (place, element) in elements.iter().enumerate() {
-                    if place > 0 {
+                for (index, element) in elements.iter().enumerate() {
+                    if index > 0 {
                         out.push(',');
                     }
                     element.write(out);
@@ -120,8 +120,8 @@ impl Json {
             }
             Json::Object(members) => {
                 out.push('{');
-                for (place, (name, value)) in members.iter().enumerate() {
-                    if place > 0 {
+                for (index, (name, value)) in members.iter().enumerate() {
+                    if index > 0 {
                         out.push(',');
                     }
                     write_string(name, out);
@@ -160,7 +160,7 @@ fn fault(bytes: &[u8], at: usize, rule: JsonRule) -> JsonFault {
         - before
             .iter()
             .rposition(|byte| *byte == b'\n')
-            .map_or(0, |place| place + 1)
+            .map_or(0, |index| index + 1)
         + 1;
     JsonFault { rule, line, column }
 }
@@ -175,14 +175,14 @@ impl Reader<'_> {
         self.text.as_bytes().get(self.at).copied()
     }
 
-    fn blank(&mut self) {
+    fn skip_whitespace(&mut self) {
         while matches!(self.peek(), Some(b' ' | b'\t' | b'\n' | b'\r')) {
             self.at += 1;
         }
     }
 
     fn take(&mut self, byte: u8) -> bool {
-        self.blank();
+        self.skip_whitespace();
         let found = self.peek() == Some(byte);
         self.at += usize::from(found);
         found
@@ -193,7 +193,7 @@ impl Reader<'_> {
     }
 
     fn value(&mut self, depth: usize) -> Result<Json, JsonRule> {
-        self.blank();
+        self.skip_whitespace();
         match self.peek() {
             Some(b'{' | b'[') if depth >= MAX_DEPTH => Err(JsonRule::Depth),
             Some(b'{') => self.object(depth),
@@ -201,14 +201,14 @@ impl Reader<'_> {
             Some(b'"') => self.string().map(Json::String),
             Some(b'-' | b'0'..=b'9') => self.number(),
             _ => {
-                let words = [
+                let literals = [
                     ("null", Json::Null),
                     ("true", Json::Bool(true)),
                     ("false", Json::Bool(false)),
                 ];
-                for (word, value) in words {
-                    if self.text[self.at..].starts_with(word) {
-                        self.at += word.len();
+                for (literal, value) in literals {
+                    if self.text[self.at..].starts_with(literal) {
+                        self.at += literal.len();
                         return Ok(value);
                     }
                 }
@@ -240,7 +240,7 @@ impl Reader<'_> {
             return Ok(Json::Object(members));
         }
         loop {
-            self.blank();
+            self.skip_whitespace();
             let name = self.string()?;
             if !names.insert(name.clone()) {
                 return Err(JsonRule::DuplicateName);
@@ -355,25 +355,25 @@ impl Reader<'_> {
 mod tests {
     use super::*;
 
-    fn again(text: &str) -> String {
+    fn round_trip(text: &str) -> String {
         let mut out = String::new();
         Json::parse(text.as_bytes()).unwrap().write(&mut out);
         out
     }
 
     #[test]
-    fn order_and_digits_survive() {
+    fn preserves_order_and_digits() {
         let text = r#"{"z":1.50,"a":[-0,1e-7,12345678901234567890.10],"é":"\"\\\u0001\n","m":null,"t":true}"#;
-        assert_eq!(again(text), text);
+        assert_eq!(round_trip(text), text);
         assert_eq!(
-            again(" \u{feff}".trim_start_matches(' ').replace('\u{feff}', "[1]").as_str()),
+            round_trip(" \u{feff}".trim_start_matches(' ').replace('\u{feff}', "[1]").as_str()),
             "[1]"
         );
-        assert_eq!(again(r#""\ud83d\ude00\/""#), "\"😀/\"");
+        assert_eq!(round_trip(r#""\ud83d\ude00\/""#), "\"😀/\"");
     }
 
     #[test]
-    fn what_is_not_json_is_refused_at_its_place() {
+    fn rejects_invalid_json_with_position() {
         for text in [
             "",
             "{",

@@ -1,4 +1,4 @@
-//! EPCIS 2.0 documents in JSON: reading with every fault named, writing, the event hash.
+//! Parses, validates, writes and hashes EPCIS 2.0 JSON documents, reporting every error.
 //!
 //! Source: GS1 EPCIS 2.0 and CBV 2.0 (June 2022) with the EPCIS 2.0 JSON schema. Nothing is fetched: vocabularies and
 //! prefixes of the standard are built in, other namespaces are taken as the document declares them.
@@ -18,7 +18,7 @@ mod validate;
 mod vocabulary;
 
 pub use context::Context;
-pub use document::{DocumentKind, EpcisDocument, Sifted, parse, sift, write};
+pub use document::{DocumentKind, EpcisDocument, LenientParse, parse, parse_lenient, write};
 pub use error::{EpcisError, Expected};
 pub use event::{Event, EventType};
 pub use hash::{event_hash, prehash};

@@ -1,11 +1,11 @@
-//! Times and numbers in the one form the event hash wants.
+//! Normalises times and numbers to the canonical form of the event hash.
 //!
 //! Source: GS1 CBV 2.0, section 8.9, rules 6 to 9; the date-time form is RFC 3339, section 5.6, as EPCIS 2.0 requires.
 
 /// Largest number of digits a decimal exponent may add before the number is left as written.
 const MAX_SHIFT: i32 = 64;
 
-/// A point in time to the millisecond, and what the text said beyond it is rounded away.
+/// A point in time, rounded to the millisecond.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Instant {
     /// Milliseconds since 1970-01-01T00:00:00Z, leap seconds not counted.
@@ -22,9 +22,9 @@ impl Instant {
                 .all(|byte| byte.is_ascii_digit())
                 .then(|| part.parse().ok())?
         };
-        let stands = |at: usize, allowed: &[u8]| bytes.get(at).is_some_and(|byte| allowed.contains(byte));
+        let is_at = |at: usize, allowed: &[u8]| bytes.get(at).is_some_and(|byte| allowed.contains(byte));
         let marks = [(4, b"-" as &[u8]), (7, b"-"), (10, b"Tt"), (13, b":"), (16, b":")];
-        if !marks.iter().all(|(at, allowed)| stands(*at, allowed)) {
+        if !marks.iter().all(|(at, allowed)| is_at(*at, allowed)) {
             return None;
         }
         let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
@@ -47,7 +47,7 @@ impl Instant {
             millis = padded.get(..3)?.parse::<i64>().ok()? + i64::from(padded.as_bytes()[3] >= b'5');
             rest = &fraction[length..];
         }
-        let seconds = days_before(year, month, day) * 86_400 + hour * 3_600 + minute * 60 + second;
+        let seconds = days_from_civil(year, month, day) * 86_400 + hour * 3_600 + minute * 60 + second;
         Some(Self {
             millis: (seconds - offset_minutes(rest)? * 60) * 1_000 + millis,
         })
@@ -57,7 +57,7 @@ impl Instant {
     pub fn text(self) -> String {
         let days = self.millis.div_euclid(86_400_000);
         let rest = self.millis.rem_euclid(86_400_000);
-        let (year, month, day) = date_of(days);
+        let (year, month, day) = civil_from_days(days);
         let (hour, minute) = (rest / 3_600_000, rest / 60_000 % 60);
         let (second, milli) = (rest / 1_000 % 60, rest % 1_000);
         format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{milli:03}Z")
@@ -99,7 +99,7 @@ fn days_in(year: i64, month: i64) -> i64 {
 }
 
 /// Days from 1970-01-01 to a date of the Gregorian calendar.
-fn days_before(year: i64, month: i64, day: i64) -> i64 {
+fn days_from_civil(year: i64, month: i64, day: i64) -> i64 {
     let shifted = if month <= 2 { year - 1 } else { year };
     let era = shifted.div_euclid(400);
     let of_era = shifted.rem_euclid(400);
@@ -108,7 +108,7 @@ fn days_before(year: i64, month: i64, day: i64) -> i64 {
 }
 
 /// Year, month and day of a count of days from 1970-01-01.
-fn date_of(days: i64) -> (i64, i64, i64) {
+fn civil_from_days(days: i64) -> (i64, i64, i64) {
     let shifted = days + 719_468;
     let of_era = shifted.rem_euclid(146_097);
     let year_of_era = (of_era - of_era / 1_460 + of_era / 36_524 - of_era / 146_096) / 365;
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_brought_to_utc_and_milliseconds() {
+    fn normalises_times_to_utc_milliseconds() {
         for (given, expected) in [
             ("2020-03-04T11:00:30+01:00", "2020-03-04T10:00:30.000Z"),
             ("2005-04-03T20:33:31.116000-06:00", "2005-04-04T02:33:31.116Z"),
@@ -200,15 +200,15 @@ mod tests {
     }
 
     #[test]
-    fn days_and_dates_answer_each_other() {
+    fn days_and_dates_round_trip() {
         for days in (-800_000..2_900_000).step_by(97) {
-            let (year, month, day) = date_of(days);
-            assert_eq!(days_before(year, month, day), days);
+            let (year, month, day) = civil_from_days(days);
+            assert_eq!(days_from_civil(year, month, day), days);
         }
     }
 
     #[test]
-    fn numbers_lose_only_what_says_nothing() {
+    fn normalises_numbers_without_loss() {
         for (given, expected) in [
             ("452.0", "452"),
             ("26.10", "26.1"),

@@ -1,17 +1,17 @@
-//! Queries as partners send them.
+//! Validates EPCIS event queries from partners.
 //!
 //! Source: EPCIS 2.0, SimpleEventQuery, and the REST binding's query schema.
 
 use super::document::read_object;
-use super::error::{EpcisError, Expected, shown};
+use super::error::{EpcisError, Expected, truncated};
 use super::event::EventType;
 use super::json::Json;
 use super::normal::Instant;
 use super::validate::is_extension;
 
-/// What a parameter takes.
+/// The value type of a query parameter.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Takes {
+enum ParamType {
     Texts,
     EventTypes,
     Actions,
@@ -24,65 +24,65 @@ enum Takes {
     Context,
 }
 
-const PARAMETERS: [(&str, Takes); 55] = [
-    ("@context", Takes::Context),
-    ("eventType", Takes::EventTypes),
-    ("GE_eventTime", Takes::Time),
-    ("LT_eventTime", Takes::Time),
-    ("GE_recordTime", Takes::Time),
-    ("LT_recordTime", Takes::Time),
-    ("EQ_action", Takes::Actions),
-    ("EQ_bizStep", Takes::Texts),
-    ("EQ_disposition", Takes::Texts),
-    ("EQ_persistentDisposition_set", Takes::Texts),
-    ("EQ_persistentDisposition_unset", Takes::Texts),
-    ("EQ_readPoint", Takes::Texts),
-    ("WD_readPoint", Takes::Texts),
-    ("EQ_bizLocation", Takes::Texts),
-    ("WD_bizLocation", Takes::Texts),
-    ("EQ_transformationID", Takes::Texts),
-    ("MATCH_epc", Takes::Texts),
-    ("MATCH_parentID", Takes::Texts),
-    ("MATCH_inputEPC", Takes::Texts),
-    ("MATCH_outputEPC", Takes::Texts),
-    ("MATCH_anyEPC", Takes::Texts),
-    ("MATCH_epcClass", Takes::Texts),
-    ("MATCH_inputEPCClass", Takes::Texts),
-    ("MATCH_outputEPCClass", Takes::Texts),
-    ("MATCH_anyEPCClass", Takes::Texts),
-    ("EQ_quantity", Takes::Number),
-    ("GT_quantity", Takes::Number),
-    ("GE_quantity", Takes::Number),
-    ("LT_quantity", Takes::Number),
-    ("LE_quantity", Takes::Number),
-    ("EQ_eventID", Takes::Texts),
-    ("EXISTS_errorDeclaration", Takes::Flag),
-    ("GE_errorDeclarationTime", Takes::Time),
-    ("LT_errorDeclarationTime", Takes::Time),
-    ("EQ_errorReason", Takes::Texts),
-    ("EQ_correctiveEventID", Takes::Texts),
-    ("EXISTS_sensorElementList", Takes::Flag),
-    ("EQ_type", Takes::Texts),
-    ("EQ_deviceID", Takes::Texts),
-    ("EQ_dataProcessingMethod", Takes::Texts),
-    ("EQ_microorganism", Takes::Texts),
-    ("EQ_chemicalSubstance", Takes::Texts),
-    ("EQ_bizRules", Takes::Texts),
-    ("EQ_stringValue", Takes::Texts),
-    ("EQ_hexBinaryValue", Takes::Texts),
-    ("EQ_uriValue", Takes::Texts),
-    ("EQ_booleanValue", Takes::Flag),
-    ("orderBy", Takes::OneText),
-    ("orderDirection", Takes::Direction),
-    ("eventCountLimit", Takes::Count),
-    ("maxEventCount", Takes::Count),
-    ("perPage", Takes::Count),
-    ("nextPageToken", Takes::OneText),
-    ("GE_startTime", Takes::Time),
-    ("LT_endTime", Takes::Time),
+const PARAMETERS: [(&str, ParamType); 55] = [
+    ("@context", ParamType::Context),
+    ("eventType", ParamType::EventTypes),
+    ("GE_eventTime", ParamType::Time),
+    ("LT_eventTime", ParamType::Time),
+    ("GE_recordTime", ParamType::Time),
+    ("LT_recordTime", ParamType::Time),
+    ("EQ_action", ParamType::Actions),
+    ("EQ_bizStep", ParamType::Texts),
+    ("EQ_disposition", ParamType::Texts),
+    ("EQ_persistentDisposition_set", ParamType::Texts),
+    ("EQ_persistentDisposition_unset", ParamType::Texts),
+    ("EQ_readPoint", ParamType::Texts),
+    ("WD_readPoint", ParamType::Texts),
+    ("EQ_bizLocation", ParamType::Texts),
+    ("WD_bizLocation", ParamType::Texts),
+    ("EQ_transformationID", ParamType::Texts),
+    ("MATCH_epc", ParamType::Texts),
+    ("MATCH_parentID", ParamType::Texts),
+    ("MATCH_inputEPC", ParamType::Texts),
+    ("MATCH_outputEPC", ParamType::Texts),
+    ("MATCH_anyEPC", ParamType::Texts),
+    ("MATCH_epcClass", ParamType::Texts),
+    ("MATCH_inputEPCClass", ParamType::Texts),
+    ("MATCH_outputEPCClass", ParamType::Texts),
+    ("MATCH_anyEPCClass", ParamType::Texts),
+    ("EQ_quantity", ParamType::Number),
+    ("GT_quantity", ParamType::Number),
+    ("GE_quantity", ParamType::Number),
+    ("LT_quantity", ParamType::Number),
+    ("LE_quantity", ParamType::Number),
+    ("EQ_eventID", ParamType::Texts),
+    ("EXISTS_errorDeclaration", ParamType::Flag),
+    ("GE_errorDeclarationTime", ParamType::Time),
+    ("LT_errorDeclarationTime", ParamType::Time),
+    ("EQ_errorReason", ParamType::Texts),
+    ("EQ_correctiveEventID", ParamType::Texts),
+    ("EXISTS_sensorElementList", ParamType::Flag),
+    ("EQ_type", ParamType::Texts),
+    ("EQ_deviceID", ParamType::Texts),
+    ("EQ_dataProcessingMethod", ParamType::Texts),
+    ("EQ_microorganism", ParamType::Texts),
+    ("EQ_chemicalSubstance", ParamType::Texts),
+    ("EQ_bizRules", ParamType::Texts),
+    ("EQ_stringValue", ParamType::Texts),
+    ("EQ_hexBinaryValue", ParamType::Texts),
+    ("EQ_uriValue", ParamType::Texts),
+    ("EQ_booleanValue", ParamType::Flag),
+    ("orderBy", ParamType::OneText),
+    ("orderDirection", ParamType::Direction),
+    ("eventCountLimit", ParamType::Count),
+    ("maxEventCount", ParamType::Count),
+    ("perPage", ParamType::Count),
+    ("nextPageToken", ParamType::OneText),
+    ("GE_startTime", ParamType::Time),
+    ("LT_endTime", ParamType::Time),
 ];
 
-/// Families of parameters with a name of the document's own at the end.
+/// Prefixes of parameters that end in a user-defined name.
 const FAMILIES: [&str; 10] = [
     "EQ_bizTransaction_",
     "EQ_source_",
@@ -99,7 +99,7 @@ const FAMILIES: [&str; 10] = [
 /// Checks a query of at most `max_bytes`.
 ///
 /// # Errors
-/// Every parameter that is unknown or takes another value, with its name as path.
+/// Every parameter that is unknown or has an invalid value, with its name as path.
 pub fn check_query(bytes: &[u8], max_bytes: usize) -> Result<(), Vec<EpcisError>> {
     let json = read_object(bytes, max_bytes)?;
     let mut errors = Vec::new();
@@ -107,10 +107,10 @@ pub fn check_query(bytes: &[u8], max_bytes: usize) -> Result<(), Vec<EpcisError>
         let known = PARAMETERS
             .iter()
             .find(|(known, _)| known == name)
-            .map(|(_, takes)| *takes);
+            .map(|(_, param_type)| *param_type);
         let own = FAMILIES.iter().any(|family| name.starts_with(family)) || is_extension(name);
         match known {
-            Some(takes) => check(&format!("/{name}"), value, takes, &mut errors),
+            Some(param_type) => check(&format!("/{name}"), value, param_type, &mut errors),
             None if own => {}
             None => errors.push(error(&format!("/{name}"), value, Expected::QueryParameter)),
         }
@@ -118,7 +118,7 @@ pub fn check_query(bytes: &[u8], max_bytes: usize) -> Result<(), Vec<EpcisError>
     if errors.is_empty() { Ok(()) } else { Err(errors) }
 }
 
-fn check(path: &str, value: &Json, takes: Takes, errors: &mut Vec<EpcisError>) {
+fn check(path: &str, value: &Json, param_type: ParamType, errors: &mut Vec<EpcisError>) {
     let all = |errors: &mut Vec<EpcisError>, expected: Expected, allowed: fn(&str) -> bool| {
         let Json::Array(elements) = value else {
             errors.push(error(path, value, Expected::Array));
@@ -130,28 +130,28 @@ fn check(path: &str, value: &Json, takes: Takes, errors: &mut Vec<EpcisError>) {
             }
         }
     };
-    let fault = match takes {
-        Takes::Texts => return all(errors, Expected::Text, |_| true),
-        Takes::EventTypes => return all(errors, Expected::EventType, |text| EventType::of(text).is_some()),
-        Takes::Actions => {
+    let fault = match param_type {
+        ParamType::Texts => return all(errors, Expected::Text, |_| true),
+        ParamType::EventTypes => return all(errors, Expected::EventType, |text| EventType::from_name(text).is_some()),
+        ParamType::Actions => {
             return all(errors, Expected::Action, |text| {
                 matches!(text, "ADD" | "OBSERVE" | "DELETE")
             });
         }
-        Takes::Time => value
+        ParamType::Time => value
             .text()
             .and_then(Instant::parse)
             .is_none()
             .then_some(Expected::DateTime),
-        Takes::Number => (!matches!(value, Json::Number(_))).then_some(Expected::Number),
-        Takes::Count => {
+        ParamType::Number => (!matches!(value, Json::Number(_))).then_some(Expected::Number),
+        ParamType::Count => {
             let count = matches!(value, Json::Number(text) if text.parse::<u64>().is_ok_and(|count| count > 0));
             (!count).then_some(Expected::Count)
         }
-        Takes::OneText => value.text().is_none().then_some(Expected::Text),
-        Takes::Direction => (!matches!(value.text(), Some("ASC" | "DESC"))).then_some(Expected::Direction),
-        Takes::Flag => (!matches!(value, Json::Bool(_))).then_some(Expected::Boolean),
-        Takes::Context => matches!(value, Json::Null | Json::Bool(_) | Json::Number(_)).then_some(Expected::Text),
+        ParamType::OneText => value.text().is_none().then_some(Expected::Text),
+        ParamType::Direction => (!matches!(value.text(), Some("ASC" | "DESC"))).then_some(Expected::Direction),
+        ParamType::Flag => (!matches!(value, Json::Bool(_))).then_some(Expected::Boolean),
+        ParamType::Context => matches!(value, Json::Null | Json::Bool(_) | Json::Number(_)).then_some(Expected::Text),
     };
     if let Some(expected) = fault {
         errors.push(error(path, value, expected));
@@ -167,7 +167,7 @@ fn error(path: &str, value: &Json, expected: Expected) -> EpcisError {
     EpcisError {
         event_index: None,
         path: path.to_owned(),
-        value: shown(&text),
+        value: truncated(&text),
         expected,
     }
 }

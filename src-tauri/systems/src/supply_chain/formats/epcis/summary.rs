@@ -1,4 +1,4 @@
-//! What an importer needs of an event, in plain terms.
+//! Flattens an EPCIS event into the normalised fields that an importer needs.
 
 use serde::Serialize;
 
@@ -36,13 +36,13 @@ pub struct Quantity {
 /// A business document an event refers to.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct BizTransaction {
-    /// The CBV word of its kind, or a URI.
+    /// Its type: a CBV term or a URI.
     pub kind: Option<String>,
     /// Its identifier.
     pub id: EpcRef,
 }
 
-/// An event in plain terms.
+/// The normalised fields of an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EventSummary {
     /// The event's type.
@@ -55,9 +55,9 @@ pub struct EventSummary {
     pub time_zone: String,
     /// `ADD`, `OBSERVE`, `DELETE`; `None` for transformations.
     pub action: Option<String>,
-    /// CBV word or URI.
+    /// CBV term or URI.
     pub biz_step: Option<String>,
-    /// CBV word or URI.
+    /// CBV term or URI.
     pub disposition: Option<String>,
     /// Where it was seen.
     pub read_point: Option<EpcRef>,
@@ -67,13 +67,13 @@ pub struct EventSummary {
     pub epcs: Vec<EpcRef>,
     /// The goods by class: `quantityList` or `childQuantityList`.
     pub quantities: Vec<Quantity>,
-    /// What went into a transformation, by identifier.
+    /// Transformation inputs by identifier.
     pub inputs: Vec<EpcRef>,
-    /// What went into a transformation, by class.
+    /// Transformation inputs by class.
     pub input_quantities: Vec<Quantity>,
-    /// What came out of a transformation, by identifier.
+    /// Transformation outputs by identifier.
     pub outputs: Vec<EpcRef>,
-    /// What came out of a transformation, by class.
+    /// Transformation outputs by class.
     pub output_quantities: Vec<Quantity>,
     /// The pallet, container or asset the goods were put into.
     pub parent: Option<EpcRef>,
@@ -83,15 +83,15 @@ pub struct EventSummary {
     pub sources: Vec<(String, EpcRef)>,
     /// Destinations, as pairs of type and identifier.
     pub destinations: Vec<(String, EpcRef)>,
-    /// Whether the event takes back an earlier one.
+    /// Whether the event retracts an earlier one.
     pub declares_error: bool,
     /// Everything not named above as JSON text: extensions, `ilmd`, sensor elements, persistent disposition and
     /// certificates; names sorted, numbers as strings. Empty when there is nothing.
     pub extensions: String,
 }
 
-/// Members the summary names itself, or that say nothing about the goods.
-const NAMED: [&str; 24] = [
+/// Members that have their own summary field or carry no information about the goods.
+const SUMMARISED_MEMBERS: [&str; 24] = [
     "@context",
     "type",
     "eventID",
@@ -118,37 +118,41 @@ const NAMED: [&str; 24] = [
     "comment",
 ];
 
-/// The event in plain terms; `context` is that of its document.
+/// Summarises an event; `context` is that of its document.
 pub fn summary(event: &Event, context: &Context) -> EventSummary {
     let context = context.within(event.json());
-    let of = Reader {
+    let reader = Reader {
         json: event.json(),
         context: &context,
     };
-    let given = of.text("eventTime").unwrap_or_default();
-    let either = |first: &str, second: &str| of.refs(first).into_iter().chain(of.refs(second)).collect();
+    let given = reader.text("eventTime").unwrap_or_default();
+    let either = |first: &str, second: &str| reader.refs(first).into_iter().chain(reader.refs(second)).collect();
     EventSummary {
         event_type: event.event_type(),
-        event_id: of.text("eventID"),
+        event_id: reader.text("eventID"),
         time: Instant::parse(&given).map_or(given, Instant::text),
-        time_zone: of.text("eventTimeZoneOffset").unwrap_or_default(),
-        action: of.text("action"),
-        biz_step: of.word("bizStep", Vocabulary::BizStep),
-        disposition: of.word("disposition", Vocabulary::Disposition),
-        read_point: of.place("readPoint"),
-        biz_location: of.place("bizLocation"),
+        time_zone: reader.text("eventTimeZoneOffset").unwrap_or_default(),
+        action: reader.text("action"),
+        biz_step: reader.term("bizStep", Vocabulary::BizStep),
+        disposition: reader.term("disposition", Vocabulary::Disposition),
+        read_point: reader.place("readPoint"),
+        biz_location: reader.place("bizLocation"),
         epcs: either("epcList", "childEPCs"),
-        quantities: [of.quantities("quantityList"), of.quantities("childQuantityList")].concat(),
-        inputs: of.refs("inputEPCList"),
-        input_quantities: of.quantities("inputQuantityList"),
-        outputs: of.refs("outputEPCList"),
-        output_quantities: of.quantities("outputQuantityList"),
-        parent: of.text("parentID").map(|given| of.epc(given)),
-        biz_transactions: of.transactions(),
-        sources: of.parties("sourceList", "source"),
-        destinations: of.parties("destinationList", "destination"),
+        quantities: [
+            reader.quantities("quantityList"),
+            reader.quantities("childQuantityList"),
+        ]
+        .concat(),
+        inputs: reader.refs("inputEPCList"),
+        input_quantities: reader.quantities("inputQuantityList"),
+        outputs: reader.refs("outputEPCList"),
+        output_quantities: reader.quantities("outputQuantityList"),
+        parent: reader.text("parentID").map(|given| reader.epc(given)),
+        biz_transactions: reader.transactions(),
+        sources: reader.parties("sourceList", "source"),
+        destinations: reader.parties("destinationList", "destination"),
         declares_error: event.json().get("errorDeclaration").is_some(),
-        extensions: of.extensions(),
+        extensions: reader.extensions(),
     }
 }
 
@@ -169,9 +173,9 @@ impl Reader<'_> {
         self.json.get(name).map(Json::elements).unwrap_or_default()
     }
 
-    /// A CBV word whether it came bare, compact, as web address or as URN; other URIs in full.
-    fn word(&self, name: &str, words: Vocabulary) -> Option<String> {
-        self.text(name).map(|text| bare(&text, self.context, words))
+    /// The bare CBV term, whether given bare, compact, as URL or as URN; other URIs in full.
+    fn term(&self, name: &str, vocabulary: Vocabulary) -> Option<String> {
+        self.text(name).map(|text| bare_term(&text, self.context, vocabulary))
     }
 
     fn epc(&self, given: String) -> EpcRef {
@@ -229,7 +233,7 @@ impl Reader<'_> {
             let kind = json.get("type").and_then(Json::text);
             let id = self.epc(json.get("bizTransaction")?.text()?.trim().to_owned());
             Some(BizTransaction {
-                kind: kind.map(|kind| bare(kind, self.context, Vocabulary::BizTransaction)),
+                kind: kind.map(|kind| bare_term(kind, self.context, Vocabulary::BizTransaction)),
                 id,
             })
         };
@@ -238,7 +242,7 @@ impl Reader<'_> {
 
     fn parties(&self, list: &str, member: &str) -> Vec<(String, EpcRef)> {
         let element = |json: &Json| {
-            let kind = bare(json.get("type")?.text()?, self.context, Vocabulary::SourceDestination);
+            let kind = bare_term(json.get("type")?.text()?, self.context, Vocabulary::SourceDestination);
             Some((kind, self.epc(json.get(member)?.text()?.trim().to_owned())))
         };
         self.list(list).iter().filter_map(element).collect()
@@ -248,7 +252,7 @@ impl Reader<'_> {
     fn extensions(&self) -> String {
         let mut rest: Vec<(String, Json)> = Vec::new();
         for (name, value) in self.json.members() {
-            if !NAMED.contains(&name.as_str()) {
+            if !SUMMARISED_MEMBERS.contains(&name.as_str()) {
                 rest.push((name.clone(), value.clone()));
             } else if matches!(name.as_str(), "readPoint" | "bizLocation") {
                 let more: Vec<_> = value
@@ -264,26 +268,31 @@ impl Reader<'_> {
         }
         let mut out = String::new();
         if !rest.is_empty() {
-            settled(&Json::Object(rest), self.context, false).write(&mut out);
+            normalise_json(&Json::Object(rest), self.context, false).write(&mut out);
         }
         out
     }
 }
 
-fn bare(text: &str, context: &Context, words: Vocabulary) -> String {
+fn bare_term(text: &str, context: &Context, vocabulary: Vocabulary) -> String {
     let expanded = context.expand(text.trim());
-    words.bare(&expanded).map_or(expanded.clone(), str::to_owned)
+    vocabulary.bare(&expanded).map_or(expanded.clone(), str::to_owned)
 }
 
 /// Names expanded and sorted, numbers as strings in decimal form.
-fn settled(value: &Json, context: &Context, inner: bool) -> Json {
+fn normalise_json(value: &Json, context: &Context, inner: bool) -> Json {
     match value {
         Json::Number(text) => Json::String(decimal(text).unwrap_or_else(|| text.clone())),
-        Json::Array(elements) => Json::Array(elements.iter().map(|element| settled(element, context, true)).collect()),
+        Json::Array(elements) => Json::Array(
+            elements
+                .iter()
+                .map(|element| normalise_json(element, context, true))
+                .collect(),
+        ),
         Json::Object(members) => {
-            let kept = members.iter().filter(|(name, _)| !(inner && name == "@context"));
-            let mut members: Vec<(String, Json)> = kept
-                .map(|(name, value)| (context.expand(name), settled(value, context, true)))
+            let retained = members.iter().filter(|(name, _)| !(inner && name == "@context"));
+            let mut members: Vec<(String, Json)> = retained
+                .map(|(name, value)| (context.expand(name), normalise_json(value, context, true)))
                 .collect();
             members.sort_by(|(one, _), (other, _)| one.cmp(other));
             Json::Object(members)
@@ -307,15 +316,15 @@ mod tests {
         "sourceList":[{"type":"owning_party","source":"urn:epc:id:pgln:4000001.00000"}],
         "ilmd":{"own:z":1.20,"own:a":[true,null]},"own:deep":{"plain":{"b":1e2,"a":"x"}}}"#;
 
-    fn one() -> (EpcisDocument, EventSummary) {
+    fn parse_fixture() -> (EpcisDocument, EventSummary) {
         let document = parse(TEXT.as_bytes(), 10_000).unwrap();
         let plain = summary(&document.events()[0], document.context());
         (document, plain)
     }
 
     #[test]
-    fn words_keys_and_amounts_are_plain() {
-        let (_, plain) = one();
+    fn normalises_terms_keys_and_amounts() {
+        let (_, plain) = parse_fixture();
         assert_eq!(
             (plain.event_type, plain.time.as_str()),
             (EventType::Object, "2026-03-04T03:00:30.000Z")
@@ -338,21 +347,21 @@ mod tests {
     }
 
     #[test]
-    fn nothing_else_is_lost_and_numbers_become_text() {
+    fn preserves_extensions_with_numbers_as_text() {
         assert_eq!(
-            one().1.extensions,
+            parse_fixture().1.extensions,
             r#"{"https://own.example/deep":{"plain":{"a":"x","b":"100"}},"ilmd":{"https://own.example/a":[true,null],"https://own.example/z":"1.2"},"readPoint":{"https://own.example/gate":"7"}}"#
         );
     }
 
     #[test]
-    fn a_document_of_our_own_is_read_back() {
-        let (single, _) = one();
+    fn written_document_round_trips() {
+        let (single, _) = parse_fixture();
         let namespaces = [("own", "https://own.example/")];
-        let ours = EpcisDocument::capture("2026-03-05T00:00:00Z", &namespaces, single.events().to_vec()).unwrap();
-        let text = write(&ours);
+        let exported = EpcisDocument::capture("2026-03-05T00:00:00Z", &namespaces, single.events().to_vec()).unwrap();
+        let text = write(&exported);
         let again = parse(text.as_bytes(), 10_000).unwrap();
-        assert_eq!(again, ours);
+        assert_eq!(again, exported);
         let hash = |document: &EpcisDocument| event_hash(&document.events()[0], document.context());
         assert_eq!(hash(&again), hash(&single));
         assert!(text.contains("\"quantity\":1.50"), "numbers keep their digits: {text}");

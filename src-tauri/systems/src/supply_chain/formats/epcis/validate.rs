@@ -1,15 +1,15 @@
-//! The rules an event must keep.
+//! Validates an EPCIS event against the standard's schema.
 //!
 //! Source: the event types of EPCIS 2.0 and the EPCIS 2.0 JSON schema; stricter in one place: members without namespace that
 //! the standard does not know are refused everywhere except inside extensions.
 
-use super::error::{EpcisError, Expected, shown};
+use super::error::{EpcisError, Expected, truncated};
 use super::event::EventType;
 use super::json::Json;
 use super::normal::{Instant, decimal, zone_minutes};
 use super::vocabulary::Vocabulary;
 
-/// What a member must hold.
+/// The constraint on a member's value.
 #[derive(Clone, Copy)]
 enum Rule {
     Any,
@@ -20,9 +20,9 @@ enum Rule {
     Time,
     Zone,
     Action,
-    Word(Vocabulary, Expected),
-    /// A word or a list of them.
-    Words(Vocabulary, Expected),
+    Term(Vocabulary, Expected),
+    /// A vocabulary term or a list of them.
+    Terms(Vocabulary, Expected),
     Number,
     Bool,
     Hex,
@@ -36,10 +36,10 @@ enum Rule {
     Ilmd,
 }
 
-const DISPOSITION: Rule = Rule::Word(Vocabulary::Disposition, Expected::Disposition);
-const DISPOSITIONS: Rule = Rule::Words(Vocabulary::Disposition, Expected::Disposition);
-const PARTY_TYPE: Rule = Rule::Word(Vocabulary::SourceDestination, Expected::SourceDestinationType);
-const TRANSACTION_TYPE: Rule = Rule::Word(Vocabulary::BizTransaction, Expected::BizTransactionType);
+const DISPOSITION: Rule = Rule::Term(Vocabulary::Disposition, Expected::Disposition);
+const DISPOSITIONS: Rule = Rule::Terms(Vocabulary::Disposition, Expected::Disposition);
+const PARTY_TYPE: Rule = Rule::Term(Vocabulary::SourceDestination, Expected::SourceDestinationType);
+const TRANSACTION_TYPE: Rule = Rule::Term(Vocabulary::BizTransaction, Expected::BizTransactionType);
 const PLACE: Rule = Rule::Object(&[("id", Rule::Uri)], &["id"], true);
 const QUANTITIES: Rule = Rule::Objects(
     &[("epcClass", Rule::Uri), ("quantity", Rule::Number), ("uom", Rule::Unit)],
@@ -50,7 +50,7 @@ const QUANTITIES: Rule = Rule::Objects(
 const ERROR_DECLARATION: Rule = Rule::Object(
     &[
         ("declarationTime", Rule::Time),
-        ("reason", Rule::Word(Vocabulary::ErrorReason, Expected::ErrorReason)),
+        ("reason", Rule::Term(Vocabulary::ErrorReason, Expected::ErrorReason)),
         ("correctiveEventIDs", Rule::Uris),
     ],
     &["declarationTime"],
@@ -75,8 +75,8 @@ const METADATA: Rule = Rule::Object(
 /// `bizRules` belongs to the metadata, but published documents carry it in reports, too.
 const REPORTS: Rule = Rule::Objects(
     &[
-        ("type", Rule::Word(Vocabulary::Measurement, Expected::MeasurementType)),
-        ("exception", Rule::Word(Vocabulary::Alert, Expected::AlertType)),
+        ("type", Rule::Term(Vocabulary::Measurement, Expected::MeasurementType)),
+        ("exception", Rule::Term(Vocabulary::Alert, Expected::AlertType)),
         ("deviceID", Rule::Uri),
         ("deviceMetadata", Rule::Uri),
         ("rawData", Rule::Uri),
@@ -87,7 +87,7 @@ const REPORTS: Rule = Rule::Objects(
         ("chemicalSubstance", Rule::Uri),
         ("coordinateReferenceSystem", Rule::Uri),
         ("value", Rule::Number),
-        ("component", Rule::Word(Vocabulary::Component, Expected::Component)),
+        ("component", Rule::Term(Vocabulary::Component, Expected::Component)),
         ("stringValue", Rule::Text),
         ("booleanValue", Rule::Bool),
         ("hexBinaryValue", Rule::Hex),
@@ -114,7 +114,7 @@ const COMMON: [(&str, Rule); 17] = [
     ("eventID", Rule::Uri),
     ("certificationInfo", Rule::UriOrUris),
     ("errorDeclaration", ERROR_DECLARATION),
-    ("bizStep", Rule::Word(Vocabulary::BizStep, Expected::BizStep)),
+    ("bizStep", Rule::Term(Vocabulary::BizStep, Expected::BizStep)),
     ("disposition", DISPOSITION),
     (
         "persistentDisposition",
@@ -187,19 +187,19 @@ const TRANSFORMATION: [(&str, Rule); 6] = [
     ("ilmd", Rule::Ilmd),
 ];
 
-/// Checks one event and tells its type.
+/// Validates one event and returns its type.
 pub(super) fn event(json: &Json, index: Option<usize>) -> Result<EventType, Vec<EpcisError>> {
-    let mut check = Check {
+    let mut check = EventValidator {
         index,
         path: String::new(),
         errors: Vec::new(),
     };
     if !matches!(json, Json::Object(_)) {
-        check.refuse(json, Expected::Object);
+        check.reject(json, Expected::Object);
         return Err(check.errors);
     }
-    let Some(event_type) = json.get("type").and_then(Json::text).and_then(EventType::of) else {
-        check.member(json, "type", Expected::EventType);
+    let Some(event_type) = json.get("type").and_then(Json::text).and_then(EventType::from_name) else {
+        check.reject_member(json, "type", Expected::EventType);
         return Err(check.errors);
     };
     let own: &[(&str, Rule)] = match event_type {
@@ -242,14 +242,14 @@ pub(super) fn is_extension(name: &str) -> bool {
         .is_some_and(|(prefix, local)| !prefix.is_empty() && !local.is_empty())
 }
 
-struct Check {
+struct EventValidator {
     index: Option<usize>,
     path: String,
     errors: Vec<EpcisError>,
 }
 
-impl Check {
-    fn refuse(&mut self, value: &Json, expected: Expected) {
+impl EventValidator {
+    fn reject(&mut self, value: &Json, expected: Expected) {
         let mut text = String::new();
         match value {
             Json::String(given) => text.clone_from(given),
@@ -261,15 +261,15 @@ impl Check {
         self.errors.push(EpcisError {
             event_index,
             path,
-            value: shown(&text),
+            value: truncated(&text),
             expected,
         });
     }
 
-    /// Refuses a member that is wrong or missing.
-    fn member(&mut self, object: &Json, name: &str, expected: Expected) {
+    /// Reports a member as invalid or missing.
+    fn reject_member(&mut self, object: &Json, name: &str, expected: Expected) {
         self.inside(name, |check| match object.get(name) {
-            Some(value) => check.refuse(value, expected),
+            Some(value) => check.reject(value, expected),
             None => check.missing(expected),
         });
     }
@@ -297,7 +297,7 @@ impl Check {
         for names in required {
             let first = names.split('|').next().unwrap_or(names);
             if !names.split('|').any(|name| object.get(name).is_some()) {
-                self.member(object, first, Expected::Member);
+                self.reject_member(object, first, Expected::Member);
             }
         }
         for (name, value) in object.members() {
@@ -308,7 +308,7 @@ impl Check {
             self.inside(name, |check| match rule {
                 Some((_, rule)) => check.value(value, *rule),
                 None if open && is_extension(name) => {}
-                None => check.refuse(value, Expected::KnownMember),
+                None => check.reject(value, Expected::KnownMember),
             });
         }
     }
@@ -325,21 +325,21 @@ impl Check {
             Rule::Action => self.text(value, Expected::Action, |text| {
                 matches!(text, "ADD" | "OBSERVE" | "DELETE")
             }),
-            Rule::Word(words, expected) => {
-                self.text(value, expected, |text| words.contains(text) || is_uri(text));
+            Rule::Term(vocabulary, expected) => {
+                self.text(value, expected, |text| vocabulary.contains(text) || is_uri(text));
             }
-            Rule::Words(words, expected) if matches!(value, Json::Array(_)) => {
-                self.list(value, Rule::Word(words, expected));
+            Rule::Terms(vocabulary, expected) if matches!(value, Json::Array(_)) => {
+                self.list(value, Rule::Term(vocabulary, expected));
             }
-            Rule::Words(words, expected) => self.value(value, Rule::Word(words, expected)),
+            Rule::Terms(vocabulary, expected) => self.value(value, Rule::Term(vocabulary, expected)),
             Rule::Number => {
                 if !matches!(value, Json::Number(text) if decimal(text).is_some()) {
-                    self.refuse(value, Expected::Number);
+                    self.reject(value, Expected::Number);
                 }
             }
             Rule::Bool => {
                 if !matches!(value, Json::Bool(_)) {
-                    self.refuse(value, Expected::Boolean);
+                    self.reject(value, Expected::Boolean);
                 }
             }
             Rule::Hex => self.text(value, Expected::HexBinary, |text| {
@@ -351,25 +351,25 @@ impl Check {
             }),
             Rule::Object(members, required, open) => match value {
                 Json::Object(_) => self.members(value, &[members], required, open),
-                other => self.refuse(other, Expected::Object),
+                other => self.reject(other, Expected::Object),
             },
             Rule::Objects(members, required, open) => self.list(value, Rule::Object(members, required, open)),
             Rule::Ilmd => match value {
                 Json::Object(_) => self.members(value, &[], &[], true),
-                other => self.refuse(other, Expected::Object),
+                other => self.reject(other, Expected::Object),
             },
         }
     }
 
     fn text(&mut self, value: &Json, expected: Expected, allowed: impl Fn(&str) -> bool) {
         if !value.text().is_some_and(allowed) {
-            self.refuse(value, expected);
+            self.reject(value, expected);
         }
     }
 
     fn list(&mut self, value: &Json, rule: Rule) {
         let Json::Array(elements) = value else {
-            self.refuse(value, Expected::Array);
+            self.reject(value, Expected::Array);
             return;
         };
         for (place, element) in elements.iter().enumerate() {
@@ -377,7 +377,8 @@ impl Check {
         }
     }
 
-    /// What each event type must name, and where `ilmd` may stand (EPCIS 2.0, sections 7.4.2 to 7.4.7).
+    /// Checks the goods that each event type must name, and where `ilmd` is allowed (EPCIS 2.0, sections 7.4.2 to
+    /// 7.4.7).
     fn goods(&mut self, json: &Json, event_type: EventType) {
         let filled = |name: &str| json.get(name).is_some_and(|list| !list.elements().is_empty());
         let action = json.get("action").and_then(Json::text);
@@ -407,16 +408,16 @@ impl Check {
             }
         };
         if !named {
-            self.member(json, place, Expected::Goods);
+            self.reject_member(json, place, Expected::Goods);
         }
         if event_type == EventType::Transaction
             && json.get("bizTransactionList").is_some()
             && !filled("bizTransactionList")
         {
-            self.member(json, "bizTransactionList", Expected::FilledArray);
+            self.reject_member(json, "bizTransactionList", Expected::FilledArray);
         }
         if event_type == EventType::Object && json.get("ilmd").is_some() && action.is_some_and(|a| a != "ADD") {
-            self.member(json, "ilmd", Expected::NoIlmd);
+            self.reject_member(json, "ilmd", Expected::NoIlmd);
         }
     }
 }

@@ -1,10 +1,10 @@
-//! The closed word lists of the Core Business Vocabulary and where their words live on the web.
+//! The term lists of the Core Business Vocabulary and their URLs.
 //!
 //! Source: GS1 CBV 2.0 (June 2022): business steps, dispositions, business transaction types, source and destination types,
 //! error reasons, sensor properties, components, alerts; EPCIS 2.0 JSON schema. The measurement types are the terms of the GS1 web vocabulary, which grows: the last ones of the list were
 //! added there after CBV 2.0.
 
-/// A word list of the standard.
+/// A term list of the standard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Vocabulary {
     /// `bizStep`.
@@ -51,7 +51,7 @@ const MEASUREMENTS: &str = "AbsoluteHumidity AbsorbedDose AbsorbedDoseRate Accel
     EffectiveDoseRate Molar_concentration";
 
 impl Vocabulary {
-    fn words(self) -> &'static str {
+    fn terms(self) -> &'static str {
         match self {
             Vocabulary::BizStep => BIZ_STEPS,
             Vocabulary::Disposition => DISPOSITIONS,
@@ -67,7 +67,7 @@ impl Vocabulary {
         }
     }
 
-    /// What stands before the bare word in its web address.
+    /// The URL prefix of this list's terms.
     fn base(self) -> &'static str {
         match self {
             Vocabulary::BizStep => "https://ref.gs1.org/cbv/BizStep-",
@@ -80,17 +80,17 @@ impl Vocabulary {
         }
     }
 
-    /// Whether `word` is a bare word of this list.
-    pub fn contains(self, word: &str) -> bool {
-        self.words().split_ascii_whitespace().any(|known| known == word)
+    /// Whether `term` is a bare term of this list.
+    pub fn contains(self, term: &str) -> bool {
+        self.terms().split_ascii_whitespace().any(|known| known == term)
     }
 
-    /// The web address of a bare word; `None` for a word that is not in the list.
-    pub fn address(self, word: &str) -> Option<String> {
-        self.contains(word).then(|| format!("{}{word}", self.base()))
+    /// The URL of a bare term; `None` if it is not in the list.
+    pub fn address(self, term: &str) -> Option<String> {
+        self.contains(term).then(|| format!("{}{term}", self.base()))
     }
 
-    /// The bare word of a web address or CBV URN of this list; `None` for other texts.
+    /// The bare term of a URL or CBV URN of this list; `None` for other texts.
     pub fn bare(self, uri: &str) -> Option<&str> {
         let urn = match self {
             Vocabulary::BizStep => "urn:epcglobal:cbv:bizstep:",
@@ -100,15 +100,15 @@ impl Vocabulary {
             Vocabulary::ErrorReason => "urn:epcglobal:cbv:er:",
             Vocabulary::Component | Vocabulary::Measurement | Vocabulary::Alert => self.base(),
         };
-        let word = uri.strip_prefix(self.base()).or_else(|| uri.strip_prefix(urn))?;
-        self.contains(word).then_some(word)
+        let term = uri.strip_prefix(self.base()).or_else(|| uri.strip_prefix(urn))?;
+        self.contains(term).then_some(term)
     }
 }
 
-/// The web address of a CBV word given as URN (CBV 1.x); `None` for other texts.
+/// The URL of a CBV term given as a URN (CBV 1.x); `None` for other texts.
 pub fn web_address(urn: &str) -> Option<String> {
     let rest = urn.strip_prefix("urn:epcglobal:cbv:")?;
-    let (list, word) = rest.split_once(':')?;
+    let (list, term) = rest.split_once(':')?;
     let list = match list {
         "bizstep" => "BizStep",
         "disp" => "Disp",
@@ -117,7 +117,7 @@ pub fn web_address(urn: &str) -> Option<String> {
         "er" => "ER",
         _ => return None,
     };
-    Some(format!("https://ref.gs1.org/cbv/{list}-{word}"))
+    Some(format!("https://ref.gs1.org/cbv/{list}-{term}"))
 }
 
 #[cfg(test)]
@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_and_addresses_answer_each_other() {
+    fn terms_and_urls_round_trip() {
         for list in [
             Vocabulary::BizStep,
             Vocabulary::Disposition,
@@ -136,8 +136,8 @@ mod tests {
             Vocabulary::Measurement,
             Vocabulary::Alert,
         ] {
-            for word in list.words().split_ascii_whitespace() {
-                assert_eq!(list.bare(&list.address(word).unwrap()), Some(word));
+            for term in list.terms().split_ascii_whitespace() {
+                assert_eq!(list.bare(&list.address(term).unwrap()), Some(term));
             }
             assert_eq!(list.address("no_such_word"), None);
         }
