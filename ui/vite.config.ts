@@ -1,3 +1,5 @@
+// Vite and Vitest configuration of the desktop UI.
+
 import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import react from "@vitejs/plugin-react";
@@ -5,10 +7,10 @@ import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 
 /**
- * Removes what an earlier build of the program left, and only that: `verify.html` in the same folder comes from a build of its own
- * (`vite.verify.config.ts`) and outlives this one.
+ * Removes only the assets of the previous app build. `verify.html` in the same folder comes from a separate build
+ * (`vite.verify.config.ts`) and must survive.
  */
-function emptyOwn(): Plugin {
+function cleanAssets(): Plugin {
   let assets = "";
   return {
     name: "sealroad-empty-own",
@@ -23,11 +25,11 @@ function emptyOwn(): Plugin {
 }
 
 /**
- * Writes letters beyond ASCII as escapes where that makes a file smaller in memory: one such letter, and the engine holds every letter of
- * the file in two bytes.
+ * Escapes non-ASCII characters where that saves memory: a single one makes the engine store the whole file at two bytes
+ * per character.
  */
-function narrow(): Plugin {
-  const escaped = (letter: string) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
+function escapeNonAscii(): Plugin {
+  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
   return {
     name: "sealroad-narrow",
     apply: "build",
@@ -41,10 +43,11 @@ function narrow(): Plugin {
   };
 }
 
-// The window and `sealroad serve` both load these files from disk: paths stay relative, nothing comes from elsewhere.
+// The window and `sealroad serve` both load these files from disk, so paths are relative and nothing is loaded from
+// elsewhere.
 export default defineConfig({
   base: "./",
-  plugins: [react(), emptyOwn(), narrow()],
+  plugins: [react(), cleanAssets(), escapeNonAscii()],
   server: { host: "127.0.0.1", port: 1420, strictPort: true, fs: { allow: [".", "../assets/reference"] } },
   build: {
     outDir: "dist",
@@ -53,7 +56,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
   },
   test: {
-    // These only end a test that hangs: beside the other suites a test takes four times as long as alone.
+    // These timeouts only catch hangs: a test takes four times as long when other suites run in parallel.
     testTimeout: 90_000,
     expect: { poll: { timeout: 20_000 } },
     css: false,
@@ -68,7 +71,7 @@ export default defineConfig({
           setupFiles: ["src/app/test-setup.ts"],
         },
       },
-      // The verifier knows neither window nor screens.
+      // The verifier's tests need no window or app setup.
       { extends: true, test: { name: "verify", environment: "node", include: ["src/verify/**/*.test.ts"] } },
     ],
   },

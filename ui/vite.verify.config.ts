@@ -1,16 +1,18 @@
+// Vite configuration of the standalone verifier, built as a single HTML file or as a Node script.
+
 import { createHash } from "node:crypto";
 import { defineConfig, type Plugin } from "vite";
 
-/** Content Security Policy source of one inline text. */
-function sourceOf(text: string): string {
+/** The Content Security Policy hash source of an inline script or style. */
+function cspHashSource(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }
 
 /**
- * Puts script and style into the page, so that it is one file that works from disk, and forbids it by a policy to
- * load or send anything else.
+ * Inlines the script and style so that the page is one file that works from disk, with a policy that forbids loading or
+ * sending anything else.
  */
-function oneFile(): Plugin {
+function singleFilePlugin(): Plugin {
   return {
     name: "sealroad-one-file",
     enforce: "post",
@@ -26,17 +28,17 @@ function oneFile(): Plugin {
       const page = bundle["verify.html"];
       if (page?.type !== "asset") throw new Error("verify.html was not built");
       if (scripts.length !== 1) throw new Error(`one script was expected, not ${scripts.length}`);
-      page.source = inlined(String(page.source), scripts.join(""), styles.join(""));
+      page.source = inlineAssets(String(page.source), scripts.join(""), styles.join(""));
     },
   };
 }
 
-function inlined(page: string, script: string, style: string): string {
-  const policy = `default-src 'none'; img-src data:; script-src ${sourceOf(script)}; style-src ${sourceOf(style)}; base-uri 'none'; form-action 'none'`;
+function inlineAssets(page: string, script: string, style: string): string {
+  const policy = `default-src 'none'; img-src data:; script-src ${cspHashSource(script)}; style-src ${cspHashSource(style)}; base-uri 'none'; form-action 'none'`;
   const bare = page
     .replace(/\s*<script\b[^>]*src=[^>]*><\/script>/g, "")
     .replace(/\s*<link\b[^>]*rel="(?:stylesheet|modulepreload)"[^>]*>/g, "");
-  // Replacements as functions: `$` in a script must stay what it is.
+  // Use replacer functions so that `$` in the script is not treated as a pattern.
   return bare
     .replace(
       /(<meta charset[^>]*>)/,
@@ -54,7 +56,7 @@ export default defineConfig(({ mode }) =>
         ssr: { noExternal: true },
       }
     : {
-        plugins: [oneFile()],
+        plugins: [singleFilePlugin()],
         build: {
           outDir: "dist",
           emptyOutDir: false,

@@ -1,13 +1,15 @@
-import { createRoot } from "react-dom/client";
-import { newClient } from "./api/hooks";
-import { App } from "./app/App";
-import { languageFor, learn } from "./app/i18n";
-import { learnLetters } from "./app/letters";
+// Entry point of the UI: loads fonts and translations, then mounts the app.
 
-async function begin(root: HTMLElement): Promise<void> {
-  await Promise.all([learnLetters(), learn(languageFor("system"))]);
-  createRoot(root).render(<App client={newClient()} />);
+import { createRoot } from "react-dom/client";
+import { createQueryClient } from "./api/hooks";
+import { App } from "./app/App";
+import { languageFor, loadLanguage } from "./app/i18n";
+import { loadFonts } from "./app/letters";
+
+async function bootstrap(root: HTMLElement): Promise<void> {
+  await Promise.all([loadFonts(), loadLanguage(languageFor("system"))]);
+  createRoot(root).render(<App client={createQueryClient()} />);
 }
 
 const root = document.getElementById("root");
-if (root) begin(root);
+if (root) bootstrap(root);

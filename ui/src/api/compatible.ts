@@ -1,8 +1,8 @@
-// The type checker fails here if a call of the first release is no longer a valid call.
+// Compile-time check that every call of the first release is still a valid call.
 
 import type { Call } from "./generated";
 import type { Call as ReleasedCall } from "./generated/released";
 
-type Accepted<T extends Call> = T;
+type AssertCall<T extends Call> = T;
 
-export type StillAccepted = Accepted<ReleasedCall>;
+export type ReleasedCallsStillValid = AssertCall<ReleasedCall>;

@@ -1,12 +1,12 @@
-// Queries on the core, and how what it tells makes them fresh again.
+// React Query hooks for calls to the core, and cache invalidation on core events.
 
 import { QueryClient, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import type { Call, UserError } from "./generated";
-import { call, listen, type ReplyOf, type Told } from "./host";
+import { type CoreEvent, call, listen, type ReplyOf } from "./host";
 
-/** Calls whose answers change when a record is committed. */
-const LEDGER = [
+/** Calls whose replies change when a record is committed. */
+const LEDGER_CALLS = [
   "home",
   "search",
   "list",
@@ -27,8 +27,8 @@ const LEDGER = [
   "filing-draft",
 ];
 
-/** A client that never waits for a network: the core is on this machine. */
-export function newClient(): QueryClient {
+/** Creates a query client that ignores the browser's online state, since the core runs locally. */
+export function createQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
       queries: { networkMode: "always", retry: false, staleTime: 30_000, refetchOnWindowFocus: false },
@@ -37,16 +37,16 @@ export function newClient(): QueryClient {
   });
 }
 
-/** Reads something. `call` is the key, so equal questions are asked once. */
+/** Runs a read-only call. The request is the query key, so equal requests are deduplicated. */
 export function useCall<C extends Call>(
   request: C,
   options?: {
     enabled?: boolean;
-    /** Shows the last answer until the next one comes. */
+    /** Keeps showing the previous reply while the next one loads. */
     keep?: boolean;
-    /** Asks again after so many milliseconds … */
+    /** Polling interval in milliseconds. */
     every?: number;
-    /** … until the answer says so. */
+    /** Stops polling once this returns true for a reply. */
     until?: (answer: ReplyOf<C>) => boolean;
   },
 ) {
@@ -60,33 +60,37 @@ export function useCall<C extends Call>(
   });
 }
 
-/** Does something. */
-export function useAsk<C extends Call>(done?: (reply: ReplyOf<C>) => void) {
-  return useMutation<ReplyOf<C>, UserError, C>({ mutationFn: (request) => call(request), onSuccess: done });
+/** Runs a call as a mutation. */
+export function useCallMutation<C extends Call>(onSuccess?: (reply: ReplyOf<C>) => void) {
+  return useMutation<ReplyOf<C>, UserError, C>({ mutationFn: (request) => call(request), onSuccess: onSuccess });
 }
 
 /**
- * Forgets what was asked as another party. Only making it stale would show the old party's answers under the new name until
- * the new ones come.
+ * Resets all cached queries after switching party. Invalidating alone would show the old party's data under the new
+ * name until the refetch completes.
  */
-export function forgetParty(client: QueryClient, now: ReplyOf<{ call: "step-into"; party: string }>): void {
-  client.setQueryData(["session", { call: "session" }], now);
+export function resetQueriesForParty(
+  client: QueryClient,
+  session: ReplyOf<{ call: "step-into"; party: string }>,
+): void {
+  client.setQueryData(["session", { call: "session" }], session);
   client.resetQueries({ predicate: (query) => query.queryKey[0] !== "session" });
 }
 
-/** Refreshes what a told event touches. */
-export function refresh(client: QueryClient, told: Told): void {
-  if (told.event === "import") {
-    client.invalidateQueries({ queryKey: ["import-progress", { call: "import-progress", import: told.import }] });
+/** Invalidates the queries that an event affects. */
+export function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
+  if (event.event === "import") {
+    client.invalidateQueries({ queryKey: ["import-progress", { call: "import-progress", import: event.import }] });
     return;
   }
-  if (told.event === "repair") return;
-  const names = told.event === "session" ? ["session", "home", "drafts", "keys", "desks", "record", "open"] : LEDGER;
+  if (event.event === "repair") return;
+  const names =
+    event.event === "session" ? ["session", "home", "drafts", "keys", "desks", "record", "open"] : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });
 }
 
-/** Keeps every query fresh for as long as the caller is mounted. */
-export function useTold(): void {
+/** Invalidates queries on core events while the caller is mounted. */
+export function useCoreEvents(): void {
   const client = useQueryClient();
-  useEffect(() => listen((told) => refresh(client, told)), [client]);
+  useEffect(() => listen((event) => invalidateForEvent(client, event)), [client]);
 }

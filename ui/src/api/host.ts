@@ -1,9 +1,9 @@
-// The one door to the core. Everything the UI asks goes through `call`; everything it is told comes through `listen`.
+// The UI's only interface to the core: requests go through `call`, and events arrive through `listen`.
 
 import type * as G from "./generated";
-import { httpDoor } from "./http";
+import { httpTransport } from "./http";
 
-/** What each call gives. */
+/** The reply type of each call. */
 export interface Replies {
   session: G.Session;
   "set-up": G.Session;
@@ -14,7 +14,7 @@ export interface Replies {
   "step-into": G.Session;
   unlock: G.Session;
   home: G.Home;
-  search: G.Found;
+  search: G.SearchResults;
   tariff: G.TariffLine[];
   places: G.PlaceMatch[];
   locate: G.PlaceLocation[];
@@ -25,21 +25,21 @@ export interface Replies {
   "save-draft": G.Draft;
   drafts: G.Draft[];
   "discard-draft": G.Done;
-  check: G.Checked;
+  check: G.CheckResult;
   review: G.Review;
-  sign: G.Signed;
+  sign: G.SignResult;
   record: G.RecordDetail;
   blocks: G.Blocks;
   records: G.Records;
   verify: G.Verdict;
   "verify-code": G.Verdict;
-  "pin-network": G.Pinned[];
-  "unpin-network": G.Pinned[];
-  pinned: G.Pinned[];
-  export: G.Exported;
-  paper: G.Exported;
+  "pin-network": G.PinnedNetwork[];
+  "unpin-network": G.PinnedNetwork[];
+  pinned: G.PinnedNetwork[];
+  export: G.ExportReply;
+  paper: G.ExportReply;
   "import-preview": G.ImportPreview;
-  "import-template": G.FileMade;
+  "import-template": G.GeneratedFile;
   "import-start": G.ImportProgress & { import?: string };
   "import-progress": G.ImportProgress;
   "import-cancel": G.ImportProgress;
@@ -48,34 +48,34 @@ export interface Replies {
   "confirm-votes-lost": G.Session;
   network: G.NetworkPage;
   "open-to-others": G.NetworkPage;
-  "seat-make": G.FileMade;
-  invite: G.Invited;
+  "seat-make": G.GeneratedFile;
+  invite: G.InvitationReply;
   "approve-rules": G.NetworkPage;
   trust: G.NetworkPage;
-  "bring-look": G.BringPage;
-  bring: G.BringDone;
-  desks: G.DesksPage;
-  "desk-listen": G.DesksPage;
-  "desk-meet": G.DesksPage;
-  "desk-forget": G.DesksPage;
-  "desk-choose": G.DesksPage;
-  "aside-done": G.DesksPage;
-  "document-attach": G.Attached;
+  "bring-look": G.MigrationPreview;
+  bring: G.MigrationResult;
+  desks: G.DirectExchangeOverview;
+  "desk-listen": G.DirectExchangeOverview;
+  "desk-meet": G.DirectExchangeOverview;
+  "desk-forget": G.DirectExchangeOverview;
+  "desk-choose": G.DirectExchangeOverview;
+  "aside-done": G.DirectExchangeOverview;
+  "document-attach": G.AttachedFile;
   "document-detach": G.Done;
-  "picture-keep": G.PictureKept;
-  picture: G.PictureShown;
+  "picture-keep": G.StoredPicture;
+  picture: G.PictureReply;
   documents: G.DocumentsPage;
-  "document-save": G.FileMade;
+  "document-save": G.GeneratedFile;
   keys: G.KeysPage;
-  "kit-make": G.KitMade;
-  "kit-try": G.KitTried;
+  "kit-make": G.CreatedKit;
+  "kit-try": G.KitTestResult;
   "kit-forget": G.KeysPage;
   "next-root": G.NextKey;
   recover: G.Review;
-  backup: G.FileMade;
+  backup: G.GeneratedFile;
   fsck: G.Fsck;
-  repair: G.RepairDone;
-  consequences: G.Consequences;
+  repair: G.RepairResult;
+  consequences: G.RecordEffects;
   "contract-templates": G.ClauseTemplate[];
   "contract-clause": G.LocalText;
   "contract-replay": G.ContractReplay;
@@ -83,56 +83,56 @@ export interface Replies {
   "customs-check": G.CustomsCase[];
   "ceb-export": G.CebExport;
   credit: G.CreditPage;
-  promise: G.PromisePage;
+  promise: G.DepositModelPage;
   about: G.About;
 }
 
 export type ReplyOf<C extends G.Call> = Replies[C["call"]];
 
-/** What the core tells without being asked. */
-export type Told =
+/** An event pushed by the core. */
+export type CoreEvent =
   | { event: "touched"; subjects: string[] }
   | { event: "import"; import: string }
   | { event: "repair"; height: number; of: number }
   | { event: "session" };
 
-/** A way to the core: the window's own, or HTTP to `sealroad serve`. */
-export interface Door {
-  ask(request: G.Call): Promise<unknown>;
-  listen(hear: (told: Told) => void): () => void;
+/** A connection to the core: Tauri IPC, or HTTP to `sealroad serve`. */
+export interface Transport {
+  send(request: G.Call): Promise<unknown>;
+  listen(listener: (event: CoreEvent) => void): () => void;
 }
 
-let door: Promise<Door> | null = null;
+let transport: Promise<Transport> | null = null;
 
-function inWindow(): boolean {
+function isTauri(): boolean {
   return typeof window !== "undefined" && "__TAURI_INTERNALS__" in window;
 }
 
-function open(): Promise<Door> {
-  // The window's door is loaded only inside the window, so that a browser never fetches it.
-  door ??= inWindow() ? import("./tauri").then((m) => m.tauriDoor) : Promise.resolve(httpDoor());
-  return door;
+function getTransport(): Promise<Transport> {
+  // Load the Tauri transport lazily, so that a browser never fetches it.
+  transport ??= isTauri() ? import("./tauri").then((m) => m.tauriTransport) : Promise.resolve(httpTransport());
+  return transport;
 }
 
-/** Puts another door in place (tests). */
-export function enterBy(other: Door): void {
-  door = Promise.resolve(other);
+/** Replaces the transport, for tests. */
+export function setTransport(replacement: Transport): void {
+  transport = Promise.resolve(replacement);
 }
 
-/** Asks the core. Rejects with a `UserError`. */
+/** Sends a request to the core. Rejects with a `UserError`. */
 export async function call<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
-  return (await (await open()).ask(request)) as ReplyOf<C>;
+  return (await (await getTransport()).send(request)) as ReplyOf<C>;
 }
 
-/** Hears what the core tells until the returned function is called. */
-export function listen(hear: (told: Told) => void): () => void {
+/** Subscribes to core events and returns the unsubscribe function. */
+export function listen(listener: (event: CoreEvent) => void): () => void {
   let stop: (() => void) | null = null;
-  let gone = false;
-  open().then((d) => {
-    if (!gone) stop = d.listen(hear);
+  let cancelled = false;
+  getTransport().then((d) => {
+    if (!cancelled) stop = d.listen(listener);
   });
   return () => {
-    gone = true;
+    cancelled = true;
     stop?.();
   };
 }

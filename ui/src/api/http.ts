@@ -1,30 +1,30 @@
-// The door to `sealroad serve`: the same calls from a browser. The token comes once in the address (`?token=…` or `#token=…`), is taken out of
-// it at once so that it does not stay in the history, and lives as long as the tab.
+// The HTTP transport, for a browser connected to `sealroad serve`. The token arrives once in the URL (`?token=…` or
+// `#token=…`), is removed from it at once to stay out of the history, and is stored for the lifetime of the tab.
 
 import { asUserError } from "./errors";
-import type { Door, Told } from "./host";
+import type { CoreEvent, Transport } from "./host";
 
-const KEPT = "sealroad-token";
+const TOKEN_STORAGE_KEY = "sealroad-token";
 
-function token(): string {
-  const given = /[#?&]token=([^&#]+)/.exec(window.location.search + window.location.hash)?.[1];
-  if (given) {
-    sessionStorage.setItem(KEPT, decodeURIComponent(given));
+function readToken(): string {
+  const fromUrl = /[#?&]token=([^&#]+)/.exec(window.location.search + window.location.hash)?.[1];
+  if (fromUrl) {
+    sessionStorage.setItem(TOKEN_STORAGE_KEY, decodeURIComponent(fromUrl));
     history.replaceState(null, "", `${window.location.pathname}#/`);
   }
-  return sessionStorage.getItem(KEPT) ?? "";
+  return sessionStorage.getItem(TOKEN_STORAGE_KEY) ?? "";
 }
 
-async function answerOf(response: Response): Promise<unknown> {
+async function parseResponse(response: Response): Promise<unknown> {
   const body: unknown = await response.json().catch(() => null);
   if (response.ok) return body;
   throw asUserError(body ?? { code: response.status === 401 ? "not-allowed" : "no-answer" });
 }
 
-export function httpDoor(): Door {
-  const secret = token();
+export function httpTransport(): Transport {
+  const secret = readToken();
   return {
-    async ask(request) {
+    async send(request) {
       const sent = fetch("/call", {
         method: "POST",
         headers: { "content-type": "application/json", "x-sealroad-token": secret },
@@ -32,12 +32,12 @@ export function httpDoor(): Door {
       }).catch(() => {
         throw asUserError({ code: "no-answer", retry: true });
       });
-      return answerOf(await sent);
+      return parseResponse(await sent);
     },
-    listen(hear) {
+    listen(listener) {
       if (typeof EventSource === "undefined") return () => undefined;
       const source = new EventSource(`/events?token=${encodeURIComponent(secret)}`);
-      source.onmessage = (message) => hear(JSON.parse(message.data) as Told);
+      source.onmessage = (message) => listener(JSON.parse(message.data) as CoreEvent);
       return () => source.close();
     },
   };

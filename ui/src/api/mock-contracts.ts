@@ -1,6 +1,14 @@
-// An order and the contract on it, for tests only.
+// Test fixtures: an order and its contract.
 
-import type { ClauseView, ContractClaimView, ContractView, Detail, OrderView, Reckoned, Row } from "./generated";
+import type {
+  ClauseView,
+  ContractClaimView,
+  ContractView,
+  Detail,
+  ExplainedOutcome,
+  OrderView,
+  Row,
+} from "./generated";
 import { ENTRY, lotDetail, lotRow, ME } from "./mock";
 
 export const SELLER = `did:key:z6Mk${"s".repeat(44)}`;
@@ -8,32 +16,32 @@ export const ORDER = `order:${ME}:PO-7`;
 export const CONTRACT = `contract:${ME}:V-7`;
 export const CLAIM = "c1".repeat(32);
 export const SETTLEMENT = "5e".repeat(32);
-const BY = "2026-11-01T23:59:00.000Z";
+const DELIVER_BY = "2026-11-01T23:59:00.000Z";
 const PLACE = { name: "Duisburg", country: "DE", locode: "DEDUI" };
 const TOWN = { en: "Duisburg", zh: "杜伊斯堡", de: "Duisburg" };
-const all = (text: string) => ({ en: text, zh: text, de: text });
+const inAllLanguages = (text: string) => ({ en: text, zh: text, de: text });
 
-const party = (id: string, name: string, country: string): Row => ({
+const partyRow = (id: string, name: string, country: string): Row => ({
   ...lotRow(0),
   subject: `party:${id}:self`,
   type: "party",
   number: id,
-  name: all(name),
+  name: inAllLanguages(name),
   country,
 });
-const NAMES = { [ME]: party(ME, "Rhein Home", "DE"), [SELLER]: party(SELLER, "Jilin Textiles", "CN") };
+const NAMES = { [ME]: partyRow(ME, "Rhein Home", "DE"), [SELLER]: partyRow(SELLER, "Jilin Textiles", "CN") };
 
-export function reckoned(share: number, more: Partial<Reckoned> = {}): Reckoned {
-  const steps = [{ by: { at: BY } }, { days: { started: 5, free: 0 } }];
+export function evaluation(share: number, overrides: Partial<ExplainedOutcome> = {}): ExplainedOutcome {
+  const steps = [{ by: { at: DELIVER_BY } }, { days: { started: 5, free: 0 } }];
   return {
     outcome: { share, grows: false, steps, records: [ENTRY.id] },
-    lines: [all("Due by 1 November."), all("5 started days late.")],
+    lines: [inAllLanguages("Due by 1 November."), inAllLanguages("5 started days late.")],
     claim_as_of: null,
-    ...more,
+    ...overrides,
   };
 }
 
-export const claim = (more: Partial<ContractClaimView> = {}): ContractClaimView => ({
+export const claim = (overrides: Partial<ContractClaimView> = {}): ContractClaimView => ({
   record: CLAIM,
   claimed: 250,
   share: 250,
@@ -42,21 +50,21 @@ export const claim = (more: Partial<ContractClaimView> = {}): ContractClaimView 
   until: "2099-01-01T00:00:00.000Z",
   reason: null,
   offer: null,
-  reckoned: reckoned(250),
-  ...more,
+  reckoned: evaluation(250),
+  ...overrides,
 });
 
-export const late = (more: Partial<ClauseView> = {}): ClauseView => ({
+export const lateClause = (overrides: Partial<ClauseView> = {}): ClauseView => ({
   clause: { when: { late: { grace: 0, held_apart: true } }, owes: { "per-day": { share: 50, cap: 500 } } },
   title: { en: "Late delivery", zh: "逾期交货", de: "Verspätete Lieferung" },
-  text: all("If the goods have not all arrived, the seller owes 0.5% for each started day."),
+  text: inAllLanguages("If the goods have not all arrived, the seller owes 0.5% for each started day."),
   debtor: SELLER,
-  now: reckoned(250),
+  now: evaluation(250),
   without: null,
   claim: null,
   earlier: [],
   met: 0,
-  ...more,
+  ...overrides,
 });
 
 const order: OrderView = {
@@ -78,8 +86,8 @@ const order: OrderView = {
     },
   ],
   complete: false,
-  by: BY,
-  delivery: { incoterm: "DAP", place: PLACE, by: BY },
+  by: DELIVER_BY,
+  delivery: { incoterm: "DAP", place: PLACE, by: DELIVER_BY },
   late: true,
   in_vain: false,
   periods: null,
@@ -95,13 +103,13 @@ const order: OrderView = {
   invoices: [],
 };
 
-/** The order; its prices are open to us, or not. */
-export const orderDetail = (open = true): Detail => ({
+/** The order, with its prices disclosed to us or not. */
+export const orderDetail = (pricesDisclosed = true): Detail => ({
   ...lotDetail(ORDER),
   row: { ...lotRow(0), subject: ORDER, type: "order", number: "PO-7", status: "agreed" },
   view: { type: "order", ...order },
   timeline: [
-    open
+    pricesDisclosed
       ? { ...ENTRY, private: { prices: { currency: "EUR", freight: 100_00, lines: [9_900_00] } } }
       : { ...ENTRY, private_closed: ["prices"] },
   ],
@@ -109,7 +117,7 @@ export const orderDetail = (open = true): Detail => ({
   actions: [],
 });
 
-export function contractDetail(clauses: ClauseView[], more: Partial<ContractView> = {}): Detail {
+export function contractDetail(clauses: ClauseView[], overrides: Partial<ContractView> = {}): Detail {
   const view: ContractView = {
     subject: CONTRACT,
     number: "V-7",
@@ -119,12 +127,12 @@ export function contractDetail(clauses: ClauseView[], more: Partial<ContractView
     seller: SELLER,
     stage: "binding",
     place: TOWN,
-    by: BY,
+    by: DELIVER_BY,
     dispute_days: 14,
     law: "CN",
     forum: "China International Economic and Trade Arbitration Commission (CIETAC) 中国国际经济贸易仲裁委员会",
     clauses,
-    ...more,
+    ...overrides,
   };
   return {
     ...lotDetail(CONTRACT),

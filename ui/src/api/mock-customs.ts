@@ -1,4 +1,4 @@
-// A container at the border: its declaration, what speaks against it, and the papers, for tests only.
+// Test fixtures for a customs case: the declaration, its risk findings and the trade documents.
 
 import type { CaseFinding, CebExport, CustomsCase, Detail, FilingDraft, FilingView, Papers, Regime } from "./generated";
 import { ENTRY, lotDetail, lotRow, ME } from "./mock";
@@ -7,9 +7,9 @@ export const OFFICE = `did:key:z6Mk${"o".repeat(44)}`;
 export const FILING = `filing:${ME}:S-7-h1`;
 export const SHIPMENT = `shipment:${ME}:S-7`;
 const PRODUCT = `product:${ME}:P`;
-const DECLARED = "de".repeat(32);
-export const PACKED = "ac".repeat(32);
-const all = (text: string) => ({ en: text, zh: text, de: text });
+const DECLARATION_RECORD = "de".repeat(32);
+export const PACKING_RECORD = "ac".repeat(32);
+const inAllLanguages = (text: string) => ({ en: text, zh: text, de: text });
 const at = (time: string) => ({ time, zone: "+01:00" });
 
 const declaration = (regime: Regime) => ({
@@ -36,37 +36,37 @@ const declaration = (regime: Regime) => ({
 const VALUES = { currency: "EUR", freight: 386_40, lines: [4_061_20] };
 const PERSONS = { exporter: { name: "Jilin Textiles" }, consignee: { name: "Rhein Home" }, consumer: false };
 
-export const draft = (regime: Regime = "eu-h1"): FilingDraft => ({
+export const filingDraft = (regime: Regime = "eu-h1"): FilingDraft => ({
   regime,
   body: { number: "S-7-h1", shipment: SHIPMENT, declaration: declaration(regime) },
   private: { values: VALUES, persons: PERSONS },
-  cells: [{ cell: "declaration.lines.0.tariff", code: "18 09", record: PACKED }],
+  cells: [{ cell: "declaration.lines.0.tariff", code: "18 09", record: PACKING_RECORD }],
   missing: ["declaration.lines.0.manufacturer"],
   ways: [{ sale: { buyer: "business", online: true }, ways: [] }],
 });
 
-export const GROSS: CaseFinding = {
+export const GROSS_MASS_FINDING: CaseFinding = {
   points: 20,
   check: "mass",
   level: "contradiction",
   field: "declaration.gross",
   against: "waybill.gross",
-  records: [DECLARED, PACKED],
-  reason: all("Declared are 414 kg, and 441 kg were packed."),
+  records: [DECLARATION_RECORD, PACKING_RECORD],
+  reason: inAllLanguages("Declared are 414 kg, and 441 kg were packed."),
 };
-const VAGUE: CaseFinding = {
+const VAGUE_DESCRIPTION_FINDING: CaseFinding = {
   points: 3,
   check: "description",
   level: "look",
   field: "declaration.lines.0.description",
-  records: [DECLARED],
-  reason: all("Say how they are woven."),
+  records: [DECLARATION_RECORD],
+  reason: inAllLanguages("Say how they are woven."),
 };
 
-const PAPERS: Papers = {
-  waybill: { record: PACKED, number: "ES400117", gross: "441", packages: 3 },
+const TRADE_DOCUMENTS: Papers = {
+  waybill: { record: PACKING_RECORD, number: "ES400117", gross: "441", packages: 3 },
   declaration: {
-    record: DECLARED,
+    record: DECLARATION_RECORD,
     number: "S-7-h1",
     regime: "eu-h1",
     transport_document: "ES400117",
@@ -92,15 +92,15 @@ const PAPERS: Papers = {
   },
   orders: [],
   payments: [],
-  packed: [{ record: PACKED, item: PRODUCT, quantity: "220", origin: "CN", materials: [] }],
+  packed: [{ record: PACKING_RECORD, item: PRODUCT, quantity: "220", origin: "CN", materials: [] }],
   certificates: [],
   earlier: [],
 };
 
-const row = (more = {}) => ({ ...lotRow(0), subject: FILING, type: "filing", number: "S-7-h1", ...more });
+const row = (overrides = {}) => ({ ...lotRow(0), subject: FILING, type: "filing", number: "S-7-h1", ...overrides });
 
-/** The case, with these findings. */
-export const customsCase = (findings = [GROSS, VAGUE]): CustomsCase => ({
+/** A customs case with the given findings. */
+export const customsCase = (findings = [GROSS_MASS_FINDING, VAGUE_DESCRIPTION_FINDING]): CustomsCase => ({
   row: row({ status: "waiting" }),
   clock: { since: "2026-11-19T06:00:00.000Z", waited: 180, held: 0 },
   appeals: [],
@@ -112,13 +112,13 @@ export const customsCase = (findings = [GROSS, VAGUE]): CustomsCase => ({
       filing: `filing:${ME}:S-6`,
       record: "6e".repeat(32),
       decision: "hold",
-      reason: all("The invoice was missing."),
+      reason: inAllLanguages("The invoice was missing."),
       at: at("2026-10-02T08:00:00.000Z"),
     },
   ],
   points: findings.reduce((sum, one) => sum + one.points, 10),
   file: {
-    papers: PAPERS,
+    papers: TRADE_DOCUMENTS,
     valuation: {
       basis: "eu-border",
       incoterm: "DAP",
@@ -137,7 +137,7 @@ export const customsCase = (findings = [GROSS, VAGUE]): CustomsCase => ({
       freight: 386_40,
       charges: [
         {
-          what: all("Duty by the tariff"),
+          what: inAllLanguages("Duty by the tariff"),
           amount: null,
           at_sale: false,
           rule: "eu-tariff",
@@ -155,7 +155,7 @@ export const customsCase = (findings = [GROSS, VAGUE]): CustomsCase => ({
     origins: [
       {
         lot: `lot:${ME}:L-0`,
-        record: PACKED,
+        record: PACKING_RECORD,
         place: { name: "Jilin" },
         at: at("2026-09-01T08:00:00.000Z"),
         origin: "CN",
@@ -167,7 +167,7 @@ export const customsCase = (findings = [GROSS, VAGUE]): CustomsCase => ({
         source: "Regulation (EU) No 952/2013, Article 188",
         read: "2026-12-20",
         confidence: "high",
-        about: all("Papers are verified."),
+        about: inAllLanguages("Papers are verified."),
         regimes: ["eu-h1"],
         decisions: ["hold", "inspect"],
       },
@@ -199,7 +199,7 @@ export function filingDetail(regime: Regime = "eu-h1"): Detail {
   };
 }
 
-export const messages = (port: string): CebExport => ({
+export const cebExport = (port: string): CebExport => ({
   particulars: {
     at: "2026-11-20T03:00:00.000Z",
     sender: { name: "吉林纺织" },
@@ -220,8 +220,8 @@ export const messages = (port: string): CebExport => ({
     ],
   },
   known_units: [
-    { code: "032", name: all("平方米"), equals: "MTK" },
-    { code: "035", name: all("千克"), equals: "KGM" },
+    { code: "032", name: inAllLanguages("平方米"), equals: "MTK" },
+    { code: "035", name: inAllLanguages("千克"), equals: "KGM" },
   ],
   measures: [[]],
   problems: port ? [] : [{ code: "format.missing", field: "particulars.port", values: {}, retry: false }],

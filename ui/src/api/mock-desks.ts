@@ -1,37 +1,46 @@
-// Desktops of other firms, of fixed answers, for tests only: an offer to answer, what waits, a contradiction, and what was set aside.
+// Test fixtures for direct exchange with peers: an offer to answer, pending records, a conflict and a rejected record.
 
-import type { AsideLine, DeskLine, DesksPage, DocumentLine, Payload, Row, UserError, WaitingLine } from "./generated";
+import type {
+  ContactLine,
+  DirectExchangeOverview,
+  DocumentLine,
+  Payload,
+  PendingRecordLine,
+  RejectedRecordLine,
+  Row,
+  UserError,
+} from "./generated";
 import { OPERATORS } from "./mock-network";
 
-const US = OPERATORS[0];
-export const THEM = OPERATORS[2];
-const NAME_US = { en: "Jilin Textiles", zh: "吉林纺织", de: "Jilin Textil" };
-const NAME_THEM = { en: "Duisburg Port Logistics", zh: "杜伊斯堡港物流", de: "Hafenlogistik Duisburg" };
+const OWN_PARTY = OPERATORS[0];
+export const PEER_PARTY = OPERATORS[2];
+const OWN_NAME = { en: "Jilin Textiles", zh: "吉林纺织", de: "Jilin Textil" };
+const PEER_NAME = { en: "Duisburg Port Logistics", zh: "杜伊斯堡港物流", de: "Hafenlogistik Duisburg" };
 const ZONE = "+01:00";
 
-/** RecordIds of the right shape. */
+/** Builds a well-formed record id. */
 const id = (digits: string) => digits.repeat(32);
 export const OFFER = id("a1");
 export const SIGNED = id("a2");
 export const SHARED = id("a3");
 export const AGREED = id("a4");
 export const ANSWER = id("a5");
-export const NOT_KEPT = id("a6");
+export const REFUSED_BY_PEER = id("a6");
 export const DELIVERY = id("a7");
-export const RIVAL = id("b1");
-export const AGAINST = id("b2");
-export const ASIDE = id("c1");
-export const INSTEAD = id("c2");
-export const CARD = `sealroad-desk:${"eyJhZGRyZXNzZXMiOlsiMTAuMC40LjExOjUyMzExIl0s".repeat(7)}`;
+export const PEER_CONFLICTING = id("b1");
+export const OWN_CONFLICTING = id("b2");
+export const REJECTED_ID = id("c1");
+export const REPLACEMENT_ID = id("c2");
+export const CONTACT_CARD = `sealroad-desk:${"eyJhZGRyZXNzZXMiOlsiMTAuMC40LjExOjUyMzExIl0s".repeat(7)}`;
 
 const node = (n: number) => `did:key:z6Mk${"n".repeat(43)}${n}`;
 export const NODES = [node(1), node(2), node(3)] as const;
 
-const shipment = (number: string) => `shipment:${US}:${number}`;
+const shipment = (number: string) => `shipment:${OWN_PARTY}:${number}`;
 const place = { name: "Duisburg Intermodal Terminal", country: "DE", locode: "DEDUI" };
 const at = (time: string) => ({ time, zone: ZONE });
 
-/** A shipment as tables have it; one that the ledger does not hold has its number and nothing else. */
+/** A shipment row. If the ledger does not know the shipment, only its number is set. */
 function row(number: string, known: boolean): Row {
   return {
     subject: shipment(number),
@@ -50,7 +59,7 @@ function row(number: string, known: boolean): Row {
     single_sourced: false,
     recalled: false,
     shipment: null,
-    owner: known ? NAME_US : {},
+    owner: known ? OWN_NAME : {},
   };
 }
 
@@ -59,10 +68,12 @@ const offered = (number: string, to: string, packages = 40): Payload => ({
   body: { shipment: shipment(number), to: { party: to }, place, at: at("2026-11-20T09:30:00.000Z"), packages },
 });
 
-function line(given: Partial<WaitingLine> & Pick<WaitingLine, "id" | "payload">): WaitingLine {
+function pendingLine(
+  overrides: Partial<PendingRecordLine> & Pick<PendingRecordLine, "id" | "payload">,
+): PendingRecordLine {
   return {
-    party: US,
-    name: NAME_US,
+    party: OWN_PARTY,
+    name: OWN_NAME,
     mine: true,
     claimed: "2026-11-20T09:31:00.000Z",
     progress: "signed",
@@ -72,18 +83,20 @@ function line(given: Partial<WaitingLine> & Pick<WaitingLine, "id" | "payload">)
     subject: row("JL-0117", true),
     not_kept: null,
     documents: [],
-    ...given,
+    ...overrides,
   };
 }
 
-function document(given: Partial<DocumentLine> & Pick<DocumentLine, "record" | "place" | "name">): DocumentLine {
+function documentLine(
+  overrides: Partial<DocumentLine> & Pick<DocumentLine, "record" | "place" | "name">,
+): DocumentLine {
   return {
     media_type: "application/pdf",
     size: 3_300_000,
-    author: NAME_THEM,
+    author: PEER_NAME,
     mine: false,
     at: "2026-11-20T09:31:00.000Z",
-    readers: [NAME_THEM],
+    readers: [PEER_NAME],
     standing: "here",
     have: 4_400_400,
     of: 4_400_400,
@@ -91,13 +104,13 @@ function document(given: Partial<DocumentLine> & Pick<DocumentLine, "record" | "
     shown_to: [],
     fetched_by: [],
     refused: null,
-    ...given,
+    ...overrides,
   };
 }
 
 export const DOCUMENTS: DocumentLine[] = [
-  document({ record: OFFER, place: "document.1", name: "Packliste DU-0042.pdf" }),
-  document({
+  documentLine({ record: OFFER, place: "document.1", name: "Packliste DU-0042.pdf" }),
+  documentLine({
     record: OFFER,
     place: "document.2",
     name: "Container seal after re-loading at Duisburg Intermodal Terminal, doors, left side, 20 November 2026 (装箱照片).jpg",
@@ -107,7 +120,7 @@ export const DOCUMENTS: DocumentLine[] = [
     have: 5_242_880,
     of: 12_133_900,
   }),
-  document({
+  documentLine({
     record: ANSWER,
     place: "document.1",
     name: "receipt.xlsx",
@@ -118,87 +131,87 @@ export const DOCUMENTS: DocumentLine[] = [
     of: 6_900,
     failed: { code: "documents.no-way", field: null, values: {}, retry: false },
   }),
-  document({
+  documentLine({
     record: SHARED,
     place: "document.1",
     name: "CMR 0117.pdf",
-    author: NAME_US,
+    author: OWN_NAME,
     mine: true,
-    fetched_by: [NAME_THEM],
+    fetched_by: [PEER_NAME],
   }),
-  document({
+  documentLine({
     record: AGREED,
     place: "document.1",
     name: "CMR 0098.pdf",
-    author: NAME_US,
+    author: OWN_NAME,
     mine: true,
-    shown_to: [NAME_THEM],
+    shown_to: [PEER_NAME],
   }),
 ];
 
-const why = (code: string, values: Record<string, string> = {}): UserError => ({
+const userError = (code: string, values: Record<string, string> = {}): UserError => ({
   code,
   field: null,
   values,
   retry: false,
 });
 
-export const WAITING: WaitingLine[] = [
-  line({
+export const WAITING: PendingRecordLine[] = [
+  pendingLine({
     id: OFFER,
-    payload: offered("DU-0042", US),
-    party: THEM,
-    name: NAME_THEM,
+    payload: offered("DU-0042", OWN_PARTY),
+    party: PEER_PARTY,
+    name: PEER_NAME,
     mine: false,
     progress: "shared",
     to_answer: true,
     subject: row("DU-0042", false),
     documents: DOCUMENTS.filter((one) => one.record === OFFER),
   }),
-  line({
+  pendingLine({
     id: SIGNED,
     payload: {
       kind: "logistics.arrived.1",
       body: { shipment: shipment("JL-0117"), place, at: at("2026-11-20T08:05:00.000Z"), mode: "rail" },
     },
   }),
-  line({ id: SHARED, payload: offered("JL-0117", THEM), progress: "shared", held_by: [NAME_THEM] }),
-  line({
+  pendingLine({ id: SHARED, payload: offered("JL-0117", PEER_PARTY), progress: "shared", held_by: [PEER_NAME] }),
+  pendingLine({
     id: AGREED,
-    payload: offered("JL-0098", THEM, 12),
+    payload: offered("JL-0098", PEER_PARTY, 12),
     progress: "agreed",
-    held_by: [NAME_THEM],
+    held_by: [PEER_NAME],
     subject: row("JL-0098", true),
   }),
-  line({
+  pendingLine({
     id: ANSWER,
     payload: {
       kind: "logistics.handover-accepted.1",
       body: { shipment: shipment("JL-0098"), offer: AGREED, packages: 12, at: at("2026-11-20T09:48:00.000Z") },
     },
-    party: THEM,
-    name: NAME_THEM,
+    party: PEER_PARTY,
+    name: PEER_NAME,
     mine: false,
     progress: "agreed",
     subject: row("JL-0098", true),
   }),
-  line({
-    id: NOT_KEPT,
-    payload: offered("JL-0101", THEM, 8),
+  pendingLine({
+    id: REFUSED_BY_PEER,
+    payload: offered("JL-0101", PEER_PARTY, 8),
     subject: row("JL-0101", true),
-    not_kept: why("logistics.offer-open"),
+    not_kept: userError("logistics.offer-open"),
   }),
 ];
 
-/** Delivered to us by another firm: our word is awaited. */
-export const DELIVERED = line({
+/** A delivery recorded by another firm that awaits our confirmation. */
+export const DELIVERED = pendingLine({
   id: DELIVERY,
   payload: {
     kind: "logistics.delivered.1",
     body: { shipment: shipment("DU-0042"), place, at: at("2026-11-20T09:30:00.000Z"), packages: 40 },
   },
-  party: THEM,
-  name: NAME_THEM,
+  party: PEER_PARTY,
+  name: PEER_NAME,
   mine: false,
   progress: "shared",
   to_answer: true,
@@ -211,71 +224,71 @@ const departed = (time: string, conveyance: string): Payload => ({
   body: { shipment: shipment("JL-0120"), place, at: at(time), mode: "rail", conveyance, seals: ["HB 4471", "HB 4472"] },
 });
 
-export const CHOICE = {
-  ours: line({
-    id: AGAINST,
+export const CONFLICT = {
+  ours: pendingLine({
+    id: OWN_CONFLICTING,
     payload: departed("2026-11-20T10:10:00.000Z", "TRAIN 75041"),
     subject: row("JL-0120", true),
   }),
-  theirs: line({
-    id: RIVAL,
+  theirs: pendingLine({
+    id: PEER_CONFLICTING,
     payload: departed("2026-11-20T11:40:00.000Z", "TRAIN 75043"),
-    party: THEM,
-    name: NAME_THEM,
+    party: PEER_PARTY,
+    name: PEER_NAME,
     mine: false,
     progress: "shared",
     subject: row("JL-0120", true),
   }),
 };
 
-export const SET_ASIDE: AsideLine = {
-  id: ASIDE,
+export const REJECTED_LINE: RejectedRecordLine = {
+  id: REJECTED_ID,
   payload: {
     kind: "logistics.handover-accepted.1",
     body: { shipment: shipment("JL-0077"), offer: id("d1"), packages: 20, at: at("2026-11-19T16:20:00.000Z") },
   },
   subject: row("JL-0077", true),
-  why: why("shared.stale", { subject: shipment("JL-0077"), turn: "9" }),
+  why: userError("shared.stale", { subject: shipment("JL-0077"), turn: "9" }),
   at: "2026-11-20T02:50:00.000Z",
-  instead: INSTEAD,
+  instead: REPLACEMENT_ID,
 };
 
-const desk = (n: number, given: Partial<DeskLine>): DeskLine => ({
+const peerLine = (n: number, overrides: Partial<ContactLine>): ContactLine => ({
   node: NODES[n] ?? "",
   party: OPERATORS[n + 1] ?? "",
-  name: NAME_THEM,
+  name: PEER_NAME,
   addresses: ["10.0.4.12:52311"],
   heard: 4,
   failed: null,
   reads: n !== 1,
-  ...given,
+  ...overrides,
 });
 
-export const DESKS: DesksPage = {
+export const EXCHANGE_PAGE: DirectExchangeOverview = {
   listening: "10.0.4.11:52311",
-  card: CARD,
+  card: CONTACT_CARD,
   desks: [
-    desk(0, {}),
-    desk(1, {
+    peerLine(0, {}),
+    peerLine(1, {
       name: { en: "Rhein Customs Brokers", zh: "莱茵报关行", de: "Rhein Zollagentur" },
       heard: null,
       addresses: [],
     }),
-    desk(2, {
+    peerLine(2, {
       name: { en: "Xi'an Rail Terminal", zh: "西安铁路集装箱站", de: "Bahnterminal Xi'an" },
       heard: 5_400,
       failed: "net.unreachable",
     }),
   ],
   waiting: WAITING,
-  choices: [CHOICE],
-  aside: [SET_ASIDE],
+  choices: [CONFLICT],
+  aside: [REJECTED_LINE],
   documents: DOCUMENTS,
 };
 
-/** Nobody known, nothing waiting, nobody reaches us. */
-export const QUIET: DesksPage = {
-  ...DESKS,
+/** The empty page: no contacts, no pending records, not listening. */
+export const EMPTY_EXCHANGE_PAGE: DirectExchangeOverview = {
+  ...EXCHANGE_PAGE,
   listening: null,
   desks: [],
   waiting: [],

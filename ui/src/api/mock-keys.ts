@@ -1,4 +1,4 @@
-// Keys of fixed answers, for tests only.
+// Test fixtures for the keys page: a root key, a clerk's key and a recovery kit.
 
 import type { KeyLine, KeysPage, KitLine } from "./generated";
 

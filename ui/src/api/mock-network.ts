@@ -1,12 +1,12 @@
-// A network of fixed answers, for tests only.
+// Test fixtures for the network page: an alliance, a solo ledger, an invitation and a migration.
 
-import type { BringPage, NetworkPage, PeerLine, ValidatorLine } from "./generated";
+import type { MigrationPreview, NetworkPage, PeerLine, ValidatorLine } from "./generated";
 
-/** did:keys of the right shape; `n` is the digit they end with. */
+/** Builds a well-formed did:key that ends in the digit `n`. */
 const did = (letter: string, n: number) => `did:key:z6Mk${letter.repeat(43)}${n}`;
 
 export const OPERATORS = [did("a", 1), did("b", 2), did("c", 3), did("d", 4)] as const;
-export const VOTES = [did("e", 1), did("f", 2), did("g", 3), did("h", 4)] as const;
+export const VOTE_KEYS = [did("e", 1), did("f", 2), did("g", 3), did("h", 4)] as const;
 export const NEWCOMER = did("k", 5);
 export const PROPOSAL = "be".repeat(32);
 export const OFFENCE = "0f".repeat(32);
@@ -21,7 +21,7 @@ const NAMES = [
 const validator = (n: number): ValidatorLine => ({
   name: NAMES[n] ?? {},
   party: OPERATORS[n] ?? "",
-  key: VOTES[n] ?? "",
+  key: VOTE_KEYS[n] ?? "",
   weight: 1,
   mine: n === 0,
   agreed: n < 3,
@@ -62,7 +62,7 @@ export const ALLIANCE: NetworkPage = {
       id: PROPOSAL,
       by: OPERATORS[1],
       reason: "It voted twice.",
-      changes: [{ key: VOTES[3], party: OPERATORS[3], weight: 0 }],
+      changes: [{ key: VOTE_KEYS[3], party: OPERATORS[3], weight: 0 }],
       yes: [OPERATORS[1]],
       no: [],
       yes_weight: 1,
@@ -104,7 +104,7 @@ export const SOLO: NetworkPage = {
   unsent: 0,
 };
 
-/** An invitation file to a network of two seats. */
+/** An invitation file for the alliance. */
 export const INVITATION = {
   form: "sealroad-invitation.1",
   genesis: {
@@ -114,7 +114,7 @@ export const INVITATION = {
     name: ALLIANCE.name,
     nonce: "00".repeat(16),
     profile: "alliance",
-    validators: [0, 1, 2, 3].map((n) => ({ key: VOTES[n], party: OPERATORS[n], weight: 1 })),
+    validators: [0, 1, 2, 3].map((n) => ({ key: VOTE_KEYS[n], party: OPERATORS[n], weight: 1 })),
   },
   seats: [0, 1, 2, 3].map((n) => ({
     form: "sealroad-seat.1",
@@ -122,11 +122,17 @@ export const INVITATION = {
     name: NAMES[n]?.en ?? "",
     node: did("m", n + 1),
     party: OPERATORS[n],
-    vote: VOTES[n],
+    vote: VOTE_KEYS[n],
   })),
 };
 
-const line = (type: "product" | "lot", number: string, state: string, amount: number | null, along: string[] = []) => ({
+const migrationLine = (
+  type: "product" | "lot",
+  number: string,
+  state: string,
+  amount: number | null,
+  along: string[] = [],
+) => ({
   row: {
     subject: `${type}:${OPERATORS[0]}:${number}`,
     type,
@@ -151,13 +157,13 @@ const line = (type: "product" | "lot", number: string, state: string, amount: nu
   along,
 });
 
-/** What a firm had on a ledger of its own. */
-export const OLD: BringPage = {
+/** The products and lots of a solo ledger, offered for migration. */
+export const MIGRATION_PAGE: MigrationPreview = {
   network: "Jilin Textiles",
   lines: [
-    line("lot", "L-1", "ready", 60, ["DUVET-220"]),
-    line("lot", "L-2", "recalled", 12),
-    line("product", "DUVET-220", "here", null),
-    line("product", "DUVET-240", "ready", null),
+    migrationLine("lot", "L-1", "ready", 60, ["DUVET-220"]),
+    migrationLine("lot", "L-2", "recalled", 12),
+    migrationLine("product", "DUVET-220", "here", null),
+    migrationLine("product", "DUVET-240", "ready", null),
   ],
 };

@@ -1,4 +1,4 @@
-// An order of two products, half of it delivered, as the pages of orders and invoices are tested with.
+// Test fixtures for the order and invoice pages: a half-delivered order of two products.
 
 import type { Detail, InvoiceView, OrderView, Payload, Row, TimelineEntry } from "./generated";
 import { ENTRY, lotDetail, lotRow, ME } from "./mock";
@@ -27,24 +27,29 @@ const line = (product: string, ordered: number, received: number, rejected = 0) 
   returned: pieces(0),
 });
 
-/** A named row. */
-export function named(subject: string, type: string, name: string, status = "ok"): Row {
+/** Builds a list row with a name. */
+export function namedRow(subject: string, type: string, name: string, status = "ok"): Row {
   const number = decodeURIComponent(subject.slice(subject.lastIndexOf(":") + 1));
   return { ...lotRow(0), subject, type, number, name: { en: name }, status, quantity: null, single_sourced: false };
 }
 
 const NAMES: Detail["names"] = {
-  [ME]: named(`party:${ME}:self`, "party", "Jilin Textiles"),
-  [SELLER]: named(`party:${SELLER}:self`, "party", "Rhine Home"),
-  [COVER]: named(COVER, "product", "Duvet cover"),
-  [TOWEL]: named(TOWEL, "product", "Bath towel"),
-  [FIRST]: named(FIRST, "shipment", "Changchun → Duisburg", "delivered"),
-  [SECOND]: named(SECOND, "shipment", "Changchun → Duisburg", "under-way"),
-  [INVOICE]: named(INVOICE, "invoice", "Jilin Textiles", "owed"),
+  [ME]: namedRow(`party:${ME}:self`, "party", "Jilin Textiles"),
+  [SELLER]: namedRow(`party:${SELLER}:self`, "party", "Rhine Home"),
+  [COVER]: namedRow(COVER, "product", "Duvet cover"),
+  [TOWEL]: namedRow(TOWEL, "product", "Bath towel"),
+  [FIRST]: namedRow(FIRST, "shipment", "Changchun → Duisburg", "delivered"),
+  [SECOND]: namedRow(SECOND, "shipment", "Changchun → Duisburg", "under-way"),
+  [INVOICE]: namedRow(INVOICE, "invoice", "Jilin Textiles", "owed"),
 };
 
-export function entry(record: string, kind: string, body: unknown, more: Partial<TimelineEntry> = {}): TimelineEntry {
-  return { ...ENTRY, id: record, payload: { kind: `${kind}.1`, body } as Payload, ...more };
+export function entry(
+  record: string,
+  kind: string,
+  body: unknown,
+  overrides: Partial<TimelineEntry> = {},
+): TimelineEntry {
+  return { ...ENTRY, id: record, payload: { kind: `${kind}.1`, body } as Payload, ...overrides };
 }
 
 const QUOTED = entry(
@@ -78,8 +83,8 @@ const AMOUNT = entry(
   { private: { amount: { amount: 100_000, currency: "EUR" } }, committed: { amount: hash } },
 );
 
-/** We buy; the first of two shipments has come and was counted, the second is there. */
-export function order(more: Partial<OrderView> = {}, rest: Partial<Detail> = {}): Detail {
+/** An order that we placed. The first of two shipments was received and counted; the second has arrived. */
+export function order(overrides: Partial<OrderView> = {}, rest: Partial<Detail> = {}): Detail {
   const view: OrderView = {
     subject: ORDER,
     number: "PO-1",
@@ -122,9 +127,9 @@ export function order(more: Partial<OrderView> = {}, rest: Partial<Detail> = {})
     withdrawal_until: null,
     returns: [],
     invoices: [INVOICED],
-    ...more,
+    ...overrides,
   };
-  const row = { ...named(ORDER, "order", "Duvet cover", view.stage), due: view.by };
+  const row = { ...namedRow(ORDER, "order", "Duvet cover", view.stage), due: view.by };
   return {
     ...lotDetail(ORDER),
     row,
@@ -136,9 +141,9 @@ export function order(more: Partial<OrderView> = {}, rest: Partial<Detail> = {})
   };
 }
 
-export function invoice(more: Partial<InvoiceView> = {}, rest: Partial<Detail> = {}): Detail {
-  const view = { ...INVOICED, ...more };
-  const row = { ...named(INVOICE, "invoice", "Jilin Textiles", view.standing), due: view.due };
+export function invoice(overrides: Partial<InvoiceView> = {}, rest: Partial<Detail> = {}): Detail {
+  const view = { ...INVOICED, ...overrides };
+  const row = { ...namedRow(INVOICE, "invoice", "Jilin Textiles", view.standing), due: view.due };
   return {
     ...lotDetail(INVOICE),
     row,

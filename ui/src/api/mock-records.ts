@@ -1,15 +1,15 @@
-// One body of every kind of record, for tests only. The compiler asks for one more whenever there is another kind.
+// Test fixtures: one body for every record kind. Adding a kind without a fixture is a compile error.
 
-import type { LocalText, Payload, Place, Profile, Quantity, When } from "./generated";
+import type { EventTime, LocalText, Payload, Place, Profile, Quantity } from "./generated";
 
 type Bodies = { [K in Payload["kind"]]: Extract<Payload, { kind: K }>["body"] };
 
 const [M, B, C] = ["M", "B", "C"].map((letter) => `did:key:z6Mk${letter.repeat(44)}`) as [string, string, string];
 const HASH = "ab".repeat(32);
 const TIME = "2026-11-03T06:02:00.000Z";
-const AT: When = { time: TIME, zone: "+08:00" };
+const AT: EventTime = { time: TIME, zone: "+08:00" };
 const PLACE: Place = { name: "Duisburg", country: "DE", locode: "DEDUI" };
-const SOME: Quantity = { value: 1205, scale: 1, unit: "KGM" };
+const QUANTITY: Quantity = { value: 1205, scale: 1, unit: "KGM" };
 const TEXT: LocalText = { en: "Duvet covers", zh: "被套", de: "Bettbezüge" };
 const PROFILE: Profile = {
   name: TEXT,
@@ -21,7 +21,7 @@ const [PRODUCT, LOT, SHIPMENT] = [`product:${M}:P`, `lot:${M}:L`, `shipment:${M}
 const [ORDER, CONTRACT, INVOICE] = [`order:${B}:A1`, `contract:${M}:V1`, `invoice:${M}:R1`];
 const [LISTING, CERTIFICATE, FILING] = [`listing:${M}:P`, `certificate:${C}:Z1`, `filing:${M}:F1`];
 const [INQUIRY, GUARANTEE, FINANCE] = [`inquiry:${M}:Q1`, `guarantee:${C}:G1`, `finance:${M}:K1`];
-const LINES = [{ product: PRODUCT, quantity: SOME, share: 10_000 }];
+const LINES = [{ product: PRODUCT, quantity: QUANTITY, share: 10_000 }];
 const DELIVERY = { incoterm: "DAP", place: PLACE, by: TIME } as const;
 const PERIODS = { payment: 30, withdrawal: 14 };
 const OPERATOR = { name: "Jilin Textiles", address: "1 Mill Road", country: "CN", contact: "jilin.example" };
@@ -52,7 +52,7 @@ const DECLARATION: Bodies["customs.filed.1"]["declaration"] = {
       tariff: "630231",
       description: "Duvet covers of cotton",
       origin: "CN",
-      quantity: SOME,
+      quantity: QUANTITY,
       net_grams: 30_000,
       gross_grams: 36_000,
       procedures: ["F48"],
@@ -63,7 +63,7 @@ const DECLARATION: Bodies["customs.filed.1"]["declaration"] = {
   rules: "eu-2026-11-01",
 };
 
-const GOODS = {
+const SUPPLY_CHAIN_BODIES = {
   "parties.registered.1": { profile: PROFILE },
   "parties.updated.1": { profile: { ...PROFILE, address: "1 Mill Road" } },
   "parties.mandate-granted.1": { key: M, label: "Gate 2", holder: "clerk", kinds: ["logistics.*"], until: TIME },
@@ -99,11 +99,11 @@ const GOODS = {
       cargo: { description: "Lamps", packages: 40, gross_grams: 900_000 },
     },
   },
-  "supply-chain.lot-made.1": { number: "L", product: PRODUCT, quantity: SOME, place: PLACE, at: AT, origin: "CN" },
+  "supply-chain.lot-made.1": { number: "L", product: PRODUCT, quantity: QUANTITY, place: PLACE, at: AT, origin: "CN" },
   "supply-chain.serial-made.1": { serial: "1", product: PRODUCT, lot: LOT, place: PLACE, at: AT },
   "supply-chain.processed.1": {
-    inputs: [{ lot: LOT, quantity: SOME, received_in: SHIPMENT }],
-    outputs: [{ number: "L2", product: PRODUCT, quantity: SOME }],
+    inputs: [{ lot: LOT, quantity: QUANTITY, received_in: SHIPMENT }],
+    outputs: [{ number: "L2", product: PRODUCT, quantity: QUANTITY }],
     place: PLACE,
     at: AT,
     difference: "Water",
@@ -116,7 +116,7 @@ const GOODS = {
     event: "an event",
   },
   "supply-chain.inspected.1": { about: LOT, outcome: "passed", contract: CONTRACT, place: PLACE, at: AT, note: "Dry" },
-  "supply-chain.corrected.1": { about: LOT, record: HASH, reason: "remeasured", quantity: SOME, note: "New scale" },
+  "supply-chain.corrected.1": { about: LOT, record: HASH, reason: "remeasured", quantity: QUANTITY, note: "New scale" },
   "supply-chain.recalled.1": { about: [LOT], hazard: "serious", reason: TEXT, instruction: TEXT },
   "supply-chain.recall-ended.1": { recall: HASH, about: [LOT], reason: "All came back" },
   "supply-chain.confirmed.1": { about: LOT, record: HASH, partner: `partner:${M}:Y` },
@@ -130,7 +130,7 @@ const GOODS = {
   },
   "logistics.packed.1": {
     shipment: SHIPMENT,
-    packages: [{ mark: "1", kind: "CT", contents: [{ subject: LOT, quantity: SOME }], gross_grams: 12_000 }],
+    packages: [{ mark: "1", kind: "CT", contents: [{ subject: LOT, quantity: QUANTITY }], gross_grams: 12_000 }],
     place: PLACE,
     at: AT,
   },
@@ -166,7 +166,7 @@ const GOODS = {
   "alliance.double-voted.1": { proof: { votes: 2 } },
 } satisfies Partial<Bodies>;
 
-const TRADE = {
+const MARKETPLACE_BODIES = {
   "marketplace.listed.1": { product: PRODUCT, page: PAGE },
   "marketplace.listing-changed.1": { listing: LISTING, page: PAGE },
   "marketplace.listing-ended.1": { listing: LISTING },
@@ -206,15 +206,19 @@ const TRADE = {
   "marketplace.received.1": {
     order: ORDER,
     shipment: SHIPMENT,
-    lines: [{ product: PRODUCT, received: SOME, rejected: SOME }],
-    instead: [{ product: PRODUCT, received: SOME }],
+    lines: [{ product: PRODUCT, received: QUANTITY, rejected: QUANTITY }],
+    instead: [{ product: PRODUCT, received: QUANTITY }],
     at: AT,
   },
   "marketplace.invoiced.1": { number: "R1", order: ORDER, buyer: { party: B }, due: TIME },
   "marketplace.invoice-answered.1": { invoice: INVOICE, owed: true, amount: HASH },
   "marketplace.paid.1": { invoice: INVOICE, at: AT },
   "marketplace.payment-confirmed.1": { invoice: INVOICE, payment: HASH, whole: true, at: AT },
-  "marketplace.return-asked.1": { order: ORDER, lines: [{ product: PRODUCT, quantity: SOME }], reason: "withdrawal" },
+  "marketplace.return-asked.1": {
+    order: ORDER,
+    lines: [{ product: PRODUCT, quantity: QUANTITY }],
+    reason: "withdrawal",
+  },
   "marketplace.return-answered.1": { order: ORDER, request: HASH, agreed: true },
   "marketplace.return-closed.1": { order: ORDER, request: HASH, shipment: SHIPMENT, refund: 10_000 },
   "marketplace.refund-answered.1": { order: ORDER, request: HASH, came: true },
@@ -223,7 +227,7 @@ const TRADE = {
   "marketplace.confirmed.1": { order: ORDER, record: HASH, partner: `partner:${M}:Y` },
 } satisfies Partial<Bodies>;
 
-const PROMISES = {
+const CONTRACT_CUSTOMS_CREDIT_BODIES = {
   "contracts.offered.1": {
     number: "V1",
     order: ORDER,
@@ -290,6 +294,6 @@ const PROMISES = {
   "credit.finance-ended.1": { finance: FINANCE },
 } satisfies Partial<Bodies>;
 
-const ALL: Bodies = { ...GOODS, ...TRADE, ...PROMISES };
+const ALL_BODIES: Bodies = { ...SUPPLY_CHAIN_BODIES, ...MARKETPLACE_BODIES, ...CONTRACT_CUSTOMS_CREDIT_BODIES };
 
-export const RECORDS = Object.entries(ALL).map(([kind, body]) => ({ kind, body }) as Payload);
+export const RECORDS = Object.entries(ALL_BODIES).map(([kind, body]) => ({ kind, body }) as Payload);

@@ -1,10 +1,10 @@
-// A core made of fixed answers, for tests only.
+// A mock core with canned replies, for tests only.
 
-import type { Call, Detail, RepairDone, Row, Session, TariffLine, TimelineEntry, Verdict } from "./generated";
-import type { Door, Told } from "./host";
-import { DESKS } from "./mock-desks";
+import type { Call, Detail, RepairResult, Row, Session, TariffLine, TimelineEntry, Verdict } from "./generated";
+import type { CoreEvent, Transport } from "./host";
+import { EXCHANGE_PAGE } from "./mock-desks";
 import { CLERK, KEYS, KIT } from "./mock-keys";
-import { ALLIANCE, INVITATION, OLD } from "./mock-network";
+import { ALLIANCE, INVITATION, MIGRATION_PAGE } from "./mock-network";
 
 export const ME = "did:key:z6MkmeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMe";
 const PROFILE = {
@@ -144,15 +144,15 @@ const PLACES = [
   { name: "Duisburg", country: "DE", locode: "DEDUI", point: { lat_e6: 51_430_000, lon_e6: 6_770_000 } },
 ].map((place) => ({ place, official_name: place.name, region: null }));
 
-const BED: Pick<TariffLine, "heading" | "chapter"> = {
+const BED_LINEN: Pick<TariffLine, "heading" | "chapter"> = {
   heading: { en: "Bed linen, table linen", zh: "床上用品、桌布", de: "Bettwäsche, Tischwäsche" },
   chapter: { en: "Other textile goods", zh: "其他纺织制品", de: "Andere Textilwaren" },
 };
 
 const TARIFF: TariffLine[] = [
-  { ...BED, code: "6302", subheading: null, word: null },
-  { ...BED, code: "630221", subheading: { en: "Bed linen; of cotton, printed" }, word: "bed linen" },
-  { ...BED, code: "630231", subheading: { en: "Bed linen; of cotton" }, word: "bed linen" },
+  { ...BED_LINEN, code: "6302", subheading: null, word: null },
+  { ...BED_LINEN, code: "630221", subheading: { en: "Bed linen; of cotton, printed" }, word: "bed linen" },
+  { ...BED_LINEN, code: "630231", subheading: { en: "Bed linen; of cotton" }, word: "bed linen" },
 ];
 
 export const VERDICT: Verdict = {
@@ -175,7 +175,7 @@ export const VERDICT: Verdict = {
   recalls: [],
 };
 
-export const MENDED: RepairDone = {
+export const REPAIR_RESULT: RepairResult = {
   clean: true,
   height: 48_120,
   found: 1,
@@ -188,11 +188,11 @@ export const MENDED: RepairDone = {
   aside: null,
 };
 
-const NEVER = { code: "program-fault", field: null, values: {}, retry: false };
+const UNMOCKED_CALL_ERROR = { code: "program-fault", field: null, values: {}, retry: false };
 
 const KIT_FILE = { name: "kit.html", content: "", path: "/media/a/Downloads/kit.html", size: 20_480 };
 
-function onLedger(request: Call): unknown {
+function cannedLedgerReply(request: Call): unknown {
   switch (request.call) {
     case "record":
       return {
@@ -219,9 +219,9 @@ function onLedger(request: Call): unknown {
     case "seat-make":
       return { name: "seat.json", content: btoa(JSON.stringify(INVITATION.seats[0])), path: null, size: 400 };
     case "bring-look":
-      return OLD;
+      return MIGRATION_PAGE;
     case "bring":
-      return { records: request.subjects.length, refused: [], page: OLD };
+      return { records: request.subjects.length, refused: [], page: MIGRATION_PAGE };
     case "invite": {
       const content = btoa(String.fromCharCode(...new TextEncoder().encode(JSON.stringify(INVITATION, null, 2))));
       const file = { name: "invitation.json", content, path: null, size: content.length };
@@ -242,27 +242,27 @@ function onLedger(request: Call): unknown {
     case "desk-forget":
     case "desk-choose":
     case "aside-done":
-      return DESKS;
+      return EXCHANGE_PAGE;
     case "document-attach":
       return { id: request.name, name: request.name, media_type: request.media_type, size: atob(request.file).length };
     case "document-detach":
       return {};
     case "documents":
-      return { documents: DESKS.documents };
+      return { documents: EXCHANGE_PAGE.documents };
     case "document-save":
       return { name: "file.pdf", content: "", path: request.to ?? "/media/a/Downloads/file.pdf", size: 20_480 };
     case "repair":
-      return MENDED;
+      return REPAIR_RESULT;
     case "verify":
       return VERDICT;
     case "about":
       return { version: "0.1.0", folder: "data", sizes: { "ledger.db": 4096 }, last_backup: null };
     default:
-      throw NEVER;
+      throw UNMOCKED_CALL_ERROR;
   }
 }
 
-function answer(request: Call, session: Session): unknown {
+function cannedReply(request: Call, session: Session): unknown {
   switch (request.call) {
     case "session":
       return session;
@@ -327,36 +327,36 @@ function answer(request: Call, session: Session): unknown {
     case "sign":
       return { records: [[ENTRY.id, "signed"]] };
     default:
-      return onLedger(request);
+      return cannedLedgerReply(request);
   }
 }
 
-export interface MockDoor extends Door {
-  asked: Call[];
+export interface MockTransport extends Transport {
+  requests: Call[];
   session: Session;
-  /** Answers of this test, before the fixed ones. */
-  own: { [C in Call["call"]]?: (request: Extract<Call, { call: C }>) => unknown };
-  tell(told: Told): void;
+  /** Per-test handlers that take precedence over the canned replies. */
+  overrides: { [C in Call["call"]]?: (request: Extract<Call, { call: C }>) => unknown };
+  emit(event: CoreEvent): void;
 }
 
-export function mockDoor(session: Session): MockDoor {
-  const hearers = new Set<(told: Told) => void>();
-  const door: MockDoor = {
-    asked: [],
+export function mockTransport(session: Session): MockTransport {
+  const listeners = new Set<(event: CoreEvent) => void>();
+  const transport: MockTransport = {
+    requests: [],
     session,
-    own: {},
-    async ask(request) {
-      door.asked.push(request);
-      const own = door.own[request.call] as ((request: Call) => unknown) | undefined;
-      return own ? own(request) : answer(request, door.session);
+    overrides: {},
+    async send(request) {
+      transport.requests.push(request);
+      const override = transport.overrides[request.call] as ((request: Call) => unknown) | undefined;
+      return override ? override(request) : cannedReply(request, transport.session);
     },
-    listen(hear) {
-      hearers.add(hear);
-      return () => hearers.delete(hear);
+    listen(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
     },
-    tell(told) {
-      for (const hear of hearers) hear(told);
+    emit(event) {
+      for (const listener of listeners) listener(event);
     },
   };
-  return door;
+  return transport;
 }

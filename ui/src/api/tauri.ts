@@ -1,22 +1,22 @@
-// The window's door. The only file that imports @tauri-apps.
+// The Tauri IPC transport. This is the only file that imports @tauri-apps.
 
 import { invoke } from "@tauri-apps/api/core";
 import { listen as listenTo } from "@tauri-apps/api/event";
 import { asUserError } from "./errors";
-import type { Door, Told } from "./host";
+import type { CoreEvent, Transport } from "./host";
 
-export const tauriDoor: Door = {
-  async ask(request) {
+export const tauriTransport: Transport = {
+  async send(request) {
     try {
       return await invoke("call", { request });
     } catch (problem) {
       throw asUserError(problem);
     }
   },
-  listen(hear) {
-    const ending = listenTo<Told>("sealroad", (event) => hear(event.payload));
+  listen(listener) {
+    const subscription = listenTo<CoreEvent>("sealroad", (event) => listener(event.payload));
     return () => {
-      ending.then((end) => end());
+      subscription.then((unlisten) => unlisten());
     };
   },
 };

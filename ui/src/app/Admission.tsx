@@ -1,22 +1,22 @@
-// Joined and not yet admitted: what to give to whom, until the firm may speak.
+// Banner for a firm that has joined a network but is not yet admitted. It shows the party id to send to an operator.
 
 import { Button, CopyButton } from "@mantine/core";
 import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../api/hooks";
-import { standingOf } from "../shared/network";
+import { membershipStatus } from "../shared/network";
 import { useSession } from "../shared/session";
 
-/** How often we look whether we were admitted, in milliseconds. */
-const EVERY = 5_000;
+/** Polling interval for the admission status, in milliseconds. */
+const POLL_INTERVAL_MS = 5_000;
 
 export function Admission() {
   const { t } = useTranslation();
   const session = useSession();
-  // A firm registers as soon as it may speak: whoever has a profile on the ledger has been admitted.
-  const waits = session.shared && session.party_view === null;
-  const page = useCall({ call: "network" }, { enabled: waits, every: EVERY });
-  if (!waits || !page.data || standingOf(page.data) !== "waiting") return null;
+  // A firm registers as soon as it is admitted, so a profile on the ledger implies admission.
+  const awaitingAdmission = session.shared && session.party_view === null;
+  const page = useCall({ call: "network" }, { enabled: awaitingAdmission, every: POLL_INTERVAL_MS });
+  if (!awaitingAdmission || !page.data || membershipStatus(page.data) !== "waiting") return null;
   const { party, name } = page.data;
   return (
     <div className="sr-waiting" role="status" data-testid="admission">

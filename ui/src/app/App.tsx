@@ -1,6 +1,6 @@
-// Everything around the pages: theme, language, who we are, and which of first run, locked and ready it is.
+// The root component: providers, theme, language, and the switch between first run and the main frame.
 
-// All sheets, here and in this order: between equal rules the order decides, and it must not depend on which page was loaded first.
+// All stylesheets are imported here in a fixed order, so that the cascade does not depend on which page loads first.
 import "./mantine.css";
 import "@fontsource-variable/inter";
 import "./app.css";
@@ -23,22 +23,22 @@ import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack
 import { Component, lazy, type ReactNode, Suspense, useEffect } from "react";
 import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
-import { useAsk, useCall, useTold } from "../api/hooks";
-import { Shape } from "../components/Blocks";
-import { Problem } from "../shared/Problem";
-import { Mended, useMended } from "../shared/Repair";
+import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
+import { LoadingSkeleton } from "../components/Blocks";
+import { ErrorBanner } from "../shared/Problem";
+import { RepairSummary, useRepairResult } from "../shared/Repair";
 import { SessionProvider } from "../shared/session";
 import { SigningProvider } from "../shared/signing";
 import { Frame } from "./Frame";
-import { i18next, LANGUAGES, type Language, languageFor, learn } from "./i18n";
+import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
 import { Pages } from "./Pages";
 import { resolver, theme } from "./theme";
 
-// Opened once in the life of a firm.
+// Loaded lazily, since a firm sees it only once.
 const FirstRun = lazy(async () => ({ default: (await import("../features/first-run/Page")).FirstRun }));
 
-/** The last resort: a screen of ours failed. What was typed is in the drafts. */
-class Fallen extends Component<{ children: ReactNode }, { error: unknown }> {
+/** Top-level error boundary. User input survives in the drafts. */
+class ErrorBoundary extends Component<{ children: ReactNode }, { error: unknown }> {
   override state: { error: unknown } = { error: null };
   static getDerivedStateFromError(error: unknown) {
     return { error };
@@ -48,7 +48,7 @@ class Fallen extends Component<{ children: ReactNode }, { error: unknown }> {
     return (
       <main className="sr-first">
         <div className="sr-first-box">
-          <Problem error={this.state.error} again={() => window.location.reload()} />
+          <ErrorBanner error={this.state.error} onRetry={() => window.location.reload()} />
         </div>
       </main>
     );
@@ -57,44 +57,44 @@ class Fallen extends Component<{ children: ReactNode }, { error: unknown }> {
 
 function useSettings() {
   const client = useQueryClient();
-  const answer = useCall({ call: "settings" });
-  const ask = useAsk<{ call: "change-settings"; settings: Settings }>((settings) =>
+  const query = useCall({ call: "settings" });
+  const mutation = useCallMutation<{ call: "change-settings"; settings: Settings }>((settings) =>
     client.setQueryData(["settings", { call: "settings" }], settings),
   );
-  const settings = ask.variables && ask.isPending ? ask.variables.settings : answer.data;
-  const change = (next: Settings) => ask.mutate({ call: "change-settings", settings: next });
+  const settings = mutation.variables && mutation.isPending ? mutation.variables.settings : query.data;
+  const change = (next: Settings) => mutation.mutate({ call: "change-settings", settings: next });
   return { settings: settings ?? { language: "system", scheme: "system", sounds: true }, change };
 }
 
-function Inside() {
+function AppContent() {
   const { t, i18n } = useTranslation();
   const { setColorScheme } = useMantineColorScheme();
   const session = useCall({ call: "session" });
-  const mended = useMended();
+  const repairResult = useRepairResult();
   const { settings, change } = useSettings();
-  useTold();
+  useCoreEvents();
   const language = languageFor(settings.language);
   useEffect(() => {
-    let wanted = true;
-    learn(language).then(() => {
-      if (!wanted) return;
+    let active = true;
+    loadLanguage(language).then(() => {
+      if (!active) return;
       i18next.changeLanguage(language);
       document.documentElement.lang = LANGUAGES[language];
     });
     return () => {
-      wanted = false;
+      active = false;
     };
   }, [language]);
   useEffect(
     () => setColorScheme(settings.scheme === "light" || settings.scheme === "dark" ? settings.scheme : "auto"),
     [settings.scheme, setColorScheme],
   );
-  const speak = (next: string) => change({ ...settings, language: next });
-  if (mended) {
+  const setLanguage = (next: string) => change({ ...settings, language: next });
+  if (repairResult) {
     return (
       <main className="sr-first">
         <div className="sr-first-box">
-          <Mended done={mended} />
+          <RepairSummary result={repairResult} />
         </div>
       </main>
     );
@@ -103,24 +103,24 @@ function Inside() {
     return (
       <main className="sr-first">
         <div className="sr-first-box">
-          <Problem error={session.error} again={() => session.refetch()} />
+          <ErrorBanner error={session.error} onRetry={() => session.refetch()} />
         </div>
       </main>
     );
   }
-  if (!session.data) return <Shape label={t("common.loading")} />;
+  if (!session.data) return <LoadingSkeleton label={t("common.loading")} />;
   const current = i18n.language as Language;
   if (session.data.stage === "first-run") {
     return (
       <Suspense fallback={null}>
-        <FirstRun language={current} onLanguage={speak} />
+        <FirstRun language={current} onLanguage={setLanguage} />
       </Suspense>
     );
   }
   return (
     <SessionProvider session={session.data}>
       <SigningProvider>
-        <Frame language={current} onLanguage={speak} settings={settings} onSettings={change}>
+        <Frame language={current} onLanguage={setLanguage} settings={settings} onSettings={change}>
           <Pages settings={settings} onSettings={change} />
         </Frame>
       </SigningProvider>
@@ -132,9 +132,9 @@ export function App(props: { client: QueryClient; env?: "test" | "default" }) {
   return (
     <QueryClientProvider client={props.client}>
       <MantineProvider theme={theme} cssVariablesResolver={resolver} defaultColorScheme="auto" env={props.env}>
-        <Fallen>
-          <Inside />
-        </Fallen>
+        <ErrorBoundary>
+          <AppContent />
+        </ErrorBoundary>
       </MantineProvider>
     </QueryClientProvider>
   );

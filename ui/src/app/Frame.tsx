@@ -1,4 +1,4 @@
-// The frame that is always there: rail left, search on top, the true line at the bottom.
+// The application shell: navigation rail on the left, search on top, status line at the bottom.
 
 import { ActionIcon, Button, Select, Tooltip, useComputedColorScheme } from "@mantine/core";
 import {
@@ -24,19 +24,19 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
-import { forgetParty, useAsk } from "../api/hooks";
+import { resetQueriesForParty, useCallMutation } from "../api/hooks";
 import { Banner } from "../components/Blocks";
-import { toPage } from "../components/focus";
-import { useKeys } from "../components/keys";
+import { focusPage } from "../components/focus";
+import { useShortcuts } from "../components/keys";
 import { useFormats } from "../shared/format";
-import { Problem } from "../shared/Problem";
-import { Repair } from "../shared/Repair";
-import { go, to, useRoute } from "../shared/route";
+import { ErrorBanner } from "../shared/Problem";
+import { RepairButton } from "../shared/Repair";
+import { navigate, routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
 import { SigningStrip } from "../shared/signing";
-import { LockedLine } from "../shared/Unlock";
+import { LockedBanner } from "../shared/Unlock";
 import { Admission } from "./Admission";
-import { KeyList } from "./KeyList";
+import { ShortcutsDialog } from "./KeyList";
 import { Palette } from "./Palette";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
@@ -56,18 +56,20 @@ const NAV: Array<[string, string[], Icon]> = [
   ["settings", ["settings"], IconSettings],
 ];
 
-/** So many pages of the rail have a key: their place in it. */
-const KEYED = 9;
-const PAGE_KEYS = Object.fromEntries(NAV.slice(0, KEYED).map(([, path], n) => [String(n + 1), () => go(path)]));
+/** Number of rail entries with a digit shortcut, which is their position. */
+const SHORTCUT_PAGE_COUNT = 9;
+const PAGE_SHORTCUTS = Object.fromEntries(
+  NAV.slice(0, SHORTCUT_PAGE_COUNT).map(([, path], n) => [String(n + 1), () => navigate(path)]),
+);
 
-/** To what can be done with what is open, else on the page. */
-function toActions(): void {
+/** Focuses the first action of the open detail, or else of the page. */
+function focusActions(): void {
   const page = document.getElementById("page");
   const actions = page?.querySelector(".sr-detail .sr-actions") ?? page?.querySelector(".sr-actions");
   actions?.querySelector<HTMLElement>("a[href], button:enabled")?.focus();
 }
 
-function Rail() {
+function NavRail() {
   const { t } = useTranslation();
   const { parts } = useRoute();
   const here = parts[0] ?? "home";
@@ -77,15 +79,15 @@ function Rail() {
         <circle cx="16" cy="16" r="13" />
         <path d="M9 20c4 0 3-8 7-8s3 8 7 8" />
       </svg>
-      {NAV.map(([name, path, Mark], n) => (
+      {NAV.map(([name, path, NavIcon], n) => (
         <a
           key={name}
-          href={to(path)}
+          href={routeUrl(path)}
           aria-current={(here === "keys" ? "settings" : here) === (path[0] ?? "home") ? "page" : undefined}
-          aria-keyshortcuts={n < KEYED ? String(n + 1) : undefined}
+          aria-keyshortcuts={n < SHORTCUT_PAGE_COUNT ? String(n + 1) : undefined}
           data-testid={`nav-${name}`}
         >
-          <Mark size={20} stroke={1.7} aria-hidden="true" />
+          <NavIcon size={20} stroke={1.7} aria-hidden="true" />
           <span>{t(`nav.${name}`)}</span>
         </a>
       ))}
@@ -93,32 +95,35 @@ function Rail() {
   );
 }
 
-/** As whom one acts: each firm of the sample with what it does. */
-function Shoes(props: { busy: boolean; onStep(party: string): void }) {
+/** Selects which sample firm to act as, listing each with its roles. */
+function IdentitySwitcher(props: { busy: boolean; onSwitch(party: string): void }) {
   const { t } = useTranslation();
   const f = useFormats();
   const session = useSession();
-  const shoes = session.shoes.map((shoe) => ({ value: shoe.party ?? "", label: f.local(shoe.profile.name) }));
-  const does = (at: number) =>
+  const options = session.shoes.map((identity) => ({
+    value: identity.party ?? "",
+    label: f.local(identity.profile.name),
+  }));
+  const rolesOf = (at: number) =>
     f.list((session.shoes[at]?.profile.roles ?? []).map((role) => t(`values.roles.${role}`)));
-  const at = session.shoes.findIndex((shoe) => shoe.party === session.party);
+  const at = session.shoes.findIndex((identity) => identity.party === session.party);
   return (
     <Select
       className="sr-shoes"
       size="xs"
-      data={shoes}
+      data={options}
       value={session.party}
       allowDeselect={false}
       disabled={props.busy}
       maxDropdownHeight={420}
       aria-label={t("sample.act-as")}
-      onChange={(party) => party && props.onStep(party)}
+      onChange={(party) => party && props.onSwitch(party)}
       renderOption={({ option }) => {
-        const place = shoes.findIndex((shoe) => shoe.value === option.value);
+        const place = options.findIndex((identity) => identity.value === option.value);
         return (
           <span data-testid={`shoes-${place}`}>
             {option.label}
-            <small className="sr-block sr-soft">{does(place)}</small>
+            <small className="sr-block sr-soft">{rolesOf(place)}</small>
           </span>
         );
       }}
@@ -131,15 +136,18 @@ function Shoes(props: { busy: boolean; onStep(party: string): void }) {
 function SampleBanner() {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const step = useAsk<{ call: "step-into"; party: string }>((now) => forgetParty(client, now));
-  const leave = useAsk<{ call: "leave-sample" }>(() => client.invalidateQueries());
-  const [sure, setSure] = useState(false);
+  const switchParty = useCallMutation<{ call: "step-into"; party: string }>((now) => resetQueriesForParty(client, now));
+  const leave = useCallMutation<{ call: "leave-sample" }>(() => client.invalidateQueries());
+  const [confirming, setConfirming] = useState(false);
   return (
     <section className="sr-sample" aria-label={t("sample.banner")} data-testid="sample-banner">
       <span className="sr-sample-words">{t("sample.banner")}</span>
       <span className="sr-soft">{t("sample.act-as")}</span>
-      <Shoes busy={step.isPending} onStep={(party) => step.mutate({ call: "step-into", party })} />
-      {sure ? (
+      <IdentitySwitcher
+        busy={switchParty.isPending}
+        onSwitch={(party) => switchParty.mutate({ call: "step-into", party })}
+      />
+      {confirming ? (
         <Button
           size="compact-sm"
           variant="light"
@@ -151,16 +159,16 @@ function SampleBanner() {
           {t("sample.leave-sure")}
         </Button>
       ) : (
-        <Button size="compact-sm" variant="subtle" onClick={() => setSure(true)} data-testid="leave-sample">
+        <Button size="compact-sm" variant="subtle" onClick={() => setConfirming(true)} data-testid="leave-sample">
           {t("sample.leave")}
         </Button>
       )}
-      {(step.error ?? leave.error) && <Problem error={step.error ?? leave.error} />}
+      {(switchParty.error ?? leave.error) && <ErrorBanner error={switchParty.error ?? leave.error} />}
     </section>
   );
 }
 
-function Top(props: FrameProps & { onSearch(): void; onKeys(): void }) {
+function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void }) {
   const { t } = useTranslation();
   const dark = useComputedColorScheme("light") === "dark";
   const data = ["en", "zh", "de"].map((value) => ({ value, label: t(`languages.own.${value}`) }));
@@ -174,7 +182,7 @@ function Top(props: FrameProps & { onSearch(): void; onKeys(): void }) {
       <span className="sr-grow" />
       <Button
         component="a"
-        href={to(["scan"])}
+        href={routeUrl(["scan"])}
         size="xs"
         variant="default"
         leftSection={<IconBarcode size={16} />}
@@ -208,7 +216,7 @@ function Top(props: FrameProps & { onSearch(): void; onKeys(): void }) {
           variant="subtle"
           color="gray"
           aria-label={t("keys.title")}
-          onClick={props.onKeys}
+          onClick={props.onShowShortcuts}
           data-testid="keys"
         >
           <IconKeyboard size={18} />
@@ -218,11 +226,11 @@ function Top(props: FrameProps & { onSearch(): void; onKeys(): void }) {
   );
 }
 
-/** Why the ledger takes no new records; what can be done about it from here is a button. */
-function Halted(props: { code: string }) {
+/** Explains why the ledger accepts no new records, with a button where the user can fix it. */
+function HaltBanner(props: { code: string }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const ask = useAsk<{ call: "confirm-votes-lost" }>(() => client.invalidateQueries());
+  const mutation = useCallMutation<{ call: "confirm-votes-lost" }>(() => client.invalidateQueries());
   return (
     <Banner tone="refused" title={t([`halted.${props.code}`, "halted.other"], { code: props.code })} id="halted">
       {props.code === "halt.votes-missing" && (
@@ -231,27 +239,27 @@ function Halted(props: { code: string }) {
           <Button
             size="xs"
             variant="default"
-            loading={ask.isPending}
-            onClick={() => ask.mutate({ call: "confirm-votes-lost" })}
+            loading={mutation.isPending}
+            onClick={() => mutation.mutate({ call: "confirm-votes-lost" })}
             data-testid="confirm-votes-lost"
           >
             {t("halted.votes-confirm")}
           </Button>
         </>
       )}
-      {props.code === "halt.damaged" && <Repair />}
-      {ask.isError && <Problem error={ask.error} />}
+      {props.code === "halt.damaged" && <RepairButton />}
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
     </Banner>
   );
 }
 
-/** What was scanned while a form was open. */
-function Heard(props: { text: string; onLook(): void; onClose(): void }) {
+/** Shows a code that was scanned while a form was open. */
+function ScanNotice(props: { text: string; onLookUp(): void; onClose(): void }) {
   const { t } = useTranslation();
   return (
     <div className="sr-strip" role="status" data-testid="heard">
       <span>{t("scan.heard", { text: props.text })}</span>
-      <Button size="xs" variant="default" onClick={props.onLook} data-testid="heard-look">
+      <Button size="xs" variant="default" onClick={props.onLookUp} data-testid="heard-look">
         {t("scan.look")}
       </Button>
       <Button size="xs" variant="subtle" onClick={props.onClose}>
@@ -272,39 +280,41 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
   const { t } = useTranslation();
   const session = useSession();
   const [searching, setSearching] = useState(false);
-  const [listing, setListing] = useState(false);
+  const [shortcutsOpen, setShortcutsOpen] = useState(false);
   const { parts } = useRoute();
-  const [heard, setHeard] = useState<string | null>(null);
-  // Whoever fills in or reviews a form is not taken away from it by a scan, nor by a single key.
+  const [scannedCode, setScannedCode] = useState<string | null>(null);
+  // While a form is being filled in or reviewed, neither a scan nor a single key navigates away.
   const busy = parts[0] === "form" || parts[0] === "draft";
-  useKeys({
+  useShortcuts({
     "ctrl+k": () => setSearching(true),
-    "?": () => setListing(true),
-    ...(!busy && { ...PAGE_KEYS, a: toActions, b: () => history.back() }),
+    "?": () => setShortcutsOpen(true),
+    ...(!busy && { ...PAGE_SHORTCUTS, a: focusActions, b: () => history.back() }),
   });
   const page = parts.slice(0, 2).join("/");
   useEffect(() => {
-    // What was scanned on one form is no news on the next.
-    if (page !== undefined) setHeard(null);
+    // Clear the scanned code when the page changes.
+    if (page !== undefined) setScannedCode(null);
   }, [page]);
-  const look = (text: string) => go(["scan"], { code: text });
-  useScanner((text) => (busy ? setHeard(text) : look(text)), !searching);
+  const lookUp = (text: string) => navigate(["scan"], { code: text });
+  useScanner((text) => (busy ? setScannedCode(text) : lookUp(text)), !searching);
   return (
     <div className="sr-frame" data-testid="app">
-      <button type="button" className="sr-skip" onClick={toPage}>
+      <button type="button" className="sr-skip" onClick={focusPage}>
         {t("nav.skip")}
       </button>
-      <Rail />
+      <NavRail />
       <div className="sr-middle">
-        <Top {...props} onSearch={() => setSearching(true)} onKeys={() => setListing(true)} />
+        <TopBar {...props} onSearch={() => setSearching(true)} onShowShortcuts={() => setShortcutsOpen(true)} />
         {session.sample && <SampleBanner />}
-        <LockedLine />
+        <LockedBanner />
         <Admission />
-        {session.halted && <Halted code={session.halted} />}
+        {session.halted && <HaltBanner code={session.halted} />}
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}
         </main>
-        {heard && busy && <Heard text={heard} onLook={() => look(heard)} onClose={() => setHeard(null)} />}
+        {scannedCode && busy && (
+          <ScanNotice text={scannedCode} onLookUp={() => lookUp(scannedCode)} onClose={() => setScannedCode(null)} />
+        )}
         <SigningStrip />
       </div>
       <StatusLine />
@@ -315,7 +325,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         settings={props.settings}
         onSettings={props.onSettings}
       />
-      <KeyList open={listing} onClose={() => setListing(false)} />
+      <ShortcutsDialog open={shortcutsOpen} onClose={() => setShortcutsOpen(false)} />
     </div>
   );
 }

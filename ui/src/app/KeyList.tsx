@@ -1,8 +1,10 @@
+// The dialog that lists the keyboard shortcuts.
+
 import { Modal } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { PLAIN_HEAD } from "../components/Blocks";
+import { DIALOG_HEADER_ATTRIBUTES } from "../components/Blocks";
 
-const KEYS: Array<[string, string]> = [
+const SHORTCUTS: Array<[string, string]> = [
   ["Ctrl K", "search"],
   ["1 – 9", "pages"],
   ["B", "back"],
@@ -23,8 +25,8 @@ const KEYS: Array<[string, string]> = [
   ["?", "list"],
 ];
 
-/** What the keys do. */
-export function KeyList(props: { open: boolean; onClose(): void }) {
+/** Shows each shortcut with its action. */
+export function ShortcutsDialog(props: { open: boolean; onClose(): void }) {
   const { t } = useTranslation();
   return (
     <Modal
@@ -32,15 +34,15 @@ export function KeyList(props: { open: boolean; onClose(): void }) {
       onClose={props.onClose}
       title={t("keys.title")}
       closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={PLAIN_HEAD}
+      attributes={DIALOG_HEADER_ATTRIBUTES}
     >
       <dl className="sr-keys" data-testid="key-list">
-        {KEYS.map(([key, what]) => (
+        {SHORTCUTS.map(([key, action]) => (
           <div key={key}>
             <dt>
               <kbd>{key.replace("Ctrl", t("keys.ctrl"))}</kbd>
             </dt>
-            <dd>{t(`keys.${what}`)}</dd>
+            <dd>{t(`keys.${action}`)}</dd>
           </div>
         ))}
       </dl>

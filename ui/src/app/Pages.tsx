@@ -1,12 +1,12 @@
-// Which page an address means. The only place that knows every feature.
+// The router: maps the URL hash to a page. This is the only module that knows every feature.
 
 import { Button } from "@mantine/core";
 import { type ComponentType, lazy, Suspense, useLayoutEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail, Settings, View } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Empty, PageHead, Shape } from "../components/Blocks";
-import { toPage } from "../components/focus";
+import { Empty, LoadingSkeleton, PageHead } from "../components/Blocks";
+import { focusPage } from "../components/focus";
 import { forms as contractForms } from "../features/contracts/forms";
 import { forms as creditForms } from "../features/credit/forms";
 import { forms as customsForms } from "../features/customs/forms";
@@ -18,21 +18,23 @@ import { forms as orderForms } from "../features/orders/forms";
 import { forms as partyForms } from "../features/parties/forms";
 import { forms as goodsForms } from "../features/supply-chain/forms";
 import { withInternalNote } from "../shared/form/notes";
-import { type DetailProps, Opened } from "../shared/Opened";
-import { Problem } from "../shared/Problem";
-import { go, type Route, useRoute } from "../shared/route";
+import { type DetailProps, SubjectLoader } from "../shared/Opened";
+import { ErrorBanner } from "../shared/Problem";
+import { navigate, type Route, useRoute } from "../shared/route";
 import { FormsContext } from "../shared/Said";
-import { LockedForm, ToSign } from "../shared/Unlock";
+import { LockedForm, WhenUnlocked } from "../shared/Unlock";
 
-// Home is there at once. Every other page is loaded when it is first opened: a window holds what it has shown.
+// Home is loaded eagerly. Every other page is loaded when first opened, to save memory.
 const ImportPage = lazy(async () => ({ default: (await import("../features/import/Page")).ImportPage }));
 const KeysPage = lazy(async () => ({ default: (await import("../features/keys/Page")).KeysPage }));
 const LedgerPage = lazy(async () => ({ default: (await import("../features/ledger/Page")).LedgerPage }));
 const RecordPage = lazy(async () => ({ default: (await import("../features/ledger/RecordPage")).RecordPage }));
 const ShipmentDetail = lazy(async () => ({ default: (await import("../features/logistics/Detail")).ShipmentDetail }));
 const ShipmentsPage = lazy(async () => ({ default: (await import("../features/logistics/Page")).ShipmentsPage }));
-const DesksPage = lazy(async () => ({ default: (await import("../features/network/Desks")).DesksPage }));
-const BringPage = lazy(async () => ({ default: (await import("../features/network/Bring")).BringPage }));
+const DirectExchangePage = lazy(async () => ({
+  default: (await import("../features/network/Desks")).DirectExchangeScreen,
+}));
+const MigrationPage = lazy(async () => ({ default: (await import("../features/network/Bring")).MigratePage }));
 const NetworkPage = lazy(async () => ({ default: (await import("../features/network/Page")).NetworkPage }));
 const ScanPage = lazy(async () => ({ default: (await import("../features/scan/Page")).ScanPage }));
 const SettingsPage = lazy(async () => ({ default: (await import("../features/settings/Page")).SettingsPage }));
@@ -66,17 +68,17 @@ export const FORMS = [
   ...networkForms,
 ].map(withInternalNote);
 
-function NoSuchPage() {
+function NotFoundPage() {
   const { t } = useTranslation();
   return (
     <div className="sr-page">
       <PageHead title={t("common.no-page")} />
-      <Button onClick={() => go([])}>{t("nav.home")}</Button>
+      <Button onClick={() => navigate([])}>{t("nav.home")}</Button>
     </div>
   );
 }
 
-const DETAILS: Record<View["type"], ComponentType<DetailProps>> = {
+const DETAIL_COMPONENTS: Record<View["type"], ComponentType<DetailProps>> = {
   product: GoodsDetail,
   lot: GoodsDetail,
   item: GoodsDetail,
@@ -97,53 +99,53 @@ const DETAILS: Record<View["type"], ComponentType<DetailProps>> = {
   finance: CreditDetail,
 };
 
-function AnyDetail(props: { detail: Detail }) {
-  const Shown = DETAILS[props.detail.view.type];
-  return <Shown detail={props.detail} full />;
+function SubjectDetail(props: { detail: Detail }) {
+  const DetailComponent = DETAIL_COMPONENTS[props.detail.view.type];
+  return <DetailComponent detail={props.detail} full />;
 }
 
 function SubjectPage(props: { id: string }) {
-  return <Opened subject={props.id}>{(detail) => <AnyDetail detail={detail} />}</Opened>;
+  return <SubjectLoader subject={props.id}>{(detail) => <SubjectDetail detail={detail} />}</SubjectLoader>;
 }
 
 function DraftPage(props: { id: string }) {
   const { t } = useTranslation();
   const drafts = useCall({ call: "drafts" });
-  // The draft changes while it is being typed; the form starts from what it was when the page was opened.
+  // The draft changes while the user types; the form starts from its value when the page was opened.
   const opened = useRef<{ id: string; kind: string; form: unknown } | null>(null);
-  if (drafts.isError) return <Problem error={drafts.error} again={() => drafts.refetch()} />;
-  if (!drafts.data) return <Shape label={t("common.loading")} />;
+  if (drafts.isError) return <ErrorBanner error={drafts.error} onRetry={() => drafts.refetch()} />;
+  if (!drafts.data) return <LoadingSkeleton label={t("common.loading")} />;
   if (opened.current?.id !== props.id) opened.current = drafts.data.find((d) => d.id === props.id) ?? null;
   const draft = opened.current;
   const form = FORMS.find((f) => f.kind === draft?.kind);
   if (!draft || !form)
-    return <Empty more={<Button onClick={() => go([])}>{t("nav.home")}</Button>}>{t("forms.no-draft")}</Empty>;
-  return <FormPage key={draft.id} form={form} about={null} draft={draft.id} kept={draft.form} />;
+    return <Empty more={<Button onClick={() => navigate([])}>{t("nav.home")}</Button>}>{t("forms.no-draft")}</Empty>;
+  return <FormPage key={draft.id} form={form} about={null} draft={draft.id} savedDraft={draft.form} />;
 }
 
-function FormFor(props: { kind: string; query: URLSearchParams }) {
+function FormRoute(props: { kind: string; query: URLSearchParams }) {
   const { query } = props;
-  // A draft that stands in the address from the beginning is read back: the page was loaded again, or come back to.
+  // Restore a draft that is in the URL on mount, as after a reload or back navigation.
   const [opened] = useState(query.get("draft"));
   const form = FORMS.find((f) => f.kind === props.kind);
-  if (!form) return <NoSuchPage />;
+  if (!form) return <NotFoundPage />;
   if (opened) return <DraftPage id={opened} />;
   return (
     <FormPage
       form={form}
       about={query.get("about")}
       draft={null}
-      kept={null}
+      savedDraft={null}
       said={query.get("said")}
       confided={query.get("confided")}
-      again={query.get("again")}
+      resubmits={query.get("again")}
       back={query.get("back")}
     />
   );
 }
 
-/** Another number whenever another form is opened; that the open one gets the id of its draft is no other form. */
-function useTurn(form: string, draft: string | null): number {
+/** A React key that changes when another form is opened, but not when the open form is assigned its draft id. */
+function useFormKey(form: string, draft: string | null): number {
   const seen = useRef({ form, draft, turn: 0 });
   const was = seen.current;
   const other = was.form !== form || (was.draft !== null && was.draft !== draft);
@@ -159,36 +161,39 @@ interface PagesProps {
 export function Pages(props: PagesProps) {
   return (
     <FormsContext.Provider value={FORMS}>
-      <OnePage {...props} />
+      <CurrentPage {...props} />
     </FormsContext.Provider>
   );
 }
 
-/** A new page begins at its top, whether it scrolls in the frame or, in a small window, with it; so does who goes by keyboard. */
-function useTop(address: string): void {
+/**
+ * Resets scroll position and keyboard focus on navigation, whether the page scrolls inside the frame or, in a small
+ * window, with it.
+ */
+function useScrollReset(address: string): void {
   useLayoutEffect(() => {
     if (address === undefined) return;
-    toPage();
+    focusPage();
     document.getElementById("page")?.scrollTo?.(0, 0);
     document.documentElement.scrollTop = 0;
   }, [address]);
 }
 
-function OnePage(props: PagesProps) {
+function CurrentPage(props: PagesProps) {
   const { parts, query } = useRoute();
   const address = parts.join("/");
-  const turn = useTurn(`${address} ${query.get("about")}`, query.get("draft"));
-  useTop(address);
-  // Nothing stands there while a page is loaded from this machine: a sign that it waits would only flicker.
+  const formKey = useFormKey(`${address} ${query.get("about")}`, query.get("draft"));
+  useScrollReset(address);
+  // No fallback: pages load locally, so a spinner would only flicker.
   return (
     <Suspense key={parts[0]} fallback={null}>
-      <PageAt {...props} parts={parts} query={query} turn={turn} />
+      <RouteSwitch {...props} parts={parts} query={query} formKey={formKey} />
     </Suspense>
   );
 }
 
-function PageAt(props: PagesProps & Route & { turn: number }) {
-  const { query, turn } = props;
+function RouteSwitch(props: PagesProps & Route & { formKey: number }) {
+  const { query, formKey: turn } = props;
   const [page = "", id = ""] = props.parts;
   switch (page) {
     case "":
@@ -212,8 +217,8 @@ function PageAt(props: PagesProps & Route & { turn: number }) {
     case "ledger":
       return <LedgerPage />;
     case "network":
-      if (id === "bring") return <BringPage />;
-      return id === "desks" ? <DesksPage at={query.get("at")} /> : <NetworkPage />;
+      if (id === "bring") return <MigrationPage />;
+      return id === "desks" ? <DirectExchangePage section={query.get("at")} /> : <NetworkPage />;
     case "record":
       return <RecordPage key={id} id={id} />;
     case "keys":
@@ -234,17 +239,17 @@ function PageAt(props: PagesProps & Route & { turn: number }) {
     case "form":
       return (
         <div className="sr-page sr-page-narrow">
-          <ToSign instead={<LockedForm />}>
-            <FormFor key={turn} kind={id} query={query} />
-          </ToSign>
+          <WhenUnlocked instead={<LockedForm />}>
+            <FormRoute key={turn} kind={id} query={query} />
+          </WhenUnlocked>
         </div>
       );
     case "draft":
       return (
         <div className="sr-page sr-page-narrow">
-          <ToSign instead={<LockedForm />}>
+          <WhenUnlocked instead={<LockedForm />}>
             <DraftPage id={id} />
-          </ToSign>
+          </WhenUnlocked>
         </div>
       );
     case "subject":
@@ -254,6 +259,6 @@ function PageAt(props: PagesProps & Route & { turn: number }) {
         </div>
       );
     default:
-      return <NoSuchPage />;
+      return <NotFoundPage />;
   }
 }

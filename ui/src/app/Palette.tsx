@@ -1,4 +1,4 @@
-// Search or scan anything: subjects by any of their numbers or words, the pages, and what can be done now.
+// The command palette: searches subjects by number, name or scanned code, along with pages and available commands.
 
 import { Modal, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -8,13 +8,13 @@ import type { Row } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { isSeparator, SEPARATOR } from "../components/burst";
 import { ExportDialog } from "../shared/ExportDialog";
-import { numberOf, useFormats } from "../shared/format";
-import { Problem } from "../shared/Problem";
-import { recordPage, subjectPage } from "../shared/route";
+import { displayNumber, useFormats } from "../shared/format";
+import { ErrorBanner } from "../shared/Problem";
+import { recordUrl, subjectUrl } from "../shared/route";
 import { ScanWarnings } from "../shared/ScanWarnings";
 import { RowStates } from "../shared/State";
-import { type Command, type CommandsProps, fits, useCommands } from "./commands";
-import { learnAll } from "./i18n";
+import { type Command, type CommandsProps, matchesQuery, useCommands } from "./commands";
+import { loadAllLanguages } from "./i18n";
 
 interface Hit {
   key: string;
@@ -28,28 +28,35 @@ interface Hit {
   stays?: boolean;
 }
 
-const BARE = { under: "", more: "", row: null };
+const HIT_DEFAULTS = { under: "", more: "", row: null };
 
-/** What is called so stands before what is only like it. */
-function byName(command: Command, text: string): number {
-  return Number(fits({ words: command.words.filter((word) => !word.startsWith("search.also.")) }, text));
+/** Ranks commands that match by name above those that match only by synonym. */
+function nameMatchRank(command: Command, text: string): number {
+  return Number(matchesQuery({ words: command.words.filter((word) => !word.startsWith("search.also.")) }, text));
 }
 
 function useHits(text: string, commands: Command[]) {
   const { t } = useTranslation();
   const f = useFormats();
-  const [slow] = useDebouncedValue(text.trim(), 80);
-  const found = useCall({ call: "search", text: slow, limit: 20 }, { enabled: slow.length > 0, keep: true });
-  const asked = commands.filter((command) => fits(command, text)).sort((a, b) => byName(b, text) - byName(a, text));
-  const known = asked.map((c): Hit => ({ ...BARE, ...c, kind: t(c.page ? "search.page" : "search.command") }));
-  const rows = slow ? (found.data?.rows ?? []) : [];
+  const [debouncedText] = useDebouncedValue(text.trim(), 80);
+  const found = useCall(
+    { call: "search", text: debouncedText, limit: 20 },
+    { enabled: debouncedText.length > 0, keep: true },
+  );
+  const matching = commands
+    .filter((command) => matchesQuery(command, text))
+    .sort((a, b) => nameMatchRank(b, text) - nameMatchRank(a, text));
+  const commandHits = matching.map(
+    (c): Hit => ({ ...HIT_DEFAULTS, ...c, kind: t(c.page ? "search.page" : "search.command") }),
+  );
+  const rows = debouncedText ? (found.data?.rows ?? []) : [];
   const hits = rows.map(
     (row): Hit => ({
       key: row.subject,
-      href: subjectPage(row.subject),
+      href: subjectUrl(row.subject),
       kind: t(`types.${row.type}`, row.type),
       title: f.local(row.name) || row.number,
-      under: numberOf(row),
+      under: displayNumber(row),
       more: [
         row.code,
         row.bill_of_lading,
@@ -63,28 +70,34 @@ function useHits(text: string, commands: Command[]) {
     }),
   );
   const exact = found.data?.exact;
-  if (slow && found.data?.read_as === "record" && exact)
-    hits.unshift({ ...BARE, key: exact, href: recordPage(exact), kind: t("types.record"), title: exact.slice(0, 16) });
-  // What is known at once stands first: what is found later moves nothing that is about to be chosen.
-  return { hits: [...known, ...hits], found, slow };
+  if (debouncedText && found.data?.read_as === "record" && exact)
+    hits.unshift({
+      ...HIT_DEFAULTS,
+      key: exact,
+      href: recordUrl(exact),
+      kind: t("types.record"),
+      title: exact.slice(0, 16),
+    });
+  // Commands come first, so that late search results do not move the entry about to be chosen.
+  return { hits: [...commandHits, ...hits], found, slow: debouncedText };
 }
 
-/** Before the sample is deleted: what was meant to be kept is chosen first. */
-function useLeaving(leave: () => void, stay: () => void): Hit[] {
+/** Confirmation entries for deleting the sample; the safe choice comes first. */
+function useLeaveConfirmation(leave: () => void, stay: () => void): Hit[] {
   const { t } = useTranslation();
   const kind = t("search.command");
   return [
-    { ...BARE, key: "stay", kind, title: t("search.stay"), run: stay, stays: true },
-    { ...BARE, key: "leave-sure", kind, title: t("sample.leave-sure"), run: leave },
+    { ...HIT_DEFAULTS, key: "stay", kind, title: t("search.stay"), run: stay, stays: true },
+    { ...HIT_DEFAULTS, key: "leave-sure", kind, title: t("sample.leave-sure"), run: leave },
   ];
 }
 
-function Hits(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
+function HitList(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
   const { t } = useTranslation();
   return (
     <div id="palette-hits" role="listbox" aria-label={t("search.hits")} className="sr-hits">
       {props.hits.map((hit, n) => (
-        // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys
+        // biome-ignore lint/a11y/useKeyWithClickEvents: the search field handles the keyboard
         <div
           key={hit.key}
           id={`hit-${n}`}
@@ -106,14 +119,14 @@ function Hits(props: { hits: Hit[]; at: number; onEnter(hit: Hit): void }) {
   );
 }
 
-type FieldProps = {
+type SearchFieldProps = {
   text: string;
   active: string | undefined;
   onPress(event: KeyboardEvent): void;
   onText(text: string): void;
 };
 
-function Field(props: FieldProps) {
+function SearchField(props: SearchFieldProps) {
   const { t } = useTranslation();
   return (
     <TextInput
@@ -135,14 +148,14 @@ function Field(props: FieldProps) {
   );
 }
 
-/** What a command said or could not do, and what a text was taken for. */
-function Told(props: { commands: ReturnType<typeof useCommands>; readAs: string }) {
+/** Shows a command's result or error, and how the search text was interpreted. */
+function PaletteFeedback(props: { commands: ReturnType<typeof useCommands>; readAs: string }) {
   const { t } = useTranslation();
   const { commands, readAs } = props;
   return (
     <>
-      <ExportDialog of={commands.file} />
-      {commands.error && <Problem error={commands.error} />}
+      <ExportDialog exporter={commands.file} />
+      {commands.error && <ErrorBanner error={commands.error} />}
       {commands.said && (
         <p role="status" className="sr-read-as" data-testid="palette-said">
           {commands.said}
@@ -153,41 +166,41 @@ function Told(props: { commands: ReturnType<typeof useCommands>; readAs: string 
   );
 }
 
-/** What the arrow keys do to the line that is marked. */
-const STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
+/** How each arrow key moves the highlight. */
+const ARROW_STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
 
 export type PaletteProps = Omit<CommandsProps, "onLeave"> & { open: boolean; onClose(): void };
 
 export function Palette(props: PaletteProps) {
   const { t } = useTranslation();
   const [text, setText] = useState("");
-  // The line that is marked, by its key: what is found later may push it down, and Enter still means it.
-  const [marked, setMarked] = useState<string | null>(null);
+  // The highlighted entry is tracked by key, so that Enter still selects it if late results move it.
+  const [highlighted, setHighlighted] = useState<string | null>(null);
   const [leaving, setLeaving] = useState(false);
-  const begin = (asked: string) => {
-    setText(asked);
-    setMarked(null);
+  const reset = (nextText: string) => {
+    setText(nextText);
+    setHighlighted(null);
     setLeaving(false);
   };
-  const ask = () => {
-    begin("");
+  const confirmLeave = () => {
+    reset("");
     setLeaving(true);
   };
-  const commands = useCommands({ ...props, onLeave: ask });
-  const free = useHits(text, commands.all);
-  const sure = useLeaving(commands.leave, () => begin(""));
-  const hits = leaving ? sure : free.hits;
-  const { found, slow } = free;
+  const commands = useCommands({ ...props, onLeave: confirmLeave });
+  const search = useHits(text, commands.all);
+  const confirmationHits = useLeaveConfirmation(commands.leave, () => reset(""));
+  const hits = leaving ? confirmationHits : search.hits;
+  const { found, slow: debouncedText } = search;
   const at = Math.max(
     0,
-    hits.findIndex((hit) => hit.key === marked),
+    hits.findIndex((hit) => hit.key === highlighted),
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each opening begins anew, nothing else does
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reset only when the palette opens
   useEffect(() => {
     if (props.open) {
-      // Commands are found by their words in every language.
-      learnAll();
-      begin("");
+      // Commands are searchable in every language.
+      loadAllLanguages();
+      reset("");
       commands.forget();
     }
   }, [props.open]);
@@ -200,13 +213,13 @@ export function Palette(props: PaletteProps) {
     hit.run?.();
   };
   const press = (event: KeyboardEvent) => {
-    const step = STEPS[event.key];
-    if (step) setMarked(hits[Math.max(0, Math.min(hits.length - 1, at + step))]?.key ?? null);
+    const step = ARROW_STEPS[event.key];
+    if (step) setHighlighted(hits[Math.max(0, Math.min(hits.length - 1, at + step))]?.key ?? null);
     else if (event.key === "Enter" && !event.nativeEvent.isComposing) enter(hits[at]);
     else return;
     event.preventDefault();
   };
-  const nothing = slow && found.data && hits.length === 0;
+  const nothing = debouncedText && found.data && hits.length === 0;
   return (
     <Modal
       opened={props.open}
@@ -217,12 +230,12 @@ export function Palette(props: PaletteProps) {
       yOffset="10vh"
       attributes={{ content: { "aria-label": t("search.hint") } }}
     >
-      <Field text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={begin} />
-      {found.isError && <Problem error={found.error} />}
-      {slow && <ScanWarnings found={found.data} />}
-      <Told commands={commands} readAs={slow && found.data ? found.data.read_as : "words"} />
-      {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: slow })}</p>}
-      <Hits hits={hits} at={at} onEnter={enter} />
+      <SearchField text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={reset} />
+      {found.isError && <ErrorBanner error={found.error} />}
+      {debouncedText && <ScanWarnings found={found.data} />}
+      <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />
+      {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: debouncedText })}</p>}
+      <HitList hits={hits} at={at} onEnter={enter} />
     </Modal>
   );
 }

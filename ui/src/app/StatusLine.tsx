@@ -1,30 +1,31 @@
-// Always there, always true: who signs, how old our knowledge is, what has not left this machine. Each opens its page.
+// The status bar: the signing key, the age of the latest block and the number of unsent records. Each part links to its
+// page.
 
 import { IconClockHour4, IconFileImport, IconKey, IconSend } from "@tabler/icons-react";
 import { useEffect, useReducer } from "react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../api/hooks";
 import { shortId, useFormats } from "../shared/format";
-import { useImportStand } from "../shared/imports";
-import { freshness } from "../shared/network";
-import { to } from "../shared/route";
+import { useImportState } from "../shared/imports";
+import { syncStatus } from "../shared/network";
+import { routeUrl } from "../shared/route";
 import { useSession } from "../shared/session";
 
-/** An import that goes on while the user is elsewhere: how many of how many. */
-function ImportLine() {
+/** Progress of an import that runs in the background. */
+function ImportStatus() {
   const { t } = useTranslation();
   const f = useFormats();
-  const [{ started, over, finished }] = useImportStand();
+  const [{ started, over, finished }] = useImportState();
   const id = started?.import ?? "";
-  const going = started !== null && !over;
-  const asked = useCall(
+  const running = started !== null && !over;
+  const progressQuery = useCall(
     { call: "import-progress", import: id },
-    { enabled: going, every: 1000, until: (progress) => progress.state !== "running" },
+    { enabled: running, every: 1000, until: (progress) => progress.state !== "running" },
   );
-  const now = asked.data ?? started?.first;
+  const now = progressQuery.data ?? started?.first;
   if (finished) {
     return (
-      <a href={to(["import"])} data-testid="status-imported">
+      <a href={routeUrl(["import"])} data-testid="status-imported">
         <IconFileImport size={14} aria-hidden="true" />
         {t(finished.refused ? "import.finished-partly" : "import.finished", {
           accepted: f.number(finished.accepted),
@@ -33,9 +34,9 @@ function ImportLine() {
       </a>
     );
   }
-  if (!going || !now || asked.isError) return null;
+  if (!running || !now || progressQuery.isError) return null;
   return (
-    <a href={to(["import"])} data-testid="status-import">
+    <a href={routeUrl(["import"])} data-testid="status-import">
       <IconFileImport size={14} aria-hidden="true" />
       {t(now.state === "running" ? "status.importing" : "status.imported", {
         done: f.number(now.done),
@@ -45,41 +46,41 @@ function ImportLine() {
   );
 }
 
-/** How often the age of the newest block is looked at, in milliseconds. */
-const LOOK = 15_000;
+/** How often the age of the latest block is recomputed, in milliseconds. */
+const REFRESH_INTERVAL_MS = 15_000;
 
-/** As of which block, how old that is, and how many validators agree: amber when it is old, red words when too few agree. */
-function Known() {
+/** Shows the latest block, its age and the number of agreeing validators: amber when stale, red when too few agree. */
+function SyncStatus() {
   const { t } = useTranslation();
   const f = useFormats();
   const session = useSession();
-  const [, look] = useReducer((turn: number) => turn + 1, 0);
+  const [, rerender] = useReducer((turn: number) => turn + 1, 0);
   useEffect(() => {
-    // No block, no news: time alone makes it old.
-    const clock = setInterval(look, LOOK);
+    // Re-render on a timer, since the block grows stale without any event.
+    const clock = setInterval(rerender, REFRESH_INTERVAL_MS);
     return () => clearInterval(clock);
   }, []);
   const [up, all] = session.validators;
-  const stand = freshness(session);
+  const syncState = syncStatus(session);
   const asOf = session.time
     ? t("status.as-of", { height: f.number(session.height), time: f.time(session.time) })
     : t("status.no-block");
-  const late = stand === "old" ? "sr-status-late" : undefined;
+  const late = syncState === "old" ? "sr-status-late" : undefined;
   return (
-    <span className="sr-status-known" data-testid="status-asof" data-stand={stand}>
-      <a href={to(["ledger"])} className={late} title={session.time ?? undefined}>
+    <span className="sr-status-known" data-testid="status-asof" data-stand={syncState}>
+      <a href={routeUrl(["ledger"])} className={late} title={session.time ?? undefined}>
         <IconClockHour4 size={14} aria-hidden="true" />
         {asOf}
         {session.simulated_clock && ` · ${t("status.simulated")}`}
-        {stand === "old" && session.time && ` · ${t("status.old", { ago: f.ago(session.time) })}`}
+        {syncState === "old" && session.time && ` · ${t("status.old", { ago: f.ago(session.time) })}`}
       </a>
       {all > 0 && (
         <a
-          href={to(["network"])}
-          className={stand === "lost" ? "sr-status-lost" : undefined}
+          href={routeUrl(["network"])}
+          className={syncState === "lost" ? "sr-status-lost" : undefined}
           data-testid="status-validators"
         >
-          {t(stand === "lost" ? "status.lost" : "status.validators", { up, count: all })}
+          {t(syncState === "lost" ? "status.lost" : "status.validators", { up, count: all })}
         </a>
       )}
     </span>
@@ -93,20 +94,20 @@ export function StatusLine() {
   const name = f.local(session.party_view?.profile.name) || shortId(session.party ?? "");
   return (
     <footer className="sr-status">
-      <a href={to(["settings"])} data-testid="status-key">
+      <a href={routeUrl(["settings"])} data-testid="status-key">
         <IconKey size={14} aria-hidden="true" />
         {t("status.key", { name })}
         {session.key_label && ` · ${session.key_label}`}
         {session.locked && ` · ${t("status.locked")}`}
       </a>
-      <Known />
-      <a href={to([])} data-testid="status-unsent" className={session.unsent ? "sr-status-late" : undefined}>
+      <SyncStatus />
+      <a href={routeUrl([])} data-testid="status-unsent" className={session.unsent ? "sr-status-late" : undefined}>
         <IconSend size={14} aria-hidden="true" />
         {session.unsent ? t("status.unsent", { count: session.unsent }) : t("status.all-sent")}
       </a>
-      <ImportLine />
+      <ImportStatus />
       {session.drafts > 0 && (
-        <a href={to([])} data-testid="status-drafts">
+        <a href={routeUrl([])} data-testid="status-drafts">
           {t("status.drafts", { count: session.drafts })}
         </a>
       )}

@@ -1,7 +1,9 @@
+// Tests the record body that the shipment amendment form produces.
+
 import { describe, expect, it } from "vitest";
 import type { Detail, Payload } from "../api/generated";
 import { assemble } from "../shared/form/assemble";
-import type { Start, Values } from "../shared/form/spec";
+import type { FormContext, FormValues } from "../shared/form/spec";
 import { FORMS } from "./Pages";
 
 const PLACE = { name: "Xi'an", locode: "CNXIA" };
@@ -17,37 +19,37 @@ const details = {
 };
 const body = { revision: 3, lifecycle: "active", former_codes: ["container:TSTU1000019"], details };
 
-function signed(change: (details: Values) => Values, newest: object = body) {
+function amendedBody(change: (details: FormValues) => FormValues, newest: object = body) {
   const form = FORMS.find((one) => one.kind === "logistics.shipment-amended");
   const amendment = { kind: "logistics.shipment-amended.1", body } as Payload;
-  const from: Start = { detail: { amendment } as Detail, me: "did:key:zA" };
+  const from: FormContext = { detail: { amendment } as Detail, me: "did:key:zA" };
   const start = form?.start?.(from) ?? {};
-  const values = { ...start, details: change(start.details as Values) };
-  const made = assemble(form?.fields ?? [], values);
-  expect(made.problems).toEqual([]);
+  const values = { ...start, details: change(start.details as FormValues) };
+  const assembled = assemble(form?.fields ?? [], values);
+  expect(assembled.problems).toEqual([]);
   const later = { ...from, detail: { amendment: { ...amendment, body: newest } } as Detail };
-  return { ...made.body, ...form?.fixed?.(later, values) };
+  return { ...assembled.body, ...form?.fixed?.(later, values) };
 }
 
 describe("editing a shipment", () => {
-  it("signs untouched fields exactly as they were", () => {
-    expect(signed((typed) => typed)).toEqual(body);
+  it("leaves untouched fields unchanged", () => {
+    expect(amendedBody((typed) => typed)).toEqual(body);
   });
 
-  it("keeps an edit that was signed while the form was open", () => {
+  it("preserves an edit signed while the form was open", () => {
     const eta = "2027-05-04T00:00:00.000Z";
     const newest = { ...body, revision: 4, lifecycle: "cancelled", details: { ...details, eta } };
-    expect(signed((typed) => ({ ...typed, carrier: "Rail Co" }), newest)).toEqual({
+    expect(amendedBody((typed) => ({ ...typed, carrier: "Rail Co" }), newest)).toEqual({
       ...newest,
       details: { ...details, eta, carrier: "Rail Co" },
     });
   });
 
-  it("changes what was typed and drops what was cleared", () => {
-    const { container: _, ...kept } = details;
-    expect(signed((typed) => ({ ...typed, container: "", bill_of_lading: "BL-7" }))).toEqual({
+  it("applies typed values and drops cleared ones", () => {
+    const { container: _, ...rest } = details;
+    expect(amendedBody((typed) => ({ ...typed, container: "", bill_of_lading: "BL-7" }))).toEqual({
       ...body,
-      details: { ...kept, bill_of_lading: "BL-7" },
+      details: { ...rest, bill_of_lading: "BL-7" },
     });
   });
 });

@@ -1,12 +1,14 @@
+// Tests that forms ask about ambiguous quantities and serial number ranges.
+
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { READY } from "../api/mock";
 import { looksLikeRange } from "../features/supply-chain/SerialField";
-import { asked, start } from "./test-start";
+import { renderApp, requestsOf } from "./test-start";
 
-it("asks beside the field what a quantity of 1,000 means", async () => {
-  start(READY, "#/form/supply-chain.lot-made");
+it("flags the quantity 1,000 as ambiguous", async () => {
+  renderApp(READY, "#/form/supply-chain.lot-made");
   await userEvent.type(await screen.findByTestId("field-quantity"), "1,000");
   expect(screen.getByText("“1,000” can be read in two ways. Please write 1000 or 1.")).toBeVisible();
 });
@@ -26,19 +28,24 @@ it.each([
   ["TL200-SN0500", false],
 ])("%s is a range of serial numbers: %s", (text, range) => expect(looksLikeRange(text)).toBe(range));
 
-it("signs a range as one piece only when told that it is one number", async () => {
+it("accepts a range-like serial number only after confirmation", async () => {
   const at = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
   const body = { lot: "lot:a:1", product: "product:a:1", place: { name: "Ningbo" }, at };
-  const door = start(READY, `#/form/supply-chain.serial-made?said=${encodeURIComponent(JSON.stringify(body))}`);
+  const transport = renderApp(
+    READY,
+    `#/form/supply-chain.serial-made?said=${encodeURIComponent(JSON.stringify(body))}`,
+  );
   const field = await screen.findByTestId("field-serial");
   await userEvent.type(field, "SN0001-SN050");
   await userEvent.click(screen.getByTestId("one-serial"));
-  // A change of the text takes the confirmation back.
+  // Editing the text clears the confirmation.
   await userEvent.type(field, "0");
   await userEvent.click(screen.getByTestId("review"));
   expect(screen.getByText(/“SN0001-SN0500” looks like several serial numbers/)).toBeVisible();
-  expect(asked(door, "review")).toEqual([]);
+  expect(requestsOf(transport, "review")).toEqual([]);
   await userEvent.click(screen.getByTestId("one-serial"));
   await userEvent.click(screen.getByTestId("review"));
-  await expect.poll(() => asked(door, "review")).toMatchObject([{ payloads: [{ body: { serial: "SN0001-SN0500" } }] }]);
+  await expect
+    .poll(() => requestsOf(transport, "review"))
+    .toMatchObject([{ payloads: [{ body: { serial: "SN0001-SN0500" } }] }]);
 });

@@ -1,13 +1,15 @@
+// Tests app-wide behaviour: scanner input, large tables, background imports, the locked state and EPCIS events.
+
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, ImportProgress, ImportReport } from "../api/generated";
 import { lotDetail, lotRow, ME, READY } from "../api/mock";
-import { asked, start, strike } from "./test-start";
+import { pressKeys, renderApp, requestsOf } from "./test-start";
 
-const LABEL = [..."SSs-E0j/9506k", "Enter"];
+const SCANNED_KEYS = [..."SSs-E0j/9506k", "Enter"];
 
-describe("a burst of keys", () => {
+describe("scanner input", () => {
   const inspect = `#/form/supply-chain.inspected?about=${encodeURIComponent(lotRow(0).subject)}`;
 
   async function toReview() {
@@ -18,36 +20,36 @@ describe("a burst of keys", () => {
     await screen.findByTestId("review-screen");
   }
 
-  it("never signs, never leaves the form, and offers what was read", async () => {
-    const door = start(READY, inspect);
+  it("neither signs nor leaves the form, and shows the code", async () => {
+    const transport = renderApp(READY, inspect);
     await toReview();
-    strike(LABEL, 8);
+    pressKeys(SCANNED_KEYS, 8);
     expect(await screen.findByTestId("heard")).toHaveTextContent("SSs-E0j/9506k");
     expect(screen.getByTestId("review-screen")).toBeVisible();
     expect(screen.queryByTestId("signing-waiting")).toBeNull();
     expect(window.location.hash).toContain("form/");
-    // The same letter alone signs.
-    strike(["s"], 1_000);
+    // The same key typed slowly does sign.
+    pressKeys(["s"], 1_000);
     expect(await screen.findByTestId("signing-waiting")).toBeVisible();
-    expect(asked(door, "sign")).toHaveLength(0);
+    expect(requestsOf(transport, "sign")).toHaveLength(0);
   });
 
-  it("moves no row and opens none", async () => {
-    const door = start(READY, "#/goods/lots");
-    door.own.search = () => ({ rows: [lotRow(3)], read_as: "words", exact: lotRow(3).subject });
+  it("does not trigger table shortcuts", async () => {
+    const transport = renderApp(READY, "#/goods/lots");
+    transport.overrides.search = () => ({ rows: [lotRow(3)], read_as: "words", exact: lotRow(3).subject });
     await screen.findByTestId(`row-${lotRow(0).subject}`);
-    strike([..."jjk0jj", "Enter"], 8);
+    pressKeys([..."jjk0jj", "Enter"], 8);
     expect(await screen.findByTestId("scan-ok")).toHaveTextContent("Yarn 3");
     expect(window.location.hash).toContain("scan");
   });
 
-  it("that is too short to be a label swallows its Enter", async () => {
-    start(READY, "#/goods/lots");
+  it("swallows Enter when too short to be a label", async () => {
+    renderApp(READY, "#/goods/lots");
     await screen.findByTestId(`row-${lotRow(0).subject}`);
-    strike(["j"], 1_000);
+    pressKeys(["j"], 1_000);
     await screen.findByTestId("beside");
-    strike(["7", "7", "Enter"], 8);
-    strike(["j"], 1_000);
+    pressKeys(["7", "7", "Enter"], 8);
+    pressKeys(["j"], 1_000);
     await waitFor(() =>
       expect(screen.getByTestId(`row-${lotRow(1).subject}`)).toHaveAttribute("aria-selected", "true"),
     );
@@ -56,11 +58,13 @@ describe("a burst of keys", () => {
 });
 
 describe("a table of 100,000 rows", () => {
-  it("draws few of them and reaches the last by one key", async () => {
+  it("virtualises rows and jumps to the last with End", async () => {
     const total = 100_000;
-    start(READY, "#/goods/lots", {
-      list: (ask) => ({
-        rows: Array.from({ length: Math.min(ask.limit, total - ask.offset) }, (_, n) => lotRow(ask.offset + n)),
+    renderApp(READY, "#/goods/lots", {
+      list: (request) => ({
+        rows: Array.from({ length: Math.min(request.limit, total - request.offset) }, (_, n) =>
+          lotRow(request.offset + n),
+        ),
         total,
         chips: { all: total },
       }),
@@ -68,14 +72,14 @@ describe("a table of 100,000 rows", () => {
     await screen.findByTestId(`row-${lotRow(0).subject}`);
     expect(screen.getByTestId("table-lots")).toHaveAttribute("aria-rowcount", String(total + 1));
     expect(document.querySelectorAll("[role=row]").length).toBeLessThan(60);
-    strike(["End"], 1_000);
+    pressKeys(["End"], 1_000);
     const last = encodeURIComponent(lotRow(total - 1).subject);
     await waitFor(() => expect(window.location.hash).toContain(last));
     expect(document.querySelectorAll("[role=row]").length).toBeLessThan(60);
   });
 });
 
-describe("an import", () => {
+describe("import", () => {
   const REPORT: ImportReport = { rows: 500, accepted: 500, refused: [], doubtful: [], already_imported: null };
   const at = (done: number, state = "running"): ImportProgress => ({
     state,
@@ -85,10 +89,10 @@ describe("an import", () => {
     error: null,
   });
 
-  it("goes on while one is elsewhere, says how far it is, and is there when one comes back", async () => {
+  it("continues in the background and shows its progress", async () => {
     const user = userEvent.setup();
     let now = at(120);
-    const door = start(READY, "#/import", {
+    const transport = renderApp(READY, "#/import", {
       "import-preview": () => ({
         import: "i1",
         as: "products",
@@ -120,15 +124,15 @@ describe("an import", () => {
     window.location.hash = "#/import";
     await screen.findByTestId("import-drop");
     expect(screen.queryByTestId("import-done")).toBeNull();
-    expect(asked(door, "import-start")).toHaveLength(1);
+    expect(requestsOf(transport, "import-start")).toHaveLength(1);
   });
 });
 
-describe("a bad cell", () => {
-  it("is mended in the row that the report names, and stays mended when one comes back", async () => {
+describe("invalid import cell", () => {
+  it("can be corrected, and the correction survives navigation", async () => {
     const user = userEvent.setup();
     const bad = { row: 6, id: "A-4", field: "unit", value: "xx", code: "import.unit-unknown", reason: "" };
-    const door = start(READY, "#/import", {
+    const transport = renderApp(READY, "#/import", {
       "import-preview": () => ({
         import: "i1",
         as: "products",
@@ -158,21 +162,21 @@ describe("a bad cell", () => {
     expect(await screen.findByTestId("mend-6-unit")).toHaveValue("pcs");
     await user.click(screen.getByTestId("import-start"));
     expect(await screen.findByTestId("status-imported")).toHaveTextContent("Imported: 5");
-    expect(asked(door, "import-start")[0]?.mended).toEqual([{ row: 6, field: "unit", value: "pcs" }]);
+    expect(requestsOf(transport, "import-start")[0]?.mended).toEqual([{ row: 6, field: "unit", value: "pcs" }]);
   });
 });
 
-describe("a locked ledger", () => {
+describe("locked ledger", () => {
   const LOCKED = { ...READY, stage: "locked", locked: true };
 
-  it("shows everything, offers nothing to sign, and is unlocked where one is", async () => {
+  it("is read-only and unlocks in place", async () => {
     const user = userEvent.setup();
     const page = `#/subject/${encodeURIComponent(lotRow(0).subject)}`;
-    const door = start(LOCKED, page, {
-      unlock: (ask) => {
-        if (ask.passphrase !== "long enough")
+    const transport = renderApp(LOCKED, page, {
+      unlock: (request) => {
+        if (request.passphrase !== "long enough")
           throw { code: "node.wrong-passphrase", field: "passphrase", values: {}, retry: true };
-        door.session = READY;
+        transport.session = READY;
         return READY;
       },
     });
@@ -191,15 +195,15 @@ describe("a locked ledger", () => {
     expect(window.location.hash).toBe(page);
   });
 
-  it("does not open a form that would end with a signature", async () => {
-    start(LOCKED, "#/form/logistics.shipment-planned");
+  it("does not open forms that need a signature", async () => {
+    renderApp(LOCKED, "#/form/logistics.shipment-planned");
     expect(await screen.findByText(/Unlock first/)).toBeVisible();
     expect(screen.queryByTestId("review")).toBeNull();
   });
 });
 
-describe("an event of another system", () => {
-  it("says in words what, where and why, and keeps what it cannot word", async () => {
+describe("imported EPCIS event", () => {
+  it("translates known values and shows unknown ones verbatim", async () => {
     const link = "https://id.gs1.org/01/09506000155227/21/7";
     const subject = `event:${ME}:e1`;
     const detail: Detail = {
@@ -242,9 +246,9 @@ describe("an event of another system", () => {
       source: { name: "events.json", hash: "ab", when: "2026-11-19T06:31:00.000Z" },
       actions: [],
     };
-    start(READY, `#/subject/${encodeURIComponent(subject)}`, { open: () => detail });
+    renderApp(READY, `#/subject/${encodeURIComponent(subject)}`, { open: () => detail });
     const page = await screen.findByTestId(`detail-${subject}`);
-    for (const words of [
+    for (const text of [
       "Shipping",
       "Observed",
       "half_way",
@@ -252,7 +256,7 @@ describe("an event of another system", () => {
       "Purchase order",
       "8.6",
     ])
-      expect(page).toHaveTextContent(words);
+      expect(page).toHaveTextContent(text);
     expect(screen.getByTestId("event-goods")).toHaveTextContent("GTIN 09506000155227 · serial 7");
     expect(screen.getByTestId("event-goods")).toHaveTextContent("12.50 kg");
     expect(screen.getByTestId("event-error")).toBeVisible();

@@ -1,13 +1,13 @@
-// What can be done from the search field: each only where it is allowed now, found by its words in all our languages.
+// The commands of the palette. Each is offered only where it is allowed, and is searchable in every language.
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import type { Call, Settings } from "../api/generated";
-import { useAsk, useCall } from "../api/hooks";
-import { exportForms } from "../shared/Actions";
+import { useCall, useCallMutation } from "../api/hooks";
+import { exportFormats } from "../shared/Actions";
 import { formPage } from "../shared/form/open";
 import { useFormats } from "../shared/format";
-import { to, useRoute } from "../shared/route";
+import { routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
 import { useExport } from "../shared/useExport";
 import { i18next, LANGUAGES } from "./i18n";
@@ -16,11 +16,11 @@ export interface Command {
   key: string;
   title: string;
   page: boolean;
-  /** The words by which it is found, as keys of our word lists. */
+  /** i18n keys of the terms that the command is found by. */
   words: string[];
-  /** Where it leads. */
+  /** The link target. */
   href?: string;
-  /** What it does here; the palette stays open for its answer if `stays`. */
+  /** Runs the command in place; if `stays` is set, the palette stays open to show the result. */
   run?: () => void;
   stays?: boolean;
 }
@@ -40,8 +40,8 @@ const PAGES: Array<[string, string[]]> = [
   ["settings", ["settings"]],
 ];
 
-/** Lists and models that stand on a page of several. */
-const PARTS: Array<[string, string, string[]]> = [
+/** Tabs that can be opened directly. */
+const TABS: Array<[string, string, string[]]> = [
   ["certificates", "tables.certificates", ["market", "certificates"]],
   ["contracts", "tables.contracts", ["orders", "contracts"]],
   ["invoices", "tables.invoices", ["orders", "invoices"]],
@@ -52,8 +52,8 @@ const PARTS: Array<[string, string, string[]]> = [
   ["promise", "credit.tabs.promise", ["credit", "promise"]],
 ];
 
-/** Forms that need nothing to start from. */
-const NEW = [
+/** Forms that need no subject. */
+const STANDALONE_FORMS = [
   "supply-chain.product-defined",
   "supply-chain.lot-made",
   "supply-chain.serial-made",
@@ -70,29 +70,29 @@ const NEW = [
   "credit.finance-asked",
 ];
 
-/** What only operators of validators can say. */
-const OPERATOR = ["alliance.member-voted", "alliance.validators-proposed"];
+/** Forms for validator operators only. */
+const OPERATOR_FORMS = ["alliance.member-voted", "alliance.validators-proposed"];
 
 const IDEOGRAPH = /[\u3400-\u9fff]/;
 
-/** The words of one key in every language, in small letters. */
-function everyLanguage(key: string): string[] {
+/** The lower-cased translations of a key in every language. */
+function translationsOf(key: string): string[] {
   return Object.keys(LANGUAGES).map((language) => i18next.getFixedT(language)(key, "").toLowerCase());
 }
 
-/** Whether each asked word begins a word of the command; Chinese is written without spaces and is found anywhere. */
-export function fits(command: Pick<Command, "words">, asked: string): boolean {
-  const texts = command.words.flatMap(everyLanguage);
-  const begun = texts.flatMap((text) => text.split(/[\s,/()（），、]+/));
-  return asked
+/** Whether each query word is a prefix of one of the command's terms. Chinese has no spaces, so it matches anywhere. */
+export function matchesQuery(command: Pick<Command, "words">, query: string): boolean {
+  const texts = command.words.flatMap(translationsOf);
+  const terms = texts.flatMap((text) => text.split(/[\s,/()（），、]+/));
+  return query
     .toLowerCase()
     .split(/\s+/)
     .filter(Boolean)
-    .every((word) => begun.some((w) => w.startsWith(word)) || (IDEOGRAPH.test(word) && texts.join(" ").includes(word)));
+    .every((word) => terms.some((w) => w.startsWith(word)) || (IDEOGRAPH.test(word) && texts.join(" ").includes(word)));
 }
 
-/** Language and colours: those that are not in use. */
-function useLooks(settings: Settings, language: string, change: (next: Settings) => void): Command[] {
+/** Commands that switch to another language or colour scheme. */
+function useAppearanceCommands(settings: Settings, language: string, change: (next: Settings) => void): Command[] {
   const { t } = useTranslation();
   const f = useFormats();
   const languages = Object.keys(LANGUAGES).filter((name) => name !== language);
@@ -115,17 +115,17 @@ function useLooks(settings: Settings, language: string, change: (next: Settings)
   ];
 }
 
-/** Files to hand to somebody about what is open, and the copy of everything; what they were saved as. */
-function useFiles() {
+/** Export commands for the open subject or record, and the backup command, with their result message. */
+function useFileCommands() {
   const { t } = useTranslation();
   const f = useFormats();
   const { parts, query } = useRoute();
-  const backup = useAsk<Call & { call: "backup" }>();
+  const backup = useCallMutation<Call & { call: "backup" }>();
   const subject = parts[0] === "subject" ? (parts[1] ?? null) : query.get("open");
   const record = parts[0] === "record" ? (parts[1] ?? null) : null;
   const file = useExport(record ? { record } : { subject });
   const type = record ? "record" : subject?.split(":")[0];
-  const forms = type ? exportForms(type) : [];
+  const forms = type ? exportFormats(type) : [];
   const commands: Command[] = forms.map((as) => ({
     key: `export-${as}`,
     title: f.pair(t("common.export"), t(`exports.${as}`)),
@@ -142,63 +142,63 @@ function useFiles() {
     run: () => backup.mutate({ call: "backup" }),
     stays: true,
   });
-  const said = backup.data
+  const message = backup.data
     ? t("settings.backed-up", { name: backup.data.path ?? backup.data.name, size: f.bytes(backup.data.size) })
     : file.saved && t("common.saved-as", { name: file.saved });
   const forget = () => {
     file.reset();
     backup.reset();
   };
-  return { commands, said: said ?? null, error: backup.error ?? file.error, forget, file };
+  return { commands, said: message ?? null, error: backup.error ?? file.error, forget, file };
 }
 
 export interface CommandsProps {
   settings: Settings;
   language: string;
   onSettings(settings: Settings): void;
-  /** Somebody is looking. */
+  /** Whether the palette is open. */
   open: boolean;
-  /** Asks before the sample is deleted. */
+  /** Requests confirmation before the sample is deleted. */
   onLeave(): void;
 }
 
-/** Pages and commands, what they answered, and how the sample is left once that was confirmed. */
+/** Returns all pages and commands, their result, and the action that leaves the sample once confirmed. */
 export function useCommands(props: CommandsProps) {
   const { t } = useTranslation();
   const client = useQueryClient();
   const session = useSession();
   const { parts } = useRoute();
-  const files = useFiles();
-  const looks = useLooks(props.settings, props.language, props.onSettings);
-  const left = useAsk<{ call: "leave-sample" }>(() => client.invalidateQueries());
-  const plain = (key: string, word: string, href: string, also: string[] = []): Command => {
-    return { key, title: t(word), page: false, words: [word, ...also], href };
+  const files = useFileCommands();
+  const appearance = useAppearanceCommands(props.settings, props.language, props.onSettings);
+  const leaveSample = useCallMutation<{ call: "leave-sample" }>(() => client.invalidateQueries());
+  const linkCommand = (key: string, labelKey: string, href: string, also: string[] = []): Command => {
+    return { key, title: t(labelKey), page: false, words: [labelKey, ...also], href };
   };
-  const pages = PAGES.map(([name, path]) => ({ ...plain(name, `nav.${name}`, to(path)), page: true }));
-  const lists = PARTS.map(([name, word, path]) => ({ ...plain(name, word, to(path)), page: true }));
+  const pages = PAGES.map(([name, path]) => ({ ...linkCommand(name, `nav.${name}`, routeUrl(path)), page: true }));
+  const lists = TABS.map(([name, labelKey, path]) => ({ ...linkCommand(name, labelKey, routeUrl(path)), page: true }));
   const { shared } = session;
   const network = useCall({ call: "network" }, { enabled: shared && props.open });
-  const kinds = network.data?.operator ? [...NEW, ...OPERATOR] : NEW;
-  const forms = kinds.map((kind) => plain(`new-${kind}`, `actions.${kind}`, formPage(kind), ["search.also.new"]));
+  const kinds = network.data?.operator ? [...STANDALONE_FORMS, ...OPERATOR_FORMS] : STANDALONE_FORMS;
+  const forms = kinds.map((kind) => linkCommand(`new-${kind}`, `actions.${kind}`, formPage(kind), ["search.also.new"]));
   const here = parts[0] === "subject" && parts[1]?.startsWith("shipment:") ? parts[1] : null;
   const commands = [
     ...(session.locked
       ? []
       : [
           ...forms,
-          plain("declare", "actions.customs.filed", to(["customs", "declare"])),
-          plain("import", "search.import", to(["import"]), ["search.also.import"]),
+          linkCommand("declare", "actions.customs.filed", routeUrl(["customs", "declare"])),
+          linkCommand("import", "search.import", routeUrl(["import"]), ["search.also.import"]),
         ]),
     ...(shared
       ? [
-          plain("invite", "network.invite", to(["network"], { invite: "1" }), ["search.also.invite"]),
-          plain("desks", "desks.title", to(["network", "desks"]), ["search.also.desks"]),
+          linkCommand("invite", "network.invite", routeUrl(["network"], { invite: "1" }), ["search.also.invite"]),
+          linkCommand("desks", "desks.title", routeUrl(["network", "desks"]), ["search.also.desks"]),
         ]
       : []),
-    plain("verify-file", "search.verify", to(["verify"]), ["search.also.verify"]),
-    plain("scan", "search.count", to(["scan"], { shipment: here }), ["scan.title"]),
+    linkCommand("verify-file", "search.verify", routeUrl(["verify"]), ["search.also.verify"]),
+    linkCommand("scan", "search.count", routeUrl(["scan"], { shipment: here }), ["scan.title"]),
     ...files.commands,
-    ...looks,
+    ...appearance,
   ];
   if (session.sample) {
     const leave = { key: "leave-sample", title: t("sample.leave"), page: false, words: ["sample.leave"], stays: true };
@@ -208,8 +208,8 @@ export function useCommands(props: CommandsProps) {
     all: [...pages, ...commands, ...lists],
     said: files.said,
     file: files.file,
-    error: files.error ?? left.error,
+    error: files.error ?? leaveSample.error,
     forget: files.forget,
-    leave: () => left.mutate({ call: "leave-sample" }),
+    leave: () => leaveSample.mutate({ call: "leave-sample" }),
   };
 }

@@ -1,4 +1,4 @@
-// Credit as people see it: their own file, the report that they send and the one that they get, guarantees, money on invoices, and the promise.
+// Tests the credit pages: the own credit file, inquiries, invoice financing, guarantees and the deposit calculator.
 
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
@@ -8,14 +8,14 @@ import type {
   CreditPage,
   CreditPart,
   CreditRole,
+  DepositModelPage,
   Detail,
   JsonValue,
-  PromisePage,
   TimelineEntry,
   View,
 } from "../api/generated";
 import { ENTRY, lotDetail, lotRow, ME, READY } from "../api/mock";
-import { asked, start, violations } from "./test-start";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBa";
 const OTHER = "did:key:z6MkotherOtherOtherOtherOtherOtherOtherOtherOther";
@@ -44,23 +44,23 @@ function role(side: "seller" | "buyer", parts: CreditPart[]): CreditRole {
 }
 
 const part = (points: number, en: string, records: string[] = []): CreditPart => ({ points, reason: { en }, records });
-const BEGIN = part(200, "Where every firm begins");
+const BASE_SCORE = part(200, "Where every firm begins");
 const PAGE: CreditPage = {
   report: {
     party: ME,
     height: 7,
     time: ENTRY.claimed,
-    merchant: role("seller", [BEGIN, part(300, "Delivered in time: 9", [RECORD]), part(-40, "Late: 1", [RECORD])]),
-    buyer: role("buyer", [BEGIN]),
+    merchant: role("seller", [BASE_SCORE, part(300, "Delivered in time: 9", [RECORD]), part(-40, "Late: 1", [RECORD])]),
+    buyer: role("buyer", [BASE_SCORE]),
     overall: "seller",
   },
   missing: 0,
   answer: null,
 };
 
-/** A page about something of this room. */
+/** Builds the detail of a credit subject. */
 function detail(subject: string, view: View, more: Partial<TimelineEntry> = {}): Detail {
-  const firm = (party: string, en: string) => ({
+  const partyRow = (party: string, en: string) => ({
     ...lotRow(0),
     subject: `party:${party}:self`,
     type: "party",
@@ -70,7 +70,11 @@ function detail(subject: string, view: View, more: Partial<TimelineEntry> = {}):
     ...lotDetail(subject),
     row: { ...lotRow(0), subject, type: view.type, number: "7", name: { en: "Rheinbett" }, recalled: false },
     view,
-    names: { [ME]: firm(ME, "Jilin Textiles"), [OTHER]: firm(OTHER, "Rheinbett"), [BANK]: firm(BANK, "Silk Bank") },
+    names: {
+      [ME]: partyRow(ME, "Jilin Textiles"),
+      [OTHER]: partyRow(OTHER, "Rheinbett"),
+      [BANK]: partyRow(BANK, "Silk Bank"),
+    },
     timeline: [{ ...ENTRY, ...more }],
     actions: [],
   };
@@ -93,14 +97,14 @@ const inquiry = (by: string, about: string, report: string | null): View => ({
   as_of: report ? ENTRY.height : null,
 });
 
-/** What stands in the last record that was looked over. */
-async function reviewed(door: ReturnType<typeof start>): Promise<JsonValue> {
+/** Opens the review and returns the body of its record. */
+async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<JsonValue> {
   await userEvent.setup().click(await screen.findByTestId("review"));
-  await waitFor(() => expect(asked(door, "review")).toHaveLength(1));
-  return asked(door, "review")[0]?.payloads[0]?.body as unknown as JsonValue;
+  await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
+  return requestsOf(transport, "review")[0]?.payloads[0]?.body as unknown as JsonValue;
 }
 
-describe("our own credit file", () => {
+describe("own credit file", () => {
   const file: View = {
     type: "credit",
     subject: `credit:${ME}:self`,
@@ -110,11 +114,11 @@ describe("our own credit file", () => {
     inquiries: [inquiry(BANK, ME, null)].flatMap((view) => (view.type === "inquiry" ? [view] : [])),
   };
 
-  it("shows both roles, each reason with its records, who asked, and how to have it put right", async () => {
+  it("shows both scores, their reasons, inquiries and dispute links", async () => {
     const user = userEvent.setup();
     const order = { ...lotRow(0), type: "order", subject: `order:${ME}:1` };
     const payload = { kind: "marketplace.accepted.1", body: {} } as unknown as TimelineEntry["payload"];
-    start(fresh, "#/credit", {
+    renderApp(fresh, "#/credit", {
       credit: () => PAGE,
       open: () => detail(file.subject, file),
       record: () => ({ entry: { ...ENTRY, payload }, text: "{}", subjects: [order], proof: [], documents: [] }),
@@ -128,12 +132,12 @@ describe("our own credit file", () => {
     expect(await screen.findByTestId("asked")).toHaveTextContent(/Silk Bank.*Before an order or a contract/);
     expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. On time, they count for you.");
     expect(screen.queryByTestId("missing")).toBeNull();
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 
-  it("begins with the newest of a long story", async () => {
+  it("shows the newest 30 records of a long history first", async () => {
     const many = Array.from({ length: 33 }, (_, n) => ({ ...ENTRY, id: `${n}`.padStart(64, "0"), party: `${n}` }));
-    start(fresh, page(file.subject), { open: () => ({ ...detail(file.subject, file), timeline: many }) });
+    renderApp(fresh, page(file.subject), { open: () => ({ ...detail(file.subject, file), timeline: many }) });
     const shown = () => screen.getByTestId("timeline").children.length;
     const older = await screen.findByRole("button", { name: "3 more records" });
     expect(shown()).toBe(30);
@@ -141,38 +145,38 @@ describe("our own credit file", () => {
     expect(shown()).toBe(33);
   });
 
-  it("says where a desktop does not know all, and is there before the first trade", async () => {
+  it("reports missing files and renders before the first trade", async () => {
     const none = () => {
       throw { code: "unknown-subject", field: null, values: {}, retry: false };
     };
-    start(fresh, "#/credit", { credit: () => ({ ...PAGE, missing: 3 }), open: none });
+    renderApp(fresh, "#/credit", { credit: () => ({ ...PAGE, missing: 3 }), open: none });
     expect(await screen.findByTestId("missing")).toHaveTextContent("3 files of other firms are not here");
     expect(await screen.findByText("Nobody in the last five years.")).toBeVisible();
   });
 });
 
-describe("an inquiry", () => {
+describe("credit inquiry", () => {
   const own = {
     credit: () => PAGE,
     open: () => detail(INQUIRY, inquiry(OTHER, ME, null), { height: 41 }),
   };
 
-  it("is answered with the report that was shown, as of the block in which it was asked", async () => {
+  it("is answered with the report as of the inquiry's block", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, form("credit.answered", INQUIRY), own);
+    const transport = renderApp(fresh, form("credit.answered", INQUIRY), own);
     await user.click(await screen.findByRole("radio", { name: "Send our credit report" }));
     expect(await screen.findByTestId("credit-report")).toHaveTextContent("Delivered in time: 9");
-    expect(asked(door, "credit").at(-1)?.about).toBe(INQUIRY);
-    expect(await violations()).toEqual([]);
-    expect(await reviewed(door)).toEqual({ inquiry: INQUIRY, consent: true, as_of: 41 });
+    expect(requestsOf(transport, "credit").at(-1)?.about).toBe(INQUIRY);
+    expect(await axeViolations()).toEqual([]);
+    expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: true, as_of: 41 });
   });
 
-  it("can be refused, and then nothing goes with it", async () => {
+  it("can be refused without sending a report", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, form("credit.answered", INQUIRY), own);
+    const transport = renderApp(fresh, form("credit.answered", INQUIRY), own);
     await user.click(await screen.findByRole("radio", { name: "Refuse" }));
     expect(screen.queryByTestId("credit-report")).toBeNull();
-    expect(await reviewed(door)).toEqual({ inquiry: INQUIRY, consent: false });
+    expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: false });
   });
 
   it.each([
@@ -180,25 +184,25 @@ describe("an inquiry", () => {
     ["differs", "Our own records make another report."],
     ["other-block", "not made as of the block in which you asked"],
     ["unsure", "It cannot be checked yet"],
-  ] as const)("tells who asked whether the report is what the records say: %s", async (answer, words) => {
+  ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
     const view = inquiry(ME, OTHER, RECORD);
-    start(fresh, page(INQUIRY), {
+    renderApp(fresh, page(INQUIRY), {
       credit: () => ({ ...PAGE, answer }),
       open: () => detail(INQUIRY, view, { id: RECORD, private: { report: PAGE.report } }),
     });
-    expect(await screen.findByTestId(`report-${answer}`)).toHaveTextContent(words);
+    expect(await screen.findByTestId(`report-${answer}`)).toHaveTextContent(text);
     expect(screen.getAllByTestId("credit-report").length).toBeGreaterThan(0);
   });
 
-  it("says that the report is on its way", async () => {
-    start(fresh, page(INQUIRY), { open: () => detail(INQUIRY, inquiry(ME, OTHER, RECORD), { id: RECORD }) });
+  it("shows that the report has not arrived yet", async () => {
+    renderApp(fresh, page(INQUIRY), { open: () => detail(INQUIRY, inquiry(ME, OTHER, RECORD), { id: RECORD }) });
     expect(await screen.findByTestId("report")).toHaveTextContent("still on its way");
   });
 });
 
 const FINANCE = `finance:${ME}:7`;
 const INVOICE = `invoice:${ME}:R1`;
-const money: View = {
+const financeView: View = {
   type: "finance",
   subject: FINANCE,
   number: "7",
@@ -215,31 +219,31 @@ const money: View = {
   arrears: 0,
 };
 
-describe("money on an invoice", () => {
+describe("invoice financing", () => {
   const payload = { kind: "credit.finance-asked.1", body: {} } as unknown as TimelineEntry["payload"];
   const amount = { amount: 4_500_000, currency: "EUR" };
 
-  it("shows how good the invoice is and what each offer comes to", async () => {
-    start(fresh, page(FINANCE), { open: () => detail(FINANCE, money, { payload, private: { amount } }) });
+  it("shows the invoice's status and each offer's amounts", async () => {
+    renderApp(fresh, page(FINANCE), { open: () => detail(FINANCE, financeView, { payload, private: { amount } }) });
     expect(await screen.findByTestId(`offer-${BANK}`)).toHaveTextContent(
       /80% \(EUR.36,000\.00\).*1\.5% \(EUR.675\.00\)/,
     );
     for (const fact of ["owed-true", "received-true", "free-true"]) expect(screen.getByTestId(fact)).toBeVisible();
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 
-  it("is taken from one lender, and the invoice goes with it", async () => {
+  it("accepts one lender's offer together with the invoice", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, form("credit.finance-accepted", FINANCE), {
-      open: () => detail(FINANCE, money, { payload }),
+    const transport = renderApp(fresh, form("credit.finance-accepted", FINANCE), {
+      open: () => detail(FINANCE, financeView, { payload }),
     });
     await user.click(await screen.findByRole("radio", { name: /Silk Bank/ }));
     const body = { finance: FINANCE, invoice: INVOICE, offer: RECORD, lender: BANK };
-    expect(await reviewed(door)).toEqual(body);
+    expect(await reviewedBody(transport)).toEqual(body);
   });
 });
 
-describe("a guarantee", () => {
+describe("guarantee", () => {
   const GUARANTEE = `guarantee:${BANK}:7`;
   const CONTRACT = `contract:${ME}:V1`;
   const view: View = {
@@ -262,41 +266,41 @@ describe("a guarantee", () => {
   const open = (request: Call) =>
     request.call === "open" && request.subject === CONTRACT ? detail(CONTRACT, contract) : detail(GUARANTEE, view);
 
-  it("shows what was called and what is left", async () => {
-    start(fresh, page(GUARANTEE), { open });
+  it("shows the called and remaining amounts", async () => {
+    renderApp(fresh, page(GUARANTEE), { open });
     expect(await screen.findByTestId("cap")).toHaveTextContent("Up to 10%Called 3%Left 7%");
     expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Owed");
   });
 
-  it("is called for what is due, once and within the cap", async () => {
+  it("calls the outstanding amount within the cap", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, form("credit.guarantee-called", GUARANTEE), { open });
-    // 9 % are due, 3 % of them were called and 1 % is met: 6 % are left, and 7 % of the cap.
+    const transport = renderApp(fresh, form("credit.guarantee-called", GUARANTEE), { open });
+    // 9% is due and 3% was already called, which leaves 6%, within the remaining cap of 7%. 1% is met.
     await user.click(await screen.findByRole("radio", { name: /1\. Late/ }));
-    expect(await reviewed(door)).toEqual({ guarantee: GUARANTEE, clause: 0, met: 100, share: 600 });
+    expect(await reviewedBody(transport)).toEqual({ guarantee: GUARANTEE, clause: 0, met: 100, share: 600 });
   });
 });
 
-describe("the promise model", () => {
+describe("deposit calculator", () => {
   const curve = [0, 1, 2].map((n) => ({ at: 100_000 + n * 450_000, deposit: 3_000 - n * 1_000 }));
-  const promise = (request: Call): PromisePage => {
+  const promise = (request: Call): DepositModelPage => {
     const trade = request.call === "promise" ? request.trade : null;
     const deposit = (trade?.discount ?? 0) > 500_000 ? 1_200 : 0;
     const proposal = { keeps: deposit === 0, threshold: 280_000, deposit, explanation: { en: "Because." } };
     return { proposal, curve, note: { en: "The founding paper prints other thresholds." } };
   };
 
-  it("says which deposit a promise needs when a number is changed", async () => {
-    const door = start(fresh, "#/credit/promise", { promise });
+  it("recalculates the deposit when an input changes", async () => {
+    const transport = renderApp(fresh, "#/credit/promise", { promise });
     expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(/No deposit is needed.*Because\..*28%/);
     fireEvent.change(screen.getByTestId("slider-discount"), { target: { value: "100" } });
     await waitFor(() =>
       expect(screen.getByTestId("promise-outcome")).toHaveTextContent("A deposit of 1.2 (40% of a trade) is needed."),
     );
-    const last = asked(door, "promise").at(-1);
+    const last = requestsOf(transport, "promise").at(-1);
     expect([last?.dragged, last?.trade.discount, last?.trade.worth]).toEqual(["discount", 1_000_000, 3_000]);
     expect(screen.getByRole("slider", { name: /Chance to trade again/ })).toHaveAttribute("aria-valuetext", "90%");
     expect(screen.getByRole("img", { name: /A deposit of 1\.2/ })).toBeVisible();
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 });

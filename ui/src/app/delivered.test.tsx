@@ -1,4 +1,4 @@
-// A shipment that has come, seen from another time zone than the one it came to.
+// Tests the page of a delivered shipment, viewed from a time zone other than the destination's.
 
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
@@ -6,19 +6,19 @@ import { describe, expect, it } from "vitest";
 import type { Detail, MovementView, Payload, ShipmentView, TimelineEntry } from "../api/generated";
 import { lotDetail, lotRow, ME, READY } from "../api/mock";
 import * as M from "../api/mock-orders";
-import { start } from "./test-start";
+import { renderApp } from "./test-start";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const PLACE = { name: "Duisburg", country: "DE", locode: "DEDUI" };
 const AT = { time: "2026-11-15T11:00:00.000Z", zone: "+01:00" };
-const THERE = /15 Nov.*12:00 \(\+01:00\)/;
+const DESTINATION_TIME = /15 Nov.*12:00 \(\+01:00\)/;
 
-function detail(): Detail {
+function shipmentDetail(): Detail {
   const lot = lotDetail(SUBJECT);
-  const [said] = lot.timeline as [TimelineEntry];
+  const [firstEntry] = lot.timeline as [TimelineEntry];
   const body = { shipment: SUBJECT, place: PLACE, at: AT, packages: 1 };
   const move: MovementView = {
-    record: said.id,
+    record: firstEntry.id,
     event: "delivered",
     place: PLACE,
     at: AT,
@@ -52,29 +52,29 @@ function detail(): Detail {
       filings: [],
       exceptions: [{ record: "cd".repeat(32), code: "delay", packages: [], note: "snow", at: AT, author: ME }],
     },
-    timeline: [{ ...said, payload: { kind: "logistics.delivered.1", body } }],
+    timeline: [{ ...firstEntry, payload: { kind: "logistics.delivered.1", body } }],
     actions: [],
   };
 }
 
 describe("a shipment for a consignee without the app", () => {
   async function buttonsAt(place: MovementView["place"]) {
-    const page = detail();
+    const page = shipmentDetail();
     const view = page.view as ShipmentView & { type: "shipment" };
     const movements = view.movements.map((move) => ({ ...move, event: "arrived" as const, place }));
     const consignee = { partner: `partner:${ME}:K` };
     const kinds = ["departed", "delivered", "handover-offered", "exception-raised"];
     const actions = kinds.map((kind) => ({ kind: `logistics.${kind}`, refused: null }));
     const open = () => ({ ...page, actions, view: { ...view, stage: "at-place", movements, consignee } });
-    start(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
+    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open });
     return (await screen.findAllByTestId(/^action-logistics/)).map((button) => button.dataset.testid);
   }
 
-  it("offers the delivery first at its destination", async () => {
+  it("offers delivery first at the destination", async () => {
     expect(await buttonsAt(PLACE)).toEqual(["action-logistics.delivered", "action-logistics.exception-raised"]);
   });
 
-  it("offers the departure, and no delivery, on the way", async () => {
+  it("offers departure but not delivery en route", async () => {
     const buttons = await buttonsAt({ name: "Dostyk" });
     expect(buttons[0]).toBe("action-logistics.departed");
     expect(buttons).not.toContain("action-logistics.delivered");
@@ -82,14 +82,14 @@ describe("a shipment for a consignee without the app", () => {
 });
 
 describe("a delivered shipment", () => {
-  it("says when, where and how early it came, by one clock, and raises no alarm", async () => {
-    start(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: detail });
+  it("shows the delivery in local time without warnings", async () => {
+    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const line = await screen.findByTestId("delivered-line");
     expect(line).toHaveTextContent(/Delivered 15 Nov.*12:00 \(\+01:00\) in Duisburg · 3 days before it was promised/);
-    expect(screen.getByTestId("route-strip")).toHaveTextContent(THERE);
+    expect(screen.getByTestId("route-strip")).toHaveTextContent(DESTINATION_TIME);
     const entry = screen.getByTestId("entry-logistics.delivered");
-    expect(entry).toHaveTextContent(THERE);
-    // Its own word on its own shipment: nobody else is awaited.
+    expect(entry).toHaveTextContent(DESTINATION_TIME);
+    // The firm's own record on its own shipment needs no second source.
     expect(within(entry).queryByTestId("state-single-sourced")).toBeNull();
     expect(screen.getByTestId("exception-unresolved")).toHaveTextContent("was not resolved");
     expect(screen.queryByTestId("exception-banner")).toBeNull();
@@ -99,10 +99,10 @@ describe("a delivered shipment", () => {
   });
 
   const open = (change: (shown: Detail, view: ShipmentView) => void) => {
-    const shown = detail();
+    const shown = shipmentDetail();
     shown.row.recalled = false;
     if (shown.view.type === "shipment") change(shown, shown.view);
-    start(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
+    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => shown });
   };
 
   it("is not green when packages are missing or damage is reported", async () => {
@@ -119,7 +119,7 @@ describe("a delivered shipment", () => {
     expect(screen.getByTestId("state-damage")).toBeVisible();
   });
 
-  it("shows a corrected arrival on the route, beside the delivery", async () => {
+  it("shows a corrected arrival next to the delivery", async () => {
     open((_, view) => {
       const at = { time: "2026-11-14T19:30:00.000Z", zone: "+01:00" };
       view.movements.unshift({ ...(view.movements[0] as MovementView), event: "arrived", at, corrected: true });
@@ -129,16 +129,16 @@ describe("a delivered shipment", () => {
     expect(route).toHaveTextContent(/delivered 15 Nov/);
   });
 
-  it("says that the author's clock was far from the validators'", async () => {
+  it("flags a large gap between claimed and witnessed time", async () => {
     const far = (): Detail => {
-      const shown = detail();
-      const [said] = shown.timeline as [TimelineEntry];
+      const shown = shipmentDetail();
+      const [firstEntry] = shown.timeline as [TimelineEntry];
       return {
         ...shown,
-        timeline: [{ ...said, claimed: "2026-11-10T11:00:00.000Z", witnessed: "2026-11-15T12:00:00.000Z" }],
+        timeline: [{ ...firstEntry, claimed: "2026-11-10T11:00:00.000Z", witnessed: "2026-11-15T12:00:00.000Z" }],
       };
     };
-    start(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
+    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: far });
     const entry = await screen.findByTestId("entry-logistics.delivered");
     expect(within(entry).getByTestId("clock-gap")).toHaveTextContent(
       "signed 5 days before the validators witnessed it",
@@ -147,28 +147,28 @@ describe("a delivered shipment", () => {
 });
 
 describe("the packages of a shipment", () => {
-  it("begin with what was not sent yet of its order", async () => {
-    const shown = detail();
-    const [said] = shown.timeline as [TimelineEntry];
+  it("are prefilled with the order's unshipped quantities", async () => {
+    const shown = shipmentDetail();
+    const [firstEntry] = shown.timeline as [TimelineEntry];
     const planned = { kind: "logistics.shipment-planned.1", body: { number: "S-1", orders: [M.ORDER] } } as Payload;
-    const shipment = { ...shown, timeline: [{ ...said, payload: planned }] };
+    const shipment = { ...shown, timeline: [{ ...firstEntry, payload: planned }] };
     const sold = M.order({ buyer: { party: M.SELLER }, seller: { party: ME } });
-    start(READY, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
+    renderApp(READY, `#/form/logistics.packed?about=${encodeURIComponent(SUBJECT)}`, {
       open: ({ subject }) => (subject === M.ORDER ? sold : shipment),
     });
-    // All covers have come or are on their way, and 96 of 100 towels.
+    // All covers are received or in transit, and 96 of 100 towels.
     expect(await screen.findByTestId("field-packages.0.contents.0.quantity")).toHaveValue("4");
     expect(screen.getByTestId("field-packages.0.contents.0.subject")).toHaveAttribute("placeholder", "Bath towel");
     expect(screen.queryByTestId("field-packages.0.contents.1.quantity")).toBeNull();
   });
 
-  it("are counted by scanner: what is missing is named, what does not belong to it is told", async () => {
+  it("are counted by scanner, reporting missing and unknown ones", async () => {
     const user = userEvent.setup();
-    const shown = detail();
+    const shown = shipmentDetail();
     if (shown.view.type === "shipment")
       shown.view.packages = ["P-1", "P-2"].map((mark) => ({ mark, kind: "CT", contents: [] }));
     const search = () => ({ rows: [], read_as: "words", exact: null });
-    start(READY, `#/scan?shipment=${encodeURIComponent(SUBJECT)}`, { open: () => shown, search });
+    renderApp(READY, `#/scan?shipment=${encodeURIComponent(SUBJECT)}`, { open: () => shown, search });
     expect(await screen.findByTestId("scan-missing")).toHaveTextContent("Not scanned yet: P-1 · P-2");
     const field = screen.getByTestId("scan-field");
     await user.type(field, "P-1{Enter}");
@@ -180,12 +180,12 @@ describe("the packages of a shipment", () => {
   });
 });
 
-describe("many records alike", () => {
-  it("are one line, which opens to each of them", async () => {
-    const shown = detail();
-    const [said] = shown.timeline as [TimelineEntry];
-    const many = ["1", "2", "3", "4"].map((id) => ({ ...said, id: id.repeat(64) }));
-    start(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => ({ ...shown, timeline: many }) });
+describe("repeated timeline entries", () => {
+  it("collapse into one expandable line", async () => {
+    const shown = shipmentDetail();
+    const [firstEntry] = shown.timeline as [TimelineEntry];
+    const many = ["1", "2", "3", "4"].map((id) => ({ ...firstEntry, id: id.repeat(64) }));
+    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: () => ({ ...shown, timeline: many }) });
     const line = await screen.findByTestId("alike-logistics.delivered");
     expect(line).toHaveTextContent("Delivered × 4");
     expect(screen.queryAllByTestId("entry-logistics.delivered")).toEqual([]);

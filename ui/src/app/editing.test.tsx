@@ -1,10 +1,12 @@
+// Tests editing products and shipments, and how edits appear in the history.
+
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Call, Detail, Payload, TimelineEntry } from "../api/generated";
 import { ENTRY, lotRow, ME, READY } from "../api/mock";
-import { changesOf, previousVersions, titleOf } from "../shared/versions";
-import { asked, start, violations } from "./test-start";
+import { diffVersions, previousVersions, titleKey } from "../shared/versions";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const SUBJECT = `product:${ME}:A-1`;
 const lamp = { number: "A-1", name: { en: "Lamp" }, unit: "H87", hs: "853952", tariff: "8539521000" };
@@ -29,7 +31,8 @@ function product(history: Payload[] = [defined]): Detail {
 }
 
 const PAGE = `#/subject/${encodeURIComponent(SUBJECT)}`;
-const signed = (door: ReturnType<typeof start>) => asked(door, "review").at(-1)?.payloads[0];
+const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
+  requestsOf(transport, "review").at(-1)?.payloads[0];
 
 async function retype(testid: string, text: string) {
   const field = await screen.findByTestId(testid);
@@ -40,67 +43,67 @@ async function retype(testid: string, text: string) {
 it.each([
   ["9405 21 00 90", { hs: "940521", tariff: "9405210090" }],
   ["9405.21", { hs: "940521", tariff: undefined }],
-])("saves the code %s from one field, in one step, and leaves no draft", async (code, expected) => {
-  const door = start(READY, PAGE, { open: () => product() });
+])("saves the tariff code %s in one step without a draft", async (code, expected) => {
+  const transport = renderApp(READY, PAGE, { open: () => product() });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   expect(await screen.findByTestId("field-details.hs")).toHaveValue("8539 52 10 00");
   await retype("field-details.hs", code);
   await userEvent.dblClick(screen.getByTestId("save"));
   await screen.findByTestId(`detail-${SUBJECT}`);
-  expect(signed(door)).toEqual(amended({ ...lamp, ...expected }));
-  const order = door.asked.map((one) => one.call).filter((name) => name === "sign" || name === "save-draft");
+  expect(reviewedPayload(transport)).toEqual(amended({ ...lamp, ...expected }));
+  const order = transport.requests.map((one) => one.call).filter((name) => name === "sign" || name === "save-draft");
   expect(order.slice(order.indexOf("sign"))).toEqual(["sign"]);
 });
 
 it("stays in the form when saving fails", async () => {
   const sign = () => Promise.reject({ code: "locked", field: null, values: {}, retry: false });
-  const door = start(READY, PAGE, { open: () => product(), sign });
+  const transport = renderApp(READY, PAGE, { open: () => product(), sign });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   await retype("field-details.name", "Desk lamp");
   await userEvent.click(screen.getByTestId("save"));
-  await expect.poll(() => asked(door, "sign").length).toBe(1);
+  await expect.poll(() => requestsOf(transport, "sign").length).toBe(1);
   await userEvent.type(screen.getByTestId("field-details.name"), "s");
-  const kept = { form: { values: { details: { name: { en: "Desk lamps" } } } } };
-  await expect.poll(() => asked(door, "save-draft").at(-1)).toMatchObject(kept);
+  const expectedDraft = { form: { values: { details: { name: { en: "Desk lamps" } } } } };
+  await expect.poll(() => requestsOf(transport, "save-draft").at(-1)).toMatchObject(expectedDraft);
 });
 
-it("does not bring back a draft that was discarded", async () => {
-  const door = start(READY, "#/form/supply-chain.product-defined", { "discard-draft": () => null });
+it("does not resave a discarded draft", async () => {
+  const transport = renderApp(READY, "#/form/supply-chain.product-defined", { "discard-draft": () => null });
   await userEvent.type(await screen.findByTestId("field-number"), "A");
   await userEvent.click(await screen.findByTestId("discard"));
   await userEvent.click(screen.getByTestId("discard-sure"));
   await screen.findByTestId("table-products");
-  const order = door.asked.map((one) => one.call).filter((name) => name.endsWith("-draft"));
+  const order = transport.requests.map((one) => one.call).filter((name) => name.endsWith("-draft"));
   expect(order.at(-1)).toBe("discard-draft");
 });
 
-it("archives by an action of its own and changes nothing else", async () => {
-  const door = start(READY, PAGE, { open: () => product() });
+it("archives a product without changing other fields", async () => {
+  const transport = renderApp(READY, PAGE, { open: () => product() });
   await userEvent.click(await screen.findByTestId("action-more"));
   await userEvent.click(await screen.findByTestId("action-archived"));
   expect(await screen.findByTestId("save")).toHaveTextContent("Archive product");
   expect(screen.queryByTestId("field-details.name")).toBeNull();
   await userEvent.click(screen.getByTestId("save"));
-  await expect.poll(() => signed(door)).toEqual(amended(lamp, { lifecycle: "archived" }));
+  await expect.poll(() => reviewedPayload(transport)).toEqual(amended(lamp, { lifecycle: "archived" }));
 });
 
-it("shows in the history only what an edit changed", async () => {
+it("shows only the changed fields in the history", async () => {
   const renamed = { ...lamp, name: { en: "Desk lamp" } };
   const history = [defined, amended(renamed), amended(renamed, { lifecycle: "archived", reason: "Sold out" })];
-  start(READY, PAGE, { open: () => product(history) });
+  renderApp(READY, PAGE, { open: () => product(history) });
   const [archived, edited] = await screen.findAllByTestId("entry-supply-chain.product-amended");
   expect(archived).toHaveTextContent("Product archived");
   expect(within(archived as HTMLElement).getByTestId("changes")).toHaveTextContent(/^ReasonSold out$/);
   expect(within(edited as HTMLElement).getByTestId("changes")).toHaveTextContent(/^NameLampDesk lamp$/);
-  expect(await violations()).toEqual([]);
+  expect(await axeViolations()).toEqual([]);
 });
 
-it("compares versions by value, and each with its own subject's", () => {
+it("compares versions by value and per subject", () => {
   const reordered = Object.fromEntries(Object.entries({ ...lamp, name: { zh: "灯", en: "Lamp" } }).reverse());
-  expect(changesOf(amended({ ...lamp, name: { en: "Lamp", zh: "灯" } }), amended(reordered))).toEqual([]);
+  expect(diffVersions(amended({ ...lamp, name: { en: "Lamp", zh: "灯" } }), amended(reordered))).toEqual([]);
   const other = { ...defined, body: { ...lamp, number: "A-2" } } as Payload;
   expect([...previousVersions([defined, other, amended(lamp)].map(entry)).values()]).toEqual([defined]);
-  expect(titleOf(amended(lamp), amended(lamp, { lifecycle: "archived" }))).toBe(
+  expect(titleKey(amended(lamp), amended(lamp, { lifecycle: "archived" }))).toBe(
     "kinds.supply-chain.product-amended.active",
   );
 });
@@ -109,8 +112,8 @@ const legs = [{ from: { name: "Xian" }, to: { name: "Duisburg" }, mode: "truck" 
 const plan = (body: object) =>
   `#/form/logistics.shipment-planned?said=${encodeURIComponent(JSON.stringify({ number: "S-1", legs, ...body }))}`;
 
-it("reroutes by typing one place before the destination", async () => {
-  const door = start(READY, plan({ consignee: { party: ME } }));
+it("reroutes a shipment through a typed stop", async () => {
+  const transport = renderApp(READY, plan({ consignee: { party: ME } }));
   await userEvent.type(await screen.findByTestId("field-legs.via.place"), "Gate 7");
   await userEvent.click(screen.getByTestId("save"));
   const via = { name: "Gate 7" };
@@ -118,7 +121,7 @@ it("reroutes by typing one place before the destination", async () => {
     { ...legs[0], to: via },
     { ...legs[0], from: via },
   ];
-  await expect.poll(() => signed(door)).toMatchObject({ body: { legs: expected } });
+  await expect.poll(() => reviewedPayload(transport)).toMatchObject({ body: { legs: expected } });
 });
 
 it("adds a consignee without leaving the shipment", async () => {
@@ -128,7 +131,7 @@ it("adds a consignee without leaving the shipment", async () => {
     problems: [],
     records: payloads.map((payload) => ({ payload, subjects: [{ subject: partner, type: "partner" }] })),
   });
-  const door = start(READY, plan({}), { review });
+  const transport = renderApp(READY, plan({}), { review });
   await userEvent.type(await screen.findByTestId("field-consignee"), "Nordlicht");
   await userEvent.click(await screen.findByText("Add “Nordlicht” as a partner"));
   const dialog = within(await screen.findByTestId("new-partner"));
@@ -137,7 +140,9 @@ it("adds a consignee without leaving the shipment", async () => {
   await userEvent.click(await screen.findByText("Germany (DE)"));
   await userEvent.click(dialog.getByTestId("save-partner"));
   await expect.poll(() => screen.getByTestId<HTMLInputElement>("field-consignee").value).toBe("Nordlicht");
-  expect(signed(door)).toMatchObject({ body: { profile: { name: { en: "Nordlicht" }, country: "DE" } } });
+  expect(reviewedPayload(transport)).toMatchObject({ body: { profile: { name: { en: "Nordlicht" }, country: "DE" } } });
   await userEvent.click(screen.getByTestId("save"));
-  await expect.poll(() => signed(door)).toMatchObject({ body: { number: "S-1", consignee: { partner } } });
+  await expect
+    .poll(() => reviewedPayload(transport))
+    .toMatchObject({ body: { number: "S-1", consignee: { partner } } });
 });

@@ -1,10 +1,12 @@
+// Tests the dialog that lists what an export discloses before it is saved.
+
 import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Disclosure } from "../api/generated";
 import { lotRow, READY } from "../api/mock";
 import * as M from "../api/mock-orders";
-import { asked, start, violations } from "./test-start";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const LOT = `#/subject/${encodeURIComponent(lotRow(0).subject)}`;
 const DISCLOSURE: Disclosure = {
@@ -20,7 +22,7 @@ const DISCLOSURE: Disclosure = {
   confidential: false,
 };
 const file = (name: string, disclosure?: Disclosure) => ({ name, content: "e30=", path: null, size: 2, disclosure });
-const core = {
+const overrides = {
   export: ({ as }: { as: string }) => file(as, ["anchor", "verifier"].includes(as) ? undefined : DISCLOSURE),
 };
 
@@ -35,8 +37,8 @@ beforeEach(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-it("lists what a proof of origin reveals, offers verify.html, and saves on one click", async () => {
-  const door = start(READY, LOT, core);
+it("lists the disclosures of a proof of origin and offers verify.html", async () => {
+  const transport = renderApp(READY, LOT, overrides);
   await userEvent.click(await screen.findByRole("button", { name: "Proof of origin for my buyer" }));
   const dialog = await screen.findByTestId("export-dialog");
   for (const line of [
@@ -48,17 +50,17 @@ it("lists what a proof of origin reveals, offers verify.html, and saves on one c
   ])
     expect(dialog).toHaveTextContent(line);
   expect(saved).toEqual([]);
-  expect(await violations()).toEqual([]);
+  expect(await axeViolations()).toEqual([]);
   await userEvent.click(within(dialog).getByRole("button", { name: "Save verify.html" }));
   await waitFor(() => expect(saved).toEqual(["verifier"]));
   await userEvent.click(screen.getByTestId("export-confirm"));
   expect(saved).toEqual(["verifier", "evidence"]);
-  expect(asked(door, "export").map(({ as }) => as)).toEqual(["evidence", "verifier"]);
+  expect(requestsOf(transport, "export").map(({ as }) => as)).toEqual(["evidence", "verifier"]);
   await waitFor(() => expect(screen.queryByTestId("export-dialog")).toBeNull());
 });
 
 it.each(["epcis", "credential"])("saves nothing when %s is cancelled", async (as) => {
-  start(READY, LOT, core);
+  renderApp(READY, LOT, overrides);
   await userEvent.click(await screen.findByTestId("export"));
   await userEvent.click(await screen.findByTestId(`export-${as}`));
   await userEvent.click(await screen.findByTestId("export-cancel"));
@@ -66,8 +68,8 @@ it.each(["epcis", "credential"])("saves nothing when %s is cancelled", async (as
   expect(saved).toEqual([]);
 });
 
-it("asks in the search field too", async () => {
-  start(READY, LOT, core);
+it("asks for confirmation from the palette too", async () => {
+  renderApp(READY, LOT, overrides);
   await screen.findByTestId("export");
   await userEvent.keyboard("{Control>}k{/Control}");
   await userEvent.type(await screen.findByTestId("palette-field"), "proof of origin");
@@ -78,9 +80,9 @@ it("asks in the search field too", async () => {
   expect(saved).toEqual(["evidence"]);
 });
 
-it("says that a PDF holds prices before it is saved", async () => {
+it("warns that a PDF contains prices before saving", async () => {
   const paper = () => file("order.pdf", { ...DISCLOSURE, prices: true });
-  start(READY, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.order(), paper });
+  renderApp(READY, `#/subject/${encodeURIComponent(M.ORDER)}`, { open: () => M.order(), paper });
   await userEvent.click(await screen.findByTestId("papers"));
   await userEvent.click(await screen.findByTestId("paper-order-confirmation"));
   expect(await screen.findByTestId("export-dialog")).toHaveTextContent("Prices and amountsIncluded");

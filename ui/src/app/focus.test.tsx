@@ -1,107 +1,109 @@
+// Tests where the keyboard focus goes on navigation.
+
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, describe, expect, it } from "vitest";
 import { FIRST_RUN, lotRow, READY } from "../api/mock";
-import { start } from "./test-start";
+import { renderApp } from "./test-start";
 
 const LOT = lotRow(0).subject;
 const LIST = "#/goods/lots";
-const at = (name: string) => waitFor(() => expect(screen.getByTestId(name)).toHaveFocus());
-const atHeading = (name: string) =>
+const expectFocus = (name: string) => waitFor(() => expect(screen.getByTestId(name)).toHaveFocus());
+const expectHeadingFocus = (name: string) =>
   waitFor(() => {
     expect(document.activeElement?.tagName).toBe("H1");
     expect(document.activeElement).toHaveTextContent(name);
   });
 
-/** The list with its first row open beside it, as the keys do it. */
-async function opened(user: ReturnType<typeof userEvent.setup>) {
-  start(READY, LIST);
+/** Opens the list and selects its first row by keyboard. */
+async function openFirstRow(user: ReturnType<typeof userEvent.setup>) {
+  renderApp(READY, LIST);
   await screen.findByTestId(`row-${LOT}`);
   await user.keyboard("j");
   await screen.findByTestId(`detail-${LOT}`);
 }
 
-describe("who goes by keyboard", () => {
+describe("keyboard focus", () => {
   let user: ReturnType<typeof userEvent.setup>;
   beforeEach(() => {
     user = userEvent.setup();
   });
 
-  it("goes on from the heading of each page", async () => {
-    start(READY, `#/subject/${encodeURIComponent(LOT)}`);
+  it("moves to the heading of each page", async () => {
+    renderApp(READY, `#/subject/${encodeURIComponent(LOT)}`);
     await screen.findByTestId("timeline");
     await user.click(screen.getByTestId("nav-parties"));
-    await atHeading("Partners");
+    await expectHeadingFocus("Partners");
     await user.keyboard("2");
-    await atHeading("Goods");
+    await expectHeadingFocus("Goods");
     await user.keyboard("b");
-    await atHeading("Partners");
+    await expectHeadingFocus("Partners");
   });
 
-  it("goes on from the first field of a form, the heading of its review, and the page after it is signed", async () => {
-    start(READY, `#/form/supply-chain.inspected?about=${encodeURIComponent(LOT)}`);
-    await at("field-about");
-    // What is missing is where one is taken.
+  it("moves through form, review and the page after signing", async () => {
+    renderApp(READY, `#/form/supply-chain.inspected?about=${encodeURIComponent(LOT)}`);
+    await expectFocus("field-about");
+    // Focus moves to the missing field.
     await user.keyboard("{Control>}{Enter}{/Control}");
-    await at("field-outcome");
+    await expectFocus("field-outcome");
     await user.keyboard("{Enter}");
     await user.click(await screen.findByRole("option", { name: "Passed" }));
     await user.keyboard("{Control>}{Enter}{/Control}");
-    await atHeading("Review and sign");
+    await expectHeadingFocus("Review and sign");
     await user.keyboard("s");
     await screen.findByTestId("signing-waiting");
-    await atHeading("Yarn 0");
+    await expectHeadingFocus("Yarn 0");
     await user.keyboard("u");
     await waitFor(() => expect(window.location.hash).toBe("#/draft/d1"));
   });
 
-  it("comes from the list to what can be done with a row, and back", async () => {
-    await opened(user);
+  it("moves from the list to a row's actions and back", async () => {
+    await openFirstRow(user);
     expect(screen.getByTestId("table-lots")).toHaveFocus();
     const chosen = document.getElementById(
       screen.getByTestId("table-lots").getAttribute("aria-activedescendant") ?? "",
     );
     expect(chosen).toBe(screen.getByTestId(`row-${LOT}`));
     await user.keyboard("a");
-    await at("action-supply-chain.processed");
+    await expectFocus("action-supply-chain.processed");
     await user.keyboard("{Escape}");
-    await at("table-lots");
+    await expectFocus("table-lots");
     expect(screen.queryByTestId("beside")).toBeNull();
   });
 
-  it("has the keys of a menu to the menu", async () => {
-    await opened(user);
+  it("stays in an open menu, which handles the keys", async () => {
+    await openFirstRow(user);
     screen.getByTestId("action-more").focus();
     await user.keyboard("{Enter}");
     const refused = await screen.findByRole("menuitem", { name: /This recall does not stand/ });
     await user.keyboard("{ArrowDown}");
     expect(refused).toHaveFocus();
     await user.keyboard("k{Escape}");
-    await at("action-more");
+    await expectFocus("action-more");
     expect(screen.getByTestId("beside")).toBeVisible();
   });
 
-  it("stays among the tabs also where another feature draws them", async () => {
-    start(READY, "#/orders");
+  it("stays on the tabs when another feature renders them", async () => {
+    renderApp(READY, "#/orders");
     (await screen.findByTestId("tab-orders")).focus();
     await user.keyboard("{ArrowRight}");
     await waitFor(() => expect(window.location.hash).toBe("#/orders/contracts"));
-    await at("tab-contracts");
+    await expectFocus("tab-contracts");
   });
 
-  it("types at once into an entry that was added", async () => {
-    start(READY, "#/form/supply-chain.processed");
+  it("moves into a newly added entry", async () => {
+    renderApp(READY, "#/form/supply-chain.processed");
     await user.click(await screen.findByTestId("add-outputs"));
     await waitFor(() =>
       expect(document.activeElement?.getAttribute("data-testid")).toMatch(/^field-outputs\.\d+\.number$/),
     );
   });
 
-  it("goes on in each step of the first run", async () => {
-    start(FIRST_RUN);
+  it("follows each step of the first run", async () => {
+    renderApp(FIRST_RUN);
     await user.click(await screen.findByTestId("first-run-setup"));
-    await at("field-name");
+    await expectFocus("field-name");
     await user.click(screen.getByTestId("set-up-back"));
-    await atHeading("Trade with proof");
+    await expectHeadingFocus("Trade with proof");
   });
 });

@@ -1,63 +1,66 @@
-// Puts the words of every folder together and hands them to i18next, one language when it is needed.
+// Sets up i18next, merging the translations of all folders and loading each language on demand.
 
 import i18next, { type FormatterModule } from "i18next";
 import { initReactI18next } from "react-i18next";
 
-export type Tree = { [key: string]: string | Tree };
+export type MessageTree = { [key: string]: string | MessageTree };
 
-/** Languages we speak, with the tag `Intl` knows them by. */
+/** Supported languages with their `Intl` locale tags. */
 export const LANGUAGES = { en: "en-GB", zh: "zh-CN", de: "de-DE" } as const;
 export type Language = keyof typeof LANGUAGES;
 
-/** Each a file of its own: a window holds what it shows. */
-const FILES: Record<Language, () => Promise<{ files: Record<string, Tree> }>> = {
+/** Each language is a separate chunk, so that only those in use take memory. */
+const LOCALE_LOADERS: Record<Language, () => Promise<{ files: Record<string, MessageTree> }>> = {
   en: () => import("./words/en"),
   zh: () => import("./words/zh"),
   de: () => import("./words/de"),
 };
 
-/** Two trees in one: sections that both have are put together. */
-function joined(one: Tree, other: Tree): Tree {
+/** Deep-merges two message trees. */
+function mergeTrees(one: MessageTree, other: MessageTree): MessageTree {
   const both = { ...one };
   for (const [key, inner] of Object.entries(other)) {
     const here = both[key];
-    both[key] = typeof here === "object" && typeof inner === "object" ? joined(here, inner) : inner;
+    both[key] = typeof here === "object" && typeof inner === "object" ? mergeTrees(here, inner) : inner;
   }
   return both;
 }
 
-/** All words of a language. Each room brings its own to the sections that all share: kinds, actions, fields, values, states. */
-export async function words(language: Language): Promise<Tree> {
-  const { files } = await FILES[language]();
-  return Object.values(files).reduce(joined, {});
+/**
+ * Loads all messages of a language. Each system adds its own to the shared sections: kinds, actions, fields, values,
+ * states.
+ */
+export async function loadMessages(language: Language): Promise<MessageTree> {
+  const { files } = await LOCALE_LOADERS[language]();
+  return Object.values(files).reduce(mergeTrees, {});
 }
 
-/** Has the words of a language at hand. */
-export async function learn(language: Language): Promise<void> {
+/** Registers a language's messages with i18next, unless already loaded. */
+export async function loadLanguage(language: Language): Promise<void> {
   if (!i18next.hasResourceBundle(language, "translation"))
-    i18next.addResourceBundle(language, "translation", await words(language), false, false, {
+    i18next.addResourceBundle(language, "translation", await loadMessages(language), false, false, {
       silent: false,
       skipCopy: true,
     });
 }
 
-/** Has the words of all languages at hand. */
-export async function learnAll(): Promise<void> {
-  await Promise.all((Object.keys(LANGUAGES) as Language[]).map(learn));
+/** Loads all languages. */
+export async function loadAllLanguages(): Promise<void> {
+  await Promise.all((Object.keys(LANGUAGES) as Language[]).map(loadLanguage));
 }
 
-/** The language for a setting; `system` asks the machine. */
-export function languageFor(setting: string, machine: readonly string[] = navigator.languages): Language {
+/** Resolves a language setting; `system` uses the browser's preferences. */
+export function languageFor(setting: string, preferred: readonly string[] = navigator.languages): Language {
   if (setting in LANGUAGES) return setting as Language;
-  for (const tag of machine) {
+  for (const tag of preferred) {
     const base = tag.slice(0, 2).toLowerCase();
     if (base in LANGUAGES) return base as Language;
   }
   return "en";
 }
 
-/** A number that a sentence counts by has the separators of its language, as every other number on the screen. */
-const COUNTS: FormatterModule = {
+/** Formats `count` values with the language's digit separators, like all other numbers. */
+const COUNT_FORMATTER: FormatterModule = {
   type: "formatter",
   init() {},
   add() {},
@@ -70,14 +73,14 @@ const COUNTS: FormatterModule = {
 
 i18next
   .use(initReactI18next)
-  .use(COUNTS)
+  .use(COUNT_FORMATTER)
   .init({
     resources: {},
     lng: languageFor("system"),
     fallbackLng: "en",
     interpolation: { escapeValue: false, prefix: "{", suffix: "}", alwaysFormat: true },
     returnNull: false,
-    // What is shown in all languages, as the search of commands, is shown anew when one more is there.
+    // Re-render when a language is added, for views that use all languages, such as the command search.
     react: { bindI18nStore: "added" },
   });
 

@@ -1,16 +1,16 @@
-// Import: rows without a mode are one question, and identical warnings one line.
+// Tests import warnings: rows without a transport mode raise one question, and identical warnings share one line.
 
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportOptions, ImportPreview, RowProblem } from "../api/generated";
 import { READY } from "../api/mock";
-import { asked, start } from "./test-start";
+import { renderApp, requestsOf } from "./test-start";
 
 const problems = (rows: number[], field: string, value: string, code: string, reason = ""): RowProblem[] =>
   rows.map((row) => ({ row, id: `S-${row}`, field, value, code, reason }));
 
-const seen = (options: ImportOptions = {}): ImportPreview => ({
+const preview = (options: ImportOptions = {}): ImportPreview => ({
   import: "i1",
   as: "shipments",
   columns: ["ETA"],
@@ -38,26 +38,26 @@ const seen = (options: ImportOptions = {}): ImportPreview => ({
   },
 });
 
-async function open() {
+async function openPreview() {
   const user = userEvent.setup();
-  const door = start(READY, "#/import", { "import-preview": (request) => seen(request.options) });
+  const transport = renderApp(READY, "#/import", { "import-preview": (request) => preview(request.options) });
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "s.csv"));
-  return { user, door, button: await screen.findByTestId("import-start") };
+  return { user, door: transport, button: await screen.findByTestId("import-start") };
 }
 
-describe("the warnings of an import", () => {
-  it("give way to one question where rows have no mode", async () => {
-    const { user, door, button } = await open();
+describe("import warnings", () => {
+  it("become one question for rows without a mode", async () => {
+    const { user, door: transport, button } = await openPreview();
     expect(button).toBeDisabled();
     expect(screen.queryByText(/road was put in/)).toBeNull();
     await user.click(screen.getByLabelText("Rail"));
     await waitFor(() => expect(button).toBeEnabled());
-    expect(asked(door, "import-preview").at(-1)?.options?.formats).toEqual({ mode: "rail" });
+    expect(requestsOf(transport, "import-preview").at(-1)?.options?.formats).toEqual({ mode: "rail" });
   });
 
-  it("share a line when identical, open to be corrected, and do not look like errors", async () => {
-    const { user } = await open();
+  it("are grouped when identical, editable and styled as warnings", async () => {
+    const { user } = await openPreview();
     expect(screen.getByText(/^3 rows: "soon" is not a date/).closest("tr")).toHaveClass("sr-warning");
     expect(screen.getByText("Row 2 has this number too.").closest("tr")).toHaveClass("sr-bad");
     await user.click(screen.getByRole("button", { name: "Show each row" }));

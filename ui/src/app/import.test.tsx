@@ -1,14 +1,14 @@
-// Import: what is counted is what will be signed, a mended cell no longer shows its old fault, and the file says what it is.
+// Tests the import page: row counts, corrections of invalid cells, file detection and the preview.
 
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { ImportOptions, ImportPreview, ImportValue, RowProblem } from "../api/generated";
 import { READY } from "../api/mock";
-import { rowsOf } from "../features/import/Problems";
-import { asked, start } from "./test-start";
+import { affectedRows } from "../features/import/Problems";
+import { renderApp, requestsOf } from "./test-start";
 
-const bad = (row: number, field: string, code: string): RowProblem => ({
+const rowProblem = (row: number, field: string, code: string): RowProblem => ({
   row,
   id: `A-${row}`,
   field,
@@ -17,7 +17,7 @@ const bad = (row: number, field: string, code: string): RowProblem => ({
   reason: "from the core",
 });
 
-const SEEN: ImportPreview = {
+const PREVIEW: ImportPreview = {
   import: "i1",
   as: "products",
   columns: ["A", "B", "C"],
@@ -32,94 +32,103 @@ const SEEN: ImportPreview = {
     rows: 4,
     accepted: 1,
     refused: [
-      bad(3, "gtin", "supply-chain.gtin"),
-      bad(4, "number", "import.missing"),
-      bad(4, "gtin", "supply-chain.gtin"),
+      rowProblem(3, "gtin", "supply-chain.gtin"),
+      rowProblem(4, "number", "import.missing"),
+      rowProblem(4, "gtin", "supply-chain.gtin"),
     ],
     doubtful: [],
     already_imported: null,
   },
 };
 
-async function drop(hash: string, seen: ImportPreview) {
+async function uploadFile(hash: string, preview: ImportPreview) {
   const user = userEvent.setup();
-  const door = start(READY, hash, { "import-preview": () => seen });
+  const transport = renderApp(READY, hash, { "import-preview": () => preview });
   if (!hash.endsWith("import")) await user.click(await screen.findByTestId("import"));
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "p.csv"));
   await screen.findByTestId("import-start");
-  return { user, door };
+  return { user, door: transport };
 }
 
-async function mend(user: ReturnType<typeof userEvent.setup>, row: number, field: string) {
+async function correctCell(user: ReturnType<typeof userEvent.setup>, row: number, field: string) {
   await user.type(screen.getByTestId(`mend-${row}-${field}`), "1");
   await user.tab();
 }
 
 describe("an import", () => {
-  it("counts rows, and not what is said of the whole file", () => {
-    expect([...rowsOf([bad(0, "/", "import.epcis.whole"), bad(2, "/action", "import.epcis.action")])]).toEqual([2]);
+  it("excludes file-level problems from the row count", () => {
+    expect([
+      ...affectedRows([rowProblem(0, "/", "import.epcis.whole"), rowProblem(2, "/action", "import.epcis.action")]),
+    ]).toEqual([2]);
   });
 
-  it("counts the rows that will be signed, and a row as mended when all its bad cells are", async () => {
-    const { user } = await drop("#/import", SEEN);
+  it("counts a row as corrected once all its cells are", async () => {
+    const { user } = await uploadFile("#/import", PREVIEW);
     const button = screen.getByTestId("import-start");
     expect(screen.getByTestId("import-counts")).toHaveTextContent("4 rows1 good2 with errors");
     expect(button).toHaveTextContent("Sign and import 1 row");
     expect(screen.getByText("Number is missing.")).toBeVisible();
     expect(screen.getAllByText(/check digit/)).toHaveLength(2);
-    await mend(user, 3, "gtin");
+    await correctCell(user, 3, "gtin");
     expect(button).toHaveTextContent("Sign and import 2 rows");
     expect(screen.getByTestId("mended-3-gtin")).toHaveTextContent("checked again");
     expect(screen.getAllByText(/check digit/)).toHaveLength(1);
-    await mend(user, 4, "gtin");
+    await correctCell(user, 4, "gtin");
     expect(button).toHaveTextContent("Sign and import 2 rows");
-    await mend(user, 4, "number");
+    await correctCell(user, 4, "number");
     expect(button).toHaveTextContent("Sign and import 3 rows");
     expect(screen.getByTestId("import-counts")).toHaveTextContent("4 rows1 good2 corrected");
     expect(screen.getByDisplayValue("Name (Chinese)")).toBeVisible();
   });
 
-  it("reads a file as what it is, whatever page it was opened from", async () => {
-    const { door } = await drop("#/goods/lots", SEEN);
-    expect(asked(door, "import-preview")[0]?.as).toBeNull();
+  it("detects the file type regardless of the opening page", async () => {
+    const { door: transport } = await uploadFile("#/goods/lots", PREVIEW);
+    expect(requestsOf(transport, "import-preview")[0]?.as).toBeNull();
   });
 
-  it("names what was not read, and reads the sheet that is chosen", async () => {
+  it("lists unread sheets and reads the selected one", async () => {
     const notes = [{ code: "import.sheets-unread", value: "Towels", reason: "Not read: Towels." }];
     const sheets = ["Bedding", "Towels"].map((name) => ({ name, hidden: false }));
-    const seen = { ...SEEN, sheets, sheet: "Bedding", header_row: 5, report: { ...SEEN.report, notes } };
-    const { user, door } = await drop("#/import", seen);
+    const preview = { ...PREVIEW, sheets, sheet: "Bedding", header_row: 5, report: { ...PREVIEW.report, notes } };
+    const { user, door: transport } = await uploadFile("#/import", preview);
     expect(screen.getByTestId("import-notes")).toHaveTextContent("Not read: Towels.");
     expect(screen.queryByLabelText("Encoding")).toBeNull();
     await user.selectOptions(screen.getByLabelText("Sheet"), "Towels");
-    const again = asked(door, "import-preview")[1];
+    const again = requestsOf(transport, "import-preview")[1];
     expect([again?.options?.sheet, again?.options?.header_row, again?.mapping]).toEqual(["Towels", undefined, null]);
   });
 
-  it("reads a text file again in the chosen encoding and from the chosen header row", async () => {
-    const { user, door } = await drop("#/import", { ...SEEN, encoding: "windows-1252", header_row: 1 });
+  it("rereads a text file with another encoding and header row", async () => {
+    const { user, door: transport } = await uploadFile("#/import", {
+      ...PREVIEW,
+      encoding: "windows-1252",
+      header_row: 1,
+    });
     await user.selectOptions(screen.getByLabelText("Encoding"), "Central European (windows-1250)");
     await screen.findByTestId("import-start");
     await user.clear(screen.getByLabelText("Header row"));
     await user.type(screen.getByLabelText("Header row"), "3{Enter}");
-    expect(asked(door, "import-preview").at(-1)?.options).toMatchObject({ encoding: "windows-1250", header_row: 3 });
+    expect(requestsOf(transport, "import-preview").at(-1)?.options).toMatchObject({
+      encoding: "windows-1250",
+      header_row: 3,
+    });
   });
 
-  it("calls events events", async () => {
+  it("labels EPCIS rows as events", async () => {
     const report = { rows: 2, accepted: 2, refused: [], doubtful: [], already_imported: null };
-    await drop("#/import", { ...SEEN, as: "epcis", columns: [], fields: [], report });
+    await uploadFile("#/import", { ...PREVIEW, as: "epcis", columns: [], fields: [], report });
     expect(screen.getByTestId("import-start")).toHaveTextContent("Sign and import 2 events");
     expect(screen.getByTestId("import-counts")).toHaveTextContent("2 events");
   });
 });
 
-describe("the preview of an import", () => {
+describe("import preview", () => {
   const day = (value: string): ImportValue => ({ type: "day", value });
   const text = (value: string): ImportValue => ({ type: "text", value });
   const report = { rows: 3, accepted: 2, refused: [], doubtful: [], already_imported: null };
-  const seen = (options: ImportOptions = {}, asks = false): ImportPreview => ({
-    ...SEEN,
+  const preview = (options: ImportOptions = {}, asks = false): ImportPreview => ({
+    ...PREVIEW,
     as: "shipments",
     fields: ["number", "weight", "eta"].map((field) => [field, false]),
     report: { ...report, notes: [{ code: "import.columns-unread", value: "Price", reason: "" }] },
@@ -171,18 +180,18 @@ describe("the preview of an import", () => {
 
   async function open(asks: boolean, accepted = 2) {
     const user = userEvent.setup();
-    const door = start(READY, "#/import", {
-      "import-preview": (request) => seen(request.options, asks),
+    const transport = renderApp(READY, "#/import", {
+      "import-preview": (request) => preview(request.options, asks),
       "import-start": () => ({ state: "done", done: 2, of: 2, report: { ...report, accepted }, error: null }),
     });
     const box = await screen.findByTestId("import-drop");
     await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "s.csv"));
-    return { user, door, button: await screen.findByTestId("import-start") };
+    return { user, door: transport, button: await screen.findByTestId("import-start") };
   }
 
-  it("shows new, changed and unchanged rows in the user's formats, and ends on the list", async () => {
-    const { user, door, button } = await open(false);
-    expect(asked(door, "import-preview")[0]?.options).toMatchObject({ language: "en", eta_only: true });
+  it("shows new, changed and unchanged rows, then opens the list", async () => {
+    const { user, door: transport, button } = await open(false);
+    expect(requestsOf(transport, "import-preview")[0]?.options).toMatchObject({ language: "en", eta_only: true });
     expect(screen.getByTestId("import-partners")).toHaveTextContent(/Shop \(Germany\) · Maker$/);
     expect(screen.getByTestId("import-unread")).toHaveTextContent("Price");
     expect(screen.getByTestId("import-new")).toHaveTextContent("18,500.5 kg");
@@ -196,14 +205,14 @@ describe("the preview of an import", () => {
     expect(screen.queryByTestId("import-done")).toBeNull();
   });
 
-  it("stays to say so when fewer rows went in than were confirmed", async () => {
+  it("stays open when fewer rows were imported than confirmed", async () => {
     const { user, button } = await open(false, 1);
     await user.click(button);
     expect(await screen.findByTestId("import-done")).toHaveTextContent("1 of 2");
     expect(window.location.hash).toBe("#/import");
   });
 
-  it("signs nothing until a column with two readings is decided", async () => {
+  it("is disabled until an ambiguous column is resolved", async () => {
     const { user, button } = await open(true);
     expect(button).toBeDisabled();
     expect(screen.getByLabelText("3 Apr 2027 (day, month, year)")).not.toBeChecked();
@@ -211,12 +220,12 @@ describe("the preview of an import", () => {
     await waitFor(() => expect(button).toBeEnabled());
   });
 
-  it("keeps a correction by hand until the file's value is chosen", async () => {
-    const { user, door } = await open(false);
+  it("keeps a manual edit unless the file's value is chosen", async () => {
+    const { user, door: transport } = await open(false);
     expect(screen.getByLabelText("Rail Co")).toBeChecked();
     expect(screen.getByTestId("import-changed")).not.toHaveTextContent("Rial Co");
     await user.click(screen.getByLabelText("Rial Co"));
     await waitFor(() => expect(screen.getByTestId("import-changed")).toHaveTextContent("Rail Co → Rial Co"));
-    expect(asked(door, "import-preview").at(-1)?.options?.overwrite).toEqual([[3, "carrier"]]);
+    expect(requestsOf(transport, "import-preview").at(-1)?.options?.overwrite).toEqual([[3, "carrier"]]);
   });
 });

@@ -1,5 +1,5 @@
-// Who may import whom (ARCHITECTURE.md): components and words know nobody; a feature never imports a feature; the core is reached
-// through api/host.ts; only api/tauri.ts says @tauri-apps.
+// Enforces the import rules of ARCHITECTURE.md: components and translations import no other layer; a feature never
+// imports a feature; the core is reached through api/host.ts; only api/tauri.ts imports @tauri-apps.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -8,7 +8,7 @@ import { describe, expect, it } from "vitest";
 
 const SRC = join(dirname(fileURLToPath(import.meta.url)), "..");
 
-const MAY: Record<string, string[]> = {
+const ALLOWED_IMPORTS: Record<string, string[]> = {
   components: ["components"],
   words: ["words"],
   verify: ["verify", "words"],
@@ -18,44 +18,44 @@ const MAY: Record<string, string[]> = {
   app: ["app", "features", "shared", "components", "api", "words"],
 };
 
-function faults(path: string, text: string): string[] {
+function findViolations(path: string, text: string): string[] {
   const found: string[] = [];
-  const [room = "", feature] = path.split("/");
+  const [layer = "", feature] = path.split("/");
   for (const [, from = ""] of text.matchAll(/(?:from|import)\s*\(?\s*"([^"]+)"/g)) {
     if (from.startsWith("@tauri-apps") && path !== "api/tauri.ts") found.push(`${path}: ${from}`);
     if (!from.startsWith(".")) continue;
     const target = join(dirname(path), from);
     const [to = "", other] = target.split("/");
     if (path === "shared/places.ts" && from.endsWith(".tsv?raw")) continue;
-    // The buyer's page names towns as the program does; the list imports no code.
+    // The verifier page uses the same place names as the app; that list imports no code.
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
-    if (!MAY[room]?.includes(to)) found.push(`${path}: ${from}`);
-    else if (room === "features" && to === "features" && other !== feature) found.push(`${path}: ${from}`);
+    if (!ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);
+    else if (layer === "features" && to === "features" && other !== feature) found.push(`${path}: ${from}`);
   }
   return found;
 }
 
-function files(folder: string): string[] {
+function listSourceFiles(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return files(path);
+    if (entry.isDirectory()) return listSourceFiles(path);
     return /\.tsx?$/.test(entry.name) ? [path] : [];
   });
 }
 
 describe("imports", () => {
-  it("keep the house in order", () => {
-    const all = files(SRC)
+  it("follow the layering rules", () => {
+    const all = listSourceFiles(SRC)
       .map((path) => relative(SRC, path))
       .filter((path) => path !== "main.tsx" && path !== "app/imports.test.ts");
     expect(all.length).toBeGreaterThan(50);
-    expect(all.flatMap((path) => faults(path, readFileSync(join(SRC, path), "utf8")))).toEqual([]);
+    expect(all.flatMap((path) => findViolations(path, readFileSync(join(SRC, path), "utf8")))).toEqual([]);
   });
 
-  it("would be told when out of order", () => {
-    expect(faults("features/home/Page.tsx", 'import { x } from "../ledger/Page";')).toHaveLength(1);
-    expect(faults("components/Chip.tsx", 'import { x } from "../api/host";')).toHaveLength(1);
-    expect(faults("shared/route.ts", 'import { invoke } from "@tauri-apps/api/core";')).toHaveLength(1);
-    expect(faults("app/App.tsx", 'const m = import("../features/home/Page");')).toHaveLength(0);
+  it("that break the rules are detected", () => {
+    expect(findViolations("features/home/Page.tsx", 'import { x } from "../ledger/Page";')).toHaveLength(1);
+    expect(findViolations("components/Chip.tsx", 'import { x } from "../api/host";')).toHaveLength(1);
+    expect(findViolations("shared/route.ts", 'import { invoke } from "@tauri-apps/api/core";')).toHaveLength(1);
+    expect(findViolations("app/App.tsx", 'const m = import("../features/home/Page");')).toHaveLength(0);
   });
 });

@@ -1,3 +1,5 @@
+// Tests the keys page: mandates, root key replacement, the recovery kit and recovery.
+
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
@@ -5,20 +7,20 @@ import type { KeysPage } from "../api/generated";
 import { FIRST_RUN, READY } from "../api/mock";
 import { CLERK, KEYS, KIT, ROOT } from "../api/mock-keys";
 import { INVITATION } from "../api/mock-network";
-import { wordsIn } from "../features/keys/WordsInput";
-import { asked, start, violations } from "./test-start";
+import { countWords } from "../features/keys/WordsInput";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const PAGE = "#/keys";
-const page = (changed: Partial<KeysPage>) => ({ keys: () => ({ ...KEYS, ...changed }) });
+const withKeys = (changed: Partial<KeysPage>) => ({ keys: () => ({ ...KEYS, ...changed }) });
 const refusal =
   (code: string, values: Record<string, string>, field: string | null = "words") =>
   () => {
     throw { code, field, values, retry: code === "keys.party-unseen" };
   };
-const NEW = { ...KIT, named: null, tried: null, file: "/media/a/Downloads/kit.html" };
+const NEW_KIT = { ...KIT, named: null, tried: null, file: "/media/a/Downloads/kit.html" };
 
-describe("the page of the keys", () => {
-  it("says how each key stands, and since when one is suspect", async () => {
+describe("keys page", () => {
+  it("shows each key's status and suspicion date", async () => {
     const keys = [
       { ...CLERK, label: "Ends", standing: "expiring" as const, until: new Date(Date.now() + 3e8).toISOString() },
       { ...CLERK, label: "Over", height: 13, standing: "expired" as const, until: "2026-11-10T08:00:00.000Z" },
@@ -33,7 +35,7 @@ describe("the page of the keys", () => {
       },
       { ...ROOT, height: 2, here: false, standing: "revoked" as const, revoked_height: 3 },
     ];
-    start(READY, PAGE, page({ keys }));
+    renderApp(READY, PAGE, withKeys({ keys }));
     const lines = within(await screen.findByTestId("keys-list")).getAllByRole("listitem");
     expect(lines.map((line) => line.querySelector("strong")?.textContent)).toEqual([
       "Ends",
@@ -49,24 +51,24 @@ describe("the page of the keys", () => {
     expect(within(lines[3] as HTMLElement).queryByTestId("key-again")).toBeNull();
   });
 
-  it("revokes a key, and grants one anew with what it had", async () => {
+  it("re-grants an expired key with its previous scope", async () => {
     const user = userEvent.setup();
-    const door = start(READY, PAGE, page({ keys: [{ ...CLERK, standing: "expired" }] }));
+    const transport = renderApp(READY, PAGE, withKeys({ keys: [{ ...CLERK, standing: "expired" }] }));
     await user.click(await screen.findByTestId("key-again"));
     await screen.findByTestId("form-parties.mandate-granted");
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
-    expect(asked(door, "review")[0]?.payloads[0]).toMatchObject({
+    expect(requestsOf(transport, "review")[0]?.payloads[0]).toMatchObject({
       kind: "parties.mandate-granted.1",
       body: { key: CLERK.key, label: "Clerk 2", kinds: ["logistics.*"] },
     });
   });
 
-  it("marks what a thief may have granted, and offers to revoke it", async () => {
-    start(
+  it("flags mandates a thief may have granted and offers revocation", async () => {
+    renderApp(
       READY,
       PAGE,
-      page({ keys: [{ ...CLERK, height: 13, doubtful: true }, CLERK], kit: { ...KIT, doubtful: true } }),
+      withKeys({ keys: [{ ...CLERK, height: 13, doubtful: true }, CLERK], kit: { ...KIT, doubtful: true } }),
     );
     const lines = within(await screen.findByTestId("keys-list")).getAllByRole("listitem");
     expect(lines[0]).toHaveTextContent("revoke it if you do not know it");
@@ -75,13 +77,13 @@ describe("the page of the keys", () => {
     expect(screen.getByTestId("kit-doubtful")).toHaveTextContent("make a new kit");
   });
 
-  it("moves the end of a mandate and changes nothing else of it", async () => {
+  it("renews a mandate, changing only its expiry", async () => {
     const user = userEvent.setup();
-    const door = start(READY, PAGE, page({ keys: [{ ...CLERK, standing: "expiring" }] }));
+    const transport = renderApp(READY, PAGE, withKeys({ keys: [{ ...CLERK, standing: "expiring" }] }));
     await user.click(await screen.findByTestId("key-renew"));
     await user.click(await screen.findByTestId("renew-review"));
     await screen.findByTestId("review-screen");
-    expect(asked(door, "review")[0]?.payloads).toEqual([
+    expect(requestsOf(transport, "review")[0]?.payloads).toEqual([
       {
         kind: "parties.mandate-granted.1",
         body: { key: CLERK.key, label: "Clerk 2", holder: "clerk", kinds: ["logistics.*"] },
@@ -89,26 +91,26 @@ describe("the page of the keys", () => {
     ]);
   });
 
-  it("offers nothing to a key that may not", async () => {
+  it("hides key management from an unauthorised key", async () => {
     const ours = { ...CLERK, standing: "granted" as const };
-    start({ ...READY, key_standing: "granted" }, PAGE, page({ ours }));
+    renderApp({ ...READY, key_standing: "granted" }, PAGE, withKeys({ ours }));
     await screen.findByTestId("keys-list");
     for (const id of ["grant", "key-revoke", "replace-root", "kit-make", "kit-another", "own-key"])
       expect(screen.queryByTestId(id)).toBeNull();
     expect(screen.getByTestId("recover-open")).toBeVisible();
   });
 
-  it("shows the key of a machine that may not sign yet, to be granted", async () => {
-    start(READY, PAGE, page({ ours: { ...CLERK, standing: "waiting" } }));
+  it("shows the key of a device that awaits a mandate", async () => {
+    renderApp(READY, PAGE, withKeys({ ours: { ...CLERK, standing: "waiting" } }));
     const own = await screen.findByTestId("own-key");
     expect(own).toHaveTextContent(CLERK.fingerprint);
     expect(within(own).getByTestId("own-key-text")).toHaveTextContent(CLERK.key);
     expect(within(own).getByTestId("qr")).toBeVisible();
   });
 
-  it("replaces the root key by a record like any other", async () => {
+  it("replaces the root key through a record form", async () => {
     const user = userEvent.setup();
-    start(READY, PAGE);
+    renderApp(READY, PAGE);
     await user.click(await screen.findByTestId("replace-root"));
     await screen.findByTestId("form-parties.root-replaced");
     expect(screen.getByTestId("field-key")).toHaveValue(CLERK.key);
@@ -116,9 +118,9 @@ describe("the page of the keys", () => {
 });
 
 describe("the recovery kit", () => {
-  it("is made where one says, and its words are never in the page", async () => {
+  it("is saved to the chosen folder", async () => {
     const user = userEvent.setup();
-    const door = start(READY, PAGE, page({ kit: null }));
+    const transport = renderApp(READY, PAGE, withKeys({ kit: null }));
     expect(await screen.findByTestId("kit-none")).toHaveTextContent("No recovery kit");
     const folder = screen.getByTestId("kit-folder");
     expect(folder).toHaveValue("/media/a/Downloads");
@@ -126,14 +128,14 @@ describe("the recovery kit", () => {
     await user.type(folder, "/media/usb");
     await user.click(screen.getByTestId("kit-make"));
     await waitFor(() =>
-      expect(asked(door, "kit-make")).toEqual([{ call: "kit-make", to: "/media/usb", language: "en" }]),
+      expect(requestsOf(transport, "kit-make")).toEqual([{ call: "kit-make", to: "/media/usb", language: "en" }]),
     );
   });
 
-  it("is tried from the paper: what is wrong is said by its place, and nothing typed is lost", async () => {
+  it("reports an unknown word by position and preserves the input", async () => {
     const user = userEvent.setup();
     const wrong = refusal("keys.word-unknown", { position: "4", value: "duch" });
-    const door = start(READY, PAGE, { ...page({ kit: null, new_kit: NEW }), "kit-try": wrong });
+    const transport = renderApp(READY, PAGE, { ...withKeys({ kit: null, new_kit: NEW_KIT }), "kit-try": wrong });
     const words = await screen.findByTestId("words");
     fireEvent.change(words, { target: { value: "1. hamster 2. diagram 3. private 4. duch" } });
     expect(screen.getByTestId("words-count")).toHaveTextContent("4 of 24 words");
@@ -141,44 +143,49 @@ describe("the recovery kit", () => {
     expect(await screen.findByText(/Word 4 is not on the list: “duch”/)).toBeVisible();
     expect(screen.getByTestId("words")).toHaveValue("1. hamster 2. diagram 3. private 4. duch");
     expect(screen.queryByTestId("kit-name")).toBeNull();
-    door.own["kit-try"] = () => ({ key: KIT.key, fingerprint: KIT.fingerprint, named: false });
-    door.own.keys = () => ({ ...KEYS, kit: null, new_kit: { ...NEW, tried: KIT.tried } });
+    transport.overrides["kit-try"] = () => ({ key: KIT.key, fingerprint: KIT.fingerprint, named: false });
+    transport.overrides.keys = () => ({ ...KEYS, kit: null, new_kit: { ...NEW_KIT, tried: KIT.tried } });
     await user.click(screen.getByTestId("kit-try"));
     await user.click(await screen.findByTestId("kit-name"));
     await screen.findByTestId("form-parties.recovery-named");
     expect(screen.getByTestId("field-key")).toHaveValue(KIT.key);
   });
 
-  it("says that its page still lies there, and deletes it", async () => {
+  it("warns that its file still exists and deletes it", async () => {
     const user = userEvent.setup();
-    const door = start(READY, PAGE, page({ kit: { ...KIT, file: "/media/a/Downloads/kit.html" } }));
+    const transport = renderApp(READY, PAGE, withKeys({ kit: { ...KIT, file: "/media/a/Downloads/kit.html" } }));
     expect(await screen.findByTestId("kit-file")).toHaveTextContent("/media/a/Downloads/kit.html");
     await user.click(screen.getByTestId("kit-forget"));
-    await waitFor(() => expect(asked(door, "kit-forget")).toHaveLength(1));
+    await waitFor(() => expect(requestsOf(transport, "kit-forget")).toHaveLength(1));
   });
 
-  it("counts words, not the numbers before them", () => {
-    expect(wordsIn("1. one, 2) two\n3: three  ")).toBe(3);
-    expect(wordsIn("")).toBe(0);
+  it("counts words, ignoring their numbering", () => {
+    expect(countWords("1. one, 2) two\n3: three  ")).toBe(3);
+    expect(countWords("")).toBe(0);
   });
 });
 
-describe("coming back with the kit", () => {
+describe("recovery with the kit", () => {
   const words = "abandon ".repeat(23).concat("art");
 
-  it("reviews and signs what the kit says, and keeps the words when it cannot yet", async () => {
+  it("reviews and signs, preserving the words after an error", async () => {
     const user = userEvent.setup();
-    const door = start(READY, `${PAGE}/recover`, { recover: refusal("keys.party-unseen", {}, null) });
+    const transport = renderApp(READY, `${PAGE}/recover`, { recover: refusal("keys.party-unseen", {}, null) });
     fireEvent.change(await screen.findByTestId("words"), { target: { value: words } });
     await user.click(screen.getByTestId("recover-review"));
     expect(await screen.findByTestId("problem")).toHaveTextContent("what you typed stays");
     expect(screen.getByTestId("words")).toHaveValue(words);
-    door.own.recover = () => ({ review: "r9", records: [], fingerprint: "1732 37d6 17bc 0519", problems: [] });
+    transport.overrides.recover = () => ({
+      review: "r9",
+      records: [],
+      fingerprint: "1732 37d6 17bc 0519",
+      problems: [],
+    });
     await user.click(screen.getByTestId("recover-review"));
     await user.click(await screen.findByTestId("sign"));
     await user.click(await screen.findByTestId("sign-now"));
-    await waitFor(() => expect(asked(door, "sign")).toEqual([{ call: "sign", review: "r9", draft: null }]));
-    expect(asked(door, "recover")[0]).toEqual({
+    await waitFor(() => expect(requestsOf(transport, "sign")).toEqual([{ call: "sign", review: "r9", draft: null }]));
+    expect(requestsOf(transport, "recover")[0]).toEqual({
       call: "recover",
       words,
       reason: "Keys lost",
@@ -188,22 +195,22 @@ describe("coming back with the kit", () => {
     expect(window.location.hash).toBe(PAGE);
   });
 
-  it("asks for a new passphrase where the keys cannot be opened, and is offered where one unlocks", async () => {
+  it("is offered when locked and requires a new passphrase", async () => {
     const user = userEvent.setup();
-    const door = start({ ...READY, stage: "locked", locked: true, key: null, key_standing: null }, "#/");
+    const transport = renderApp({ ...READY, stage: "locked", locked: true, key: null, key_standing: null }, "#/");
     await user.click(await screen.findByTestId("unlock-open"));
     await user.click(await screen.findByTestId("unlock-lost"));
     fireEvent.change(await screen.findByTestId("words"), { target: { value: words } });
     await user.click(screen.getByTestId("recover-review"));
-    expect(asked(door, "recover")).toEqual([]);
+    expect(requestsOf(transport, "recover")).toEqual([]);
     fireEvent.change(screen.getByTestId("field-passphrase"), { target: { value: "another horse" } });
     await user.click(screen.getByTestId("recover-review"));
-    await waitFor(() => expect(asked(door, "recover")[0]?.passphrase).toBe("another horse"));
+    await waitFor(() => expect(requestsOf(transport, "recover")[0]?.passphrase).toBe("another horse"));
   });
 
-  it("joins as a firm that is there already, by its did:key or the text of its kit's code", async () => {
+  it("joins as an existing firm by did:key or kit code", async () => {
     const user = userEvent.setup();
-    const door = start(FIRST_RUN, "#/", { "join-firm": () => READY });
+    const transport = renderApp(FIRST_RUN, "#/", { "join-firm": () => READY });
     await user.click(await screen.findByTestId("first-run-join"));
     const input = (await screen.findByTestId("join-drop")).querySelector("input[type=file]") as HTMLInputElement;
     fireEvent.change(input, { target: { files: [new File([JSON.stringify(INVITATION)], "invitation.json")] } });
@@ -212,23 +219,25 @@ describe("coming back with the kit", () => {
     fireEvent.change(firm, { target: { value: `sealroad-kit.1 ${"ab".repeat(32)} ${ROOT.key} ${words}` } });
     expect(firm).toHaveValue(ROOT.key);
     fireEvent.change(screen.getByTestId("field-passphrase"), { target: { value: "correct horse" } });
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
     await user.click(screen.getByTestId("known-do"));
-    await waitFor(() => expect(asked(door, "join-firm")[0]?.party).toBe(ROOT.key));
+    await waitFor(() => expect(requestsOf(transport, "join-firm")[0]?.party).toBe(ROOT.key));
     await waitFor(() => expect(window.location.hash).toBe(PAGE));
   });
 
-  it("brings a backup back, and says beside the field why it could not", async () => {
+  it("restores a backup and shows errors at the field", async () => {
     const user = userEvent.setup();
-    const door = start(FIRST_RUN, "#/", { restore: refusal("keys.path-relative", { value: "here" }, "folder") });
+    const transport = renderApp(FIRST_RUN, "#/", {
+      restore: refusal("keys.path-relative", { value: "here" }, "folder"),
+    });
     await user.click(await screen.findByTestId("first-run-restore"));
     const folder = await screen.findByTestId("field-folder");
     fireEvent.change(folder, { target: { value: "here" } });
     await user.click(screen.getByTestId("restore-do"));
     expect(await screen.findByText(/here does not say where/)).toBeVisible();
     expect(folder).toHaveValue("here");
-    door.own.restore = () => {
-      door.session = READY;
+    transport.overrides.restore = () => {
+      transport.session = READY;
       return READY;
     };
     await user.click(screen.getByTestId("restore-do"));
@@ -237,7 +246,7 @@ describe("coming back with the kit", () => {
 });
 
 describe("keys on Home", () => {
-  it("leads to the page of the keys", async () => {
+  it("links to the keys page", async () => {
     const entry = (code: string) => ({
       code,
       subject: null,
@@ -248,7 +257,7 @@ describe("keys on Home", () => {
       names: {},
     });
     const codes = ["key-expiring", "key-expired", "kit-missing", "kit-untried"];
-    start(READY, "#/", {
+    renderApp(READY, "#/", {
       home: () => ({
         now: [entry("kit-file"), entry("key-waiting")],
         waiting: [],
@@ -265,12 +274,12 @@ describe("keys on Home", () => {
 describe("accessibility of the keys (axe)", () => {
   it.each([
     ["the page", PAGE, "keys-list", {}],
-    ["a new kit", PAGE, "kit-new", page({ kit: null, new_kit: NEW })],
-    ["a key that waits", PAGE, "own-key", page({ ours: { ...CLERK, standing: "waiting" } })],
+    ["a new kit", PAGE, "kit-new", withKeys({ kit: null, new_kit: NEW_KIT })],
+    ["a key that waits", PAGE, "own-key", withKeys({ ours: { ...CLERK, standing: "waiting" } })],
     ["recovery", `${PAGE}/recover`, "words", {}],
   ])("%s has no violations", async (_, hash, ready, own) => {
-    start(READY, hash, own);
+    renderApp(READY, hash, own);
     await screen.findByTestId(ready);
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 });

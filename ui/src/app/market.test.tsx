@@ -1,11 +1,13 @@
+// Tests the marketplace pages: listings, search, listing forms and certificates.
+
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it, vi } from "vitest";
 import type { CertificateView, Detail, JsonValue, ListingView, Page, TimelineEntry, View } from "../api/generated";
 import { ENTRY, lotDetail, ME, READY } from "../api/mock";
 import { OPERATORS } from "../api/mock-network";
-import { asked, start, violations } from "./test-start";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
-// jsdom draws no pictures.
+// jsdom cannot render images.
 vi.mock("../features/marketplace/shrink", () => ({ shrunk: async (file: Blob) => file }));
 
 const [, LAB, BUYER] = OPERATORS;
@@ -29,7 +31,7 @@ const PAGE: Page = {
     { about: "quality", text: { en: "The best" } },
   ],
 };
-const NOBODY = { by: [], against: [], standard: null, until: null, lots: [] };
+const NO_BACKING = { by: [], against: [], standard: null, until: null, lots: [] };
 const VIEW: ListingView = {
   subject: LISTING,
   number: "MUG",
@@ -44,8 +46,8 @@ const VIEW: ListingView = {
   recalled: false,
   page: PAGE,
   claims: [
-    { ...NOBODY, standing: "expired", by: [LAB], standard: "EN 1388", until: "2026-10-01T00:00:00.000Z" },
-    { ...NOBODY, standing: "unbacked" },
+    { ...NO_BACKING, standing: "expired", by: [LAB], standard: "EN 1388", until: "2026-10-01T00:00:00.000Z" },
+    { ...NO_BACKING, standing: "unbacked" },
   ],
   identifiers: { merchant: "MUG", manufacturer: "S-1" },
   missing: [{ what: "responsible", law: "Regulation (EU) 2023/988, Article 19 (b)" }],
@@ -75,7 +77,7 @@ const CERTIFICATE_VIEW: CertificateView = {
   valid_until: "2027-01-01T23:59:00.000Z",
   validity: "valid",
   revoked: null,
-  // Of the text "hello".
+  // SHA-256 of the text "hello".
   document: "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824",
 };
 
@@ -97,19 +99,19 @@ const form = (kind: string, about: string) => `#/form/marketplace.${kind}?about=
 const listing = detail({ type: "listing", ...VIEW });
 const pictures = { picture: () => ({ address: null }) };
 
-const put = async (path: string, value: string) =>
+const fillField = async (path: string, value: string) =>
   fireEvent.change(await screen.findByTestId(`field-${path}`), { target: { value } });
 
-/** What stands in the form when it is reviewed. */
-async function reviewed(door: ReturnType<typeof start>): Promise<JsonValue | undefined> {
+/** Opens the review and returns the body of its record. */
+async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<JsonValue | undefined> {
   fireEvent.click(await screen.findByTestId("review"));
-  await waitFor(() => expect(asked(door, "review")).toHaveLength(1));
-  return asked(door, "review")[0]?.payloads[0]?.body as JsonValue | undefined;
+  await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
+  return requestsOf(transport, "review")[0]?.payloads[0]?.body as JsonValue | undefined;
 }
 
-describe("the page of goods on offer", () => {
-  it("marks plainly what each claim is worth, and names the law that wants more", async () => {
-    start(READY, page(LISTING), { open: () => listing, ...pictures });
+describe("listing page", () => {
+  it("shows each claim's backing and missing legal information", async () => {
+    renderApp(READY, page(LISTING), { open: () => listing, ...pictures });
     const expired = within(await screen.findByTestId("claim-expired"));
     expect(expired.getByText("The certificate has expired")).toBeVisible();
     expect(expired.getByText("No lead")).toBeVisible();
@@ -119,28 +121,28 @@ describe("the page of goods on offer", () => {
     expect(screen.getByTestId("warnings")).toHaveTextContent("Gets hot.");
     expect(screen.getAllByTestId("rating")[0]).toHaveTextContent("4.5 from 2 reviews");
     expect(screen.getByRole("button", { name: "Reply" })).toBeVisible();
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 
-  it("shows pictures that are here, and says so of those that have not come", async () => {
+  it("shows available pictures and placeholders for missing ones", async () => {
     const two = [...PAGE.pictures, { hash: "ef".repeat(32), shows: { en: "Its bottom" } }];
     const view: View = { type: "listing", ...VIEW, page: { ...PAGE, pictures: two } };
     const address = "data:image/png;base64,AA==";
-    const door = start(READY, page(LISTING), {
+    const transport = renderApp(READY, page(LISTING), {
       open: () => detail(view),
       picture: ({ hash }) => ({ address: hash === HASH ? address : null }),
     });
     expect(await screen.findByRole("img", { name: "A blue mug" })).toHaveAttribute("src", address);
     expect(await screen.findByText(/The picture has not come yet/)).toBeVisible();
     expect(screen.getByText("Its bottom")).toBeVisible();
-    expect(asked(door, "picture")[0]).toEqual({ call: "picture", hash: HASH, seller: ME });
+    expect(requestsOf(transport, "picture")[0]).toEqual({ call: "picture", hash: HASH, seller: ME });
   });
 });
 
-describe("a search among goods on offer", () => {
-  it("begins with what can be bought, and asks for what was chosen", async () => {
-    const door = start(READY, "#/market");
-    const last = () => asked(door, "list").at(-1);
+describe("listing search", () => {
+  it("defaults to active listings and applies the chosen filters", async () => {
+    const transport = renderApp(READY, "#/market");
+    const last = () => requestsOf(transport, "list").at(-1);
     const choose = async (filter: string, option: RegExp) => {
       fireEvent.click(await screen.findByTestId(filter));
       fireEvent.click(await screen.findByText(option));
@@ -155,21 +157,21 @@ describe("a search among goods on offer", () => {
   });
 
   it("has no violations (axe)", async () => {
-    start(READY, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
+    renderApp(READY, "#/market/certificates", { list: () => ({ rows: [], total: 0, chips: { all: 0 } }) });
     await screen.findByText(/There are no certificates yet/);
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 });
 
-describe("what is said of goods on offer", () => {
-  it("changes the whole page, and nothing is typed again", async () => {
-    const door = start(READY, form("listing-changed", LISTING), { open: () => listing, ...pictures });
+describe("listing forms", () => {
+  it("prefills a change with the whole current page", async () => {
+    const transport = renderApp(READY, form("listing-changed", LISTING), { open: () => listing, ...pictures });
     await screen.findByDisplayValue("Steppe");
-    expect(await violations()).toEqual([]);
-    expect(await reviewed(door)).toEqual({ listing: LISTING, page: PAGE });
+    expect(await axeViolations()).toEqual([]);
+    expect(await reviewedBody(transport)).toEqual({ listing: LISTING, page: PAGE });
   });
 
-  it("proposes what others certified as claims, and takes pictures by their content", async () => {
+  it("suggests certified claims and stores pictures by hash", async () => {
     const body = { number: "C/1", standard: "EN 1388", about: ["safety"], holder: ME, scope: [PRODUCT] };
     const entry = {
       ...ENTRY,
@@ -177,7 +179,7 @@ describe("what is said of goods on offer", () => {
       payload: { kind: "marketplace.certified.1", body },
     } as unknown as TimelineEntry;
     const product = detail({ type: "product", subject: PRODUCT } as View, { timeline: [entry] });
-    const door = start(READY, form("listed", PRODUCT), {
+    const transport = renderApp(READY, form("listed", PRODUCT), {
       open: () => product,
       ...pictures,
       "picture-keep": () => ({ hash: HASH }),
@@ -186,9 +188,9 @@ describe("what is said of goods on offer", () => {
     fireEvent.click(await screen.findByText("Vietnam (VN)"));
     const file = new File(["hello"], "mug.png", { type: "image/png" });
     fireEvent.change(screen.getByTestId("picture-file"), { target: { files: [file] } });
-    await put("page.pictures.0.shows", "A blue mug");
+    await fillField("page.pictures.0.shows", "A blue mug");
     const text = { en: "EN 1388", zh: "EN 1388", de: "EN 1388" };
-    expect(await reviewed(door)).toEqual({
+    expect(await reviewedBody(transport)).toEqual({
       product: PRODUCT,
       page: {
         origin: "VN",
@@ -198,17 +200,17 @@ describe("what is said of goods on offer", () => {
         claims: [{ about: "safety", text, evidence: CERTIFICATE }],
       },
     });
-    expect(asked(door, "picture-keep")).toEqual([{ call: "picture-keep", file: btoa("hello") }]);
+    expect(requestsOf(transport, "picture-keep")).toEqual([{ call: "picture-keep", file: btoa("hello") }]);
   });
 
-  it("certifies for whose goods they are, with the fingerprint of the document", async () => {
-    const door = start(READY, form("certified", LISTING), { open: () => listing });
-    await put("standard", "EN 1388");
-    await put("number", "C/1");
-    await put("valid_until", "2027-12-31");
+  it("prefills the certificate's holder and hashes its document", async () => {
+    const transport = renderApp(READY, form("certified", LISTING), { open: () => listing });
+    await fillField("standard", "EN 1388");
+    await fillField("number", "C/1");
+    await fillField("valid_until", "2027-12-31");
     fireEvent.change(screen.getByTestId("document-file"), { target: { files: [new File(["hello"], "c.pdf")] } });
     await screen.findByText("c.pdf");
-    expect(await reviewed(door)).toMatchObject({
+    expect(await reviewedBody(transport)).toMatchObject({
       holder: ME,
       scope: [PRODUCT],
       valid_until: "2027-12-31T23:59:00.000Z",
@@ -218,8 +220,8 @@ describe("what is said of goods on offer", () => {
 });
 
 describe("a certificate", () => {
-  it("tells whether a file is its document", async () => {
-    start(READY, page(CERTIFICATE), { open: () => detail({ type: "certificate", ...CERTIFICATE_VIEW }) });
+  it("checks a file against its document hash", async () => {
+    renderApp(READY, page(CERTIFICATE), { open: () => detail({ type: "certificate", ...CERTIFICATE_VIEW }) });
     const input = await screen.findByTestId("compare-file");
     const compare = (content: string) =>
       fireEvent.change(input, { target: { files: [new File([content], `${content}.pdf`)] } });
@@ -228,6 +230,6 @@ describe("a certificate", () => {
     compare("other");
     expect(await screen.findByText("other.pdf is another file.")).toBeVisible();
     expect(screen.getByTestId("validity-valid")).toHaveTextContent("Valid");
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 });

@@ -1,25 +1,27 @@
+// Tests the network page: validators, governance forms, invitations and rule set upgrades.
+
 import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { FIRST_RUN, READY } from "../api/mock";
-import { ALLIANCE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO, VOTES } from "../api/mock-network";
+import { ALLIANCE, INVITATION, NEWCOMER, OFFENCE, OPERATORS, PROPOSAL, SOLO, VOTE_KEYS } from "../api/mock-network";
 import { shortId } from "../shared/format";
-import { asked, start, violations } from "./test-start";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const PAGE = "#/network";
 const fresh = { ...READY, time: new Date().toISOString() };
-/** Three signed the newest block; so many can be reached now. */
-const validators = (reached: number) => ({
+/** Three validators signed the latest block; `reached` of them are reachable now. */
+const withReachable = (reached: number) => ({
   validators: ALLIANCE.validators.map((v, n) => ({ ...v, reached: n < reached })),
 });
 
-describe("the network page", () => {
-  it("says who validates, who agrees, and which double vote is on record", async () => {
-    start(fresh, PAGE);
-    const first = await screen.findByTestId(`validator-${VOTES[0]}`);
+describe("network page", () => {
+  it("lists validators, their agreement and recorded double votes", async () => {
+    renderApp(fresh, PAGE);
+    const first = await screen.findByTestId(`validator-${VOTE_KEYS[0]}`);
     expect(first).toHaveTextContent("Jilin Textiles (us)");
     expect(within(first).getByTestId("state-agrees")).toHaveTextContent("Agrees");
-    const last = screen.getByTestId(`validator-${VOTES[3]}`);
+    const last = screen.getByTestId(`validator-${VOTE_KEYS[3]}`);
     expect(within(last).getByTestId("state-silent")).toHaveTextContent("Not signed");
     expect(within(last).getByTestId("offence")).toHaveTextContent("Signed two different blocks: block 48,002, round 1");
     expect(within(last).getByTestId("offence")).toHaveAttribute("href", `#/record/${OFFENCE}`);
@@ -29,29 +31,29 @@ describe("the network page", () => {
     [4, "4 of 4 validators can be reached; any one of them may fail."],
     [3, "3 of 4 validators can be reached, and all of these are needed."],
     [2, "Nothing new is confirmed: 2 of 4 validators can be reached, 3 needed."],
-  ])("says the margin before it is lost, whoever signed the newest block: %i left", async (reached, said) => {
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...validators(reached) }) });
-    expect(await screen.findByTestId("margin")).toHaveTextContent(said);
+  ])("shows the fault tolerance margin with %i reachable validators", async (reached, message) => {
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...withReachable(reached) }) });
+    expect(await screen.findByTestId("margin")).toHaveTextContent(message);
     expect(screen.queryAllByTestId("state-unreached")).toHaveLength(4 - reached);
   });
 
-  it("goes on showing the double votes of who was voted out for them", async () => {
+  it("still shows the double votes of a removed validator", async () => {
     const [offender] = ALLIANCE.validators.slice(-1);
     const removed = offender ? [{ ...offender, weight: 0, agreed: false, reached: false }] : [];
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, validators: ALLIANCE.validators.slice(0, -1), removed }) });
-    const row = await screen.findByTestId(`validator-${VOTES[3]}`);
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, validators: ALLIANCE.validators.slice(0, -1), removed }) });
+    const row = await screen.findByTestId(`validator-${VOTE_KEYS[3]}`);
     expect(within(row).getByTestId("state-voted-out")).toHaveTextContent("Voted out");
     expect(within(row).getByTestId("offence")).toHaveAttribute("href", `#/record/${OFFENCE}`);
-    expect(within(row).queryByTestId(`validator-steps-${VOTES[3]}`)).toBeNull();
+    expect(within(row).queryByTestId(`validator-steps-${VOTE_KEYS[3]}`)).toBeNull();
   });
 
-  it("says how old the newest block is when none comes any more", async () => {
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...validators(4), age: 420 }) });
+  it("shows the age of a stale latest block", async () => {
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...withReachable(4), age: 420 }) });
     expect(await screen.findByTestId("old")).toHaveTextContent("The newest block known here is 7 minutes old.");
   });
 
-  it("says what was refused and by whom, and shows a code it does not know as it is", async () => {
-    start(fresh, PAGE);
+  it("lists refusals by peer and shows unknown codes verbatim", async () => {
+    renderApp(fresh, PAGE);
     const lines = within(await screen.findByTestId("refusals")).getAllByRole("listitem");
     expect(lines.map((line) => line.textContent)).toEqual([
       "We refused Rhein Customs Brokers once: sent a forged certificate of a block",
@@ -62,9 +64,9 @@ describe("the network page", () => {
     ]);
   });
 
-  it("says what is kept here, and how far a lost ledger has come", async () => {
+  it("shows followed subjects and sync progress", async () => {
     const following = { subjects: 12, waiting: 3, good_until: "2026-12-20T08:00:00.000Z" };
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, following, catching_up: ALLIANCE.height + 5 }) });
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, following, catching_up: ALLIANCE.height + 5 }) });
     expect(await screen.findByTestId("network-kept")).toHaveTextContent("12 things with all their records");
     expect(screen.getByTestId("network-kept")).toHaveTextContent("3 still being fetched");
     expect(screen.getByTestId("network-catching-up")).toHaveTextContent("of 48,125");
@@ -73,9 +75,9 @@ describe("the network page", () => {
   it.each([
     ["expired", { halted: "halt.trust-expired" }],
     ["fork", { halted: "halt.fork", fork: "block 7" }],
-  ])("takes a new invitation when it cannot go on by itself: %s", async (id, stopped) => {
+  ])("accepts a new invitation when halted: %s", async (id, stopped) => {
     const taken: string[] = [];
-    start(fresh, PAGE, {
+    renderApp(fresh, PAGE, {
       network: () => ({ ...ALLIANCE, ...stopped }),
       trust: (call: { invitation: string }) => {
         taken.push(atob(call.invitation));
@@ -89,83 +91,84 @@ describe("the network page", () => {
     expect(taken).toEqual(["paper"]);
   });
 
-  it("warns of a fork, and of nothing when there is none", async () => {
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, fork: "block 7" }) });
+  it("warns of a fork", async () => {
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, fork: "block 7" }) });
     expect(await screen.findByTestId("fork")).toHaveTextContent("block 7");
     expect(screen.queryByTestId("suspended")).toBeNull();
   });
 
-  it("offers nothing to sign to whoever operates no validator", async () => {
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, operator: false }) });
+  it("hides governance actions from non-operators", async () => {
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, operator: false }) });
     await screen.findByTestId("members");
     for (const id of ["propose", "member-new", `admit-${NEWCOMER}`, `approve-${PROPOSAL}`])
       expect(screen.queryByTestId(id)).toBeNull();
     expect(screen.getByTestId("invite-open")).toBeVisible();
   });
 
-  it("says to one firm alone that it decides alone", async () => {
-    start({ ...fresh, validators: [1, 1], shared: false }, PAGE, { network: () => SOLO });
+  it("explains a solo ledger", async () => {
+    renderApp({ ...fresh, validators: [1, 1], shared: false }, PAGE, { network: () => SOLO });
     expect(await screen.findByTestId("alone")).toHaveTextContent("you alone decide what is confirmed");
     expect(screen.getByTestId("alone")).toHaveTextContent("start Sealroad with another folder");
     expect(screen.queryByTestId("margin")).toBeNull();
   });
 });
 
-describe("what operators sign", () => {
-  const ofKind = (door: ReturnType<typeof start>) => asked(door, "review").at(-1)?.payloads[0];
+describe("operator forms", () => {
+  const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
+    requestsOf(transport, "review").at(-1)?.payloads[0];
 
-  it("admits whoever waits, with a reason", async () => {
+  it("admit a waiting firm with a reason", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, PAGE);
+    const transport = renderApp(fresh, PAGE);
     await user.click(await screen.findByTestId(`admit-${NEWCOMER}`));
     expect(await screen.findByTestId("field-party")).toHaveValue(NEWCOMER);
     expect(screen.getByTestId("member-whom")).toHaveTextContent("more than a third of the weight admits");
     await user.type(screen.getByTestId("field-reason"), "Known to us.");
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
-    expect(ofKind(door)).toEqual({
+    expect(reviewedPayload(transport)).toEqual({
       kind: "alliance.member-voted.1",
       body: { party: NEWCOMER, standing: "admitted", reason: "Known to us." },
     });
   });
 
-  it("votes on a proposal that is shown in words", async () => {
+  it("vote on a proposal that is described in text", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, PAGE);
+    const transport = renderApp(fresh, PAGE);
     await user.click(await screen.findByTestId(`reject-${PROPOSAL}`));
     expect(await screen.findByTestId("field-proposal")).toHaveTextContent(
-      `Rhein Customs Brokers no longer validates with key ${shortId(VOTES[3])}`,
+      `Rhein Customs Brokers no longer validates with key ${shortId(VOTE_KEYS[3])}`,
     );
     expect(screen.getByTestId("approve-no")).toBeChecked();
     await user.click(screen.getByTestId("approve-yes"));
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
-    expect(ofKind(door)).toEqual({
+    expect(reviewedPayload(transport)).toEqual({
       kind: "alliance.validators-voted.1",
       body: { proposal: PROPOSAL, approve: true },
     });
   });
 
-  it("proposes from a validator's row, and a rule's word stands at the line it means", async () => {
+  it("propose from a validator's row and show errors per line", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, PAGE);
-    door.own.check = () => ({
+    const transport = renderApp(fresh, PAGE);
+    transport.overrides.check = () => ({
       problems: [{ code: "alliance.validator-party", field: "changes.1.key", values: {}, retry: false }],
     });
-    await user.click(await screen.findByTestId(`validator-steps-${VOTES[1]}`));
+    await user.click(await screen.findByTestId(`validator-steps-${VOTE_KEYS[1]}`));
     await user.click(await screen.findByTestId("propose-replace"));
     await user.type(await screen.findByTestId("field-changes.0.next"), NEWCOMER);
     await user.type(screen.getByTestId("field-reason"), "New machine.");
     expect(await screen.findByText(/This key belongs to another firm/)).toBeVisible();
     expect(screen.getByTestId("field-changes.0.next")).toHaveAttribute("aria-invalid", "true");
-    door.own.check = () => ({ problems: [] });
+    transport.overrides.check = () => ({ problems: [] });
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");
-    expect(ofKind(door)).toEqual({
+    expect(reviewedPayload(transport)).toEqual({
       kind: "alliance.validators-proposed.1",
       body: {
         changes: [
-          { key: VOTES[1], party: OPERATORS[1], weight: 0 },
+          { key: VOTE_KEYS[1], party: OPERATORS[1], weight: 0 },
           { key: NEWCOMER, party: OPERATORS[1], weight: 1 },
         ],
         reason: "New machine.",
@@ -173,34 +176,41 @@ describe("what operators sign", () => {
     });
   });
 
-  it("keeps what was typed as a draft, and takes a new validator from its seat file", async () => {
+  it("save a draft and read a validator file", async () => {
     const user = userEvent.setup();
-    const door = start(fresh, "#/form/alliance.validators-proposed");
-    const seat = INVITATION.seats[2];
+    const transport = renderApp(fresh, "#/form/alliance.validators-proposed");
+    const descriptor = INVITATION.seats[2];
     await screen.findByTestId("field-changes.0.key");
     const field = document.querySelector('input[type="file"]') as HTMLInputElement;
-    await user.upload(field, new File([JSON.stringify(seat)], "seat.json", { type: "application/json" }));
-    await waitFor(() => expect(screen.getByTestId("field-changes.0.key")).toHaveValue(VOTES[2]));
+    await user.upload(field, new File([JSON.stringify(descriptor)], "seat.json", { type: "application/json" }));
+    await waitFor(() => expect(screen.getByTestId("field-changes.0.key")).toHaveValue(VOTE_KEYS[2]));
     await waitFor(() =>
-      expect(asked(door, "save-draft").at(-1)).toMatchObject({
+      expect(requestsOf(transport, "save-draft").at(-1)).toMatchObject({
         kind: "alliance.validators-proposed",
-        form: { values: { changes: [{ what: "add", key: VOTES[2], party: OPERATORS[2], weight: "1" }] } },
+        form: { values: { changes: [{ what: "add", key: VOTE_KEYS[2], party: OPERATORS[2], weight: "1" }] } },
       }),
     );
-    // What is signed says where it sits, so that the others find it.
+    // The signed record includes the validator's descriptor, so that the others can find it.
     await user.type(screen.getByTestId("field-reason"), "A fifth firm.");
-    const said = { key: VOTES[2], party: OPERATORS[2], weight: 1, seat: { name: seat?.name, node: seat?.node } };
-    await waitFor(() => expect(asked(door, "check").at(-1)?.payload).toMatchObject({ body: { changes: [said] } }));
+    const change = {
+      key: VOTE_KEYS[2],
+      party: OPERATORS[2],
+      weight: 1,
+      seat: { name: descriptor?.name, node: descriptor?.node },
+    };
+    await waitFor(() =>
+      expect(requestsOf(transport, "check").at(-1)?.payload).toMatchObject({ body: { changes: [change] } }),
+    );
   });
 });
 
-describe("an invitation", () => {
-  it("is shown as a QR code and saved as a file, by a key too", async () => {
+describe("invitation", () => {
+  it("opens by shortcut, shows a QR code and saves a file", async () => {
     const user = userEvent.setup();
     const saved: string[] = [];
     URL.createObjectURL = () => "blob:invitation";
     URL.revokeObjectURL = (address) => void saved.push(address);
-    start(fresh, PAGE);
+    renderApp(fresh, PAGE);
     await screen.findByTestId("invite-open");
     await user.keyboard("i");
     expect(await screen.findByTestId("qr")).toBeVisible();
@@ -210,23 +220,23 @@ describe("an invitation", () => {
     expect(screen.getByTestId("invite")).toHaveTextContent("Saved as invitation.json");
   });
 
-  const paper = (text: string) => new File([text], "invitation.json", { type: "application/json" });
+  const invitationFile = (text: string) => new File([text], "invitation.json", { type: "application/json" });
   const drop = () => screen.findByTestId("join-drop-file") as Promise<HTMLInputElement>;
 
-  it("is joined with: network and validators are shown before the firm is entered", async () => {
+  it("shows the network and its validators before joining", async () => {
     const user = userEvent.setup();
-    const door = start(FIRST_RUN);
+    const transport = renderApp(FIRST_RUN);
     const joined = { ...fresh, party: NEWCOMER, party_view: null };
-    door.own["set-up"] = () => {
-      door.session = joined;
+    transport.overrides["set-up"] = () => {
+      transport.session = joined;
       return joined;
     };
-    door.own.network = () => ({ ...ALLIANCE, party: NEWCOMER, operator: false });
+    transport.overrides.network = () => ({ ...ALLIANCE, party: NEWCOMER, operator: false });
     await user.click(await screen.findByTestId("first-run-join"));
-    await user.upload(await drop(), paper("{}"));
+    await user.upload(await drop(), invitationFile("{}"));
     expect(await screen.findByTestId("no-invitation")).toHaveTextContent("invitation.json is not an invitation");
     const text = JSON.stringify(INVITATION);
-    await user.upload(await drop(), paper(text));
+    await user.upload(await drop(), invitationFile(text));
     const shown = await screen.findByTestId("invitation");
     expect(shown).toHaveTextContent("Changchun–Duisburg lane");
     expect(shown).toHaveTextContent("Duisburg Port Logistics");
@@ -239,14 +249,14 @@ describe("an invitation", () => {
     await user.click(screen.getByTestId("set-up"));
     expect(await screen.findByTestId("admission-party")).toHaveTextContent(NEWCOMER);
     expect(screen.getByTestId("admission")).toHaveTextContent("Waiting to be admitted to Changchun–Duisburg lane.");
-    const given = asked(door, "set-up")[0]?.invitation ?? "";
-    const bytes = Uint8Array.from(atob(given), (c) => c.charCodeAt(0));
+    const encoded = requestsOf(transport, "set-up")[0]?.invitation ?? "";
+    const bytes = Uint8Array.from(atob(encoded), (c) => c.charCodeAt(0));
     expect(new TextDecoder().decode(bytes)).toBe(text);
   });
 
-  it("is taken from the text of its QR code too", async () => {
+  it("can be pasted as text", async () => {
     const user = userEvent.setup();
-    start(FIRST_RUN);
+    renderApp(FIRST_RUN);
     await user.click(await screen.findByTestId("first-run-join"));
     await user.click(await screen.findByTestId("join-text"));
     await user.paste("sealroad-desk:e30");
@@ -258,42 +268,42 @@ describe("an invitation", () => {
     expect(await screen.findByTestId("invitation")).toHaveTextContent("Changchun–Duisburg lane");
   });
 
-  it("says nothing of waiting to whoever speaks", async () => {
-    start({ ...fresh, party_view: null });
+  it("shows no admission banner to an admitted firm", async () => {
+    renderApp({ ...fresh, party_view: null });
     await screen.findByTestId("app");
     await waitFor(() => expect(screen.getByTestId("status-validators")).toBeVisible());
     expect(screen.queryByTestId("admission")).toBeNull();
   });
 });
 
-describe("the line at the bottom, among several", () => {
-  it("is amber when the newest block is old, red when too few agree, and each part opens its page", async () => {
-    start({ ...READY, validators: [4, 4], time: new Date(Date.now() - 300_000).toISOString() });
+describe("status line in an alliance", () => {
+  it("marks a stale block and links to the network page", async () => {
+    renderApp({ ...READY, validators: [4, 4], time: new Date(Date.now() - 300_000).toISOString() });
     const line = await screen.findByTestId("status-asof");
     expect(line).toHaveAttribute("data-stand", "old");
     expect(line).toHaveTextContent("newest block 5 minutes ago");
     expect(screen.getByTestId("status-validators")).toHaveAttribute("href", PAGE);
   });
 
-  it("says in words that nothing new is confirmed", async () => {
-    start({ ...fresh, validators: [2, 4] });
+  it("warns when too few validators agree", async () => {
+    renderApp({ ...fresh, validators: [2, 4] });
     expect(await screen.findByTestId("status-validators")).toHaveTextContent(
       "Nothing new is confirmed: 2 of 4 validators",
     );
   });
 });
 
-describe("the search field, among several", () => {
+describe("palette in an alliance", () => {
   const hits = async (session: typeof fresh, operator: boolean) => {
     const user = userEvent.setup();
-    start(session, "#/", { network: () => ({ ...ALLIANCE, operator }) });
+    renderApp(session, "#/", { network: () => ({ ...ALLIANCE, operator }) });
     await screen.findByTestId("app");
     await user.keyboard("{Control>}k{/Control}");
     await screen.findByTestId("hit-network");
     return () => screen.queryAllByTestId(/^hit-(invite|new-alliance)/).map((hit) => hit.dataset.testid);
   };
 
-  it("offers operators their forms, every member an invitation, and one firm alone neither", async () => {
+  it("offers commands by role: operator, member or solo", async () => {
     const operators = await hits(fresh, true);
     await waitFor(() => expect(operators()).toHaveLength(3));
     cleanup();
@@ -305,10 +315,10 @@ describe("the search field, among several", () => {
   });
 });
 
-describe("keys that live", () => {
+describe("mandate expiry", () => {
   const DAY = 24 * 60 * 60 * 1000;
   const mandate = (label: string, until: number | null, revoked: number | null = null) => ({
-    key: `${VOTES[0]}${label}`,
+    key: `${VOTE_KEYS[0]}${label}`,
     label,
     holder: "clerk" as const,
     kinds: ["*"],
@@ -318,7 +328,7 @@ describe("keys that live", () => {
     suspected_since: null,
   });
 
-  it("warns of mandates that end within 30 days, and of no others", async () => {
+  it("warns only of mandates that end within 30 days", async () => {
     const mandates = [
       mandate("soon", 12 * DAY + 60_000),
       mandate("later", 31 * DAY),
@@ -327,7 +337,7 @@ describe("keys that live", () => {
       mandate("ever", null),
     ];
     const view = READY.party_view;
-    start({ ...fresh, party_view: view && { ...view, mandates } }, "#/settings");
+    renderApp({ ...fresh, party_view: view && { ...view, mandates } }, "#/settings");
     const warnings = await screen.findAllByTestId("key-ends");
     expect(warnings.map((w) => w.textContent)).toEqual([expect.stringContaining("“soon” may speak until")]);
     expect(warnings[0]).toHaveTextContent("in 12 days");
@@ -343,36 +353,36 @@ describe("accessibility of the network (axe)", () => {
     ["an invitation", `${PAGE}?invite=1`, "qr"],
   ];
   it.each(pages)("%s has no violations", async (_, hash, ready) => {
-    start(fresh, hash);
+    renderApp(fresh, hash);
     await screen.findByTestId(ready);
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 
-  it("a vote on a proposal, and joining, have none", async () => {
+  it("the proposal vote form has no violations", async () => {
     const user = userEvent.setup();
-    start(fresh, PAGE);
+    renderApp(fresh, PAGE);
     await user.click(await screen.findByTestId(`approve-${PROPOSAL}`));
     await screen.findByTestId("approve-yes");
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 });
 
 describe("a newer rule set", () => {
   const rules = { current: 1, newest: 2, approved: false, can_approve: true, approving_weight: 1 };
 
-  it("shows how far the approvals are, and lets an operator approve", async () => {
-    const door = start(fresh, PAGE, { network: () => ({ ...ALLIANCE, rules }) });
+  it("shows approval progress and lets an operator approve", async () => {
+    const transport = renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, rules }) });
     expect(await screen.findByTestId("upgrade")).toHaveTextContent("Approved so far: weight 1, of 3 needed.");
     await userEvent.click(screen.getByRole("button", { name: "Back up and approve rule set 2" }));
-    await waitFor(() => expect(asked(door, "approve-rules")).toHaveLength(1));
+    await waitFor(() => expect(requestsOf(transport, "approve-rules")).toHaveLength(1));
   });
 
-  it("offers no approval to a member, and says nothing once the set is in force", async () => {
-    start(fresh, PAGE, { network: () => ({ ...ALLIANCE, rules: { ...rules, can_approve: false } }) });
+  it("cannot be approved by members and is hidden once active", async () => {
+    renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, rules: { ...rules, can_approve: false } }) });
     await screen.findByTestId("upgrade");
     expect(screen.queryByTestId("approve-rules")).toBeNull();
     cleanup();
-    start(fresh, PAGE);
+    renderApp(fresh, PAGE);
     await screen.findByTestId("margin");
     expect(screen.queryByTestId("upgrade")).toBeNull();
   });

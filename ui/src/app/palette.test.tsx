@@ -1,14 +1,16 @@
+// Tests the command palette.
+
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Session } from "../api/generated";
 import { lotRow, READY } from "../api/mock";
-import { asked, start } from "./test-start";
+import { renderApp, requestsOf } from "./test-start";
 
-async function open(session: Session, hash = "#/") {
+async function openPalette(session: Session, hash = "#/") {
   const user = userEvent.setup();
-  const door = start(session, hash);
-  door.own.search = () => ({ rows: [], read_as: "words", exact: null });
+  const transport = renderApp(session, hash);
+  transport.overrides.search = () => ({ rows: [], read_as: "words", exact: null });
   await screen.findByTestId("app");
   await user.keyboard("{Control>}k{/Control}");
   const field = await screen.findByTestId("palette-field");
@@ -17,12 +19,12 @@ async function open(session: Session, hash = "#/") {
     if (text) await user.type(field, text);
   };
   const found = () => screen.queryAllByRole("option").map((hit) => hit.dataset.testid?.replace("hit-", ""));
-  return { user, door, type, found };
+  return { user, door: transport, type, found };
 }
 
 describe("the command palette", () => {
-  it("finds commands by words of all three languages, whatever the reader's is", async () => {
-    const { type, found } = await open(READY);
+  it("finds commands in all three languages", async () => {
+    const { type, found } = await openPalette(READY);
     for (const [text, keys] of [
       ["import", ["import"]],
       ["einlesen", ["import"]],
@@ -42,50 +44,58 @@ describe("the command palette", () => {
     }
   });
 
-  it("goes there by the keyboard alone", async () => {
-    const { user, type } = await open(READY);
+  it("navigates by keyboard", async () => {
+    const { user, type } = await openPalette(READY);
     await type("new product");
     await user.keyboard("{Enter}");
     expect(window.location.hash).toBe("#/form/supply-chain.product-defined");
     await waitFor(() => expect(screen.queryByTestId("palette-field")).toBeNull());
   });
 
-  it("changes language and colours", async () => {
-    const { user, door, type } = await open(READY);
+  it("changes the colour scheme", async () => {
+    const { user, door: transport, type } = await openPalette(READY);
     await type("dunkel");
     await user.keyboard("{Enter}");
-    await waitFor(() => expect(asked(door, "change-settings").at(-1)?.settings.scheme).toBe("dark"));
+    await waitFor(() => expect(requestsOf(transport, "change-settings").at(-1)?.settings.scheme).toBe("dark"));
   });
 
-  it("offers only what is allowed now", async () => {
-    const { type, found } = await open({ ...READY, locked: true });
+  it("offers only allowed commands", async () => {
+    const { type, found } = await openPalette({ ...READY, locked: true });
     await type("");
     expect(found()).toContain("verify-file");
     expect(found().filter((key) => key === "import" || key?.startsWith("new-"))).toEqual([]);
     expect(found().filter((key) => key === "leave-sample" || key?.startsWith("export-"))).toEqual([]);
   });
 
-  it("exports what is open", async () => {
-    const { user, door, type } = await open(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
-    door.own.export = () => ({ name: "lot.json", path: "exports/lot.json", content: null, size: 4 });
+  it("exports the open subject", async () => {
+    const {
+      user,
+      door: transport,
+      type,
+    } = await openPalette(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
+    transport.overrides.export = () => ({ name: "lot.json", path: "exports/lot.json", content: null, size: 4 });
     await type("evidence");
     await user.keyboard("{Enter}");
     expect(await screen.findByTestId("palette-said")).toHaveTextContent("exports/lot.json");
-    expect(asked(door, "export").at(-1)).toMatchObject({ subject: lotRow(0).subject, record: null, as: "evidence" });
+    expect(requestsOf(transport, "export").at(-1)).toMatchObject({
+      subject: lotRow(0).subject,
+      record: null,
+      as: "evidence",
+    });
   });
 
-  it("asks before it deletes the sample, and stays if Enter is struck twice", async () => {
-    const { user, door, type, found } = await open({ ...READY, sample: true });
+  it("confirms before deleting the sample and defaults to staying", async () => {
+    const { user, door: transport, type, found } = await openPalette({ ...READY, sample: true });
     await type("leave");
     await user.keyboard("{Enter}");
     await waitFor(() => expect(found()).toEqual(["stay", "leave-sure"]));
     await user.keyboard("{Enter}");
     await waitFor(() => expect(found()).toContain("home"));
-    expect(asked(door, "leave-sample")).toHaveLength(0);
+    expect(requestsOf(transport, "leave-sample")).toHaveLength(0);
     await type("verlassen");
     await user.keyboard("{Enter}");
     await waitFor(() => expect(found()).toEqual(["stay", "leave-sure"]));
     await user.keyboard("{ArrowDown}{Enter}");
-    await waitFor(() => expect(asked(door, "leave-sample")).toHaveLength(1));
+    await waitFor(() => expect(requestsOf(transport, "leave-sample")).toHaveLength(1));
   });
 });

@@ -1,28 +1,30 @@
+// Tests how a record body is displayed, and how the Verify page handles dropped files.
+
 import { QueryClientProvider } from "@tanstack/react-query";
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { newClient } from "../api/hooks";
-import { enterBy } from "../api/host";
-import { mockDoor, READY, VERDICT } from "../api/mock";
+import { createQueryClient } from "../api/hooks";
+import { setTransport } from "../api/host";
+import { mockTransport, READY, VERDICT } from "../api/mock";
 import { payload } from "../shared/payload";
-import { FormsContext, Said } from "../shared/Said";
+import { FormsContext, RecordBody } from "../shared/Said";
 import { FORMS } from "./Pages";
-import { asked, start } from "./test-start";
+import { renderApp, requestsOf } from "./test-start";
 
-describe("what a record says", () => {
-  it("is read in the order of its form, in the words of the trade", () => {
-    enterBy(mockDoor(READY));
-    const said = payload("supply-chain.product-defined", {
+describe("a record body", () => {
+  it("is shown in form order with trade labels", () => {
+    setTransport(mockTransport(READY));
+    const record = payload("supply-chain.product-defined", {
       hs: "090210",
       name: { en: "Green tea" },
       number: "T-1",
       unit: "H87",
     });
     const page = render(
-      <QueryClientProvider client={newClient()}>
+      <QueryClientProvider client={createQueryClient()}>
         <FormsContext.Provider value={FORMS}>
-          <Said payload={said} names={{}} />
+          <RecordBody payload={record} names={{}} />
         </FormsContext.Provider>
       </QueryClientProvider>,
     );
@@ -38,23 +40,23 @@ describe("a file dropped on Verify", () => {
     await userEvent.setup().upload(input, new File([text], name, { type: "application/json" }));
   };
 
-  it("that is an anchor is not refused but can be added", async () => {
-    const door = start(READY, "#/verify");
+  it("that is an anchor can be pinned", async () => {
+    const transport = renderApp(READY, "#/verify");
     await drop("anchor.json", '{"form":"sealroad-anchor.1","genesis":{}}');
     expect(await screen.findByTestId("verify-known-anchor")).toHaveTextContent("This is an anchor");
-    expect(asked(door, "verify")).toHaveLength(0);
+    expect(requestsOf(transport, "verify")).toHaveLength(0);
     await userEvent.setup().click(screen.getByTestId("verify-pin"));
-    expect(asked(door, "pin-network")).toHaveLength(1);
+    expect(requestsOf(transport, "pin-network")).toHaveLength(1);
   });
 
-  it("that holds EPCIS events is told apart from evidence", async () => {
-    const door = start(READY, "#/verify");
+  it("that holds EPCIS events is not verified as evidence", async () => {
+    const transport = renderApp(READY, "#/verify");
     await drop("events.json", '{"@context":[],"type":"EPCISDocument"}');
     expect(await screen.findByTestId("verify-known-epcis")).toBeVisible();
-    expect(asked(door, "verify")).toHaveLength(0);
+    expect(requestsOf(transport, "verify")).toHaveLength(0);
   });
 
-  it("that is refused says what that means and which statement it is about", async () => {
+  it("that is refused shows the reason and the affected record", async () => {
     const reason = `record ${"ab".repeat(32)}: signature does not fit`;
     const report = {
       ...VERDICT.report,
@@ -62,7 +64,7 @@ describe("a file dropped on Verify", () => {
       first_failed: "signature",
       checks: [{ name: "signature", passed: false, reason }],
     };
-    start(READY, "#/verify", {
+    renderApp(READY, "#/verify", {
       verify: () => ({ ...VERDICT, report, named: ["supply-chain.lot-made", "2026-11-03T08:00:00.000Z"] }),
     });
     await drop("e.json", "{}");
@@ -72,9 +74,9 @@ describe("a file dropped on Verify", () => {
     expect(line).toHaveTextContent(reason);
   });
 
-  it("that tells a recall without its record says whom to ask", async () => {
+  it("that shows a recall without its record notes the missing instruction", async () => {
     const recall = { record: "ab".repeat(32), hazard: "serious" as const, reason: {}, instruction: {}, since: "" };
-    start(READY, "#/verify", { verify: () => ({ ...VERDICT, recalls: [recall] }) });
+    renderApp(READY, "#/verify", { verify: () => ({ ...VERDICT, recalls: [recall] }) });
     await drop("e.json", "{}");
     const banner = await screen.findByTestId("recall-banner");
     expect(banner).toHaveTextContent("Serious riskWhat to do is not shown here.");

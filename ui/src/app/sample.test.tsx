@@ -1,54 +1,63 @@
+// Tests the sample company: switching between its firms and following the guided tour.
+
 import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { HomeEntry, PartyView, Session } from "../api/generated";
 import { READY } from "../api/mock";
 import * as M from "../api/mock-orders";
-import { go, parse } from "../shared/route";
-import { asked, start, violations } from "./test-start";
+import { navigate, parseRoute } from "../shared/route";
+import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBan";
 
-function shoe(party: string, en: string, role: "exporter" | "lender"): PartyView {
+function partyView(party: string, en: string, role: "exporter" | "lender"): PartyView {
   const profile = { name: { en }, country: "CN", identifiers: [], roles: [role] };
   return { subject: `party:${party}:self`, party, profile, mandates: [] };
 }
 
-const us = READY.party ?? "";
+const OWN_PARTY = READY.party ?? "";
 const SAMPLE: Session = {
   ...READY,
   sample: true,
-  shoes: [shoe(us, "Jilin Textiles", "exporter"), shoe(BANK, "Elbufer Trade Bank", "lender")],
+  shoes: [partyView(OWN_PARTY, "Jilin Textiles", "exporter"), partyView(BANK, "Elbufer Trade Bank", "lender")],
 };
 
-it("puts one in the shoes of any firm of the sample, and says what it does", async () => {
-  const door = start(SAMPLE);
-  door.own["step-into"] = ({ party }) => {
-    door.session = { ...SAMPLE, party };
-    return door.session;
+it("switches to any sample firm and shows its roles", async () => {
+  const transport = renderApp(SAMPLE);
+  transport.overrides["step-into"] = ({ party }) => {
+    transport.session = { ...SAMPLE, party };
+    return transport.session;
   };
-  const shoes = await screen.findByTestId("shoes");
-  expect(shoes).toHaveValue("Jilin Textiles");
-  expect(shoes).toHaveAttribute("data-at", "0");
-  await userEvent.click(shoes);
+  const switcher = await screen.findByTestId("shoes");
+  expect(switcher).toHaveValue("Jilin Textiles");
+  expect(switcher).toHaveAttribute("data-at", "0");
+  await userEvent.click(switcher);
   expect(await screen.findByTestId("shoes-1")).toHaveTextContent("Elbufer Trade BankLender");
-  expect(await violations()).toEqual([]);
+  expect(await axeViolations()).toEqual([]);
   await userEvent.click(screen.getByTestId("shoes-1"));
   await waitFor(() => expect(screen.getByTestId("shoes")).toHaveAttribute("data-at", "1"));
-  expect(asked(door, "step-into")).toEqual([{ call: "step-into", party: BANK }]);
+  expect(requestsOf(transport, "step-into")).toEqual([{ call: "step-into", party: BANK }]);
 });
 
-it("follows the thread: whose step it is, how far one is, and the form with what is said in clear and to some only", async () => {
-  const thread: HomeEntry = {
+it("shows the tour step and opens its prefilled form", async () => {
+  const tourStep: HomeEntry = {
     code: "thread.invoice",
     subject: "order:x:RB-1",
     row: null,
     draft: null,
     time: null,
     names: { party: { en: "Jilin Textiles" } },
-    values: { shoes: us, place: "13", of: "27", kind: "marketplace.invoiced", body: '{"number":"R1"}', private: "{}" },
+    values: {
+      shoes: OWN_PARTY,
+      place: "13",
+      of: "27",
+      kind: "marketplace.invoiced",
+      body: '{"number":"R1"}',
+      private: "{}",
+    },
   };
-  start(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread }) });
+  renderApp(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }) });
   expect(await screen.findByTestId("thread")).toHaveTextContent("Step 13 of 27");
   expect(screen.getByTestId("thread")).toHaveTextContent("Send the invoice.");
   await userEvent.click(screen.getByTestId("thread-go"));
@@ -63,27 +72,34 @@ it("follows the thread: whose step it is, how far one is, and the form with what
 const PREPARED = { said: '{"number":"R1"}', confided: "{}" };
 
 it.each([
-  ["with the thread's step if that is ours", us, PREPARED],
+  ["with the thread's step if that is ours", OWN_PARTY, PREPARED],
   ["without the thread's step if that is another firm's", BANK, {}],
-])("opens the form from the subject's own page %s", async (_, shoes, prepared) => {
+])("opens the form from the subject's own page %s", async (_, actingParty, prepared) => {
   const kind = "marketplace.invoiced";
-  const thread: HomeEntry = {
+  const tourStep: HomeEntry = {
     code: "thread.invoice",
     subject: M.ORDER,
     row: null,
     draft: null,
     time: null,
-    names: { party: { en: shoes === us ? "Jilin Textiles" : "Elbufer Trade Bank" } },
-    values: { shoes, place: "13", of: "27", kind: `${kind}.1`, body: PREPARED.said, private: PREPARED.confided },
+    names: { party: { en: actingParty === OWN_PARTY ? "Jilin Textiles" : "Elbufer Trade Bank" } },
+    values: {
+      shoes: actingParty,
+      place: "13",
+      of: "27",
+      kind: `${kind}.1`,
+      body: PREPARED.said,
+      private: PREPARED.confided,
+    },
   };
-  const sold = { buyer: { party: M.SELLER }, seller: { party: us }, invoices: [] };
+  const sold = { buyer: { party: M.SELLER }, seller: { party: OWN_PARTY }, invoices: [] };
   const order = M.order(sold, { actions: [{ kind, refused: null }] });
-  start(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread }), open: () => order });
-  // By way of the home page, so that an empty form cannot mean that the thread had not come yet.
+  renderApp(SAMPLE, "#/", { home: () => ({ now: [], waiting: [], watch: [], thread: tourStep }), open: () => order });
+  // Start on the home page, so that an empty form cannot be caused by the tour not having loaded.
   await screen.findByTestId("thread");
-  act(() => go(["subject", M.ORDER]));
+  act(() => navigate(["subject", M.ORDER]));
   await userEvent.click(await screen.findByTestId(`action-${kind}`));
-  const { parts, query } = parse(window.location.hash);
+  const { parts, query } = parseRoute(window.location.hash);
   expect(parts).toEqual(["form", kind]);
   expect(Object.fromEntries(query)).toEqual({ about: M.ORDER, ...prepared });
 });

@@ -1,35 +1,35 @@
-// A hand scanner where nobody is typing: characters shortly after each other and an Enter are a scan.
+// Detects barcode scanner input outside text fields: characters in quick succession, followed by Enter.
 
 import { useEffect, useRef } from "react";
-import { GAP, isCharacter, isSeparator, SEPARATOR } from "../components/burst";
+import { isCharacter, isSeparator, MAX_SCAN_GAP_MS, SEPARATOR } from "../components/burst";
 import { isTyping } from "../components/keys";
 
-/** Shorter than this no label is; the Enter after it is swallowed all the same. */
-const LEAST = 4;
+/** Shorter input is not a label, but its Enter is still swallowed. */
+const MIN_LABEL_LENGTH = 4;
 
-export function useScanner(scanned: (text: string) => void, active: boolean): void {
-  const latest = useRef(scanned);
-  latest.current = scanned;
+export function useScanner(onScan: (text: string) => void, active: boolean): void {
+  const latest = useRef(onScan);
+  latest.current = onScan;
   useEffect(() => {
     if (!active) return;
     let text = "";
     let last = Number.NEGATIVE_INFINITY;
     const press = (event: KeyboardEvent) => {
       const enter = event.key === "Enter" && !event.repeat;
-      // Shift comes between the letters of a label and says nothing by itself.
+      // Ignore keys such as Shift, which occur between the characters of a label.
       if (isTyping(event.target) || !(enter || isCharacter(event) || isSeparator(event))) return;
-      if (event.timeStamp - last > GAP) text = "";
+      if (event.timeStamp - last > MAX_SCAN_GAP_MS) text = "";
       last = event.timeStamp;
       if (enter) {
         if (text.length < 2) return;
         event.preventDefault();
         event.stopImmediatePropagation();
-        if (text.length >= LEAST) latest.current(text);
+        if (text.length >= MIN_LABEL_LENGTH) latest.current(text);
         text = "";
         return;
       }
       text += isSeparator(event) ? SEPARATOR : event.key;
-      // A space inside a label must not press the button that has the focus.
+      // A space inside a label must not activate the focused button.
       if (text.length > 1) event.preventDefault();
     };
     window.addEventListener("keydown", press, true);

@@ -1,4 +1,4 @@
-// What an import stores with a shipment, on its page and in its forms.
+// Tests how the imported private fields of a shipment appear on its page and in its forms.
 
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
@@ -6,14 +6,14 @@ import { describe, expect, it } from "vitest";
 import type { Detail, Payload, TimelineEntry } from "../api/generated";
 import { lotDetail, lotRow, ME, READY } from "../api/mock";
 import { forms } from "../features/logistics/forms";
-import type { Start } from "../shared/form/spec";
+import type { FormContext } from "../shared/form/spec";
 import { lateness } from "../shared/State";
-import { start } from "./test-start";
+import { renderApp } from "./test-start";
 
 const SUBJECT = `shipment:${ME}:S-1`;
 const ROW = { ...lotRow(0), subject: SUBJECT, type: "shipment", status: "packed", due: null };
 
-function detail(): Detail {
+function shipmentDetail(): Detail {
   const lot = lotDetail(SUBJECT);
   const we = { party: ME };
   const legs = [{ from: { name: "Ningbo" }, to: { name: "Bremen" }, mode: "vessel" as const }];
@@ -45,8 +45,8 @@ function detail(): Detail {
 }
 
 describe("an imported shipment", () => {
-  it("shows the newest of each private field, also after an edit by hand, with labels and units", async () => {
-    start(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: detail });
+  it("shows the latest value of each private field with its unit", async () => {
+    renderApp(READY, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const top = (await screen.findByTestId(`detail-${SUBJECT}`)).querySelector(".sr-detail-top");
     expect(top).toHaveTextContent(/Seal number\s*SL456\s*Booking number\s*BK-7/);
     const entry = screen.getByTestId("entry-logistics.shipment-planned");
@@ -56,9 +56,9 @@ describe("an imported shipment", () => {
     );
   });
 
-  it("departs with its seal number", () => {
+  it("prefills the departure with its seal number", () => {
     const form = forms.find((one) => one.kind === "logistics.departed");
-    expect(form?.start?.({ detail: detail(), me: ME } as Start).seals).toBe("SL456");
+    expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBe("SL456");
   });
 
   it("is late without an agreed date only once its ETA is past", () => {

@@ -1,5 +1,5 @@
-// Mantine's whole sheet is three times as large as what we draw with: `mantine.css` takes only the parts in use. Which those are is read
-// from Mantine's own modules, each of which names the sheet it needs.
+// Checks that `mantine.css` imports exactly the Mantine stylesheets in use; the full bundle is three times as large.
+// The required sheets are derived from Mantine's modules, each of which imports its own.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -10,29 +10,29 @@ const SRC = join(dirname(fileURLToPath(import.meta.url)), "..");
 const MANTINE = join(SRC, "../node_modules/@mantine/core");
 const read = (path: string) => readFileSync(path, "utf8");
 
-function sources(folder: string): string[] {
+function listSourceFiles(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return sources(path);
+    if (entry.isDirectory()) return listSourceFiles(path);
     return /\.tsx?$/.test(entry.name) && !/\.test\.tsx?$/.test(entry.name) ? [path] : [];
   });
 }
 
-/** What a list in braces names, without types. */
-const named = (list: string) => list.split(",").map((name) => name.trim());
+/** Splits an import list into names. */
+const splitNames = (list: string) => list.split(",").map((name) => name.trim());
 
-/** The components a text takes from Mantine. */
-function taken(text: string): string[] {
+/** The components that a source file imports from Mantine. */
+function mantineImports(text: string): string[] {
   return [...text.matchAll(/import \{([^}]*)\} from "@mantine\/core"/g)].flatMap(([, list = ""]) =>
-    named(list).filter((name) => name !== "" && !name.startsWith("type ")),
+    splitNames(list).filter((name) => name !== "" && !name.startsWith("type ")),
   );
 }
 
-/** The sheets that components and whatever they are made of name. */
-function sheets(components: Iterable<string>): Set<string> {
+/** The stylesheets that components need, transitively. */
+function requiredSheets(components: Iterable<string>): Set<string> {
   const home = new Map(
     [...read(join(MANTINE, "esm/index.mjs")).matchAll(/import \{([^}]*)\} from "(\.[^"]+)"/g)].flatMap(
-      ([, list = "", from = ""]) => named(list).map((name) => [name, join(MANTINE, "esm", from)] as const),
+      ([, list = "", from = ""]) => splitNames(list).map((name) => [name, join(MANTINE, "esm", from)] as const),
     ),
   );
   const found = new Set<string>();
@@ -53,27 +53,27 @@ function sheets(components: Iterable<string>): Set<string> {
   return found;
 }
 
-describe("Mantine's sheets", () => {
+describe("Mantine stylesheets", () => {
   const listed = [...read(join(SRC, "app/mantine.css")).matchAll(/@import "@mantine\/core\/styles\/([\w-]+)\.css";/g)];
   const parts = listed.map(([, part = ""]) => part);
   const BASE = ["baseline", "default-css-variables", "global"];
 
-  it("are there for all that is used, and no other", () => {
-    const used = new Set(sources(SRC).flatMap((path) => taken(read(path))));
+  it("match the components in use", () => {
+    const used = new Set(listSourceFiles(SRC).flatMap((path) => mantineImports(read(path))));
     expect(used.size).toBeGreaterThan(15);
-    expect([...parts].sort()).toEqual([...BASE, ...sheets(used)].sort());
+    expect([...parts].sort()).toEqual([...BASE, ...requiredSheets(used)].sort());
   });
 
-  it("stand in the order of the whole sheet, so that the same rule wins", () => {
+  it("keep the order of the full bundle", () => {
     const whole = read(join(MANTINE, "styles.css"));
     const at = parts.map((part) => whole.indexOf(read(join(MANTINE, `styles/${part}.css`)).trim()));
     expect(at.filter((place) => place < 0)).toEqual([]);
     expect(at).toEqual([...at].sort((a, b) => a - b));
   });
 
-  it("would be missed", () => {
-    expect(taken('import { Button, type ButtonProps } from "@mantine/core";')).toEqual(["Button"]);
-    expect(sheets(["Slider"])).toContain("Slider");
+  it("that are missing would be detected", () => {
+    expect(mantineImports('import { Button, type ButtonProps } from "@mantine/core";')).toEqual(["Button"]);
+    expect(requiredSheets(["Slider"])).toContain("Slider");
     expect(parts).not.toContain("Slider");
   });
 });

@@ -1,27 +1,29 @@
+// Tests the tariff code field and its display.
+
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import i18next from "i18next";
 import { describe, expect, it } from "vitest";
 import { lotDetail, ME, READY } from "../api/mock";
-import { printed } from "../shared/Tariff";
-import { start, violations } from "./test-start";
+import { formatTariffCode } from "../shared/Tariff";
+import { axeViolations, renderApp } from "./test-start";
 
 const FORM = "#/form/supply-chain.product-defined";
 const german = { settings: () => ({ language: "de", scheme: "light", sounds: false }) };
 
-describe("the code of customs", () => {
-  it.each(["6302", "6302 21", "6302 31 00 90"])("is written in pairs: %s", (text) => {
-    expect(printed(text.replaceAll(" ", ""))).toBe(text);
+describe("tariff code", () => {
+  it.each(["6302", "6302 21", "6302 31 00 90"])("is formatted in pairs: %s", (text) => {
+    expect(formatTariffCode(text.replaceAll(" ", ""))).toBe(text);
   });
 
-  it("is found by words, with the keyboard alone", async () => {
-    start({ ...READY, language: "de" }, FORM, german);
+  it("is found by description using the keyboard", async () => {
+    renderApp({ ...READY, language: "de" }, FORM, german);
     const user = userEvent.setup();
     const field = await screen.findByTestId("field-hs");
     await waitFor(() => expect(i18next.language).toBe("de"));
     await user.type(field, "linen");
     const first = await screen.findByRole("option", { name: /6302 21/ });
-    // The heading is no answer: goods need six digits.
+    // The four-digit heading is not offered: goods need six digits.
     expect(screen.getAllByRole("option")).toHaveLength(2);
     expect(first).toHaveTextContent("Bed linen; of cotton, printed");
     expect(first).toHaveTextContent("Andere Textilwaren");
@@ -31,15 +33,15 @@ describe("the code of customs", () => {
     expect(screen.getByTestId("form-supply-chain.product-defined")).toBeVisible();
   });
 
-  it("has no violations while it proposes (axe)", async () => {
-    start(READY, FORM);
+  it("has no violations while suggesting (axe)", async () => {
+    renderApp(READY, FORM);
     await userEvent.type(await screen.findByTestId("field-hs"), "6302");
     await screen.findByRole("option", { name: /6302 21/ });
-    expect(await violations()).toEqual([]);
+    expect(await axeViolations()).toEqual([]);
   });
 
-  it("can be typed, whether the list knows it or not", async () => {
-    start(READY, FORM);
+  it("can be typed even if not in the list", async () => {
+    renderApp(READY, FORM);
     const user = userEvent.setup();
     const field = await screen.findByTestId("field-hs");
     await user.type(field, "0902.10");
@@ -47,7 +49,7 @@ describe("the code of customs", () => {
     expect(field).toHaveValue("0902.10");
   });
 
-  it("stands behind its words on the page of a product", async () => {
+  it("follows its description on the product page", async () => {
     const subject = `product:${ME}:COVER`;
     const lot = lotDetail(subject);
     const view = {
@@ -62,7 +64,7 @@ describe("the code of customs", () => {
       hs: "630221",
       owner: ME,
     };
-    start({ ...READY, language: "de" }, `#/subject/${encodeURIComponent(subject)}`, {
+    renderApp({ ...READY, language: "de" }, `#/subject/${encodeURIComponent(subject)}`, {
       ...german,
       open: () => ({ ...lot, view: { ...view, recalls: [], inspections: [] }, row: { ...lot.row, type: "product" } }),
     });

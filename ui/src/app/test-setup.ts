@@ -1,22 +1,22 @@
-// What jsdom lacks and Mantine asks for.
+// Global test setup: polyfills the browser APIs that Mantine needs and jsdom lacks.
 
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import { afterEach, beforeEach } from "vitest";
-import { forgetImport } from "../shared/imports";
-import { i18next, learnAll } from "./i18n";
+import { clearImport } from "../shared/imports";
+import { i18next, loadAllLanguages } from "./i18n";
 
-// A machine that does something else beside needs longer than the second it is given by default.
+// A busy machine needs more than the default timeout of one second.
 configure({ asyncUtilTimeout: 20_000 });
 
-class NoResize {
+class ResizeObserverStub {
   observe() {}
   unobserve() {}
   disconnect() {}
 }
 
 if (typeof window !== "undefined") {
-  window.ResizeObserver = NoResize as unknown as typeof ResizeObserver;
+  window.ResizeObserver = ResizeObserverStub as unknown as typeof ResizeObserver;
   window.matchMedia = (query: string) =>
     ({
       matches: false,
@@ -35,7 +35,7 @@ if (typeof window !== "undefined") {
   };
   Object.defineProperty(document, "fonts", { configurable: true, value: new EventTarget() });
   window.HTMLElement.prototype.scrollIntoView = () => undefined;
-  // The virtual table asks how large its box is.
+  // The virtualised table reads the size of its container.
   Object.defineProperty(window.HTMLElement.prototype, "clientHeight", { configurable: true, value: 640 });
   Object.defineProperty(window.HTMLElement.prototype, "clientWidth", { configurable: true, value: 900 });
 
@@ -43,8 +43,8 @@ if (typeof window !== "undefined") {
     window.location.hash = "#/";
     sessionStorage.clear();
     localStorage.clear();
-    forgetImport();
-    await learnAll();
+    clearImport();
+    await loadAllLanguages();
     await i18next.changeLanguage("en");
   });
   afterEach(cleanup);

@@ -1,29 +1,29 @@
-// How a test opens the whole program on a core of fixed answers, and strikes keys as people and scanners do.
+// Test helpers: render the whole app on a mock core, inspect its requests, simulate key presses and run axe.
 
 import { act, render } from "@testing-library/react";
 import axe from "axe-core";
 import type { Call, Session } from "../api/generated";
-import { newClient } from "../api/hooks";
-import { enterBy } from "../api/host";
-import { type MockDoor, mockDoor } from "../api/mock";
+import { createQueryClient } from "../api/hooks";
+import { setTransport } from "../api/host";
+import { type MockTransport, mockTransport } from "../api/mock";
 import { App } from "./App";
 
-export function start(session: Session, hash = "#/", own: MockDoor["own"] = {}): MockDoor {
-  const door = mockDoor(session);
-  door.own = own;
-  enterBy(door);
+export function renderApp(session: Session, hash = "#/", overrides: MockTransport["overrides"] = {}): MockTransport {
+  const transport = mockTransport(session);
+  transport.overrides = overrides;
+  setTransport(transport);
   window.location.hash = hash;
-  render(<App client={newClient()} env="test" />);
-  return door;
+  render(<App client={createQueryClient()} env="test" />);
+  return transport;
 }
 
-export const asked = <C extends Call["call"]>(door: MockDoor, name: C) =>
-  door.asked.filter((c): c is Extract<Call, { call: C }> => c.call === name);
+export const requestsOf = <C extends Call["call"]>(transport: MockTransport, name: C) =>
+  transport.requests.filter((c): c is Extract<Call, { call: C }> => c.call === name);
 
 let clock = 1_000_000;
 
-/** Strikes keys with so many milliseconds between them, whatever time the test itself takes; before the first it is quiet. */
-export function strike(keys: readonly string[], gap: number): void {
+/** Dispatches keys with timestamps `gap` milliseconds apart, regardless of real time, after an initial pause. */
+export function pressKeys(keys: readonly string[], gap: number): void {
   clock += 5_000;
   act(() => {
     for (const key of keys) {
@@ -35,9 +35,9 @@ export function strike(keys: readonly string[], gap: number): void {
   });
 }
 
-/** What axe finds against the rules of accessibility. */
-export async function violations(): Promise<string[]> {
-  // jsdom draws nothing, so colours are judged in the real window (src-tauri/e2e/looks.rs).
+/** Runs axe and lists its accessibility violations. */
+export async function axeViolations(): Promise<string[]> {
+  // jsdom does not paint, so colour contrast is checked by the end-to-end tests in the real window.
   const found = await axe.run(document.body, {
     rules: { "color-contrast": { enabled: false }, region: { enabled: false } },
   });

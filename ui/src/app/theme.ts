@@ -1,5 +1,5 @@
-// Every colour and measure of the face, in one place: two greys, one ink, one accent (deep teal) and the colours of states, each
-// pair at WCAG 2.2 AA contrast in light and dark. Spacing in steps of 4, radius 6.
+// The theme: all colours and dimensions of the UI. Two greys, one text colour, one accent (deep teal) and the state
+// colours, each pair at WCAG 2.2 AA contrast in light and dark. Spacing in steps of 4, radius 6.
 
 import { type CSSVariablesResolver, createTheme, type MantineColorsTuple } from "@mantine/core";
 
@@ -16,8 +16,8 @@ const accent: MantineColorsTuple = [
   "#064347",
 ];
 
-// Mantine draws fields and floating boxes in the dark scheme with its own greys; these are ours.
-const dark0: MantineColorsTuple = [
+// Replaces the greys that Mantine uses for fields and popovers in the dark scheme.
+const darkGreys: MantineColorsTuple = [
   "#e6ecea",
   "#c3cdca",
   "#a5b3af",
@@ -33,16 +33,17 @@ const dark0: MantineColorsTuple = [
 export const theme = createTheme({
   primaryColor: "accent",
   primaryShade: 8,
-  colors: { accent, dark: dark0 },
+  colors: { accent, dark: darkGreys },
   defaultRadius: 6,
-  // Chinese letters of the system, where it has them: ours, once unpacked, take 25 MiB more (`letters.ts`).
+  // Prefer the system's Chinese font: the bundled one takes 25 MiB more once unpacked (`fonts.ts`).
   fontFamily: '"Inter Variable", "Arrow", "Noto Sans CJK SC", "Noto Sans SC Variable", "Letters To Come", sans-serif',
   fontFamilyMonospace: 'ui-monospace, "DejaVu Sans Mono", "Noto Sans Mono CJK SC", monospace',
   fontSizes: { xs: "12px", sm: "13px", md: "14px", lg: "16px", xl: "20px" },
   spacing: { xs: "4px", sm: "8px", md: "12px", lg: "16px", xl: "24px" },
   respectReducedMotion: true,
   cursorType: "pointer",
-  // Whoever goes from field to field sees the form, not a list over it: letters, the arrow keys and a click open one.
+  // Do not open dropdowns on focus, which would cover the form while tabbing. Typing, the arrow keys and a click open
+  // them.
   components: {
     Autocomplete: { defaultProps: { openOnFocus: false } },
     MultiSelect: { defaultProps: { openOnFocus: false } },
@@ -104,7 +105,7 @@ const dark: typeof light = {
   "--sr-late-soft": "#3a2c0f",
 };
 
-// Mantine's own greys for dimmed text, placeholders and errors miss AA on our ground; ours replace them.
+// Mantine's greys for dimmed text, placeholders and errors fail AA on our background, so they are replaced.
 const shared = {
   "--mantine-color-dimmed": "var(--sr-ink-soft)",
   "--mantine-color-text": "var(--sr-ink)",

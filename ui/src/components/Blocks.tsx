@@ -1,11 +1,11 @@
-// Small building blocks that every page uses.
+// Layout primitives shared by all pages: header, section, fact list, banner, empty state and loading skeleton.
 
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { type ReactNode, useId } from "react";
-import { useHeading } from "./focus";
+import { useHeadingFocus } from "./focus";
 
 export function PageHead(props: { title: ReactNode; under?: ReactNode; children?: ReactNode }) {
-  const heading = useHeading();
+  const heading = useHeadingFocus();
   return (
     <header className="sr-head">
       <div className="sr-head-words">
@@ -32,11 +32,11 @@ export function Section(props: { title: string; aside?: ReactNode; children: Rea
   );
 }
 
-/** Names and values, one under the other. Entries without a value are left out. */
-export function Facts(props: { of: Array<[string, ReactNode]> }) {
+/** A list of labels and values. Entries without a value are omitted. */
+export function Facts(props: { items: Array<[string, ReactNode]> }) {
   return (
     <dl className="sr-facts">
-      {props.of.map(([name, value]) =>
+      {props.items.map(([name, value]) =>
         value === null || value === undefined || value === false || value === "" ? null : (
           <div key={name}>
             <dt>{name}</dt>
@@ -65,8 +65,8 @@ export function Banner(props: {
   );
 }
 
-/** For a dialog: its head is that of the dialog, and no second one of the page. */
-export const PLAIN_HEAD = { header: { role: "none" } };
+/** Dialog attributes that stop its header from becoming a second page banner landmark. */
+export const DIALOG_HEADER_ATTRIBUTES = { header: { role: "none" } };
 
 export function Empty(props: { children: ReactNode; more?: ReactNode }) {
   return (
@@ -77,8 +77,8 @@ export function Empty(props: { children: ReactNode; more?: ReactNode }) {
   );
 }
 
-/** The shape of an answer that is not there yet. */
-export function Shape(props: { lines?: number; label: string }) {
+/** A placeholder shown while data loads. */
+export function LoadingSkeleton(props: { lines?: number; label: string }) {
   return (
     <div className="sr-shape" role="status" aria-label={props.label}>
       {Array.from({ length: props.lines ?? 6 }, (_, n) => (

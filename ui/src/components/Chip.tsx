@@ -1,34 +1,42 @@
+// Small status indicators: state chips, filter chips, signature seals and source rings.
+
 import type { Icon } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 
 export type Tone = "draft" | "signed" | "agreed" | "confirmed" | "refused" | "late" | "unverified";
 
-/** A state: always a word and an icon, never colour alone. */
+/** A state badge. It always has a label and an icon, never colour alone. */
 export function Chip(props: { tone: Tone; icon: Icon; children: ReactNode; title?: string; id?: string }) {
-  const Mark = props.icon;
+  const ChipIcon = props.icon;
   return (
     <span
       className={`sr-chip sr-tone-${props.tone}`}
       title={props.title ?? (typeof props.children === "string" ? props.children : undefined)}
       data-testid={props.id}
     >
-      <Mark size={14} stroke={2} aria-hidden="true" />
+      <ChipIcon size={14} stroke={2} aria-hidden="true" />
       <span>{props.children}</span>
     </span>
   );
 }
 
-/** A filter: pressed or not, with how many it would leave. */
-export function FilterChip(props: { on: boolean; label: string; count?: string; id: string; onClick(): void }) {
+/** A filter toggle with the number of matching rows. */
+export function FilterChip(props: { pressed: boolean; label: string; count?: string; id: string; onClick(): void }) {
   return (
-    <button type="button" className="sr-filter" aria-pressed={props.on} onClick={props.onClick} data-testid={props.id}>
+    <button
+      type="button"
+      className="sr-filter"
+      aria-pressed={props.pressed}
+      onClick={props.onClick}
+      data-testid={props.id}
+    >
       {props.label}
       {props.count !== undefined && <span className="sr-count">{props.count}</span>}
     </button>
   );
 }
 
-/** A seal somebody has set, or the place where one is awaited. */
+/** A party's signature mark, either set or still awaited. */
 export function Seal(props: { name: string; set: boolean; title: string }) {
   return (
     <span className={props.set ? "sr-seal" : "sr-seal sr-seal-open"} title={props.title}>
@@ -41,7 +49,7 @@ export function Seal(props: { name: string; set: boolean; title: string }) {
   );
 }
 
-/** One ring: a single party says so. Linked rings: two or more do. */
+/** One ring for a single source; linked rings for two or more. */
 export function Rings(props: { linked: boolean }) {
   return (
     <svg viewBox="0 0 26 16" width="22" height="14" className="sr-rings" aria-hidden="true">

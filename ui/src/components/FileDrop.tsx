@@ -1,3 +1,5 @@
+// A file drop zone, with helpers for reading files as base64 and saving downloads.
+
 import { Button, FileButton } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
@@ -6,12 +8,12 @@ import { type ReactNode, useState } from "react";
 export async function base64Of(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   let text = "";
-  // In pieces: an argument list has a limit.
+  // Convert in chunks, because the number of function arguments is limited.
   for (let at = 0; at < bytes.length; at += 0x8000) text += String.fromCharCode(...bytes.subarray(at, at + 0x8000));
   return btoa(text);
 }
 
-/** Gives the user a file: saved where the browser or window saves downloads. */
+/** Saves base64 content as a download. */
 export function saveFile(name: string, content: string): void {
   const bytes = Uint8Array.from(atob(content), (c) => c.charCodeAt(0));
   const address = URL.createObjectURL(new Blob([bytes]));
@@ -22,7 +24,7 @@ export function saveFile(name: string, content: string): void {
   URL.revokeObjectURL(address);
 }
 
-/** A place to drop a file, which is also a button to choose one. */
+/** A drop zone with a button that opens the file picker. */
 export function FileDrop(props: {
   id: string;
   title: string;

@@ -1,4 +1,4 @@
-// A graph from left to right: columns by step, curves between, a word on each curve.
+// A left-to-right graph in SVG: one column per step, with labelled curves between the nodes.
 
 import type { KeyboardEvent, ReactNode } from "react";
 
@@ -6,7 +6,7 @@ export interface FlowNode {
   id: string;
   step: number;
   title: string;
-  /** What it is, in a word. */
+  /** A short type label. */
   kind: string;
   number: string;
   mark?: ReactNode;
@@ -21,99 +21,105 @@ export interface FlowEdge {
 }
 
 const BOX = { width: 180, height: 74, gapX: 72, gapY: 18 };
-/** Left and right of the drawing, within it: a box that scrolls keeps no room after what it holds. */
+/** Horizontal margin inside the SVG, because a scroll container drops its trailing padding. */
 const MARGIN = 16;
 
-function placed(nodes: FlowNode[]) {
+function layOutNodes(nodes: FlowNode[]) {
   const steps = [...new Set(nodes.map((n) => n.step))].sort((a, b) => a - b);
   const columns = steps.map((step) => nodes.filter((n) => n.step === step));
-  const most = Math.max(1, ...columns.map((c) => c.length));
-  const height = most * (BOX.height + BOX.gapY) + BOX.gapY;
-  const spots = new Map<string, Spot>();
+  const maxRows = Math.max(1, ...columns.map((c) => c.length));
+  const height = maxRows * (BOX.height + BOX.gapY) + BOX.gapY;
+  const positions = new Map<string, NodePosition>();
   columns.forEach((column, at) => {
     const free = height - column.length * (BOX.height + BOX.gapY) + BOX.gapY;
     column.forEach((node, line) => {
-      spots.set(node.id, { x: MARGIN + at * (BOX.width + BOX.gapX), y: free / 2 + line * (BOX.height + BOX.gapY) });
+      positions.set(node.id, { x: MARGIN + at * (BOX.width + BOX.gapX), y: free / 2 + line * (BOX.height + BOX.gapY) });
     });
   });
   const width = columns.length * BOX.width + Math.max(0, columns.length - 1) * BOX.gapX;
-  return { spots, height, width: 2 * MARGIN + width };
+  return { spots: positions, height, width: 2 * MARGIN + width };
 }
 
-/** Room that a text takes: a Chinese character as much as two letters. */
-const roomOf = (text: string) => [...text].reduce((sum, c) => sum + (c > "\u2e80" ? 2 : 1), 0);
+/** Display width of a text; a Chinese character counts as two letters. */
+const displayWidth = (text: string) => [...text].reduce((sum, c) => sum + (c > "\u2e80" ? 2 : 1), 0);
 
-/** As much of a text as fits, from its beginning. */
-function fitting(text: string, room: number): string {
-  if (roomOf(text) <= room) return text;
+/** Truncates the end of a text to fit the width. */
+function truncateEnd(text: string, maxWidth: number): string {
+  if (displayWidth(text) <= maxWidth) return text;
   const letters = [...text];
-  while (letters.length && roomOf(letters.join("")) > room - 1) letters.pop();
+  while (letters.length && displayWidth(letters.join("")) > maxWidth - 1) letters.pop();
   return `${letters.join("").trimEnd()}…`;
 }
 
-/** As much of a text as fits, from its end: what tells numbers apart stands last. */
-function fittingEnd(text: string, room: number): string {
-  if (roomOf(text) <= room) return text;
+/** Truncates the start of a text, because numbers differ at their end. */
+function truncateStart(text: string, maxWidth: number): string {
+  if (displayWidth(text) <= maxWidth) return text;
   const letters = [...text];
-  while (letters.length && roomOf(letters.join("")) > room - 1) letters.shift();
+  while (letters.length && displayWidth(letters.join("")) > maxWidth - 1) letters.shift();
   return `…${letters.join("").trimStart()}`;
 }
 
-/** A name is known by its beginning, a number by its end. */
-const under = (text: string, room: number) => (/[\s\u2e80-\uffff]/.test(text) ? fitting : fittingEnd)(text, room);
+/** Truncates a name at its end and a number at its start. */
+const truncateNameOrNumber = (text: string, maxWidth: number) =>
+  (/[\s\u2e80-\uffff]/.test(text) ? truncateEnd : truncateStart)(text, maxWidth);
 
-/** What it is and its number, in one line: a short number is what tells boxes apart, so a long kind gives way to it. */
-function below({ kind, number }: FlowNode): string {
-  const room = 23 - roomOf(kind);
-  const short = roomOf(number) > room && roomOf(number) <= 12;
-  return short ? `${fitting(kind, 22 - roomOf(number))} ${number}` : `${kind} ${under(number, room)}`.trimStart();
+/** The kind and number on one line. A short number identifies the node, so a long kind is truncated instead. */
+function subtitleOf({ kind, number }: FlowNode): string {
+  const maxWidth = 23 - displayWidth(kind);
+  const short = displayWidth(number) > maxWidth && displayWidth(number) <= 12;
+  return short
+    ? `${truncateEnd(kind, 22 - displayWidth(number))} ${number}`
+    : `${kind} ${truncateNameOrNumber(number, maxWidth)}`.trimStart();
 }
 
-/** A text on two lines, broken between words and between Chinese characters. */
-export function twoLines(text: string, room: number): [string, string] {
+/** Wraps a text onto two lines, breaking between words and between Chinese characters. */
+export function wrapTwoLines(text: string, maxWidth: number): [string, string] {
   const words = text.match(/[\u2e80-\uffff]|[^\s\u2e80-\uffff]+\s*|\s+/g) ?? [];
   let first = "";
-  while (words.length && roomOf((first + words[0]).trimEnd()) <= room) first += words.shift();
-  if (!first) return [fitting(text, room), ""];
-  return [first.trimEnd(), fitting(words.join(""), room)];
+  while (words.length && displayWidth((first + words[0]).trimEnd()) <= maxWidth) first += words.shift();
+  if (!first) return [truncateEnd(text, maxWidth), ""];
+  return [first.trimEnd(), truncateEnd(words.join(""), maxWidth)];
 }
 
-interface Spot {
+interface NodePosition {
   x: number;
   y: number;
 }
 
-/** Where each arrow key leads. */
-const WAYS: Record<string, [x: number, y: number]> = {
+/** The direction of each arrow key. */
+const ARROW_DIRECTIONS: Record<string, [x: number, y: number]> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
   ArrowUp: [0, -1],
   ArrowDown: [0, 1],
 };
 
-/** Which of the spots a key leads to: in the next column the nearest, up and down in the same one. -1: none, or no such key. */
-export function nextSpot(spots: Spot[], from: Spot, key: string): number {
-  const [right, down] = WAYS[key] ?? [0, 0];
-  const far = spots.map(({ x, y }) => {
+/**
+ * Index of the position that an arrow key moves to: the nearest in the next column, or the neighbour in the same
+ * column. Returns -1 if there is none.
+ */
+export function nextNodeIndex(positions: NodePosition[], from: NodePosition, key: string): number {
+  const [right, down] = ARROW_DIRECTIONS[key] ?? [0, 0];
+  const distances = positions.map(({ x, y }) => {
     const [across, along] = [(x - from.x) * right, (y - from.y) * down];
     if (across > 0) return across * 1e4 + Math.abs(y - from.y);
     return along > 0 && x === from.x ? along : Number.POSITIVE_INFINITY;
   });
-  const nearest = Math.min(...far);
-  return Number.isFinite(nearest) ? far.indexOf(nearest) : -1;
+  const nearest = Math.min(...distances);
+  return Number.isFinite(nearest) ? distances.indexOf(nearest) : -1;
 }
 
-interface BoxProps {
+interface NodeBoxProps {
   node: FlowNode;
-  at: Spot;
-  /** The one that the Tab key comes to: the drawing is one stop of it, however much it shows. */
-  first: boolean;
+  at: NodePosition;
+  /** Whether this node is the graph's single tab stop. */
+  isTabStop: boolean;
   open(): void;
-  /** Where an arrow key leads from here. */
+  /** Index of the node that an arrow key moves to from here. */
   next(key: string): number;
 }
 
-function NodeBox(props: BoxProps) {
+function NodeBox(props: NodeBoxProps) {
   const { node, at, open } = props;
   const press = (event: KeyboardEvent<SVGGElement>) => {
     const next = props.next(event.key);
@@ -126,31 +132,31 @@ function NodeBox(props: BoxProps) {
   return (
     <g
       role="button"
-      tabIndex={props.first ? 0 : -1}
+      tabIndex={props.isTabStop ? 0 : -1}
       transform={`translate(${at.x},${at.y})`}
       className={`sr-flow-node sr-flow-${node.tone}${node.self ? " sr-flow-self" : ""}`}
       onClick={open}
       onKeyDown={press}
       data-testid={`trace-${node.id}`}
     >
-      {/* Its name too: what is cut off below stands whole here. */}
+      {/* The accessible name, which also shows the untruncated text. */}
       <title>{`${node.title}\n${node.kind} ${node.number}`}</title>
       <rect width={BOX.width} height={BOX.height} rx="6" />
-      {twoLines(node.title, 20).map((line, n) => (
+      {wrapTwoLines(node.title, 20).map((line, n) => (
         <text key={n} x="12" y={24 + n * 17} className="sr-flow-title">
           {line}
         </text>
       ))}
       <text x="12" y="61" className="sr-flow-under">
-        {below(node)}
+        {subtitleOf(node)}
       </text>
     </g>
   );
 }
 
 export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: FlowEdge[]; onOpen(id: string): void }) {
-  const { spots, width, height } = placed(props.nodes);
-  const places = props.nodes.map((node) => spots.get(node.id) ?? { x: 0, y: 0 });
+  const { spots: positions, width, height } = layOutNodes(props.nodes);
+  const places = props.nodes.map((node) => positions.get(node.id) ?? { x: 0, y: 0 });
   const first = Math.max(
     0,
     props.nodes.findIndex((node) => node.self),
@@ -167,8 +173,8 @@ export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: Flow
         data-testid="trace-flow"
       >
         {props.edges.map((edge, n) => {
-          const a = spots.get(edge.from);
-          const b = spots.get(edge.to);
+          const a = positions.get(edge.from);
+          const b = positions.get(edge.to);
           if (!a || !b) return null;
           const [x1, y1, x2, y2] = [a.x + BOX.width, a.y + BOX.height / 2, b.x, b.y + BOX.height / 2];
           const bend = (x2 - x1) / 2;
@@ -182,15 +188,15 @@ export function FlowGraph(props: { label: string; nodes: FlowNode[]; edges: Flow
           );
         })}
         {props.nodes.map((node, n) => {
-          const at = places[n] as Spot;
+          const at = places[n] as NodePosition;
           return (
             <NodeBox
               key={node.id}
               node={node}
               at={at}
-              first={n === first}
+              isTabStop={n === first}
               open={() => props.onOpen(node.id)}
-              next={(key) => nextSpot(places, at, key)}
+              next={(key) => nextNodeIndex(places, at, key)}
             />
           );
         })}

@@ -1,15 +1,15 @@
-// A QR code (ISO/IEC 18004:2024) as one path, so that it is sharp at any size.
+// Renders a QR code (ISO/IEC 18004:2024) as a single SVG path, sharp at any size.
 
 import { useMemo } from "react";
 import { encode } from "uqr";
 
-/** Light modules around it, as the standard asks. */
-const BORDER = 4;
+/** Width of the quiet zone in modules, as the standard requires. */
+const QUIET_ZONE = 4;
 
-/** The dark modules as runs of each row, and how many modules wide it is; null when the text is too long for a QR code. */
+/** The SVG path of the dark modules and the size in modules; null if the text is too long for a QR code. */
 export function qrPath(text: string): { path: string; size: number } | null {
   try {
-    const { data, size } = encode(text, { ecc: "L", border: BORDER });
+    const { data, size } = encode(text, { ecc: "L", border: QUIET_ZONE });
     const runs = data.flatMap((row, y) => {
       const found: string[] = [];
       for (let x = 0; x < size; x += 1) {
@@ -25,10 +25,10 @@ export function qrPath(text: string): { path: string; size: number } | null {
   }
 }
 
-/** Always dark on light: some readers know no other. */
-export function QrCode(props: { text: string; label: string; otherwise: string }) {
+/** Always dark on light, since some scanners cannot read inverted codes. */
+export function QrCode(props: { text: string; label: string; fallback: string }) {
   const drawn = useMemo(() => qrPath(props.text), [props.text]);
-  if (!drawn) return <p className="sr-soft">{props.otherwise}</p>;
+  if (!drawn) return <p className="sr-soft">{props.fallback}</p>;
   return (
     <svg
       viewBox={`0 0 ${drawn.size} ${drawn.size}`}

@@ -1,11 +1,11 @@
-// A table of any length: only the rows in sight exist, the keyboard moves through all of them, columns are chosen and kept.
+// A virtualised table with keyboard navigation and a persisted choice of columns.
 
 import { ActionIcon, Checkbox, Popover } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconColumns3 } from "@tabler/icons-react";
 import { useVirtualizer, type VirtualItem } from "@tanstack/react-virtual";
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import { isFree } from "./focus";
-import { useKeys } from "./keys";
+import { isFocusFree } from "./focus";
+import { useShortcuts } from "./keys";
 
 export interface Column<R> {
   key: string;
@@ -16,7 +16,7 @@ export interface Column<R> {
   sortable?: boolean;
   /** Cannot be hidden. */
   always?: boolean;
-  /** Hidden until chosen. */
+  /** Hidden by default. */
   extra?: boolean;
   cell(row: R): ReactNode;
 }
@@ -35,23 +35,23 @@ export interface TableProps<R> {
   onSelect(row: R): void;
   onOpen(row: R): void;
   onRange?(first: number, last: number): void;
-  /** A further cell at the end of a row, for a button. */
+  /** An extra cell at the end of a row, for a button. */
   rowAction?(row: R): ReactNode;
 }
 
-const ROW = 28;
-const HEAD = 32;
-/** Between columns, and before the first and after the last: `components.css` says the same. */
+const ROW_HEIGHT = 28;
+const HEADER_HEIGHT = 32;
+/** Column gap and total outer margin; must match `components.css`. */
 const GUTTER = 12;
 const MARGINS = 48;
 
-/** The least width, in pixels, at which no column is cut: beyond its box the table scrolls sideways. */
-function leastWidth(tracks: string[]): number {
-  const least = tracks.map((track) => Number(/^(?:minmax\()?(\d+)px/.exec(track)?.[1] ?? 0));
-  return least.reduce((sum, width) => sum + width, MARGINS + GUTTER * Math.max(0, tracks.length - 1));
+/** The minimum width in pixels at which no column is cut. In a narrower container the table scrolls sideways. */
+function minTableWidth(tracks: string[]): number {
+  const minWidths = tracks.map((track) => Number(/^(?:minmax\()?(\d+)px/.exec(track)?.[1] ?? 0));
+  return minWidths.reduce((sum, width) => sum + width, MARGINS + GUTTER * Math.max(0, tracks.length - 1));
 }
 
-function kept(id: string): string[] | null {
+function loadColumnChoice(id: string): string[] | null {
   try {
     const text = localStorage.getItem(`sealroad-columns-${id}`);
     return text ? (JSON.parse(text) as string[]) : null;
@@ -61,8 +61,8 @@ function kept(id: string): string[] | null {
 }
 
 function useColumns<R>(id: string, columns: Column<R>[]) {
-  const [chosen, setChosen] = useState<string[] | null>(() => kept(id));
-  useEffect(() => setChosen(kept(id)), [id]);
+  const [chosen, setChosen] = useState<string[] | null>(() => loadColumnChoice(id));
+  useEffect(() => setChosen(loadColumnChoice(id)), [id]);
   const shown = columns.filter((c) => c.always || (chosen ? chosen.includes(c.key) : !c.extra));
   const toggle = (key: string) => {
     const now = shown.map((c) => c.key);
@@ -73,7 +73,7 @@ function useColumns<R>(id: string, columns: Column<R>[]) {
   return { shown, toggle };
 }
 
-function ColumnChoice<R>(props: {
+function ColumnPicker<R>(props: {
   label: string;
   columns: Column<R>[];
   shown: Column<R>[];
@@ -105,7 +105,7 @@ function ColumnChoice<R>(props: {
   );
 }
 
-function HeadCell<R>(props: { column: Column<R>; sort: TableProps<R>["sort"]; onSort?: (key: string) => void }) {
+function HeaderCell<R>(props: { column: Column<R>; sort: TableProps<R>["sort"]; onSort?: (key: string) => void }) {
   const { column, sort } = props;
   const on = sort?.key === column.key;
   const direction = on ? (sort.descending ? "descending" : "ascending") : "none";
@@ -130,25 +130,29 @@ function HeadCell<R>(props: { column: Column<R>; sort: TableProps<R>["sort"]; on
 }
 
 /**
- * The index one moves to: j/k and the arrows by one, Page Up and Page Down by ten, Home and End to the ends. A row that is not
- * loaded yet is chosen as soon as it is. The focus comes along: what has it beside the list is about to go, and who does not see hears
- * what is chosen.
+ * Keyboard navigation: j/k and the arrows move by one, Page Up and Page Down by ten, Home and End to the ends. An
+ * unloaded row is selected once it loads. Focus moves to the table, because the side panel is about to be replaced and
+ * screen readers must announce the selection.
  */
-function useMoves<R>(props: TableProps<R>, box: RefObject<HTMLDivElement | null>, reveal: (index: number) => void) {
+function useKeyboardNavigation<R>(
+  props: TableProps<R>,
+  box: RefObject<HTMLDivElement | null>,
+  reveal: (index: number) => void,
+) {
   const cursor = useRef(0);
-  const awaited = useRef<number | null>(null);
+  const pendingIndex = useRef<number | null>(null);
   const choose = (index: number) => {
     const row = props.rowAt(index);
-    awaited.current = row ? null : index;
+    pendingIndex.current = row ? null : index;
     if (row) props.onSelect(row);
     else props.onRange?.(index, index);
   };
   useEffect(() => {
-    if (awaited.current !== null && props.rowAt(awaited.current)) choose(awaited.current);
+    if (pendingIndex.current !== null && props.rowAt(pendingIndex.current)) choose(pendingIndex.current);
   });
   const at = () => {
     const row = props.rowAt(cursor.current);
-    // What is chosen may have been chosen by its address, or stand elsewhere since the order changed.
+    // The selection may come from the URL, or may have moved after sorting.
     if (props.selected !== null && (!row || props.keyOf(row) !== props.selected)) {
       for (let n = 0; n < Math.min(props.count, 500); n += 1) {
         const other = props.rowAt(n);
@@ -164,18 +168,18 @@ function useMoves<R>(props: TableProps<R>, box: RefObject<HTMLDivElement | null>
     box.current?.focus({ preventScroll: true });
     choose(index);
   };
-  const by = (step: number) => () => move(props.selected === null && awaited.current === null ? 0 : at() + step);
+  const by = (step: number) => () => move(props.selected === null && pendingIndex.current === null ? 0 : at() + step);
   const open = () => {
     const row = props.rowAt(at());
     if (row) props.onOpen(row);
   };
-  // As a click does, Enter first shows the row beside the list; on the row that is shown it opens the page.
+  // Like a click, Enter first shows the row in the side panel; on the selected row it opens the page.
   const enter = () => {
     const row = props.rowAt(at());
     if (row && props.keyOf(row) === props.selected) open();
     else move(at());
   };
-  useKeys(
+  useShortcuts(
     {
       j: by(1),
       ArrowDown: by(1),
@@ -190,7 +194,7 @@ function useMoves<R>(props: TableProps<R>, box: RefObject<HTMLDivElement | null>
     },
     props.count > 0,
   );
-  // Choosing the first row opens its detail, which may leave less room for the list.
+  // The first selection opens the side panel, which may shrink the list, so scroll again.
   const chosen = props.selected !== null;
   const again = useRef(reveal);
   again.current = reveal;
@@ -201,29 +205,29 @@ function useMoves<R>(props: TableProps<R>, box: RefObject<HTMLDivElement | null>
   }, [chosen]);
   return (index: number) => {
     cursor.current = index;
-    awaited.current = null;
+    pendingIndex.current = null;
   };
 }
 
-/** What stood beside the list is gone: who was there goes on in the list. */
-function useReturn(box: RefObject<HTMLDivElement | null>, chosen: boolean) {
+/** Returns focus to the table when the side panel closes. */
+function useRestoreFocus(box: RefObject<HTMLDivElement | null>, chosen: boolean) {
   const before = useRef(chosen);
   useEffect(() => {
-    if (before.current && !chosen && isFree()) box.current?.focus({ preventScroll: true });
+    if (before.current && !chosen && isFocusFree()) box.current?.focus({ preventScroll: true });
     before.current = chosen;
   }, [box, chosen]);
 }
 
-const lineId = (table: string, index: number) => `${table}-${index}`;
+const rowElementId = (table: string, index: number) => `${table}-${index}`;
 
-interface LineProps<R> extends TableProps<R> {
+interface TableRowProps<R> extends TableProps<R> {
   line: VirtualItem;
   shown: Column<R>[];
   tracks: CSSProperties;
   onPick(index: number): void;
 }
 
-function Line<R>(props: LineProps<R>) {
+function TableRow<R>(props: TableRowProps<R>) {
   const { line } = props;
   const row = props.rowAt(line.index);
   const key = row ? props.keyOf(row) : String(line.index);
@@ -236,12 +240,12 @@ function Line<R>(props: LineProps<R>) {
     // biome-ignore lint/a11y/useKeyWithClickEvents: the table's own keys (j, k, Enter) move and open
     <div
       role="row"
-      id={lineId(props.id, line.index)}
+      id={rowElementId(props.id, line.index)}
       tabIndex={-1}
       aria-rowindex={line.index + 2}
       aria-selected={row !== undefined && key === props.selected}
       className="sr-row"
-      style={{ ...props.tracks, height: line.size, transform: `translateY(${line.start - HEAD}px)` }}
+      style={{ ...props.tracks, height: line.size, transform: `translateY(${line.start - HEADER_HEIGHT}px)` }}
       onClick={pick}
       onDoubleClick={() => row && props.onOpen(row)}
       data-testid={row && `row-${key}`}
@@ -262,32 +266,32 @@ export function Table<R>(props: TableProps<R>) {
   const lines = useVirtualizer({
     count: props.count,
     getScrollElement: () => box.current,
-    estimateSize: () => ROW,
+    estimateSize: () => ROW_HEIGHT,
     overscan: 12,
     initialRect: { width: 800, height: 640 },
-    // The head lies in the same box, so that its columns are as wide as those of the rows whatever the scroll bar takes.
-    scrollMargin: HEAD,
-    scrollPaddingStart: HEAD,
+    // The header is in the same scroll container, so its columns align with the rows whatever the scrollbar's width.
+    scrollMargin: HEADER_HEIGHT,
+    scrollPaddingStart: HEADER_HEIGHT,
   });
   const reveal = (index: number) => {
-    // The end of the list lies below its last row by as much as the head is high.
+    // The list ends one header height below its last row.
     if (index === props.count - 1 && box.current) box.current.scrollTop = box.current.scrollHeight;
     else lines.scrollToIndex(index);
   };
-  const pick = useMoves(props, box, reveal);
-  useReturn(box, props.selected !== null);
-  const seen = lines.getVirtualItems();
+  const pick = useKeyboardNavigation(props, box, reveal);
+  useRestoreFocus(box, props.selected !== null);
+  const visibleRows = lines.getVirtualItems();
   const isChosen = (row: R | undefined) => row !== undefined && props.keyOf(row) === props.selected;
-  const chosen = seen.find((line) => isChosen(props.rowAt(line.index)));
-  const first = seen[0]?.index ?? 0;
-  const last = seen[seen.length - 1]?.index ?? 0;
+  const chosen = visibleRows.find((line) => isChosen(props.rowAt(line.index)));
+  const first = visibleRows[0]?.index ?? 0;
+  const last = visibleRows[visibleRows.length - 1]?.index ?? 0;
   const { onRange } = props;
   useEffect(() => onRange?.(first, last), [onRange, first, last]);
   const tracks = { gridTemplateColumns: shown.map((c) => c.width).join(" ") };
-  const minWidth = leastWidth(shown.map((c) => c.width));
+  const minWidth = minTableWidth(shown.map((c) => c.width));
   return (
     <div className="sr-table">
-      <ColumnChoice label={props.columnsLabel} columns={props.columns} shown={shown} toggle={toggle} />
+      <ColumnPicker label={props.columnsLabel} columns={props.columns} shown={shown} toggle={toggle} />
       <div
         className="sr-table-grid"
         role="grid"
@@ -295,19 +299,19 @@ export function Table<R>(props: TableProps<R>) {
         tabIndex={0}
         aria-label={props.label}
         aria-rowcount={props.count + 1}
-        aria-activedescendant={chosen && lineId(props.id, chosen.index)}
+        aria-activedescendant={chosen && rowElementId(props.id, chosen.index)}
         data-testid={`table-${props.id}`}
       >
         <div role="rowgroup" className="sr-table-top" style={{ minWidth }}>
-          <div className="sr-table-head" role="row" tabIndex={-1} style={{ ...tracks, height: HEAD }}>
+          <div className="sr-table-head" role="row" tabIndex={-1} style={{ ...tracks, height: HEADER_HEIGHT }}>
             {shown.map((c) => (
-              <HeadCell key={c.key} column={c} sort={props.sort} onSort={props.onSort} />
+              <HeaderCell key={c.key} column={c} sort={props.sort} onSort={props.onSort} />
             ))}
           </div>
         </div>
         <div role="rowgroup" style={{ height: lines.getTotalSize(), minWidth, position: "relative" }}>
-          {seen.map((line) => (
-            <Line key={line.index} {...props} line={line} shown={shown} tracks={tracks} onPick={pick} />
+          {visibleRows.map((line) => (
+            <TableRow key={line.index} {...props} line={line} shown={shown} tracks={tracks} onPick={pick} />
           ))}
         </div>
       </div>

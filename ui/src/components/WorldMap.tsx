@@ -1,4 +1,5 @@
-// An offline map: the coastlines of Natural Earth (world-atlas 2.0.2, 1:110m, public domain), drawn as SVG around what is shown.
+// An offline SVG map, fitted to the given points. Coastlines are from Natural Earth (world-atlas 2.0.2, 1:110m, public
+// domain).
 
 import { geoGraticule10, geoMercator, geoPath } from "d3-geo";
 import type { FeatureCollection, GeometryCollection as GeoJsonCollection, LineString, MultiPoint } from "geojson";
@@ -11,14 +12,14 @@ export interface MapPoint {
   lat: number;
   lon: number;
   name: string;
-  /** `unsure`: only one side says that the goods were there. */
+  /** `unsure`: only one party reports that the goods were there. */
   tone: "done" | "now" | "planned" | "unsure";
 }
 export interface MapLine {
   from: MapPoint;
   to: MapPoint;
   done: boolean;
-  /** Only one side says so. */
+  /** Reported by only one party. */
   unsure?: boolean;
 }
 
@@ -35,19 +36,19 @@ const arc = (line: MapLine): LineString => ({
   ],
 });
 
-function draw(points: MapPoint[], lines: MapLine[]) {
+function fitProjection(points: MapPoint[], lines: MapLine[]) {
   const places: MultiPoint = { type: "MultiPoint", coordinates: points.map((p) => [p.lon, p.lat]) };
-  // The shortest way between two places lies north of both.
+  // Include the arcs in the bounds: a great circle runs north of both its ends.
   const around: GeoJsonCollection = { type: "GeometryCollection", geometries: [places, ...lines.map(arc)] };
   const projection = geoMercator().fitExtent(
     [
       [50, 60],
-      // Names stand to the right of their points.
+      // Leave space for labels to the right of their points.
       [WIDTH - 150, HEIGHT - 60],
     ],
     around,
   );
-  // One place, or places close together, would be drawn absurdly large.
+  // Cap the zoom for a single place or places close together.
   if (points.length < 2 || projection.scale() > 1600) {
     const at = points[0] ?? { lon: 60, lat: 45 };
     projection
@@ -63,15 +64,15 @@ function draw(points: MapPoint[], lines: MapLine[]) {
   return { projection, path };
 }
 
-/** Names beside their points, moved down where two would lie on each other. */
-function labelled(points: MapPoint[], projection: ReturnType<typeof geoMercator>) {
+/** Positions the labels, shifting them vertically to avoid overlaps. */
+function placeLabels(points: MapPoint[], projection: ReturnType<typeof geoMercator>) {
   const taken: Array<[number, number, number]> = [];
   return points.map((point) => {
     const [x, y] = projection([point.lon, point.lat]) ?? [0, 0];
     const right = x < WIDTH - 130;
     const width = point.name.length * 7 + 12;
     const left = right ? x + 8 : x - 8 - width;
-    // Level with its point a name would lie on the line that leaves there.
+    // A label level with its point would cover the line that leaves it.
     const steps = [19, -11, 33, -25, 47, 4];
     const free = steps.find(
       (dy) => !taken.some(([l, t, w]) => Math.abs(t - (y + dy)) < 13 && left < l + w && l < left + width),
@@ -84,8 +85,8 @@ function labelled(points: MapPoint[], projection: ReturnType<typeof geoMercator>
 
 export function WorldMap(props: { label: string; points: MapPoint[]; lines: MapLine[] }) {
   const { points, lines } = props;
-  const { projection, path } = useMemo(() => draw(points, lines), [points, lines]);
-  const labels = useMemo(() => labelled(points, projection), [points, projection]);
+  const { projection, path } = useMemo(() => fitProjection(points, lines), [points, lines]);
+  const labels = useMemo(() => placeLabels(points, projection), [points, projection]);
   return (
     <svg className="sr-map" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={props.label} data-testid="map">
       <rect className="sr-map-sea" width={WIDTH} height={HEIGHT} />

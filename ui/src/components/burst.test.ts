@@ -1,19 +1,21 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { GAP, watchKeys, whenAlone } from "./burst";
+// Tests that scanner input does not trigger keyboard shortcuts.
 
-describe("a key that acts", () => {
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { MAX_SCAN_GAP_MS, runUnlessScan, watchKeys } from "./burst";
+
+describe("a shortcut key", () => {
   let unwatch = () => {};
   let clock = 0;
   let acted: string[] = [];
 
-  /** Strikes a key so many milliseconds after the one before; every key wants to act. */
-  function strike(key: string, after: number) {
+  /** Presses a shortcut key `after` milliseconds after the previous one. */
+  function press(key: string, after: number) {
     vi.advanceTimersByTime(after);
     clock += after;
     const event = new KeyboardEvent("keydown", { key });
     Object.defineProperty(event, "timeStamp", { value: clock });
     window.dispatchEvent(event);
-    whenAlone(GAP, () => acted.push(key));
+    runUnlessScan(MAX_SCAN_GAP_MS, () => acted.push(key));
   }
 
   beforeEach(() => {
@@ -27,24 +29,24 @@ describe("a key that acts", () => {
     vi.useRealTimers();
   });
 
-  it("acts when nothing comes shortly before or after it", () => {
-    strike("j", 1_000);
-    strike("k", GAP + 20);
-    strike("s", GAP + 20);
+  it("fires when no other key is close in time", () => {
+    press("j", 1_000);
+    press("k", MAX_SCAN_GAP_MS + 20);
+    press("s", MAX_SCAN_GAP_MS + 20);
     vi.advanceTimersByTime(1_000);
     expect(acted).toEqual(["j", "k", "s"]);
   });
 
-  it("is part of a label at its beginning, inside and at its end", () => {
-    strike("s", 1_000);
-    for (const key of "J9506s") strike(key, GAP - 10);
+  it("is ignored at any position in a scan", () => {
+    press("s", 1_000);
+    for (const key of "J9506s") press(key, MAX_SCAN_GAP_MS - 10);
     vi.advanceTimersByTime(1_000);
     expect(acted).toEqual([]);
   });
 
-  it("acts again after a label", () => {
-    for (const key of "9506s") strike(key, 5);
-    strike("s", 500);
+  it("fires again after a scan", () => {
+    for (const key of "9506s") press(key, 5);
+    press("s", 500);
     vi.advanceTimersByTime(1_000);
     expect(acted).toEqual(["s"]);
   });

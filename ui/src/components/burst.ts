@@ -1,19 +1,19 @@
-// A hand scanner is a keyboard that types faster than people do. What comes in a burst is a label, never a shortcut: a key acts only
-// if nothing was pressed shortly before it and nothing comes shortly after.
+// Distinguishes barcode scanner input from keyboard shortcuts by timing. A scanner types faster than people, so a key
+// counts as a shortcut only if no other comes shortly before or after it.
 
-/** Longest pause between two characters of a scan, in milliseconds. People take longer, also in a hurry. */
-export const GAP = 60;
+/** Longest pause between two characters of a scan, in milliseconds. People type slower, even in a hurry. */
+export const MAX_SCAN_GAP_MS = 60;
 
 let presses = 0;
 let last = Number.NEGATIVE_INFINITY;
-let quick = false;
+let followsQuickly = false;
 let watchers = 0;
 
 export function isCharacter(event: KeyboardEvent): boolean {
   return event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey && !event.repeat;
 }
 
-/** How the group separator of a GS1 label is written in a field. */
+/** How the GS1 group separator is written in a field. */
 export const SEPARATOR = "<GS>";
 
 /** A scanner types the group separator, ASCII 29, as Ctrl+], which a field would drop. */
@@ -21,28 +21,28 @@ export function isSeparator(event: Pick<KeyboardEvent, "key" | "code" | "ctrlKey
   return event.ctrlKey && !event.altKey && (event.key === "]" || event.code === "BracketRight");
 }
 
-function note(event: KeyboardEvent): void {
+function recordKeyPress(event: KeyboardEvent): void {
   if (!isCharacter(event)) return;
-  quick = event.timeStamp - last < GAP;
+  followsQuickly = event.timeStamp - last < MAX_SCAN_GAP_MS;
   last = event.timeStamp;
   presses += 1;
 }
 
-/** Sees every key before anybody else does, until the returned function is called. */
+/** Observes all key presses in the capture phase, until the returned function is called. */
 export function watchKeys(): () => void {
   watchers += 1;
-  if (watchers === 1) window.addEventListener("keydown", note, true);
+  if (watchers === 1) window.addEventListener("keydown", recordKeyPress, true);
   return () => {
     watchers -= 1;
-    if (watchers === 0) window.removeEventListener("keydown", note, true);
+    if (watchers === 0) window.removeEventListener("keydown", recordKeyPress, true);
   };
 }
 
-/** Acts `wait` milliseconds after the key that was just noted, unless it is part of a burst. */
-export function whenAlone(wait: number, act: () => void): void {
-  if (quick) return;
-  const mine = presses;
-  const alone = () => presses === mine;
-  // Keys may be waiting behind slow work when the time is over: they are let in before it is decided.
+/** Runs the action `wait` milliseconds after the latest key press, unless that key is part of a scan. */
+export function runUnlessScan(wait: number, act: () => void): void {
+  if (followsQuickly) return;
+  const pressCount = presses;
+  const alone = () => presses === pressCount;
+  // Key events may be queued behind slow work when the timer fires, so yield once more before deciding.
   setTimeout(() => alone() && setTimeout(() => alone() && act(), 0), wait);
 }

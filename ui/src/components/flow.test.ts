@@ -1,20 +1,22 @@
-import { describe, expect, it } from "vitest";
-import { nextSpot, twoLines } from "./FlowGraph";
+// Tests label wrapping and arrow key navigation in the flow graph.
 
-describe("the name of a node", () => {
+import { describe, expect, it } from "vitest";
+import { nextNodeIndex, wrapTwoLines } from "./FlowGraph";
+
+describe("a node's title", () => {
   it.each([
     ["Yarn", ["Yarn", ""]],
     ["Duvet cover 155 × 220 cm, cotton sateen", ["Duvet cover 155 ×", "220 cm, cotton sate…"]],
     ["贡缎被套 155 × 220 厘米", ["贡缎被套 155 × 220", "厘米"]],
     ["精梳棉纱四十支单纱环锭纺", ["精梳棉纱四十支单纱环", "锭纺"]],
     ["Baumwollspinnereierzeugnis", ["Baumwollspinnereier…", ""]],
-  ])("%s stands on two lines, broken where one may", (name, lines) => {
-    expect(twoLines(name, 20)).toEqual(lines);
+  ])("%s wraps onto two lines", (name, lines) => {
+    expect(wrapTwoLines(name, 20)).toEqual(lines);
   });
 });
 
 describe("the arrow keys in a graph", () => {
-  // Two columns: one box beside three.
+  // Two columns: one node next to three.
   const spots = [
     { x: 0, y: 100 },
     { x: 200, y: 0 },
@@ -29,7 +31,7 @@ describe("the arrow keys in a graph", () => {
     [3, "ArrowDown", -1],
     [0, "ArrowUp", -1],
     [0, "j", -1],
-  ])("lead from box %i by %s to %i", (from, key, to) => {
-    expect(nextSpot(spots, spots[from] ?? { x: 0, y: 0 }, key)).toBe(to);
+  ])("move from node %i by %s to %i", (from, key, to) => {
+    expect(nextNodeIndex(spots, spots[from] ?? { x: 0, y: 0 }, key)).toBe(to);
   });
 });

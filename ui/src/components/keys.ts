@@ -1,9 +1,9 @@
-// Keys that work anywhere on a screen, as long as nobody is typing and no scanner is.
+// Screen-wide keyboard shortcuts, suppressed while the user is typing or a scanner is sending input.
 
 import { useEffect, useRef } from "react";
-import { GAP, isCharacter, watchKeys, whenAlone } from "./burst";
+import { isCharacter, MAX_SCAN_GAP_MS, runUnlessScan, watchKeys } from "./burst";
 
-export type Keys = Record<string, (event: KeyboardEvent) => void>;
+export type ShortcutMap = Record<string, (event: KeyboardEvent) => void>;
 
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
@@ -13,52 +13,55 @@ export function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
 }
 
-/** Keys that move through a list, a choice or a page. */
-const MOVES = /^(Arrow|Page|Home$|End$)/;
+/** Navigation keys. */
+const NAVIGATION_KEYS = /^(Arrow|Page|Home$|End$)/;
 
-/** What has the focus uses this key itself: a menu or a dialog each, a button its Enter, a choice and what stands beside a list what moves. */
-function isTaken({ target, key }: KeyboardEvent, held: boolean): boolean {
-  if (!held && isTyping(target)) return true;
-  const [enters, moves] = [key === "Enter", MOVES.test(key)];
-  const takers = [
-    ...(enters && !held ? ["a", "button", "summary", '[role="button"]'] : []),
+/**
+ * Whether the focused element handles this key itself: menus and dialogs take all keys, buttons take Enter, and inputs
+ * and side panels take navigation keys.
+ */
+function isHandledByTarget({ target, key }: KeyboardEvent, withModifier: boolean): boolean {
+  if (!withModifier && isTyping(target)) return true;
+  const [enters, moves] = [key === "Enter", NAVIGATION_KEYS.test(key)];
+  const selectors = [
+    ...(enters && !withModifier ? ["a", "button", "summary", '[role="button"]'] : []),
     ...(moves ? ["aside"] : []),
-    ...(held ? [] : ['[role="dialog"]', '[role="menu"]', ...(enters || moves ? ["input"] : [])]),
+    ...(withModifier ? [] : ['[role="dialog"]', '[role="menu"]', ...(enters || moves ? ["input"] : [])]),
   ];
-  return takers.length > 0 && target instanceof Element && target.closest(takers.join()) !== null;
+  return selectors.length > 0 && target instanceof Element && target.closest(selectors.join()) !== null;
 }
 
 /**
- * Runs the action for a key (`j`, `Enter`, `ctrl+k`, `?`). Keys with ctrl also work while typing. A single character acts `wait`
- * milliseconds after it was pressed, and only if it is not part of what a scanner types.
+ * Binds actions to keys (`j`, `Enter`, `ctrl+k`, `?`). Ctrl shortcuts also work while typing. A single character fires
+ * after `wait` milliseconds, and only if it is not scanner input.
  */
-export function useKeys(keys: Keys, active = true, wait = GAP): void {
+export function useShortcuts(keys: ShortcutMap, active = true, wait = MAX_SCAN_GAP_MS): void {
   const latest = useRef(keys);
   latest.current = keys;
   useEffect(() => {
     if (!active) return;
-    let here = true;
+    let mounted = true;
     const unwatch = watchKeys();
     const press = (event: KeyboardEvent, early: boolean) => {
-      const held = event.ctrlKey || event.metaKey;
-      // A field with a list opens it by Enter, also with ctrl: those keys are ours before they come to it.
-      if (held !== early) return;
+      const withModifier = event.ctrlKey || event.metaKey;
+      // Handle Ctrl shortcuts in the capture phase, because a select field would open on Ctrl+Enter.
+      if (withModifier !== early) return;
       if (event.altKey || event.isComposing || event.defaultPrevented) return;
-      if (isTaken(event, held)) return;
-      const name = held ? `ctrl+${event.key.toLowerCase()}` : event.key;
+      if (isHandledByTarget(event, withModifier)) return;
+      const name = withModifier ? `ctrl+${event.key.toLowerCase()}` : event.key;
       const act = latest.current[name];
       if (!act) return;
       event.preventDefault();
-      if (held) event.stopPropagation();
+      if (withModifier) event.stopPropagation();
       if (!isCharacter(event)) act(event);
-      else whenAlone(wait, () => here && latest.current[name]?.(event));
+      else runUnlessScan(wait, () => mounted && latest.current[name]?.(event));
     };
     const early = (event: KeyboardEvent) => press(event, true);
     const late = (event: KeyboardEvent) => press(event, false);
     window.addEventListener("keydown", early, true);
     window.addEventListener("keydown", late);
     return () => {
-      here = false;
+      mounted = false;
       unwatch();
       window.removeEventListener("keydown", early, true);
       window.removeEventListener("keydown", late);

@@ -1,8 +1,10 @@
+// Tests the SVG path of a QR code.
+
 import { describe, expect, it } from "vitest";
 import { qrPath } from "./QrCode";
 
-/** Which modules a path of runs darkens. */
-function modules(path: string): Set<string> {
+/** The coordinates of the dark modules in a path. */
+function darkModules(path: string): Set<string> {
   const dark = new Set<string>();
   for (const [, x, y, width] of path.matchAll(/M(\d+) (\d+)h(\d+)v1h-\d+z/g))
     for (let n = 0; n < Number(width); n += 1) dark.add(`${Number(x) + n} ${y}`);
@@ -10,10 +12,10 @@ function modules(path: string): Set<string> {
 }
 
 describe("a QR code", () => {
-  it("has its three finder patterns within a light border of four", () => {
+  it("has three finder patterns and a quiet zone of four", () => {
     const drawn = qrPath("sealroad");
     expect(drawn?.size).toBe(21 + 8);
-    const dark = modules(drawn?.path ?? "");
+    const dark = darkModules(drawn?.path ?? "");
     for (const [x, y] of [
       [4, 4],
       [18, 4],
@@ -34,7 +36,7 @@ describe("a QR code", () => {
     expect([...dark].every((at) => at.split(" ").every((n) => Number(n) >= 4 && Number(n) < 25))).toBe(true);
   });
 
-  it("holds 2,953 bytes and not one more", () => {
+  it("holds at most 2,953 bytes", () => {
     expect(qrPath("ä".repeat(1476))?.size).toBe(177 + 8);
     expect(qrPath("x".repeat(2953))).not.toBeNull();
     expect(qrPath("x".repeat(2954))).toBeNull();

@@ -1,22 +1,23 @@
-// What one may do next with a subject, as the core says. What is not allowed is listed with its reason, never a dead button.
+// The action bar of a subject, built from the actions the core allows. A refused action is listed with its reason, not
+// as a disabled button.
 
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../api/errors";
-import type { Detail, HomeEntry, PaperKind } from "../api/generated";
+import { errorMessage } from "../api/errors";
+import type { Detail, HomeEntry, PdfKind } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { ExportResult } from "./ExportDialog";
-import { openEdit, openForm, openThread, threadKind } from "./form/open";
+import { openEdit, openForm, openTourStep, tourStepKind } from "./form/open";
 import { idOf } from "./format";
-import { PapersMenu } from "./Papers";
+import { PdfMenu } from "./Papers";
 import { useSession } from "./session";
-import { useStepName } from "./stepName";
+import { useActionLabel } from "./stepName";
 import { useExport } from "./useExport";
 import { nextStatus } from "./versions";
 
-/** The step that usually comes next stands first. */
-const ORDER = [
+/** Action order: the usual next step comes first. */
+const ACTION_ORDER = [
   "logistics.handover-accepted",
   "logistics.packed",
   "logistics.departed",
@@ -34,31 +35,32 @@ const ORDER = [
   "marketplace.enquired",
 ];
 
-/** Nobody opens a page to take back what stands there: such steps come last. */
-const BACK = /(declined|withdrawn|cancelled|-ended)$/;
+/** Actions that retract something are rarely the reason to open a page, so they come last. */
+const RETRACTION_PATTERN = /(declined|withdrawn|cancelled|-ended)$/;
 
-function rank(kind: string): number {
-  const at = ORDER.indexOf(kind);
-  return at < 0 ? ORDER.length + Number(BACK.test(kind)) : at;
+function actionRank(kind: string): number {
+  const at = ACTION_ORDER.indexOf(kind);
+  return at < 0 ? ACTION_ORDER.length + Number(RETRACTION_PATTERN.test(kind)) : at;
 }
 
-/** The step of the sample's thread, if it is about this and ours to take. */
-function useThread(subject: string): (HomeEntry & { kind: string }) | null {
+/** The guided tour's current step, if it concerns this subject and is ours to take. */
+function useTourStep(subject: string): (HomeEntry & { kind: string }) | null {
   const session = useSession();
   const home = useCall({ call: "home" }, { enabled: session.sample });
-  const thread = home.data?.thread;
-  if (!thread || thread.subject !== subject || (thread.values.shoes ?? session.party) !== session.party) return null;
-  return { ...thread, kind: threadKind(thread) };
+  const tourStep = home.data?.thread;
+  if (!tourStep || tourStep.subject !== subject || (tourStep.values.shoes ?? session.party) !== session.party)
+    return null;
+  return { ...tourStep, kind: tourStepKind(tourStep) };
 }
 
 interface ActionsProps {
   detail: Detail;
   /** The kind that usually comes next. */
   next?: string | null;
-  /** Kinds that are still allowed but seldom wanted by now. */
+  /** Kinds that are still allowed but unlikely at this stage. */
   later?: readonly string[];
-  /** Papers that can be made of it by now. */
-  papers?: readonly PaperKind[];
+  /** The PDF documents available at this stage. */
+  pdfs?: readonly PdfKind[];
 }
 
 function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameOf(kind: string): string }) {
@@ -67,10 +69,10 @@ function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameO
     <>
       {refused.length > 0 && <Menu.Label>{t("common.not-now")}</Menu.Label>}
       {refused.map((a) => (
-        // The arrow keys come to it as well: it is there to be read.
+        // Reachable with the arrow keys so that the reason can be read.
         <Menu.Item key={a.kind} component="div" aria-disabled closeMenuOnClick={false} className="sr-refused-action">
           {nameOf(a.kind)}
-          <small className="sr-block">{wordError(t, { code: a.refused ?? "" })}</small>
+          <small className="sr-block">{errorMessage(t, { code: a.refused ?? "" })}</small>
         </Menu.Item>
       ))}
     </>
@@ -80,25 +82,25 @@ function RefusedActions({ refused, nameOf }: { refused: Detail["actions"]; nameO
 export function Actions(props: ActionsProps) {
   const { t } = useTranslation();
   const { detail, later = [] } = props;
-  const step = useThread(detail.row.subject);
-  const nameOf = useStepName(detail);
+  const step = useTourStep(detail.row.subject);
+  const nameOf = useActionLabel(detail);
   const { locked, party } = useSession();
-  // Where the page names no other, the word that is awaited of us comes next.
+  // Unless the page suggests another, the action required of us comes first.
   const next = props.next ?? detail.owed?.find((one) => idOf(one.by) === party)?.kind;
-  const usual = (kind: string) => (later.includes(kind) ? ORDER.length + 1 : rank(kind));
-  const place = (kind: string) => (step?.kind === kind ? -2 : kind === next ? -1 : usual(kind));
-  const sorted = (locked ? [] : [...detail.actions]).sort((a, b) => place(a.kind) - place(b.kind));
+  const defaultRank = (kind: string) => (later.includes(kind) ? ACTION_ORDER.length + 1 : actionRank(kind));
+  const sortKey = (kind: string) => (step?.kind === kind ? -2 : kind === next ? -1 : defaultRank(kind));
+  const sorted = (locked ? [] : [...detail.actions]).sort((a, b) => sortKey(a.kind) - sortKey(b.kind));
   const edit = sorted.find((a) => a.refused === null && `${a.kind}.1` === detail.amendment?.kind);
   const allowed = sorted.filter((a) => a.refused === null && a !== edit);
   const refused = sorted.filter((a) => a.refused !== null);
   const { subject } = detail.row;
   const status = edit && nextStatus(detail);
   const open = (kind: string) => {
-    if (step?.kind === kind) openThread(step);
+    if (step?.kind === kind) openTourStep(step);
     else (kind === edit?.kind ? openEdit : openForm)(kind, subject);
   };
   const [first, ...others] = allowed;
-  // What is seldom wanted by now takes no room of its own.
+  // An unlikely action gets no button of its own.
   const second = others[0] && !later.includes(others[0].kind) ? others[0] : undefined;
   const more = second ? others.slice(1) : others;
   return (
@@ -109,7 +111,7 @@ export function Actions(props: ActionsProps) {
             <Button
               key={position}
               size="sm"
-              variant={a === first && place(a.kind) < ORDER.length ? "filled" : "default"}
+              variant={a === first && sortKey(a.kind) < ACTION_ORDER.length ? "filled" : "default"}
               onClick={() => open(a.kind)}
               data-testid={`action-${a.kind}`}
             >
@@ -139,34 +141,34 @@ export function Actions(props: ActionsProps) {
           </Menu.Dropdown>
         </Menu>
       )}
-      {props.papers && <PapersMenu subject={detail.row.subject} papers={props.papers} />}
+      {props.pdfs && <PdfMenu subject={detail.row.subject} kinds={props.pdfs} />}
       <ExportMenu subject={detail.row.subject} type={detail.view.type} />
     </div>
   );
 }
 
-/** What EPCIS has events of. */
-const TRAVELS = ["product", "lot", "item", "event", "shipment"];
+/** Subject types that have EPCIS events. */
+const EPCIS_TYPES = ["product", "lot", "item", "event", "shipment"];
 
-/** What a buyer asks a proof of origin for. */
-const MADE = ["lot", "item"];
+/** Subject types for which a buyer may want a proof of origin. */
+const ORIGIN_PROOF_TYPES = ["lot", "item"];
 
-/** The forms in which a record, or a subject of this type, can be exported. */
-export function exportForms(type: string, brought = false): string[] {
-  if (type === "record") return ["credential", ...(brought ? ["first-evidence"] : [])];
+/** The export formats of a record, or of a subject of this type. */
+export function exportFormats(type: string, migrated = false): string[] {
+  if (type === "record") return ["credential", ...(migrated ? ["first-evidence"] : [])];
   if (type === "party" || type === "partner") return ["evidence", "credential"];
-  return ["evidence", ...(TRAVELS.includes(type) ? ["epcis"] : []), "credential", "anchor"];
+  return ["evidence", ...(EPCIS_TYPES.includes(type) ? ["epcis"] : []), "credential", "anchor"];
 }
 
-/** Files to hand to somebody: the evidence, EPCIS, a W3C credential, the network's anchor. */
+/** The export menu: evidence, EPCIS, a W3C credential or the network's anchor. */
 export function ExportMenu(props: { subject?: string; record?: string; type: string; brought?: boolean }) {
   const { t } = useTranslation();
-  const file = useExport(props);
-  const { run, pending } = file;
-  const forms = exportForms(props.type, props.brought);
+  const exporter = useExport(props);
+  const { run, pending } = exporter;
+  const formats = exportFormats(props.type, props.brought);
   return (
     <>
-      {MADE.includes(props.type) && (
+      {ORIGIN_PROOF_TYPES.includes(props.type) && (
         <Button size="sm" variant="default" onClick={() => run("evidence")} data-testid="proof-of-origin">
           {t("exports.proof")}
         </Button>
@@ -184,15 +186,15 @@ export function ExportMenu(props: { subject?: string; record?: string; type: str
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
-          {forms.map((as) => (
-            <Menu.Item key={as} onClick={() => run(as)} data-testid={`export-${as}`}>
-              <span>{t(`exports.${as}`)}</span>
-              <small className="sr-block sr-soft">{t(`exports.${as}-why`)}</small>
+          {formats.map((format) => (
+            <Menu.Item key={format} onClick={() => run(format)} data-testid={`export-${format}`}>
+              <span>{t(`exports.${format}`)}</span>
+              <small className="sr-block sr-soft">{t(`exports.${format}-why`)}</small>
             </Menu.Item>
           ))}
         </Menu.Dropdown>
       </Menu>
-      <ExportResult of={file} />
+      <ExportResult exporter={exporter} />
     </>
   );
 }

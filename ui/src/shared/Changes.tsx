@@ -1,4 +1,4 @@
-// What an amendment changes: each field with its old and its new value.
+// Shows the fields that an amendment changes, each with its old and new value.
 
 import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
@@ -6,8 +6,8 @@ import type { JsonValue, Leg, Payload } from "../api/generated";
 import { Facts } from "../components/Blocks";
 import { useFormats } from "./format";
 import { bodyOf, kindOf } from "./payload";
-import { type Names, Value } from "./Said";
-import { changesOf } from "./versions";
+import { MemberValue, type SubjectNames } from "./Said";
+import { diffVersions } from "./versions";
 import "./changes.css";
 
 /** A route in one line, with the mode and times of each leg. */
@@ -21,28 +21,28 @@ function RouteText({ legs }: { legs: Leg[] }) {
   return <>{[legs[0] && f.town(legs[0].from), ...stops].join(" › ")}</>;
 }
 
-export function Changes(props: { previous: Payload; amendment: Payload; names: Names }) {
+export function AmendmentChanges(props: { previous: Payload; amendment: Payload; names: SubjectNames }) {
   const { t } = useTranslation();
   const kind = kindOf(props.amendment);
-  const shown = (name: string, value: JsonValue | undefined): ReactNode => {
+  const renderValue = (name: string, value: JsonValue | undefined): ReactNode => {
     if (value === undefined) return t("common.none");
     if (name === "legs") return <RouteText legs={value as unknown as Leg[]} />;
-    return <Value name={name} value={value} names={props.names} kind={kind} field={undefined} />;
+    return <MemberValue name={name} value={value} names={props.names} kind={kind} field={undefined} />;
   };
-  const changes = changesOf(props.previous, props.amendment).map(({ path, before, after }): [string, ReactNode] => {
+  const changes = diffVersions(props.previous, props.amendment).map(({ path, before, after }): [string, ReactNode] => {
     const name = path.at(-1) ?? "";
     return [
       t([`fields.${path.join(".")}`, `fields.${name}`]),
       <div key={name} className="sr-change">
-        {before !== undefined && <del>{shown(name, before)}</del>}
-        <ins>{shown(name, after)}</ins>
+        {before !== undefined && <del>{renderValue(name, before)}</del>}
+        <ins>{renderValue(name, after)}</ins>
       </div>,
     ];
   });
   const reason = bodyOf(props.amendment).reason as string | undefined;
   return (
     <div data-testid="changes">
-      <Facts of={[...changes, [t("fields.reason"), reason]]} />
+      <Facts items={[...changes, [t("fields.reason"), reason]]} />
     </div>
   );
 }

@@ -1,36 +1,36 @@
-// What a record says to some only: prices, amounts and words, as far as they are open to us.
+// Displays a record's private fields, such as prices, amounts and notes, as far as they are disclosed to us.
 
 import { useContext } from "react";
 import { useTranslation } from "react-i18next";
 import type { JsonValue, Payload, Prices, Row, TimelineEntry } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Facts } from "../components/Blocks";
-import { CreditReportView, isReport } from "./CreditReport";
-import { eachOf, type Priced, pricedBy } from "./form/prices";
+import { CreditReportView, isCreditReport } from "./CreditReport";
+import { type PricedOrderLine, pricedLines, unitPrice } from "./form/prices";
 import { useFormats } from "./format";
 import { type Body, bodyOf, kindOf } from "./payload";
-import { FormsContext, type Names, RecordName, SubjectLink, Value } from "./Said";
+import { FormsContext, MemberValue, RecordLink, SubjectLink, type SubjectNames } from "./Said";
 import { isShipmentPlan } from "./shipmentFields";
 
-/** The lines that prices are about, wherever the record has them. */
-function linesOf(body: Body): Priced[] {
-  if (Array.isArray(body.lines)) return pricedBy({ path: "prices", type: "prices" }, body);
+/** Finds the priced lines, wherever they are nested in the body. */
+function findPricedLines(body: Body): PricedOrderLine[] {
+  if (Array.isArray(body.lines)) return pricedLines({ path: "prices", type: "prices" }, body);
   const inner = Object.values(body).filter((value) => value && typeof value === "object" && !Array.isArray(value));
-  return inner.map((value) => linesOf(value as Body)).find((lines) => lines.length) ?? [];
+  return inner.map((value) => findPricedLines(value as Body)).find((lines) => lines.length) ?? [];
 }
 
-/** No validator has seen them: they are whatever their author has put there. */
+/** Validates the shape: no validator has checked private fields, so they are untrusted input. */
 function isPrices(value: unknown): value is Prices {
   const { currency, freight, lines } = (value ?? {}) as Partial<Prices>;
-  const named = typeof currency === "string" && /^[A-Z]{3}$/.test(currency);
-  return named && Array.isArray(lines) && [freight, ...lines].every(Number.isSafeInteger);
+  const validCurrency = typeof currency === "string" && /^[A-Z]{3}$/.test(currency);
+  return validCurrency && Array.isArray(lines) && [freight, ...lines].every(Number.isSafeInteger);
 }
 
-/** What is paid in all. */
-export const totalOf = (prices: Prices): number => prices.lines.reduce((sum, line) => sum + line, prices.freight);
+/** The total of all lines and the freight. */
+export const totalPrice = (prices: Prices): number => prices.lines.reduce((sum, line) => sum + line, prices.freight);
 
-/** Each line with what it costs, and the sum. */
-export function PriceTable(props: { prices: Prices; lines: Priced[]; names: Names }) {
+/** A table of line prices with the total. */
+export function PriceTable(props: { prices: Prices; lines: PricedOrderLine[]; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { currency, freight, lines } = props.prices;
@@ -40,7 +40,7 @@ export function PriceTable(props: { prices: Prices; lines: Priced[]; names: Name
       <tbody>
         {lines.map((amount, n) => {
           const line = props.lines[n];
-          const each = line && eachOf(amount, line, currency);
+          const price = line && unitPrice(amount, line, currency);
           return (
             <tr key={line?.key ?? n}>
               <th scope="row">
@@ -48,7 +48,7 @@ export function PriceTable(props: { prices: Prices; lines: Priced[]; names: Name
                 {line?.quantity && (
                   <small className="sr-soft sr-block">
                     {f.quantity(line.quantity)}
-                    {each && ` × ${f.digits(each)}`}
+                    {price && ` × ${f.digits(price)}`}
                   </small>
                 )}
               </th>
@@ -67,7 +67,7 @@ export function PriceTable(props: { prices: Prices; lines: Priced[]; names: Name
         <tr>
           <th scope="row">{t("forms.prices-sum")}</th>
           <td>
-            <strong>{money(totalOf(props.prices))}</strong>
+            <strong>{money(totalPrice(props.prices))}</strong>
           </td>
         </tr>
       </tfoot>
@@ -75,95 +75,102 @@ export function PriceTable(props: { prices: Prices; lines: Priced[]; names: Name
   );
 }
 
-/** The records whose private fields go along. What they say is shown where the ledger says that they belong. */
-function Enclosed(props: { of: object }) {
-  return Object.keys(props.of).map((record) => (
+/** Lists the records whose private fields are enclosed. Their values appear with the records they belong to. */
+function EnclosedRecords(props: { enclosed: object }) {
+  return Object.keys(props.enclosed).map((record) => (
     <div key={record}>
-      <RecordName id={record} />
+      <RecordLink id={record} />
     </div>
   ));
 }
 
 /** The keys of a field's label, the most specific first. */
-const labelsOf = (kind: string, name: string): string[] => [
+const labelKeys = (kind: string, name: string): string[] => [
   `fields.${kind}.${name}`,
   ...(isShipmentPlan(kind) ? [`fields.imported.${name}`] : []),
   `fields.${name}`,
 ];
 
-/** An import stores these numbers as decimal text, a weight in kilograms. */
-const DECIMALS = ["weight", "volume", "quantity", "freight"];
+/** Imported fields stored as decimal text; the weight is in kilograms. */
+const DECIMAL_FIELDS = ["weight", "volume", "quantity", "freight"];
 
-function One(props: { name: string; value: unknown; payload: Payload; names: Names }) {
+function PrivateFieldValue(props: { name: string; value: unknown; payload: Payload; names: SubjectNames }) {
   const f = useFormats();
   const { name, value, payload, names } = props;
   const kind = kindOf(payload);
   const form = useContext(FormsContext).find((one) => one.kind === kind);
   const body = bodyOf(payload);
-  if (name === "enclosed") return <Enclosed of={value as object} />;
-  if (isPrices(value)) return <PriceTable prices={value} lines={linesOf(body)} names={names} />;
-  if (isReport(value)) return <CreditReportView report={value} />;
-  const decimal = isShipmentPlan(kind) && DECIMALS.includes(name) && /^(-?\d+)(?:\.(\d+))?$/.exec(String(value));
+  if (name === "enclosed") return <EnclosedRecords enclosed={value as object} />;
+  if (isPrices(value)) return <PriceTable prices={value} lines={findPricedLines(body)} names={names} />;
+  if (isCreditReport(value)) return <CreditReportView report={value} />;
+  const decimal = isShipmentPlan(kind) && DECIMAL_FIELDS.includes(name) && /^(-?\d+)(?:\.(\d+))?$/.exec(String(value));
   if (decimal) {
-    const [, whole = "", part = ""] = decimal;
-    const digits = f.digits({ value: Number(whole + part), scale: part.length });
+    const [, whole = "", fraction = ""] = decimal;
+    const digits = f.digits({ value: Number(whole + fraction), scale: fraction.length });
     return <span className="sr-num">{name === "weight" ? `${digits} kg` : digits}</span>;
   }
   const field = form?.private?.find((one) => one.path === name);
-  return <Value name={name} value={value as JsonValue} names={names} kind={kind} field={field} of={body} />;
+  return <MemberValue name={name} value={value as JsonValue} names={names} kind={kind} field={field} of={body} />;
 }
 
-/** Private fields by their names. */
-export function ConfidedFacts(props: { payload: Payload; fields: Record<string, unknown>; names: Names }) {
+/** Lists private fields with their labels. */
+export function PrivateFieldList(props: { payload: Payload; fields: Record<string, unknown>; names: SubjectNames }) {
   const { t } = useTranslation();
   const kind = kindOf(props.payload);
-  const own = useContext(FormsContext).find((one) => one.kind === kind)?.private;
+  const privateFields = useContext(FormsContext).find((one) => one.kind === kind)?.private;
   const entries = Object.entries(props.fields).map(([name, value]): [string, React.ReactNode] => [
-    t(own?.find((one) => one.path === name)?.label ?? labelsOf(kind, name), name),
-    <One key={name} {...props} name={name} value={value} />,
+    t(privateFields?.find((one) => one.path === name)?.label ?? labelKeys(kind, name), name),
+    <PrivateFieldValue key={name} {...props} name={name} value={value} />,
   ]);
-  return <Facts of={entries} />;
+  return <Facts items={entries} />;
 }
 
-/** Members by which a record takes over what another one says to some only. */
-const TAKEN = ["prices", "amount", "quotation"];
+/** Members through which a record adopts another record's private fields. */
+const ADOPTING_MEMBERS = ["prices", "amount", "quotation"];
 
-interface Sealed {
-  /** The record that said it, and what of it is open to us. */
+interface AdoptedFields {
+  /** The record that holds the adopted fields, and those disclosed to us. */
   payload: Payload;
   fields: Record<string, unknown>;
-  names: Names;
+  names: SubjectNames;
 }
 
-/** What an answer takes over stands in it as a seal: whoever signs reads what that is. */
-export function useSealed(props: { payload: Payload; written: Row[]; names: Names }): Sealed | null {
+/** Resolves the commitments in an answer to the private fields they bind, so that the signer can read them. */
+export function useAdoptedFields(props: {
+  payload: Payload;
+  written: Row[];
+  names: SubjectNames;
+}): AdoptedFields | null {
   const body = bodyOf(props.payload);
-  // Who agrees to a change agrees to its prices.
-  const names = typeof body.agreed === "object" ? [...TAKEN, "offer"] : TAKEN;
-  const taken = names.filter((name) => typeof body[name] === "string");
+  // Agreeing to a change also accepts its prices.
+  const names = typeof body.agreed === "object" ? [...ADOPTING_MEMBERS, "offer"] : ADOPTING_MEMBERS;
+  const adopting = names.filter((name) => typeof body[name] === "string");
   const about = ["invoice", "order"].flatMap((type) => props.written.filter((row) => row.type === type))[0]?.subject;
-  const opened = useCall({ call: "open", subject: about ?? "" }, { enabled: taken.length > 0 && about !== undefined });
-  const isMeant = (entry: TimelineEntry) =>
-    taken.some((name) => entry.id === body[name] || entry.committed?.[name] === body[name]);
-  const entry = opened.data?.timeline.find(isMeant);
+  const opened = useCall(
+    { call: "open", subject: about ?? "" },
+    { enabled: adopting.length > 0 && about !== undefined },
+  );
+  const isReferenced = (entry: TimelineEntry) =>
+    adopting.some((name) => entry.id === body[name] || entry.committed?.[name] === body[name]);
+  const entry = opened.data?.timeline.find(isReferenced);
   const fields = Object.fromEntries(Object.entries(entry?.private ?? {}).filter(([name]) => !name.endsWith("note")));
   if (!entry || !Object.keys(fields).length) return null;
   return { payload: entry.payload, fields, names: { ...opened.data?.names, ...props.names } };
 }
 
-/** Of a record on a time line: what is open to us, and that there is more. */
-export function Confided(props: { entry: TimelineEntry; names: Names }) {
+/** Shows a timeline record's disclosed private fields and names the undisclosed ones. */
+export function PrivateFields(props: { entry: TimelineEntry; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { entry } = props;
-  const { payload, private: open = {}, private_closed: closed = [] } = entry;
-  if (!Object.keys(open).length && !closed.length) return null;
+  const { payload, private: disclosed = {}, private_closed: undisclosed = [] } = entry;
+  if (!Object.keys(disclosed).length && !undisclosed.length) return null;
   const kind = kindOf(payload);
-  const names = closed.map((name) => t(labelsOf(kind, name), name));
+  const names = undisclosed.map((name) => t(labelKeys(kind, name), name));
   return (
     <section className="sr-confided" aria-label={t("records.private")} data-testid="confided">
       <p className="sr-soft sr-tight">{t("records.private")}</p>
-      <ConfidedFacts payload={payload} fields={open} names={props.names} />
+      <PrivateFieldList payload={payload} fields={disclosed} names={props.names} />
       {names.length > 0 && (
         <p className="sr-soft sr-tight" data-testid="confided-closed">
           {t("records.private-closed", { what: f.list(names), name: f.local(entry.party_name) })}

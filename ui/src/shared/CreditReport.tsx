@@ -1,4 +1,4 @@
-// A credit report: what a firm is worth in each of its roles, with the reasons whose points add up, each opening to its records.
+// Displays a credit report: the company's score in each role, broken down into factors that expand to their records.
 
 import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
@@ -8,14 +8,14 @@ import { useCall } from "../api/hooks";
 import { Facts } from "../components/Blocks";
 import { useFormats } from "./format";
 import { kindOf } from "./payload";
-import { recordPage, subjectPage } from "./route";
+import { recordUrl, subjectUrl } from "./route";
 
-const MOST = 1_000;
-/** Records shown at once. */
-const FIRST = 10;
+const MAX_SCORE = 1_000;
+/** The number of records shown initially. */
+const INITIAL_RECORDS = 10;
 
-/** Where what a record says can be put right: by who said it, or by disputing it. */
-const HOMES: Record<string, string[]> = {
+/** Per system, the subject types on whose page a record can be corrected by its author or disputed. */
+const DISPUTE_SUBJECT_TYPES: Record<string, string[]> = {
   contracts: ["contract"],
   credit: ["finance", "guarantee"],
   customs: ["filing"],
@@ -23,9 +23,9 @@ const HOMES: Record<string, string[]> = {
   marketplace: ["invoice", "order"],
 };
 
-function homeOf(record: RecordDetail): string | undefined {
-  const homes = HOMES[kindOf(record.entry.payload).split(".")[0] ?? ""] ?? [];
-  return homes.flatMap((type) => record.subjects.filter((row) => row.type === type))[0]?.subject;
+function disputeSubject(record: RecordDetail): string | undefined {
+  const types = DISPUTE_SUBJECT_TYPES[kindOf(record.entry.payload).split(".")[0] ?? ""] ?? [];
+  return types.flatMap((type) => record.subjects.filter((row) => row.type === type))[0]?.subject;
 }
 
 function RecordLine(props: { id: string; own: boolean }) {
@@ -33,15 +33,15 @@ function RecordLine(props: { id: string; own: boolean }) {
   const f = useFormats();
   const record = useCall({ call: "record", id: props.id });
   const entry = record.data?.entry;
-  const home = record.data && homeOf(record.data);
-  const told = entry && [t(`kinds.${kindOf(entry.payload)}`), f.local(entry.party_name), f.day(entry.witnessed)];
+  const subject = record.data && disputeSubject(record.data);
+  const labelParts = entry && [t(`kinds.${kindOf(entry.payload)}`), f.local(entry.party_name), f.day(entry.witnessed)];
   return (
     <li>
-      <a className="sr-link" href={recordPage(props.id)} title={props.id}>
-        {told ? told.filter(Boolean).join(" · ") : <span className="sr-mono">{props.id.slice(0, 16)}</span>}
+      <a className="sr-link" href={recordUrl(props.id)} title={props.id}>
+        {labelParts ? labelParts.filter(Boolean).join(" · ") : <span className="sr-mono">{props.id.slice(0, 16)}</span>}
       </a>
-      {props.own && home && (
-        <a className="sr-link" href={subjectPage(home)} data-testid="dispute">
+      {props.own && subject && (
+        <a className="sr-link" href={subjectUrl(subject)} data-testid="dispute">
           {t("report.dispute")}
         </a>
       )}
@@ -49,20 +49,20 @@ function RecordLine(props: { id: string; own: boolean }) {
   );
 }
 
-function Records(props: { of: string[]; own: boolean }) {
+function FactorRecords(props: { ids: string[]; own: boolean }) {
   const { t } = useTranslation();
-  const [most, setMost] = useState(FIRST);
-  const more = props.of.length - most;
+  const [limit, setLimit] = useState(INITIAL_RECORDS);
+  const more = props.ids.length - limit;
   return (
     <div className="sr-part-records">
       {props.own && <p className="sr-soft">{t("report.dispute-why")}</p>}
       <ul className="sr-plain">
-        {props.of.slice(0, most).map((id) => (
+        {props.ids.slice(0, limit).map((id) => (
           <RecordLine key={id} id={id} own={props.own} />
         ))}
       </ul>
       {more > 0 && (
-        <button type="button" className="sr-unfold" onClick={() => setMost(most + 5 * FIRST)}>
+        <button type="button" className="sr-unfold" onClick={() => setLimit(limit + 5 * INITIAL_RECORDS)}>
           {t("report.more", { count: more })}
         </button>
       )}
@@ -70,26 +70,26 @@ function Records(props: { of: string[]; own: boolean }) {
   );
 }
 
-/** A reason: its bar begins where the one before ends. */
-function Part(props: { part: CreditPart; before: number; own: boolean }) {
+/** One score factor as a waterfall bar that starts where the previous one ends. */
+function ScoreFactor(props: { part: CreditPart; offset: number; own: boolean }) {
   const f = useFormats();
   const [open, setOpen] = useState(false);
-  const { part, before } = props;
-  const able = part.records.length > 0;
+  const { part, offset } = props;
+  const expandable = part.records.length > 0;
   const size = Math.abs(part.points);
   const line = (
     <>
       <span className="sr-part-why">
         {f.local(part.reason)}
-        {able && <IconChevronDown size={13} aria-hidden="true" />}
+        {expandable && <IconChevronDown size={13} aria-hidden="true" />}
       </span>
       <strong className="sr-num">
         {part.points < 0 ? "−" : size > 0 && "+"}
         {f.number(size)}
       </strong>
-      <svg viewBox={`0 0 ${MOST} 8`} preserveAspectRatio="none" aria-hidden="true">
+      <svg viewBox={`0 0 ${MAX_SCORE} 8`} preserveAspectRatio="none" aria-hidden="true">
         <rect
-          x={Math.min(before, before + part.points)}
+          x={Math.min(offset, offset + part.points)}
           width={size}
           height="8"
           className={part.points < 0 ? "sr-part-less" : "sr-part-more"}
@@ -99,36 +99,36 @@ function Part(props: { part: CreditPart; before: number; own: boolean }) {
   );
   return (
     <li className="sr-part">
-      {able ? (
+      {expandable ? (
         <button type="button" aria-expanded={open} onClick={() => setOpen(!open)}>
           {line}
         </button>
       ) : (
         <div>{line}</div>
       )}
-      {open && <Records of={part.records} own={props.own} />}
+      {open && <FactorRecords ids={part.records} own={props.own} />}
     </li>
   );
 }
 
-function Numbers(props: { of: CreditFacts }) {
+function CreditStatistics(props: { facts: CreditFacts }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { in_time, ...counts } = props.of;
+  const { in_time, ...counts } = props.facts;
   const names = ["orders", "open", "settled", "partners", "late", "made_good", "held", "disputed"] as const;
-  const told = names.filter((name) => name === "orders" || counts[name] > 0);
-  const facts = told.map((name): [string, string] => [t(`report.facts.${name}`), f.number(counts[name])]);
-  return <Facts of={[...facts, [t("report.facts.in_time"), in_time === null ? null : f.share(in_time)]]} />;
+  const shownNames = names.filter((name) => name === "orders" || counts[name] > 0);
+  const facts = shownNames.map((name): [string, string] => [t(`report.facts.${name}`), f.number(counts[name])]);
+  return <Facts items={[...facts, [t("report.facts.in_time"), in_time === null ? null : f.share(in_time)]]} />;
 }
 
-function Role(props: { name: "merchant" | "buyer"; role: CreditRole; own: boolean }) {
+function RoleScore(props: { name: "merchant" | "buyer"; role: CreditRole; own: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { score, facts } = props.role;
-  let before = 0;
+  let offset = 0;
   const parts = score.parts.map((part, n) => {
-    const row = <Part key={n} part={part} before={before} own={props.own} />;
-    before += part.points;
+    const row = <ScoreFactor key={n} part={part} offset={offset} own={props.own} />;
+    offset += part.points;
     return row;
   });
   return (
@@ -136,10 +136,10 @@ function Role(props: { name: "merchant" | "buyer"; role: CreditRole; own: boolea
       <p className="sr-tight">{t(`report.${props.name}`)}</p>
       <p className="sr-score-points">
         <strong>{f.number(score.score)}</strong>{" "}
-        <span className="sr-soft">{t("report.of", { most: f.number(MOST) })}</span>
+        <span className="sr-soft">{t("report.of", { most: f.number(MAX_SCORE) })}</span>
       </p>
       <ol className="sr-plain">{parts}</ol>
-      <Numbers of={facts} />
+      <CreditStatistics facts={facts} />
       {score.faults > 0 && score.score === score.parts[0]?.points && (
         <p className="sr-soft">{t("report.least", { least: f.number(score.score) })}</p>
       )}
@@ -147,7 +147,7 @@ function Role(props: { name: "merchant" | "buyer"; role: CreditRole; own: boolea
   );
 }
 
-/** `own`: it is ours, and what is wrong in it can be disputed. */
+/** With `own`, the report is ours and its records can be disputed. */
 export function CreditReportView(props: { report: CreditReport; own?: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
@@ -155,8 +155,8 @@ export function CreditReportView(props: { report: CreditReport; own?: boolean })
   return (
     <div className="sr-report" data-testid="credit-report">
       <div className="sr-scores">
-        <Role name="merchant" role={report.merchant} own={own} />
-        <Role name="buyer" role={report.buyer} own={own} />
+        <RoleScore name="merchant" role={report.merchant} own={own} />
+        <RoleScore name="buyer" role={report.buyer} own={own} />
       </div>
       <p className="sr-soft">
         {f.text([
@@ -169,5 +169,5 @@ export function CreditReportView(props: { report: CreditReport; own?: boolean })
 }
 
 /** Whether a private field is a credit report. */
-export const isReport = (value: unknown): value is CreditReport =>
+export const isCreditReport = (value: unknown): value is CreditReport =>
   typeof value === "object" && value !== null && "merchant" in value && "buyer" in value;

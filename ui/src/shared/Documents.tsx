@@ -1,98 +1,98 @@
-// The documents that records name: what they are, who can read them, how much of them is here, and a file of one's own.
+// Lists the documents attached to records, with their readers, transfer status and a button to save a copy.
 
 import { Button, Progress, TextInput } from "@mantine/core";
 import { IconDownload, IconFile, IconFileTypePdf, IconPhoto } from "@tabler/icons-react";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../api/errors";
-import type { Call, DocumentLine, EnclosedDocument, UserError } from "../api/generated";
-import { useAsk } from "../api/hooks";
+import { errorMessage } from "../api/errors";
+import type { Call, DocumentLine, ReviewDocument, UserError } from "../api/generated";
+import { useCallMutation } from "../api/hooks";
 import { useFormats } from "./format";
-import { recordPage } from "./route";
+import { recordUrl } from "./route";
 
-type Save = Extract<Call, { call: "document-save" }>;
+type SaveDocumentCall = Extract<Call, { call: "document-save" }>;
 
-/** The sign of what a file is. */
-export function FileMark(props: { type: string }) {
-  const Mark =
+/** The icon for a media type. */
+export function FileTypeIcon(props: { type: string }) {
+  const TypeIcon =
     props.type === "application/pdf" ? IconFileTypePdf : props.type.startsWith("image/") ? IconPhoto : IconFile;
-  return <Mark size={18} stroke={1.5} aria-hidden="true" />;
+  return <TypeIcon size={18} stroke={1.5} aria-hidden="true" />;
 }
 
-/** Names of firms, joined as the language does. */
-function useNames() {
+/** Joins company names as a list in the user's language. */
+function useJoinNames() {
   const f = useFormats();
   return (names: DocumentLine["readers"]) =>
     new Intl.ListFormat(f.language, { type: "conjunction" }).format(names.map((name) => f.local(name)).filter(Boolean));
 }
 
-/** Why it did not come, or is not believed, in words: what a desktop said, or what we found. */
-function useWhy() {
+/** Translates why a transfer failed or was rejected, whether the peer or our own check reported it. */
+function useTransferErrorText() {
   const { t } = useTranslation();
   return (error: UserError) => {
-    const words = [`errors.${error.code}`, `refusals.${error.code}`, "errors.other"];
-    return t(words, { ...error.values, code: error.code });
+    const keys = [`errors.${error.code}`, `refusals.${error.code}`, "errors.other"];
+    return t(keys, { ...error.values, code: error.code });
   };
 }
 
-/** Where a document of ours is by now. */
-function Sent(props: { of: DocumentLine }) {
+/** The delivery status of a document we sent. */
+function DeliveryProgress(props: { doc: DocumentLine }) {
   const { t } = useTranslation();
-  const names = useNames();
-  const why = useWhy();
-  const { of } = props;
+  const joinNames = useJoinNames();
+  const errorText = useTransferErrorText();
+  const { doc } = props;
   return (
     <>
-      {of.fetched_by.length > 0 && (
-        <p className="sr-tight">{t("documents.fetched", { names: names(of.fetched_by) })}</p>
+      {doc.fetched_by.length > 0 && (
+        <p className="sr-tight">{t("documents.fetched", { names: joinNames(doc.fetched_by) })}</p>
       )}
-      {of.shown_to.length > 0 && (
-        <p className="sr-tight sr-soft">{t("documents.shown", { names: names(of.shown_to) })}</p>
+      {doc.shown_to.length > 0 && (
+        <p className="sr-tight sr-soft">{t("documents.shown", { names: joinNames(doc.shown_to) })}</p>
       )}
-      {of.fetched_by.length + of.shown_to.length === 0 && !of.refused && (
+      {doc.fetched_by.length + doc.shown_to.length === 0 && !doc.refused && (
         <p className="sr-tight sr-soft">{t("documents.unsent")}</p>
       )}
-      {of.refused && <p className="sr-warn">{t("documents.refused", { why: why(of.refused) })}</p>}
+      {doc.refused && <p className="sr-warn">{t("documents.refused", { why: errorText(doc.refused) })}</p>}
     </>
   );
 }
 
-/** How much of a document of theirs is here. */
-function Coming(props: { of: DocumentLine }) {
+/** The download progress of a peer's document. */
+function DownloadProgress(props: { doc: DocumentLine }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const why = useWhy();
-  const { of } = props;
-  const words =
-    of.standing === "coming"
-      ? t("documents.coming", { have: f.bytes(of.have), of: f.bytes(of.of) })
+  const errorText = useTransferErrorText();
+  const { doc } = props;
+  const statusText =
+    doc.standing === "coming"
+      ? t("documents.coming", { have: f.bytes(doc.have), of: f.bytes(doc.of) })
       : t("documents.awaited");
   return (
     <>
       <div className="sr-doc-progress">
         <Progress.Root>
           <Progress.Section
-            value={of.of ? (of.have / of.of) * 100 : 0}
-            aria-label={t("documents.progress", { name: of.name })}
+            value={doc.of ? (doc.have / doc.of) * 100 : 0}
+            aria-label={t("documents.progress", { name: doc.name })}
           />
         </Progress.Root>
-        <span className="sr-soft">{words}</span>
+        <span className="sr-soft">{statusText}</span>
       </div>
-      {of.failed && <p className="sr-warn sr-tight">{t("documents.failed", { why: why(of.failed) })}</p>}
+      {doc.failed && <p className="sr-warn sr-tight">{t("documents.failed", { why: errorText(doc.failed) })}</p>}
     </>
   );
 }
 
-/** Opens it and writes it where the user says. */
-function SaveAs(props: { of: DocumentLine }) {
+/** Decrypts the document and saves it to a path the user chooses. */
+function SaveAs(props: { doc: DocumentLine }) {
   const { t } = useTranslation();
-  const { of } = props;
+  const { doc } = props;
   const [open, setOpen] = useState(false);
   const [to, setTo] = useState("");
-  const ask = useAsk<Save>(() => setOpen(false));
+  const mutation = useCallMutation<SaveDocumentCall>(() => setOpen(false));
   const save = (event: FormEvent) => {
     event.preventDefault();
-    ask.mutate({ call: "document-save", record: of.record, place: of.place, to: to.trim() || null });
+    mutation.mutate({ call: "document-save", record: doc.record, place: doc.place, to: to.trim() || null });
   };
   if (!open) {
     return (
@@ -101,18 +101,18 @@ function SaveAs(props: { of: DocumentLine }) {
           size="compact-sm"
           variant="default"
           leftSection={<IconDownload size={14} />}
-          aria-label={t("documents.save-name", { name: of.name })}
+          aria-label={t("documents.save-name", { name: doc.name })}
           onClick={() => {
-            ask.reset();
+            mutation.reset();
             setOpen(true);
           }}
-          data-testid={`document-save-${of.place}`}
+          data-testid={`document-save-${doc.place}`}
         >
           {t("documents.save")}
         </Button>
-        {ask.isSuccess && (
+        {mutation.isSuccess && (
           <span className="sr-doc-saved" role="status" data-testid="document-saved">
-            {t("documents.saved", { path: ask.data.path ?? ask.data.name })}
+            {t("documents.saved", { path: mutation.data.path ?? mutation.data.name })}
           </span>
         )}
       </div>
@@ -124,7 +124,7 @@ function SaveAs(props: { of: DocumentLine }) {
         label={t("documents.save-to")}
         value={to}
         onChange={(event) => setTo(event.currentTarget.value)}
-        error={ask.isError ? wordError(t, ask.error) : undefined}
+        error={mutation.isError ? errorMessage(t, mutation.error) : undefined}
         autoComplete="off"
         spellCheck={false}
         autoFocus
@@ -136,7 +136,7 @@ function SaveAs(props: { of: DocumentLine }) {
         data-testid="document-to"
       />
       <div className="sr-actions">
-        <Button type="submit" size="compact-sm" loading={ask.isPending} data-testid="document-save-do">
+        <Button type="submit" size="compact-sm" loading={mutation.isPending} data-testid="document-save-do">
           {t("documents.save-do")}
         </Button>
         <Button size="compact-sm" variant="default" onClick={() => setOpen(false)}>
@@ -147,69 +147,69 @@ function SaveAs(props: { of: DocumentLine }) {
   );
 }
 
-/** Its name, what it is and how large. */
-function Named(props: { of: Pick<EnclosedDocument, "name" | "media_type" | "size"> }) {
+/** A document's icon, name and size. */
+function DocumentName(props: { doc: Pick<ReviewDocument, "name" | "media_type" | "size"> }) {
   const f = useFormats();
-  const { of } = props;
+  const { doc } = props;
   return (
     <span className="sr-doc-name">
-      <FileMark type={of.media_type} />
-      <strong>{of.name}</strong>
-      <small className="sr-soft" title={of.media_type}>
-        {f.bytes(of.size)}
+      <FileTypeIcon type={doc.media_type} />
+      <strong>{doc.name}</strong>
+      <small className="sr-soft" title={doc.media_type}>
+        {f.bytes(doc.size)}
       </small>
     </span>
   );
 }
 
-function Line(props: { of: DocumentLine; linked?: boolean }) {
+function DocumentItem(props: { doc: DocumentLine; linked?: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const names = useNames();
-  const { of } = props;
+  const joinNames = useJoinNames();
+  const { doc } = props;
   return (
-    <li className="sr-doc" data-testid={`document-${of.place}`}>
-      <Named of={of} />
+    <li className="sr-doc" data-testid={`document-${doc.place}`}>
+      <DocumentName doc={doc} />
       <p className="sr-soft sr-tight">
-        {of.mine ? t("documents.ours") : t("documents.from", { name: f.local(of.author) })}
+        {doc.mine ? t("documents.ours") : t("documents.from", { name: f.local(doc.author) })}
         {" · "}
-        {t("documents.readers", { names: names(of.readers) })}
+        {t("documents.readers", { names: joinNames(doc.readers) })}
         {props.linked && (
           <>
             {" · "}
-            <a className="sr-link" href={recordPage(of.record)}>
+            <a className="sr-link" href={recordUrl(doc.record)}>
               {t("documents.record")}
             </a>
           </>
         )}
       </p>
-      {of.mine ? <Sent of={of} /> : of.standing !== "here" && <Coming of={of} />}
-      {of.standing === "here" && <SaveAs of={of} />}
+      {doc.mine ? <DeliveryProgress doc={doc} /> : doc.standing !== "here" && <DownloadProgress doc={doc} />}
+      {doc.standing === "here" && <SaveAs doc={doc} />}
     </li>
   );
 }
 
-/** Documents one under the other; `linked`: each leads to the record that names it. */
-export function Documents(props: { of: DocumentLine[]; linked?: boolean }) {
+/** A list of documents. With `linked`, each links to the record that references it. */
+export function DocumentList(props: { documents: DocumentLine[]; linked?: boolean }) {
   return (
     <ul className="sr-plain sr-docs">
-      {props.of.map((line) => (
-        <Line key={`${line.record} ${line.place}`} of={line} linked={props.linked} />
+      {props.documents.map((line) => (
+        <DocumentItem key={`${line.record} ${line.place}`} doc={line} linked={props.linked} />
       ))}
     </ul>
   );
 }
 
-/** Documents that a record will name, before it is signed. */
-export function Enclosed(props: { of: EnclosedDocument[] }) {
+/** The documents attached to a record that is not signed yet. */
+export function AttachmentPreview(props: { documents: ReviewDocument[] }) {
   const { t } = useTranslation();
-  const names = useNames();
+  const joinNames = useJoinNames();
   return (
     <ul className="sr-plain sr-docs" data-testid="review-documents">
-      {props.of.map((document, n) => (
+      {props.documents.map((document, n) => (
         <li key={n} className="sr-doc">
-          <Named of={document} />
-          <p className="sr-soft sr-tight">{t("documents.readers", { names: names(document.readers) })}</p>
+          <DocumentName doc={document} />
+          <p className="sr-soft sr-tight">{t("documents.readers", { names: joinNames(document.readers) })}</p>
         </li>
       ))}
     </ul>

@@ -1,4 +1,4 @@
-// The pencil in a row of a list: straight to the form that edits it, and back to the list.
+// The edit button of a list row. It opens the amendment form, which returns to the list.
 
 import { ActionIcon } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
@@ -8,7 +8,7 @@ import type { Row } from "../api/generated";
 import { openEdit } from "./form/open";
 import { useSession } from "./session";
 
-const KINDS: Record<string, string> = {
+const AMENDMENT_KINDS: Record<string, string> = {
   product: "supply-chain.product-amended",
   partner: "parties.partner-amended",
   shipment: "logistics.shipment-amended",
@@ -17,7 +17,7 @@ const KINDS: Record<string, string> = {
 export function EditButton({ row }: { row: Row }) {
   const { t } = useTranslation();
   const { party, locked } = useSession();
-  const kind = KINDS[row.type];
+  const kind = AMENDMENT_KINDS[row.type];
   if (!kind || locked || !row.subject.startsWith(`${row.type}:${party}:`)) return null;
   const edit = (event: MouseEvent) => {
     event.stopPropagation();
@@ -29,7 +29,7 @@ export function EditButton({ row }: { row: Row }) {
         variant="subtle"
         color="gray"
         size={24}
-        // The keyboard moves by rows, and finds the same action beside the list.
+        // Keyboard users move by row and find the same action in the detail panel.
         tabIndex={-1}
         aria-label={t(`actions.${kind}`)}
         title={t(`actions.${kind}`)}

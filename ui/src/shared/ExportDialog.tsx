@@ -1,46 +1,46 @@
-// The one step before a file is saved: what its reader will learn, and how evidence is opened.
+// Confirmation dialog before an export: shows what the file discloses and how evidence is opened.
 
 import { Button, Modal } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { DisclosedFirm, DisclosedGroup, Disclosure } from "../api/generated";
-import { Facts, PLAIN_HEAD, Section } from "../components/Blocks";
-import { isRead, useFormats } from "./format";
-import { Problem } from "./Problem";
+import { DIALOG_HEADER_ATTRIBUTES, Facts, Section } from "../components/Blocks";
+import { isReadableNumber, useFormats } from "./format";
+import { ErrorBanner } from "./Problem";
 import { type ExportCall, type ExportState, useExport } from "./useExport";
 
 /** These types come first. */
-const ORDER = ["product", "lot", "item", "shipment", "order", "invoice"];
-/** Their numbers mean nothing to a person, so they are counted. */
-const COUNTED = ["event", "review", "credit"];
+const TYPE_ORDER = ["product", "lot", "item", "shipment", "order", "invoice"];
+/** Types whose numbers are not meaningful to users, so only a count is shown. */
+const COUNT_ONLY_TYPES = ["event", "review", "credit"];
 
-const rank = ({ type }: DisclosedGroup) => (ORDER.includes(type) ? ORDER.indexOf(type) : ORDER.length);
-const howNamed = (firm: DisclosedFirm) => (firm.address ? "address" : firm.named ? "name" : "identifier");
-const holdsEvidence = (call: ExportCall) => (call.call === "paper" ? call.evidence : call.as.endsWith("evidence"));
+const rank = ({ type }: DisclosedGroup) => (TYPE_ORDER.includes(type) ? TYPE_ORDER.indexOf(type) : TYPE_ORDER.length);
+const disclosureLevel = (firm: DisclosedFirm) => (firm.address ? "address" : firm.named ? "name" : "identifier");
+const containsEvidence = (call: ExportCall) => (call.call === "paper" ? call.evidence : call.as.endsWith("evidence"));
 
-function Revealed(props: { of: Disclosure }) {
+function DisclosureSummary(props: { disclosure: Disclosure }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { firms, groups, prices, confidential } = props.of;
+  const { firms, groups, prices, confidential } = props.disclosure;
   const listed = (texts: string[], count: number) =>
     texts.length
       ? f.list(count > texts.length ? [...texts, t("exports.more", { n: count - texts.length })] : texts)
       : count;
-  const firmFacts = ["address", "name", "identifier"].map((how): [string, ReactNode] => {
-    const these = firms.filter((firm) => howNamed(firm) === how);
-    const names = these.map((firm) => f.local(firm.name)).filter(Boolean);
-    return [t(`exports.firms-${how}`), these.length > 0 && listed(names, these.length)];
+  const firmFacts = ["address", "name", "identifier"].map((level): [string, ReactNode] => {
+    const matching = firms.filter((firm) => disclosureLevel(firm) === level);
+    const names = matching.map((firm) => f.local(firm.name)).filter(Boolean);
+    return [t(`exports.firms-${level}`), matching.length > 0 && listed(names, matching.length)];
   });
   const groupFacts = [...groups]
     .sort((a, b) => rank(a) - rank(b))
     .map(({ type, count, first }): [string, ReactNode] => {
-      const readable = COUNTED.includes(type) ? [] : first.filter((one) => isRead(one.number));
+      const readable = COUNT_ONLY_TYPES.includes(type) ? [] : first.filter((one) => isReadableNumber(one.number));
       const texts = readable.map((one) => `${one.number} ${f.local(one.name)}`.trim());
       return [t(`types.${type}`, type), listed(texts, count)];
     });
   return (
     <Facts
-      of={[
+      items={[
         ...firmFacts,
         ...groupFacts,
         [t("exports.prices"), <strong key="prices">{t(prices ? "exports.included" : "exports.left-out")}</strong>],
@@ -50,29 +50,35 @@ function Revealed(props: { of: Disclosure }) {
   );
 }
 
-/** The reader needs no program: the page and the anchor can be saved right here. */
+/** Explains that the recipient needs no installed program, and offers the verifier page and the anchor for saving. */
 function HowToOpen() {
   const { t } = useTranslation();
-  const extra = useExport();
+  const exporter = useExport();
   return (
     <Section title={t("exports.how")} id="export-how">
       <p className="sr-tight">{t("exports.how-page")}</p>
       <p className="sr-soft sr-tight">{t("exports.how-anchor")}</p>
       <div className="sr-actions sr-above">
-        {["verifier", "anchor"].map((as) => (
-          <Button key={as} size="sm" variant="default" onClick={() => extra.run(as)} data-testid={`export-save-${as}`}>
-            {t(`exports.save-${as}`)}
+        {["verifier", "anchor"].map((format) => (
+          <Button
+            key={format}
+            size="sm"
+            variant="default"
+            onClick={() => exporter.run(format)}
+            data-testid={`export-save-${format}`}
+          >
+            {t(`exports.save-${format}`)}
           </Button>
         ))}
-        <ExportResult of={extra} id="export-extra-saved" />
+        <ExportResult exporter={exporter} id="export-extra-saved" />
       </div>
     </Section>
   );
 }
 
-export function ExportDialog(props: { of: ExportState }) {
+export function ExportDialog(props: { exporter: ExportState }) {
   const { t } = useTranslation();
-  const { unconfirmed, confirm, reset } = props.of;
+  const { unconfirmed, confirm, reset } = props.exporter;
   if (!unconfirmed) return null;
   return (
     <Modal
@@ -81,10 +87,10 @@ export function ExportDialog(props: { of: ExportState }) {
       title={t("exports.reveals")}
       size="lg"
       closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={PLAIN_HEAD}
+      attributes={DIALOG_HEADER_ATTRIBUTES}
     >
       <div className="sr-stack" data-testid="export-dialog">
-        <Revealed of={unconfirmed.disclosure} />
+        <DisclosureSummary disclosure={unconfirmed.disclosure} />
         <div className="sr-actions">
           <Button onClick={confirm} data-autofocus data-testid="export-confirm">
             {t("exports.confirm")}
@@ -93,25 +99,25 @@ export function ExportDialog(props: { of: ExportState }) {
             {t("exports.cancel")}
           </Button>
         </div>
-        {holdsEvidence(unconfirmed.call) && <HowToOpen />}
+        {containsEvidence(unconfirmed.call) && <HowToOpen />}
       </div>
     </Modal>
   );
 }
 
-/** Everything that follows a request for a file: the confirmation, then its name or what went wrong. */
-export function ExportResult(props: { of: ExportState; id?: string }) {
+/** Renders the outcome of an export request: the confirmation dialog, then the file name or the error. */
+export function ExportResult(props: { exporter: ExportState; id?: string }) {
   const { t } = useTranslation();
-  const { saved, error } = props.of;
+  const { saved, error } = props.exporter;
   return (
     <>
-      <ExportDialog of={props.of} />
+      <ExportDialog exporter={props.exporter} />
       {saved && (
         <span role="status" className="sr-soft" data-testid={props.id ?? "exported"}>
           {t("common.saved-as", { name: saved })}
         </span>
       )}
-      {error && <Problem error={error} />}
+      {error && <ErrorBanner error={error} />}
     </>
   );
 }

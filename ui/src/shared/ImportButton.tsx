@@ -1,19 +1,21 @@
+// The button that opens the import page.
+
 import { Button } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
-import { to } from "./route";
+import { routeUrl } from "./route";
 
-/** Leads to the import of a file; what it holds is recognised there. */
-export function ImportButton(props: { words: string; id?: string }) {
+/** Links to the import page, which detects the file's content by itself. */
+export function ImportButton(props: { label: string; id?: string }) {
   return (
     <Button
       component="a"
-      href={to(["import"])}
+      href={routeUrl(["import"])}
       size="sm"
       variant="default"
       leftSection={<IconFileImport size={16} />}
       data-testid={props.id ?? "import"}
     >
-      {props.words}
+      {props.label}
     </Button>
   );
 }

@@ -1,4 +1,4 @@
-// A list of subjects with its chips and filter, and beside it what is chosen.
+// A paged, sortable table of subjects with status chips, a text filter and a detail panel for the selected row.
 
 import { TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -8,44 +8,44 @@ import { type ReactNode, type RefObject, useCallback, useMemo, useRef, useState 
 import { useTranslation } from "react-i18next";
 import type { OfferFilter, Row, Table as TableName } from "../api/generated";
 import { call } from "../api/host";
-import { Empty, Shape } from "../components/Blocks";
+import { Empty, LoadingSkeleton } from "../components/Blocks";
 import { FilterChip } from "../components/Chip";
-import { useKeys } from "../components/keys";
+import { useShortcuts } from "../components/keys";
 import { type Column, Table } from "../components/Table";
 import { EditButton } from "./EditButton";
-import { type Formats, numberOf, useFormats } from "./format";
-import { Problem } from "./Problem";
-import { go, replace, useRoute } from "./route";
+import { displayNumber, type Formats, useFormats } from "./format";
+import { ErrorBanner } from "./Problem";
+import { navigate, replaceRoute, useRoute } from "./route";
 import { RowStates } from "./State";
 
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
-export interface ListProps {
+export interface SubjectListProps {
   table: TableName;
   path: string[];
-  /** The first is on until another is chosen. */
+  /** The status chips. The first is the default. */
   chips: readonly string[];
-  /** What the rows must be besides; what chooses it stands in `tools`. */
-  only?: Only;
+  /** An additional row filter, whose controls go in `tools`. */
+  only?: RowFilter;
   tools?: ReactNode;
   columns: readonly ColumnName[];
-  /** What the rows are sorted by at first; where it is not said, what changed last stands first. */
+  /** The initial sort column. The default is most recently changed first. */
   sort?: ColumnName;
-  /** Shown when there is nothing at all. */
+  /** Shown when the table has no rows at all. */
   empty: ReactNode;
   emptyAction?: ReactNode;
-  /** Whether `only` is what people chose to see; else it is what the page is about. */
+  /** Whether `only` is a filter the user chose, rather than the page's fixed scope. */
   narrowed?: boolean;
-  /** What is chosen, drawn beside the list. */
-  beside(subject: string): ReactNode;
+  /** Renders the detail panel of the selected row. */
+  renderDetail(subject: string): ReactNode;
 }
 
-export interface Only {
+export interface RowFilter {
   by?: string;
   offers?: OfferFilter;
 }
 
-const isNarrowed = (only: Only | undefined) =>
+const isNarrowed = (only: RowFilter | undefined) =>
   only !== undefined && (only.by !== undefined || Object.keys({ ...only.offers }).length > 0);
 
 export type ColumnName =
@@ -65,8 +65,8 @@ export type ColumnName =
   | "reference"
   | "hs";
 
-/** What a list shows only when asked for. */
-const EXTRA: Partial<Record<TableName, readonly ColumnName[]>> = {
+/** Columns hidden by default. */
+const HIDDEN_COLUMNS: Partial<Record<TableName, readonly ColumnName[]>> = {
   products: ["at", "owner"],
   lots: ["owner"],
   items: ["code", "owner"],
@@ -82,13 +82,13 @@ const EXTRA: Partial<Record<TableName, readonly ColumnName[]>> = {
   finance: ["at"],
 };
 
-/** Of these the amount is a number of packages, said in the head of the column. */
-const PACKED = ["shipment", "filing"];
+/** Subject types whose quantity is a package count; the column header gives the unit. */
+const PACKAGE_COUNT_TYPES = ["shipment", "filing"];
 
-function cellOf(name: ColumnName, row: Row, f: Formats, narrow: boolean): ReactNode {
+function renderCell(name: ColumnName, row: Row, f: Formats, narrow: boolean): ReactNode {
   switch (name) {
     case "number":
-      return <strong title={numberOf(row)}>{numberOf(row)}</strong>;
+      return <strong title={displayNumber(row)}>{displayNumber(row)}</strong>;
     case "name":
     case "owner":
     case "other":
@@ -98,7 +98,9 @@ function cellOf(name: ColumnName, row: Row, f: Formats, narrow: boolean): ReactN
     case "country":
       return row.country && <span>{f.country(row.country)}</span>;
     case "quantity":
-      return PACKED.includes(row.type) && row.quantity ? f.number(row.quantity.value) : f.quantity(row.quantity);
+      return PACKAGE_COUNT_TYPES.includes(row.type) && row.quantity
+        ? f.number(row.quantity.value)
+        : f.quantity(row.quantity);
     case "status":
       return (
         <span className="sr-cell-chips">
@@ -116,8 +118,8 @@ function cellOf(name: ColumnName, row: Row, f: Formats, narrow: boolean): ReactN
   }
 }
 
-/** Where a table needs more room than others do: long numbers of single pieces, three chips of a shipment in trouble. */
-const OWN_WIDTHS: Partial<Record<TableName, Partial<Record<ColumnName, string>>>> = {
+/** Per-table column widths, for example for long serial numbers or a shipment with three status chips. */
+const WIDTH_OVERRIDES: Partial<Record<TableName, Partial<Record<ColumnName, string>>>> = {
   products: { status: "minmax(160px, 1.2fr)" },
   listings: { status: "minmax(240px, 1.6fr)" },
   items: { number: "minmax(190px, 1.3fr)" },
@@ -144,10 +146,10 @@ const OWN_WIDTHS: Partial<Record<TableName, Partial<Record<ColumnName, string>>>
   filings: { name: "minmax(120px, 1.4fr)", code: "minmax(140px, 1.2fr)", status: "minmax(176px, 1.3fr)" },
 };
 
-/** Beside an open detail there is room for three columns. */
-const NARROW = ["minmax(84px, 1fr)", "minmax(80px, 1.2fr)", "minmax(124px, 2fr)"] as const;
+/** Widths of the three columns that fit beside an open detail panel. */
+const NARROW_WIDTHS = ["minmax(84px, 1fr)", "minmax(80px, 1.2fr)", "minmax(124px, 2fr)"] as const;
 
-const WIDTHS: Record<ColumnName, string> = {
+const DEFAULT_WIDTHS: Record<ColumnName, string> = {
   number: "minmax(110px, 1fr)",
   name: "minmax(150px, 2fr)",
   code: "minmax(130px, 1fr)",
@@ -169,30 +171,30 @@ function useColumns(names: readonly ColumnName[], table: TableName, narrow: bool
   const { t } = useTranslation();
   const f = useFormats();
   return useMemo(() => {
-    const kept = narrow ? [...names.filter((name) => name !== "status").slice(0, 2), "status" as const] : names;
-    return kept.map((name, n) => ({
+    const visible = narrow ? [...names.filter((name) => name !== "status").slice(0, 2), "status" as const] : names;
+    return visible.map((name, n) => ({
       key: name,
       label: t([`columns.${table}.${name}`, `columns.${name}`]),
-      width: narrow ? (NARROW[n] ?? "1fr") : (OWN_WIDTHS[table]?.[name] ?? WIDTHS[name]),
+      width: narrow ? (NARROW_WIDTHS[n] ?? "1fr") : (WIDTH_OVERRIDES[table]?.[name] ?? DEFAULT_WIDTHS[name]),
       right: name === "quantity",
       sortable: name !== "country",
       always: n === 0,
-      extra: EXTRA[table]?.includes(name),
-      cell: (row: Row) => cellOf(name, row, f, narrow),
+      extra: HIDDEN_COLUMNS[table]?.includes(name),
+      cell: (row: Row) => renderCell(name, row, f, narrow),
     }));
   }, [names, table, narrow, t, f]);
 }
 
-/** Rows by pages of 100, only those in sight. */
-function useRows(
+/** Loads the visible rows in pages of 100. */
+function usePagedRows(
   table: TableName,
   text: string,
-  only: Only | undefined,
+  only: RowFilter | undefined,
   chip: string,
   sort: { key: string; descending: boolean },
 ) {
   const [pages, setPages] = useState<number[]>([0]);
-  const ask = (page: number) =>
+  const pageRequest = (page: number) =>
     ({
       call: "list",
       table,
@@ -201,52 +203,56 @@ function useRows(
       chip,
       sort: sort.key,
       descending: sort.descending,
-      offset: page * PAGE,
-      limit: PAGE,
+      offset: page * PAGE_SIZE,
+      limit: PAGE_SIZE,
     }) as const;
-  const answers = useQueries({
+  const results = useQueries({
     queries: pages.map((page) => ({
-      queryKey: ["list", ask(page)],
-      queryFn: () => call(ask(page)),
-      placeholderData: (before: Awaited<ReturnType<typeof call<ReturnType<typeof ask>>>> | undefined) => before,
+      queryKey: ["list", pageRequest(page)],
+      queryFn: () => call(pageRequest(page)),
+      placeholderData: (previous: Awaited<ReturnType<typeof call<ReturnType<typeof pageRequest>>>> | undefined) =>
+        previous,
     })),
   });
-  const first = answers[0];
+  const first = results[0];
   const rowAt = (index: number): Row | undefined =>
-    answers[pages.indexOf(Math.floor(index / PAGE))]?.data?.rows[index % PAGE];
+    results[pages.indexOf(Math.floor(index / PAGE_SIZE))]?.data?.rows[index % PAGE_SIZE];
   const onRange = useCallback((from: number, to: number) => {
     const wanted: number[] = [0];
-    for (let page = Math.floor(from / PAGE); page <= Math.floor(to / PAGE); page += 1) if (page > 0) wanted.push(page);
-    setPages((before) => (before.join() === wanted.join() ? before : wanted));
+    for (let page = Math.floor(from / PAGE_SIZE); page <= Math.floor(to / PAGE_SIZE); page += 1)
+      if (page > 0) wanted.push(page);
+    setPages((previous) => (previous.join() === wanted.join() ? previous : wanted));
   }, []);
   return { first, rowAt, onRange };
 }
 
-/** Any list has these while something falls under them. */
-const RARE_CHIPS = ["recalled", "pending"];
+/** Chips that any list shows while they have matching rows. */
+const CONDITIONAL_CHIPS = ["recalled", "pending"];
 
-function Chips(props: {
+function StatusChips(props: {
   table: TableName;
   chips: readonly string[];
-  now: string;
+  selected: string;
   counts: { [key in string]?: number };
   set(chip: string): void;
 }) {
   const { t } = useTranslation();
   const f = useFormats();
-  // A chip says what the rows under it say: a shipment is late, an invoice overdue.
+  // A chip uses the same wording as its rows: a shipment is late, an invoice overdue.
   const type = props.table.replace(/s$/, "");
-  const rare = RARE_CHIPS.filter((chip) => !props.chips.includes(chip) && (props.counts[chip] || chip === props.now));
+  const conditional = CONDITIONAL_CHIPS.filter(
+    (chip) => !props.chips.includes(chip) && (props.counts[chip] || chip === props.selected),
+  );
   return (
     <fieldset className="sr-chips" aria-label={t("lists.chips")}>
-      {[...props.chips, ...rare].map((chip) => {
+      {[...props.chips, ...conditional].map((chip) => {
         const count = props.counts[chip] ?? 0;
         const label = chip === "all" ? t("lists.all") : t([`states.${type}.${chip}`, `states.${chip}`]);
         return (
           <FilterChip
             key={chip}
             id={`chip-${chip}`}
-            on={chip === props.now}
+            pressed={chip === props.selected}
             label={label}
             count={f.number(count)}
             onClick={() => props.set(chip)}
@@ -257,12 +263,12 @@ function Chips(props: {
   );
 }
 
-/** Words that the rows of a list must hold. */
-function Filter(props: { box: RefObject<HTMLInputElement | null>; text: string; set(text: string): void }) {
+/** The full-text filter input. */
+function TextFilter(props: { inputRef: RefObject<HTMLInputElement | null>; text: string; set(text: string): void }) {
   const { t } = useTranslation();
   return (
     <TextInput
-      ref={props.box}
+      ref={props.inputRef}
       size="xs"
       className="sr-list-filter"
       leftSection={<IconSearch size={14} />}
@@ -276,57 +282,61 @@ function Filter(props: { box: RefObject<HTMLInputElement | null>; text: string; 
   );
 }
 
-export function List(props: ListProps) {
+export function SubjectList(props: SubjectListProps) {
   const { t } = useTranslation();
   const route = useRoute();
   const filter = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
-  const [slow] = useDebouncedValue(text, 150);
+  const [debouncedText] = useDebouncedValue(text, 150);
   const [sort, setSort] = useState<{ key: string; descending: boolean }>({
     key: props.sort ?? "at",
     descending: !props.sort,
   });
-  const [usual = "all"] = props.chips;
-  const chip = route.query.get("chip") ?? usual;
-  const kept = chip === usual ? null : chip;
+  const [defaultChip = "all"] = props.chips;
+  const chip = route.query.get("chip") ?? defaultChip;
+  const chipParam = chip === defaultChip ? null : chip;
   const selected = route.query.get("open");
-  const { first, rowAt, onRange } = useRows(props.table, slow, props.only, chip, sort);
+  const { first, rowAt, onRange } = usePagedRows(props.table, debouncedText, props.only, chip, sort);
   const columns = useColumns(props.columns, props.table, selected !== null);
-  useKeys({ "/": () => filter.current?.focus(), Escape: () => selected && replace(props.path, { chip: kept }) });
-  const answer = first?.data;
-  const bare = answer?.total === 0 && !answer.chips.all && !slow && !(props.narrowed ?? isNarrowed(props.only));
+  useShortcuts({
+    "/": () => filter.current?.focus(),
+    Escape: () => selected && replaceRoute(props.path, { chip: chipParam }),
+  });
+  const result = first?.data;
+  const isEmpty =
+    result?.total === 0 && !result.chips.all && !debouncedText && !(props.narrowed ?? isNarrowed(props.only));
   return (
     <div className={selected ? "sr-split sr-split-open" : "sr-split"}>
       <div className="sr-list">
         <div className="sr-list-tools">
-          <Chips
+          <StatusChips
             table={props.table}
             chips={props.chips}
-            now={chip}
-            counts={answer?.chips ?? {}}
-            set={(next) => replace(props.path, { chip: next === usual ? null : next })}
+            selected={chip}
+            counts={result?.chips ?? {}}
+            set={(next) => replaceRoute(props.path, { chip: next === defaultChip ? null : next })}
           />
-          <Filter box={filter} text={text} set={setText} />
+          <TextFilter inputRef={filter} text={text} set={setText} />
         </div>
         {props.tools}
-        {first?.isError && <Problem error={first.error} again={() => first.refetch()} />}
-        {!answer && !first?.isError && <Shape lines={10} label={t("common.loading")} />}
-        {bare && <Empty more={props.emptyAction}>{props.empty}</Empty>}
-        {answer && !bare && answer.total === 0 && <Empty>{t("lists.nothing")}</Empty>}
-        {answer && answer.total > 0 && (
+        {first?.isError && <ErrorBanner error={first.error} onRetry={() => first.refetch()} />}
+        {!result && !first?.isError && <LoadingSkeleton lines={10} label={t("common.loading")} />}
+        {isEmpty && <Empty more={props.emptyAction}>{props.empty}</Empty>}
+        {result && !isEmpty && result.total === 0 && <Empty>{t("lists.nothing")}</Empty>}
+        {result && result.total > 0 && (
           <Table
             id={props.table}
             label={t(`tables.${props.table}`)}
             columnsLabel={t("lists.columns")}
             columns={columns}
-            count={answer.total}
+            count={result.total}
             rowAt={rowAt}
             keyOf={(row) => row.subject}
             selected={selected}
             sort={sort}
             onSort={(key) => setSort((s) => ({ key, descending: s.key === key ? !s.descending : false }))}
-            onSelect={(row) => replace(props.path, { chip: kept, open: row.subject })}
-            onOpen={(row) => go(["subject", row.subject])}
+            onSelect={(row) => replaceRoute(props.path, { chip: chipParam, open: row.subject })}
+            onOpen={(row) => navigate(["subject", row.subject])}
             onRange={onRange}
             rowAction={(row) => <EditButton row={row} />}
           />
@@ -334,7 +344,7 @@ export function List(props: ListProps) {
       </div>
       {selected && (
         <aside className="sr-beside" aria-label={t("lists.beside")} data-testid="beside">
-          {props.beside(selected)}
+          {props.renderDetail(selected)}
         </aside>
       )}
     </div>

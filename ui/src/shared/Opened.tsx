@@ -1,4 +1,4 @@
-// Loads everything about a subject and hands it on; says plainly when it cannot.
+// Loads a subject's detail and passes it to its children, showing a placeholder or the error until then.
 
 import { ActionIcon } from "@mantine/core";
 import { IconArrowsMaximize, IconX } from "@tabler/icons-react";
@@ -6,32 +6,32 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { Shape } from "../components/Blocks";
-import { Problem } from "./Problem";
-import { subjectPage } from "./route";
+import { LoadingSkeleton } from "../components/Blocks";
+import { ErrorBanner } from "./Problem";
+import { subjectUrl } from "./route";
 
 export interface DetailProps {
   detail: Detail;
-  /** The whole page, not a panel beside a list. */
+  /** Rendered as a full page rather than as a panel beside a list. */
   full: boolean;
 }
 
-export function Opened(props: { subject: string; children(detail: Detail): ReactNode }) {
+export function SubjectLoader(props: { subject: string; children(detail: Detail): ReactNode }) {
   const { t } = useTranslation();
   const detail = useCall({ call: "open", subject: props.subject });
-  if (detail.isError) return <Problem error={detail.error} again={() => detail.refetch()} />;
-  if (!detail.data) return <Shape lines={8} label={t("common.loading")} />;
+  if (detail.isError) return <ErrorBanner error={detail.error} onRetry={() => detail.refetch()} />;
+  if (!detail.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
   return props.children(detail.data);
 }
 
-/** The corner of a panel beside a list: make it the page, or close it. */
-export function PanelCorner(props: { subject: string; onClose(): void }) {
+/** A detail panel's buttons: open as a full page, and close. */
+export function PanelControls(props: { subject: string; onClose(): void }) {
   const { t } = useTranslation();
   return (
     <div className="sr-corner">
       <ActionIcon
         component="a"
-        href={subjectPage(props.subject)}
+        href={subjectUrl(props.subject)}
         variant="subtle"
         color="gray"
         aria-label={t("common.full-page")}

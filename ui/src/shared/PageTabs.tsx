@@ -1,23 +1,29 @@
-// Parts of a page under one heading, each with its tab.
+// Tab navigation between the parts of a page.
 
 import { Tabs } from "@mantine/core";
 import { useEffect } from "react";
 import { useTranslation } from "react-i18next";
-import { go } from "./route";
+import { navigate } from "./route";
 
-/** The tab that was chosen last: where its part is another feature's the tabs are drawn anew, and one goes on from there. */
-let chosen: string | null = null;
+/** The tab selected last. The tabs remount when another feature renders that tab, so focus has to be restored. */
+let lastSelectedTab: string | null = null;
 
-/** `words`: where the names of the tabs are. */
-export function PageTabs(props: { tabs: readonly string[]; tab: string; words: string; open(tab: string): void }) {
+/** `labelPrefix` is the i18n key prefix of the tab labels. */
+export function PageTabs(props: {
+  tabs: readonly string[];
+  tab: string;
+  labelPrefix: string;
+  open(tab: string): void;
+}) {
   const { t } = useTranslation();
   useEffect(() => {
-    if (chosen === props.tab) document.querySelector<HTMLElement>('#page [role="tab"][aria-selected="true"]')?.focus();
-    chosen = null;
+    if (lastSelectedTab === props.tab)
+      document.querySelector<HTMLElement>('#page [role="tab"][aria-selected="true"]')?.focus();
+    lastSelectedTab = null;
   }, [props.tab]);
   const choose = (next: string | null) => {
     if (next === null) return;
-    chosen = next;
+    lastSelectedTab = next;
     props.open(next);
   };
   return (
@@ -25,7 +31,7 @@ export function PageTabs(props: { tabs: readonly string[]; tab: string; words: s
       <Tabs.List>
         {props.tabs.map((name) => (
           <Tabs.Tab key={name} value={name} data-testid={`tab-${name}`}>
-            {t(`${props.words}.${name}`)}
+            {t(`${props.labelPrefix}.${name}`)}
           </Tabs.Tab>
         ))}
       </Tabs.List>
@@ -33,10 +39,10 @@ export function PageTabs(props: { tabs: readonly string[]; tab: string; words: s
   );
 }
 
-const TRADE = ["orders", "contracts", "invoices"] as const;
+const ORDER_TABS = ["orders", "contracts", "invoices"] as const;
 
-/** Orders, the contracts on them and their invoices: two features show their own. */
-export function OrderTabs(props: { tab: (typeof TRADE)[number] }) {
-  const open = (tab: string) => go(tab === "orders" ? ["orders"] : ["orders", tab]);
-  return <PageTabs tabs={TRADE} tab={props.tab} words="tables" open={open} />;
+/** The tabs for orders, contracts and invoices, shared by two features. */
+export function OrderTabs(props: { tab: (typeof ORDER_TABS)[number] }) {
+  const open = (tab: string) => navigate(tab === "orders" ? ["orders"] : ["orders", tab]);
+  return <PageTabs tabs={ORDER_TABS} tab={props.tab} labelPrefix="tables" open={open} />;
 }

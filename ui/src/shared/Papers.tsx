@@ -1,18 +1,18 @@
-// Papers about a subject as PDF, in the language of whoever will read them.
+// Menu that exports a subject's documents as PDF in the recipient's language.
 
 import { Button, Menu } from "@mantine/core";
 import { IconCheck, IconFileTypePdf } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { PaperKind } from "../api/generated";
+import type { PdfKind } from "../api/generated";
 import { ExportResult } from "./ExportDialog";
 import { useFormats } from "./format";
 import { useExport } from "./useExport";
 
 const LANGUAGES = ["en", "zh", "de"] as const;
 
-/** Evidence is off until asked for: it tells the reader much more than the PDF does. */
-function EvidenceChoice(props: { checked: boolean; onChange(checked: boolean): void }) {
+/** Evidence is opt-in because it discloses much more than the PDF does. */
+function EvidenceToggle(props: { checked: boolean; onChange(checked: boolean): void }) {
   const { t } = useTranslation();
   return (
     <>
@@ -32,14 +32,14 @@ function EvidenceChoice(props: { checked: boolean; onChange(checked: boolean): v
   );
 }
 
-/** `papers`: which can be made of it by now; without any there is no menu. */
-export function PapersMenu(props: { subject: string; papers: readonly PaperKind[] }) {
+/** `kinds` lists the PDFs available now. If it is empty, no menu is shown. */
+export function PdfMenu(props: { subject: string; kinds: readonly PdfKind[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [language, setLanguage] = useState(f.language);
   const [evidence, setEvidence] = useState(false);
-  const file = useExport();
-  if (!props.papers.length) return null;
+  const exporter = useExport();
+  if (!props.kinds.length) return null;
   return (
     <>
       <Menu position="bottom-end" shadow="md" width={260}>
@@ -48,20 +48,22 @@ export function PapersMenu(props: { subject: string; papers: readonly PaperKind[
             size="sm"
             variant="default"
             leftSection={<IconFileTypePdf size={14} />}
-            loading={file.pending}
+            loading={exporter.pending}
             data-testid="papers"
           >
             {t("papers.title")}
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
-          {props.papers.map((paper) => (
+          {props.kinds.map((kind) => (
             <Menu.Item
-              key={paper}
-              onClick={() => file.request({ call: "paper", paper, subject: props.subject, language, evidence })}
-              data-testid={`paper-${paper}`}
+              key={kind}
+              onClick={() =>
+                exporter.request({ call: "paper", paper: kind, subject: props.subject, language, evidence })
+              }
+              data-testid={`paper-${kind}`}
             >
-              {t(`papers.${paper}`)}
+              {t(`papers.${kind}`)}
             </Menu.Item>
           ))}
           <Menu.Divider />
@@ -80,10 +82,10 @@ export function PapersMenu(props: { subject: string; papers: readonly PaperKind[
               {t(`languages.own.${tag}`)}
             </Menu.Item>
           ))}
-          <EvidenceChoice checked={evidence} onChange={setEvidence} />
+          <EvidenceToggle checked={evidence} onChange={setEvidence} />
         </Menu.Dropdown>
       </Menu>
-      <ExportResult of={file} id="paper-made" />
+      <ExportResult exporter={exporter} id="paper-made" />
     </>
   );
 }

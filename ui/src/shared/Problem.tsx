@@ -1,18 +1,20 @@
+// The banner that shows an error to the user.
+
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { asUserError, wordError } from "../api/errors";
+import { asUserError, errorMessage } from "../api/errors";
 import { Banner } from "../components/Blocks";
-import { Repair } from "./Repair";
+import { RepairButton } from "./Repair";
 
-/** What went wrong, in words, and the way on if trying again may help. */
-export function Problem(props: { error: unknown; again?: () => void }) {
+/** Shows a translated error, with a retry button if retrying may help. */
+export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
   const { t } = useTranslation();
   const error = asUserError(props.error);
   return (
-    <Banner tone="refused" title={wordError(t, error)} id="problem">
-      {error.code === "node.damaged" && <Repair />}
-      {props.again && error.retry && (
-        <Button size="xs" variant="default" mt={8} onClick={props.again}>
+    <Banner tone="refused" title={errorMessage(t, error)} id="problem">
+      {error.code === "node.damaged" && <RepairButton />}
+      {props.onRetry && error.retry && (
+        <Button size="xs" variant="default" mt={8} onClick={props.onRetry}>
           {t("common.again")}
         </Button>
       )}

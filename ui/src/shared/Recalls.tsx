@@ -1,12 +1,18 @@
+// Warning banners for recalled goods.
+
 import { useTranslation } from "react-i18next";
 import type { RecallView } from "../api/generated";
 import { Banner } from "../components/Blocks";
 import { useFormats } from "./format";
-import { recordPage } from "./route";
-import { type Names, SubjectLink } from "./Said";
+import { recordUrl } from "./route";
+import { SubjectLink, type SubjectNames } from "./Said";
 
-/** Recalls that stand, on the thing itself or on what it comes from. */
-export function Recalls(props: { own: RecallView[]; inherited: Array<[string, RecallView]>; names: Names }) {
+/** Shows the active recalls of a subject, both its own and those inherited from its inputs. */
+export function RecallBanners(props: {
+  own: RecallView[];
+  inherited: Array<[string, RecallView]>;
+  names: SubjectNames;
+}) {
   const { t } = useTranslation();
   const f = useFormats();
   const all: Array<[string | null, RecallView]> = [
@@ -34,7 +40,7 @@ export function Recalls(props: { own: RecallView[]; inherited: Array<[string, Re
                 {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
               </>
             )}
-            <a className="sr-link" href={recordPage(recall.record)}>
+            <a className="sr-link" href={recordUrl(recall.record)}>
               {t("records.see-proof")}
             </a>
           </p>

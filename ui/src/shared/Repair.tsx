@@ -1,80 +1,93 @@
-// A damaged ledger is mended from where the damage is told: a button, how far it is, and then in words what became of it.
+// Repairs a damaged ledger from wherever the damage is reported: a button, progress and a summary of the result.
 
 import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { asUserError, wordError } from "../api/errors";
-import type { RepairDone } from "../api/generated";
-import { useAsk } from "../api/hooks";
+import { asUserError, errorMessage } from "../api/errors";
+import type { RepairResult } from "../api/generated";
+import { useCallMutation } from "../api/hooks";
 import { listen } from "../api/host";
 import { useFormats } from "./format";
 
-/** Where what became of it is kept until it has been read: the ledger is opened anew meanwhile, and the page with the button is gone. */
-const KEY = ["mended"];
+/**
+ * Query key that holds the result until it is read. A repair reopens the ledger, which unmounts the page with the
+ * button.
+ */
+const REPAIR_RESULT_KEY = ["mended"];
 
-export function useMended(): RepairDone | null {
-  const kept = useQuery<RepairDone | null>({
-    queryKey: KEY,
+export function useRepairResult(): RepairResult | null {
+  const cached = useQuery<RepairResult | null>({
+    queryKey: REPAIR_RESULT_KEY,
     queryFn: () => null,
     staleTime: Infinity,
     gcTime: Infinity,
   });
-  return kept.data ?? null;
+  return cached.data ?? null;
 }
 
-export function Repair() {
+export function RepairButton() {
   const { t } = useTranslation();
   const f = useFormats();
   const client = useQueryClient();
-  const [at, setAt] = useState<{ height: number; of: number } | null>(null);
-  const ask = useAsk<{ call: "repair" }>((done) => client.setQueryData(KEY, done));
-  useEffect(() => listen((told) => told.event === "repair" && setAt({ height: told.height, of: told.of })), []);
+  const [progress, setProgress] = useState<{ height: number; of: number } | null>(null);
+  const mutation = useCallMutation<{ call: "repair" }>((result) => client.setQueryData(REPAIR_RESULT_KEY, result));
+  useEffect(
+    () => listen((event) => event.event === "repair" && setProgress({ height: event.height, of: event.of })),
+    [],
+  );
   return (
     <div className="sr-repair">
       <p className="sr-tight">{t("repair.why")}</p>
-      {ask.isError && (
+      {mutation.isError && (
         <p className="sr-field-error" role="alert">
-          {wordError(t, asUserError(ask.error))}
+          {errorMessage(t, asUserError(mutation.error))}
         </p>
       )}
-      <Button size="xs" loading={ask.isPending} onClick={() => ask.mutate({ call: "repair" })} data-testid="repair">
+      <Button
+        size="xs"
+        loading={mutation.isPending}
+        onClick={() => mutation.mutate({ call: "repair" })}
+        data-testid="repair"
+      >
         {t("repair.do")}
       </Button>
-      {ask.isPending && (
+      {mutation.isPending && (
         <p className="sr-tight" role="status" data-testid="repair-at">
-          {at ? t("repair.at", { height: f.number(at.height), of: f.number(at.of) }) : t("repair.begins")}
+          {progress
+            ? t("repair.at", { height: f.number(progress.height), of: f.number(progress.of) })
+            : t("repair.begins")}
         </p>
       )}
     </div>
   );
 }
 
-/** What became of it, as sentences. */
-function useSentences(done: RepairDone): string[] {
+/** Describes the repair's result as sentences. */
+function useRepairSummary(result: RepairResult): string[] {
   const { t } = useTranslation();
   const f = useFormats();
-  const said = [
-    done.unmended && wordError(t, done.unmended),
-    done.given > 0 && t("repair.given", { count: done.given }),
-    done.begun_again && t("repair.begun-again"),
-    done.votes_anew && t("repair.votes"),
-    done.lost > 0 && t("repair.lost", { count: done.lost }),
-    done.clean && t("repair.clean", { height: f.number(done.height) }),
-    done.aside && t("repair.aside", { folder: done.aside }),
+  const sentences = [
+    result.unmended && errorMessage(t, result.unmended),
+    result.given > 0 && t("repair.given", { count: result.given }),
+    result.begun_again && t("repair.begun-again"),
+    result.votes_anew && t("repair.votes"),
+    result.lost > 0 && t("repair.lost", { count: result.lost }),
+    result.clean && t("repair.clean", { height: f.number(result.height) }),
+    result.aside && t("repair.aside", { folder: result.aside }),
   ];
-  return said.filter((one) => typeof one === "string");
+  return sentences.filter((one) => typeof one === "string");
 }
 
-export function Mended(props: { done: RepairDone }) {
+export function RepairSummary(props: { result: RepairResult }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const { done } = props;
-  const sentences = useSentences(done);
-  const title = done.clean ? (done.found ? "repair.mended" : "repair.nothing") : "repair.not-mended";
-  const goOn = () => {
-    client.setQueryData(KEY, null);
-    client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== KEY[0] });
+  const { result } = props;
+  const sentences = useRepairSummary(result);
+  const title = result.clean ? (result.found ? "repair.mended" : "repair.nothing") : "repair.not-mended";
+  const dismiss = () => {
+    client.setQueryData(REPAIR_RESULT_KEY, null);
+    client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== REPAIR_RESULT_KEY[0] });
   };
   return (
     <section className="sr-card" data-testid="mended">
@@ -82,16 +95,16 @@ export function Mended(props: { done: RepairDone }) {
       {sentences.map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
-      {!done.clean && (
+      {!result.clean && (
         <ul>
-          {done.left.map((fault) => (
+          {result.left.map((fault) => (
             <li
               key={fault.file + fault.what + fault.height}
             >{`${fault.file}${fault.height ? ` · ${fault.height}` : ""}: ${fault.what}`}</li>
           ))}
         </ul>
       )}
-      <Button onClick={goOn} data-testid="mended-on">
+      <Button onClick={dismiss} data-testid="mended-on">
         {t("repair.on")}
       </Button>
     </section>

@@ -1,56 +1,56 @@
-// Exactly what will be signed, rendered from the very bytes: what it says, what it writes, what follows, and a fingerprint that a
-// second person can compare. One key press signs.
+// The review screen before signing, rendered from the exact bytes: content, affected subjects, effects and a
+// fingerprint for a second person to compare. One key press signs.
 
 import { Button } from "@mantine/core";
 import { IconArrowRight, IconSignature } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import type {
-  Consequence,
-  ConfidedFields as Fields,
+  ReviewPrivateFields as Fields,
   LocalText,
   Payload,
   Review,
   ReviewRecord,
   Row,
+  SigningEffect,
 } from "../api/generated";
 import { Banner, PageHead, Section } from "../components/Blocks";
-import { useKeys } from "../components/keys";
-import { Changes } from "./Changes";
-import { ConfidedFacts, useSealed } from "./Confided";
-import { Enclosed } from "./Documents";
-import { numberOf, useFormats } from "./format";
-import { Referred } from "./Referred";
-import { go, to } from "./route";
-import { type Names, Said, useCodeText } from "./Said";
+import { useShortcuts } from "../components/keys";
+import { AmendmentChanges } from "./Changes";
+import { PrivateFieldList, useAdoptedFields } from "./Confided";
+import { AttachmentPreview } from "./Documents";
+import { displayNumber, useFormats } from "./format";
+import { ReferencedRecords } from "./Referred";
+import { navigate, routeUrl } from "./route";
+import { RecordBody, type SubjectNames, useCodeText } from "./Said";
 import { useSession } from "./session";
-import { SURE, useSigning } from "./signing";
-import { titleOf } from "./versions";
+import { SIGN_KEY_QUIET_MS, useSigning } from "./signing";
+import { titleKey } from "./versions";
 
 export interface ReviewProps {
   review: Review;
-  names: Names;
+  names: SubjectNames;
   kind: string;
   draft: string | null;
-  /** Where to go once it is on its way. */
+  /** The path to open after signing. */
   after: string[];
   query?: Record<string, string>;
   /** The version that an amendment replaces. */
   previous?: Payload | null;
-  /** The record that was set aside and is said again. */
-  again?: string | null;
+  /** The rejected record that this one resubmits. */
+  resubmits?: string | null;
   onBack(): void;
 }
 
-/** Values of what follows that are moments. */
-const MOMENTS = ["by", "until"];
+/** Effect values that are timestamps. */
+const TIMESTAMP_VALUES = ["by", "until"];
 
-function Consequences(props: { record: ReviewRecord }) {
+function SigningEffects(props: { record: ReviewRecord }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const moments = ({ values }: Consequence) =>
-    Object.fromEntries(MOMENTS.filter((name) => values[name]).map((name) => [name, f.zoned(values[name])]));
+  const formatTimestamps = ({ values }: SigningEffect) =>
+    Object.fromEntries(TIMESTAMP_VALUES.filter((name) => values[name]).map((name) => [name, f.zoned(values[name])]));
   return (
     <ul className="sr-follows" data-testid="consequences">
       {props.record.consequences.map((c, n) => (
@@ -59,7 +59,7 @@ function Consequences(props: { record: ReviewRecord }) {
           <span>
             {t([`consequences.${c.code.replace(/^consequence\./, "")}`, "consequences.other"], {
               ...f.values(c),
-              ...moments(c),
+              ...formatTimestamps(c),
               code: c.code,
             })}
           </span>
@@ -69,7 +69,7 @@ function Consequences(props: { record: ReviewRecord }) {
   );
 }
 
-function Written(props: { rows: Row[] }) {
+function AffectedSubjects(props: { rows: Row[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   const code = useCodeText();
@@ -77,7 +77,7 @@ function Written(props: { rows: Row[] }) {
     <ul className="sr-plain">
       {props.rows.map((row) => (
         <li key={row.subject} title={row.subject}>
-          <span className="sr-soft">{t(`types.${row.type}`, row.type)}</span> {numberOf(row) && code(row.number)}{" "}
+          <span className="sr-soft">{t(`types.${row.type}`, row.type)}</span> {displayNumber(row) && code(row.number)}{" "}
           {f.local(row.name)}
         </li>
       ))}
@@ -85,14 +85,17 @@ function Written(props: { rows: Row[] }) {
   );
 }
 
-/** What only some will be able to read, who of them cannot yet, and what stays with us. */
-function Private(props: { of: Fields; payload: Payload; names: Names }) {
+/**
+ * Shows the private fields with their readers, warns of readers that cannot be reached yet, and lists internal fields
+ * separately.
+ */
+function PrivateFieldsReview(props: { review: Fields; payload: Payload; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { fields, readers, unknown, internal = [] } = props.of;
+  const { fields, readers, unknown, internal = [] } = props.review;
   const local = (names: LocalText[]) => names.map((name) => f.local(name));
   const shared = Object.entries(fields).filter(([name]) => !internal.includes(name));
-  const ours = Object.entries(fields).filter(([name]) => internal.includes(name));
+  const internalFields = Object.entries(fields).filter(([name]) => internal.includes(name));
   return (
     <>
       {shared.length > 0 && (
@@ -105,59 +108,59 @@ function Private(props: { of: Fields; payload: Payload; names: Names }) {
           id="review-private"
         >
           <p className="sr-soft sr-tight">{t("review.private-printed")}</p>
-          <ConfidedFacts payload={props.payload} fields={Object.fromEntries(shared)} names={props.names} />
+          <PrivateFieldList payload={props.payload} fields={Object.fromEntries(shared)} names={props.names} />
           {unknown.length > 0 && (
             <p className="sr-warn" data-testid="review-unknown">
               {t("review.private-unknown", { names: f.list(local(unknown)) })}{" "}
-              <a className="sr-link" href={to(["network", "desks"])}>
+              <a className="sr-link" href={routeUrl(["network", "desks"])}>
                 {t("review.private-meet")}
               </a>
             </p>
           )}
         </Section>
       )}
-      {ours.length > 0 && (
+      {internalFields.length > 0 && (
         <Section title={t("review.private-ours")} id="review-internal">
           <p className="sr-soft sr-tight">{t("review.private-ours-why")}</p>
-          <ConfidedFacts payload={props.payload} fields={Object.fromEntries(ours)} names={props.names} />
+          <PrivateFieldList payload={props.payload} fields={Object.fromEntries(internalFields)} names={props.names} />
         </Section>
       )}
     </>
   );
 }
 
-function RecordToSign(props: { record: ReviewRecord; names: Names; previous?: Payload | null }) {
+function RecordToSign(props: { record: ReviewRecord; names: SubjectNames; previous?: Payload | null }) {
   const { t } = useTranslation();
   const { record } = props;
   const [raw, setRaw] = useState(false);
   const names = { ...props.names, ...Object.fromEntries(record.subjects.map((row) => [row.subject, row])) };
-  const sealed = useSealed({ payload: record.payload, written: record.subjects, names });
+  const adopted = useAdoptedFields({ payload: record.payload, written: record.subjects, names });
   const previous = props.previous?.kind === record.payload.kind ? props.previous : undefined;
-  const shown = Object.keys({ ...sealed?.fields });
+  const shown = Object.keys({ ...adopted?.fields });
   return (
     <article className="sr-card" data-testid="review-record">
-      <h2>{t(titleOf(record.payload, previous), record.payload.kind)}</h2>
-      {previous && <Changes previous={previous} amendment={record.payload} names={names} />}
-      {!previous && <Said payload={record.payload} names={names} without={shown} />}
-      {sealed && (
+      <h2>{t(titleKey(record.payload, previous), record.payload.kind)}</h2>
+      {previous && <AmendmentChanges previous={previous} amendment={record.payload} names={names} />}
+      {!previous && <RecordBody payload={record.payload} names={names} without={shown} />}
+      {adopted && (
         <div className="sr-above" data-testid="review-sealed">
-          <ConfidedFacts {...sealed} />
+          <PrivateFieldList {...adopted} />
         </div>
       )}
-      {record.private && <Private of={record.private} payload={record.payload} names={names} />}
+      {record.private && <PrivateFieldsReview review={record.private} payload={record.payload} names={names} />}
       {record.documents.length > 0 && (
         <Section title={t("documents.review")}>
-          <Enclosed of={record.documents} />
+          <AttachmentPreview documents={record.documents} />
         </Section>
       )}
-      <Referred payload={record.payload} names={names} shown={shown} />
+      <ReferencedRecords payload={record.payload} names={names} shown={shown} />
       {record.consequences.length > 0 && (
         <Section title={t("review.follows")}>
-          <Consequences record={record} />
+          <SigningEffects record={record} />
         </Section>
       )}
       <Section title={t("review.writes")}>
-        <Written rows={record.subjects} />
+        <AffectedSubjects rows={record.subjects} />
       </Section>
       <button type="button" className="sr-unfold" aria-expanded={raw} onClick={() => setRaw(!raw)}>
         {t("review.bytes")}
@@ -173,14 +176,14 @@ export function ReviewScreen(props: ReviewProps) {
   const session = useSession();
   const signing = useSigning();
   const { review } = props;
-  const able = review.problems.length === 0;
+  const canSign = review.problems.length === 0;
   const sign = () => {
-    if (!able) return;
-    const { draft, kind, again } = props;
-    signing.plan({ review: review.review, draft, kind, count: review.records.length, again });
-    go(props.after, props.query);
+    if (!canSign) return;
+    const { draft, kind, resubmits } = props;
+    signing.schedule({ review: review.review, draft, kind, count: review.records.length, resubmits });
+    navigate(props.after, props.query);
   };
-  useKeys({ s: sign, e: props.onBack, Escape: props.onBack }, true, SURE);
+  useShortcuts({ s: sign, e: props.onBack, Escape: props.onBack }, true, SIGN_KEY_QUIET_MS);
   return (
     <div className="sr-form" data-testid="review-screen">
       <PageHead
@@ -188,7 +191,7 @@ export function ReviewScreen(props: ReviewProps) {
         under={t("review.lead", { name: f.local(session.party_view?.profile.name) })}
       />
       {review.problems.map((p) => (
-        <Banner key={p.code + p.field} tone="refused" title={wordError(t, p)} id={`broken-${p.code}`} />
+        <Banner key={p.code + p.field} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
       ))}
       {review.records.map((record, n) => (
         <RecordToSign key={n} record={record} names={props.names} previous={props.previous} />
@@ -201,7 +204,7 @@ export function ReviewScreen(props: ReviewProps) {
         <Button
           size="md"
           onClick={sign}
-          disabled={!able}
+          disabled={!canSign}
           leftSection={<IconSignature size={18} />}
           rightSection={<kbd>S</kbd>}
           data-testid="sign"

@@ -1,23 +1,35 @@
-// What a record says, for reading: every member of its body with its name, in the shape its value has and the order of its form.
+// Renders a record's body: each member with its label, formatted by the shape of its value, in the order of the
+// record's form.
 
 import { createContext, type ReactNode, useContext } from "react";
 import { useTranslation } from "react-i18next";
-import type { Brought, JsonValue, LocalText, Money, Payload, Place, Quantity, Row, When, Who } from "../api/generated";
+import type {
+  EventTime,
+  JsonValue,
+  LocalText,
+  Money,
+  PartyRef,
+  Payload,
+  Place,
+  Provenance,
+  Quantity,
+  Row,
+} from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Facts } from "../components/Blocks";
 import type { Field, Form } from "./form/spec";
-import { type Formats, idOf, nameOf, numberOf, useFormats } from "./format";
+import { displayNumber, type Formats, idOf, nameOf, useFormats } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
 import { type Body, bodyOf, kindOf } from "./payload";
-import { recordPage, subjectPage } from "./route";
+import { recordUrl, subjectUrl } from "./route";
 import { TariffCode } from "./Tariff";
 
-export type Names = { [key in string]?: Row };
+export type SubjectNames = { [key in string]?: Row };
 
-/** The forms records are made with: they know in which order their members are read. */
+/** All form definitions, which also give the display order of a record's members. */
 export const FormsContext = createContext<readonly Form[]>([]);
 
-/** A public code as people print it: `GTIN 04012345678901`, not `gs1:01/04012345678901`. */
+/** Formats a public code as it is printed: `GTIN 04012345678901`, not `gs1:01/04012345678901`. */
 export function useCodeText(): (text: string) => string {
   const { t } = useTranslation();
   return (text) => {
@@ -30,24 +42,24 @@ export function useCodeText(): (text: string) => string {
 }
 
 /** A subject or party by its name, as a link to its page. */
-export function SubjectLink(props: { id: string; names: Names }) {
+export function SubjectLink(props: { id: string; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const known = props.names[props.id];
-  const person = props.id.startsWith("did:key:") || /^part(y|ner):/.test(props.id);
-  const parties = useCall({ call: "parties" }, { enabled: !known && person });
-  // Goods that a draft speaks of for the first time are on no page that it was opened from.
+  const isParty = props.id.startsWith("did:key:") || /^part(y|ner):/.test(props.id);
+  const parties = useCall({ call: "parties" }, { enabled: !known && isParty });
+  // Goods first mentioned in a draft are missing from `names`, so they are fetched.
   const goods = useCall({ call: "open", subject: props.id }, { enabled: !known && /^(product|lot):/.test(props.id) });
   const row = known ?? goods.data?.row;
   const party = parties.data?.find((p) => p.party === props.id || p.subject === props.id);
   const code = useCodeText();
   const name = party && !row ? f.local(party.profile.name) : code(nameOf(props.id, { [props.id]: row }, f.language));
   const subject = row?.subject ?? (props.id.startsWith("did:key:") ? `party:${props.id}:self` : props.id);
-  // A party's number is its key, an event's the hash of it, and a file that each has once has none: they are not read.
-  const told = row && row.type !== "event" && numberOf(row);
-  const number = told && row.type !== "code" && row.number !== name ? row.number : null;
+  // Hide numbers that mean nothing to users: a party's key, an event's hash, and that of a per-party singleton.
+  const readableNumber = row && row.type !== "event" && displayNumber(row);
+  const number = readableNumber && row.type !== "code" && row.number !== name ? row.number : null;
   return (
-    <a className="sr-link" href={subjectPage(subject)} title={props.id}>
+    <a className="sr-link" href={subjectUrl(subject)} title={props.id}>
       {row?.type === "event" ? t(`epcis.types.${name}`, name) : name}
       {number && " "}
       {number && <span className="sr-whole">{number}</span>}
@@ -55,8 +67,8 @@ export function SubjectLink(props: { id: string; names: Names }) {
   );
 }
 
-/** Several of them, with commas between. */
-export function SubjectLinks(props: { ids: string[]; names: Names }): ReactNode {
+/** Comma-separated links to several subjects. */
+export function SubjectLinks(props: { ids: string[]; names: SubjectNames }): ReactNode {
   return props.ids.map((id, n) => (
     <span key={id}>
       {n > 0 && ", "}
@@ -65,15 +77,16 @@ export function SubjectLinks(props: { ids: string[]; names: Names }): ReactNode 
   ));
 }
 
-export function WhoName(props: { who: Who; names: Names }) {
+export function PartyLink(props: { who: PartyRef; names: SubjectNames }) {
   return <SubjectLink id={idOf(props.who)} names={props.names} />;
 }
 
-const has = (value: object, ...keys: string[]) => keys.every((key) => key in value);
-const onlyLanguages = (value: object) =>
+const hasKeys = (value: object, ...keys: string[]) => keys.every((key) => key in value);
+const isLocalText = (value: object) =>
   Object.keys(value).length > 0 && Object.keys(value).every((key) => ["en", "zh", "de"].includes(key));
-const PLACE = ["name", "country", "locode", "gln", "point"];
-const isPlace = (value: object) => has(value, "name") && Object.keys(value).every((key) => PLACE.includes(key));
+const PLACE_KEYS = ["name", "country", "locode", "gln", "point"];
+const isPlace = (value: object) =>
+  hasKeys(value, "name") && Object.keys(value).every((key) => PLACE_KEYS.includes(key));
 const isSubject = (text: string) => /^[a-z]+:did:key:/.test(text) || text.startsWith("did:key:");
 
 const comma = (f: Formats) => (f.language === "zh" ? "，" : ", ");
@@ -84,32 +97,33 @@ function PlaceText(props: { place: Place; f: Formats }) {
   return <>{`${f.place(place)}${country}`}</>;
 }
 
-/** Members that name a record by its id. */
-const RECORDS = (
+/** Members that reference a record by its id. */
+const RECORD_ID_MEMBERS = (
   "offer record recall exception proposal quotation request payment claim decision appeal declaration" as const
 ).split(" ");
-const isRecord = (name: string, value: unknown) => RECORDS.includes(name) && /^[0-9a-f]{64}$/.test(String(value));
-/** The ids of the records that a body names. */
-export const recordsIn = (body: Body): string[] =>
-  Object.entries(body).flatMap(([name, value]) => (isRecord(name, value) ? [String(value)] : []));
-/** Members that repeat what another record has sealed: whoever accepts it accepts that. */
-const SEALED = ["prices", "amount"];
+const isRecordReference = (name: string, value: unknown) =>
+  RECORD_ID_MEMBERS.includes(name) && /^[0-9a-f]{64}$/.test(String(value));
+/** The ids of the records that a body references. */
+export const referencedRecordIds = (body: Body): string[] =>
+  Object.entries(body).flatMap(([name, value]) => (isRecordReference(name, value) ? [String(value)] : []));
+/** Members that repeat another record's commitment to a private field, thereby accepting it. */
+const COMMITMENT_MEMBERS = ["prices", "amount"];
 
-/** A record by what it says; its id is in the title and on its page. */
-export function RecordName(props: { id: string }) {
+/** Links to a record by its kind, date and place. Its id is in the tooltip and on its page. */
+export function RecordLink(props: { id: string }) {
   const { t } = useTranslation();
   const f = useFormats();
   const record = useCall({ call: "record", id: props.id });
   const entry = record.data?.entry;
   if (!entry) return <span className="sr-mono">{props.id}</span>;
   const body = bodyOf(entry.payload);
-  const at = body.at as unknown as When | undefined;
+  const at = body.at as unknown as EventTime | undefined;
   const place = body.place as unknown as Place | undefined;
-  const what = t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind);
+  const kindLabel = t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind);
   return (
-    <a className="sr-link" href={recordPage(props.id)} title={props.id}>
+    <a className="sr-link" href={recordUrl(props.id)} title={props.id}>
       {[
-        what,
+        kindLabel,
         entry.payload.kind === "customs.decided.1" && t(`values.decision.${body.decision}`),
         f.day(at?.time ?? entry.claimed),
         place && f.town(place),
@@ -120,12 +134,19 @@ export function RecordName(props: { id: string }) {
   );
 }
 
-function TextValue(props: { name: string; text: string; names: Names; kind: string; day: boolean; place?: Place }) {
+function TextValue(props: {
+  name: string;
+  text: string;
+  names: SubjectNames;
+  kind: string;
+  day: boolean;
+  place?: Place;
+}) {
   const { t, i18n } = useTranslation();
   const f = useFormats();
   const { name, text } = props;
   if (name === "key" || name === "node") return <span className="sr-mono">{text}</span>;
-  // Whoever votes on a firm or links one compares all of its key.
+  // Show the full key, since a user who votes on or links a company must compare all of it.
   if (name === "party" && text.startsWith("did:key:"))
     return (
       <>
@@ -148,115 +169,119 @@ function TextValue(props: { name: string; text: string; names: Names; kind: stri
     if (i18n.exists(key)) return <>{t(key)}</>;
   }
   if (["country", "origin", "law"].includes(name)) return <>{text && `${f.country(text)} (${text})`}</>;
-  if (isRecord(name, text)) return <RecordName id={text} />;
-  if (SEALED.includes(name) && /^[0-9a-f]{64}$/.test(text)) return <span title={text}>{t("records.sealed")}</span>;
+  if (isRecordReference(name, text)) return <RecordLink id={text} />;
+  if (COMMITMENT_MEMBERS.includes(name) && /^[0-9a-f]{64}$/.test(text))
+    return <span title={text}>{t("records.sealed")}</span>;
   if (/^[0-9a-f]{64}$/.test(text)) return <span className="sr-mono">{text}</span>;
   if (name === "event") return <pre className="sr-raw">{text}</pre>;
   return <>{text}</>;
 }
 
-interface ValueProps {
+interface MemberValueProps {
   name: string;
   value: JsonValue | undefined;
-  names: Names;
+  names: SubjectNames;
   kind: string;
-  /** The field it was typed into, if it was typed. */
+  /** The form field that produced the value, if any. */
   field: Field | undefined;
-  /** The body it stands in. */
+  /** The body that contains the value. */
   of?: Body;
-  /** Where it stands in the record: `page.claims`. */
+  /** The value's path in the record: `page.claims`. */
   path?: string;
 }
 
 function numberText(name: string, value: number, f: Formats): string {
   if (name.endsWith("grams")) return f.mass(value);
-  return SHARES.includes(name) ? f.share(value) : f.number(value);
+  return BASIS_POINT_MEMBERS.includes(name) ? f.share(value) : f.number(value);
 }
 
-const useView = (subject: unknown) =>
+const useSubjectView = (subject: unknown) =>
   useCall({ call: "open", subject: String(subject ?? "") }, { enabled: typeof subject === "string" }).data?.view;
 
-/** A clause as people count, from one, with its title once its contract is here. A guarantee knows its contract. */
-function ClauseName(props: { place: number; of: Body | undefined }) {
+/**
+ * A clause's number, counted from one, with its title once the contract is loaded. For a guarantee, its contract is
+ * used.
+ */
+function ClauseName(props: { index: number; parent: Body | undefined }) {
   const f = useFormats();
-  const guarantee = useView(props.of?.guarantee);
-  const contract = useView(guarantee?.type === "guarantee" ? guarantee.contract : props.of?.contract);
-  const title = contract?.type === "contract" && f.local(contract.clauses[props.place]?.title);
-  return <>{[f.number(props.place + 1), title].filter(Boolean).join(". ")}</>;
+  const guarantee = useSubjectView(props.parent?.guarantee);
+  const contract = useSubjectView(guarantee?.type === "guarantee" ? guarantee.contract : props.parent?.contract);
+  const title = contract?.type === "contract" && f.local(contract.clauses[props.index]?.title);
+  return <>{[f.number(props.index + 1), title].filter(Boolean).join(". ")}</>;
 }
 
-/** Members that are basis points of something. */
-const SHARES = ["share", "cap", "times", "advance", "fee", "refund", "met"];
+/** Members whose values are basis points. */
+const BASIS_POINT_MEMBERS = ["share", "cap", "times", "advance", "fee", "refund", "met"];
 
-export function Value(props: ValueProps): ReactNode {
+export function MemberValue(props: MemberValueProps): ReactNode {
   const f = useFormats();
   const { t, i18n } = useTranslation();
   const { name, value, names, kind, field } = props;
   if (value === null || value === undefined) return null;
-  const Show = props.of && field?.own?.Show;
+  const Show = props.of && field?.own?.Display;
   if (Show) return <Show value={value} of={props.of ?? {}} />;
   const place = placeOfTime(name, props.of);
   if (typeof value === "string")
     return <TextValue name={name} text={value} names={names} kind={kind} day={field?.type === "day"} place={place} />;
-  if (name === "clause" && typeof value === "number") return <ClauseName place={value} of={props.of} />;
+  if (name === "clause" && typeof value === "number") return <ClauseName index={value} parent={props.of} />;
   if (typeof value === "number") return <span className="sr-num">{numberText(name, value, f)}</span>;
   if (typeof value === "boolean") {
     const option = field?.options?.[value ? 0 : 1];
     return <>{t(option ? `${field?.words ?? `values.${name}`}.${option}` : value ? "common.yes" : "common.no")}</>;
   }
   if (Array.isArray(value)) return <ListValue {...props} list={value} />;
-  if (has(value, "value", "scale", "unit"))
+  if (hasKeys(value, "value", "scale", "unit"))
     return <span className="sr-num">{f.quantity(value as unknown as Quantity)}</span>;
-  if (has(value, "amount", "currency")) return <span className="sr-num">{f.money(value as unknown as Money)}</span>;
-  if (has(value, "time", "zone"))
+  if (hasKeys(value, "amount", "currency")) return <span className="sr-num">{f.money(value as unknown as Money)}</span>;
+  if (hasKeys(value, "time", "zone"))
     return (
-      <time title={(value as unknown as When).time}>
-        <LocalTime time={value as unknown as When} place={place} />
+      <time title={(value as unknown as EventTime).time}>
+        <LocalTime time={value as unknown as EventTime} place={place} />
       </time>
     );
-  if (name === "brought") return <FirstRecorded brought={value as unknown as Brought} />;
+  if (name === "brought") return <MigrationProvenance provenance={value as unknown as Provenance} />;
   if (name === "proof") return <pre className="sr-raw">{JSON.stringify(value, null, 2)}</pre>;
-  const alone = Object.keys(value).length === 1;
-  if (alone && (has(value, "party") || has(value, "partner")))
-    return <WhoName who={value as unknown as Who} names={names} />;
+  const singleKey = Object.keys(value).length === 1;
+  if (singleKey && (hasKeys(value, "party") || hasKeys(value, "partner")))
+    return <PartyLink who={value as unknown as PartyRef} names={names} />;
   if (!Object.keys(value).length) return null;
-  const [which = "", inner] = Object.entries(value)[0] ?? [];
-  if (alone && i18n.exists(`values.${name}.${which}`))
+  const [variant = "", inner] = Object.entries(value)[0] ?? [];
+  if (singleKey && i18n.exists(`values.${name}.${variant}`))
     return (
       <>
-        {t(`values.${name}.${which}`)}
-        <Value {...props} name={which} value={inner} />
+        {t(`values.${name}.${variant}`)}
+        <MemberValue {...props} name={variant} value={inner} />
       </>
     );
-  if (onlyLanguages(value)) return <LocalValue text={value as LocalText} />;
+  if (isLocalText(value)) return <LocalValue text={value as LocalText} />;
   if (isPlace(value) && name !== "seat") return <PlaceText place={value as unknown as Place} f={f} />;
-  const fields = field?.type === "flow" ? LEG : (field?.of ?? []);
-  return <SaidBody body={value} names={names} kind={kind} fields={fields} path={props.path} />;
+  const fields = field?.type === "flow" ? LEG_FIELDS : (field?.of ?? []);
+  return <MemberList body={value} names={names} kind={kind} fields={fields} path={props.path} />;
 }
 
-/** Where a record was made before it came to this ledger: nobody here has seen that. */
-function FirstRecorded(props: { brought: Brought }) {
+/** Shows when a migrated record was first made on its original ledger, which this network did not witness. */
+function MigrationProvenance(props: { provenance: Provenance }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { brought } = props;
+  const { provenance } = props;
   return (
     <span data-testid="first-recorded">
-      {t("records.brought", { time: f.stamp(brought.time) })}
+      {t("records.brought", { time: f.stamp(provenance.time) })}
       <small className="sr-soft sr-block">
-        {t("records.brought-evidence")} <span className="sr-mono">{brought.evidence}</span>
+        {t("records.brought-evidence")} <span className="sr-mono">{provenance.evidence}</span>
       </small>
     </span>
   );
 }
 
-/** In all its languages, the reader's own first. */
+/** Shows a text in all its languages, the user's first. */
 function LocalValue(props: { text: LocalText }) {
   const { language } = useFormats();
-  const own = ([tag]: [string, string]) => Number(tag === language);
+  const isUserLanguage = ([tag]: [string, string]) => Number(tag === language);
   return (
     <>
       {Object.entries(props.text)
-        .sort((a, b) => own(b) - own(a))
+        .sort((a, b) => isUserLanguage(b) - isUserLanguage(a))
         .map(([language, text]) => (
           <span key={language} lang={language} className="sr-local">
             {text}
@@ -266,14 +291,14 @@ function LocalValue(props: { text: LocalText }) {
   );
 }
 
-function ListValue(props: ValueProps & { list: JsonValue[] }) {
+function ListValue(props: MemberValueProps & { list: JsonValue[] }) {
   const { t } = useTranslation();
   if (!props.list.length) return <>{t("common.none")}</>;
   return (
     <ul className="sr-said-list">
       {props.list.map((entry, n) => (
         <li key={n}>
-          <Value {...props} value={entry} />
+          <MemberValue {...props} value={entry} />
         </li>
       ))}
     </ul>
@@ -283,74 +308,76 @@ function ListValue(props: ValueProps & { list: JsonValue[] }) {
 const isEmpty = (value: JsonValue | undefined): boolean =>
   typeof value === "object" && value !== null && Object.keys(value).length === 0 && !Array.isArray(value);
 
-/** Members of a leg as a route is read. */
-const LEG: Field[] = ["from", "to", "mode", "departs", "arrives"].map((path) => ({ path, type: "text" }));
+/** The members of a leg in display order. */
+const LEG_FIELDS: Field[] = ["from", "to", "mode", "departs", "arrives"].map((path) => ({ path, type: "text" }));
 
-export function SaidBody(props: {
+export function MemberList(props: {
   body: { [key in string]?: JsonValue };
-  names: Names;
+  names: SubjectNames;
   kind: string;
   fields: readonly Field[];
   path?: string;
-  /** The body with the members that stand elsewhere. */
+  /** The complete body, including members shown elsewhere. */
   whole?: Body;
 }) {
   const { t, i18n } = useTranslation();
-  const { body, fields, whole = body } = props;
-  // What nobody types stands first, and of that the shipment it is about.
-  const place = (name: string) => {
+  const { body, fields, whole: fullBody = body } = props;
+  // Members without a form field come first, and among them the subject references.
+  const position = (name: string) => {
     const at = fields.findIndex((field) => field.path === name);
     return at < 0 && isSubject(String(body[name])) ? -2 : at;
   };
   const entries = Object.entries(body)
     .filter(([, value]) => !isEmpty(value))
-    .sort(([a], [b]) => place(a) - place(b));
+    .sort(([a], [b]) => position(a) - position(b));
   const path = (name: string) => (props.path ? `${props.path}.${name}` : name);
-  // That a member is left out can say something too.
-  const leftOut = fields.filter((one) => !(one.path in whole) && i18n.exists(`values.${one.path}.left-out`));
-  const word = (name: string) => t([`fields.${props.kind}.${name}`, `fields.${path(name)}`, `fields.${name}`], name);
-  const silent = leftOut.map((one): [string, ReactNode] => [word(one.path), t(`values.${one.path}.left-out`)]);
+  // An omitted member can have a meaning of its own.
+  const omitted = fields.filter((one) => !(one.path in fullBody) && i18n.exists(`values.${one.path}.left-out`));
+  const label = (name: string) => t([`fields.${props.kind}.${name}`, `fields.${path(name)}`, `fields.${name}`], name);
+  const omittedFacts = omitted.map((one): [string, ReactNode] => [label(one.path), t(`values.${one.path}.left-out`)]);
   return (
     <Facts
-      of={[
+      items={[
         ...entries.map(([name, value]): [string, ReactNode] => [
-          word(name),
-          <Value
+          label(name),
+          <MemberValue
             key={name}
             name={name}
             value={value}
             names={props.names}
             kind={props.kind}
-            field={fields[place(name)]}
-            of={whole}
+            field={fields[position(name)]}
+            of={fullBody}
             path={path(name)}
           />,
         ]),
-        ...silent,
+        ...omittedFacts,
       ]}
     />
   );
 }
 
-export function Said(props: {
+export function RecordBody(props: {
   payload: Payload;
-  names: Names;
-  /** The subject that already stands above it. */
+  names: SubjectNames;
+  /** A subject already shown above, which is omitted here. */
   above?: string;
-  /** Members that stand elsewhere. */
+  /** Members shown elsewhere, which are omitted here. */
   without?: readonly string[];
 }) {
   const kind = kindOf(props.payload);
   const form = useContext(FormsContext).find((f) => f.kind === kind);
   const { above } = props;
-  // Only the rules need the codes that an amendment gives up.
+  // Only the rules need the codes that an amendment releases.
   const without = [...(props.without ?? []), "former_codes"];
-  const whole = bodyOf(props.payload);
-  const rest = Object.entries(whole).filter(([name, value]) => !without.includes(name) && (!above || value !== above));
+  const fullBody = bodyOf(props.payload);
+  const rest = Object.entries(fullBody).filter(
+    ([name, value]) => !without.includes(name) && (!above || value !== above),
+  );
   return (
-    <SaidBody
+    <MemberList
       body={Object.fromEntries(rest)}
-      whole={whole}
+      whole={fullBody}
       names={props.names}
       kind={kind}
       fields={form?.fields ?? []}
@@ -358,26 +385,26 @@ export function Said(props: {
   );
 }
 
-/** Members of a payload in the order of its form, and the words over one of them. */
-export function useMembers(): { of(payload: Payload): string[]; word(payload: Payload, name: string): string } {
+/** Lists a payload's members in form order and gives their labels. */
+export function useRecordMembers(): { of(payload: Payload): string[]; word(payload: Payload, name: string): string } {
   const { t } = useTranslation();
   const forms = useContext(FormsContext);
   return {
     of(payload) {
       const fields = forms.find((form) => form.kind === kindOf(payload))?.fields ?? [];
-      const place = (name: string) => fields.findIndex((field) => field.path === name);
-      return Object.keys(bodyOf(payload)).sort((a, b) => place(a) - place(b));
+      const position = (name: string) => fields.findIndex((field) => field.path === name);
+      return Object.keys(bodyOf(payload)).sort((a, b) => position(a) - position(b));
     },
     word: (payload, name) => t([`fields.${kindOf(payload)}.${name}`, `fields.${name}`], name),
   };
 }
 
-/** One member of what is said, for records that stand side by side. */
-export function SaidMember(props: { payload: Payload; name: string; names: Names }) {
+/** Renders one member of a body, for side-by-side comparisons. */
+export function RecordMember(props: { payload: Payload; name: string; names: SubjectNames }) {
   const { payload, name, names } = props;
   const kind = kindOf(payload);
   const fields = useContext(FormsContext).find((form) => form.kind === kind)?.fields ?? [];
   const field = fields.find((one) => one.path === name);
   const body = bodyOf(payload);
-  return <Value name={name} value={body[name]} names={names} kind={kind} field={field} of={body} />;
+  return <MemberValue name={name} value={body[name]} names={names} kind={kind} field={field} of={body} />;
 }

@@ -1,23 +1,26 @@
+// Warning banners for a scanned code.
+
 import { useTranslation } from "react-i18next";
-import type { Found, UnknownGoods } from "../api/generated";
+import type { SearchResults, UnknownGoods } from "../api/generated";
 import { Banner } from "../components/Blocks";
-import { Recalls } from "./Recalls";
+import { RecallBanners } from "./Recalls";
 
-/** The key of the sentence that calls a lot or serial number unknown. */
-const sentence = (goods: UnknownGoods) => (goods.type === "lot" ? "errors.unknown-lot" : "errors.unknown-serial");
+/** The message key for an unknown lot or serial number. */
+const unknownGoodsKey = (goods: UnknownGoods) =>
+  goods.type === "lot" ? "errors.unknown-lot" : "errors.unknown-serial";
 
-/** What must be read before anything else about a code: its recalls, and that its lot or serial number is unknown. */
-export function ScanWarnings(props: { found: Pick<Found, "recalls" | "unknown"> | undefined }) {
+/** The warnings shown first for a scanned code: its recalls, and an unknown lot or serial number. */
+export function ScanWarnings(props: { found: Pick<SearchResults, "recalls" | "unknown"> | undefined }) {
   const { t } = useTranslation();
   const { recalls = [], unknown } = props.found ?? {};
   return (
     <>
-      <Recalls own={recalls} inherited={[]} names={{}} />
+      <RecallBanners own={recalls} inherited={[]} names={{}} />
       {unknown && (
         <Banner
           tone="refused"
           id="unknown-goods"
-          title={t(sentence(unknown), { value: unknown.number, product: unknown.product })}
+          title={t(unknownGoodsKey(unknown), { value: unknown.number, product: unknown.product })}
         />
       )}
     </>

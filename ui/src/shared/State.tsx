@@ -1,4 +1,4 @@
-// The one language of states: word, icon, colour.
+// Status chips: one label, icon and colour for each state, used throughout the app.
 
 import {
   type Icon,
@@ -34,10 +34,10 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { Row, TimelineEntry } from "../api/generated";
 import { Chip, Rings, type Tone } from "../components/Chip";
-import { present } from "./clock";
+import { currentTime } from "./clock";
 import { useFormats } from "./format";
 
-const LOOKS: Record<string, [Tone, Icon]> = {
+const STATE_STYLES: Record<string, [Tone, Icon]> = {
   draft: ["draft", IconPencil],
   signed: ["signed", IconSignature],
   shared: ["signed", IconSend],
@@ -132,35 +132,35 @@ const LOOKS: Record<string, [Tone, Icon]> = {
   authority: ["agreed", IconGavel],
 };
 
-interface StateProps {
+interface StateChipProps {
   state: string;
-  /** Type of the subject that stands so: some words mean something else of some things. */
+  /** The subject type, since some states are worded differently per type. */
   of?: string;
   title?: string;
   id?: string;
   place?: string;
-  /** Something is wrong beside it: it is not shown in green. */
-  troubled?: boolean;
+  /** The subject also has a problem, so the chip is not shown in green. */
+  hasProblem?: boolean;
 }
 
-export function StateChip(props: StateProps) {
+export function StateChip(props: StateChipProps) {
   const { t } = useTranslation();
-  const { state, of, place } = props;
-  const [tone, icon] = LOOKS[`${of}.${state}`] ?? LOOKS[state] ?? ["draft", IconCircleDashed];
+  const { state, of: subjectType, place } = props;
+  const [tone, icon] = STATE_STYLES[`${subjectType}.${state}`] ?? STATE_STYLES[state] ?? ["draft", IconCircleDashed];
   return (
     <Chip
-      tone={props.troubled && tone === "confirmed" ? "late" : tone}
+      tone={props.hasProblem && tone === "confirmed" ? "late" : tone}
       icon={icon}
       title={props.title}
       id={props.id ?? `state-${state}`}
     >
-      {place ? t(`states-at.${state}`, { place }) : t([`states.${of}.${state}`, `states.${state}`], state)}
+      {place ? t(`states-at.${state}`, { place }) : t([`states.${subjectType}.${state}`, `states.${state}`], state)}
     </Chip>
   );
 }
 
-/** How far a record is, and on hover: by whom, when claimed, when witnessed, at which block. */
-export function RecordState(props: { entry: TimelineEntry }) {
+/** A record's confirmation status. The tooltip gives its author, claimed time, witnessed time and block. */
+export function RecordStateChip(props: { entry: TimelineEntry }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { entry } = props;
@@ -172,21 +172,21 @@ export function RecordState(props: { entry: TimelineEntry }) {
   return <StateChip state={entry.status} title={lines.filter(Boolean).join("\n")} />;
 }
 
-/** Single ring: one party states it. Linked rings: two or more do. Said in words too. */
-export function Sources(props: { count: number }) {
+/** Shows how many parties state a fact, as text and as an icon: a single ring for one, linked rings for more. */
+export function SourceCount(props: { count: number }) {
   const { t } = useTranslation();
   const linked = props.count > 1;
-  const long = t(linked ? "records.sources-many" : "records.sources-one", { count: props.count });
+  const tooltip = t(linked ? "records.sources-many" : "records.sources-one", { count: props.count });
   return (
-    <span className="sr-sources" title={long}>
+    <span className="sr-sources" title={tooltip}>
       <Rings linked={linked} />
       {linked ? t("records.said-by-many", { count: props.count }) : t("records.said-by-one")}
     </span>
   );
 }
 
-/** In which states something is late once its day is past. */
-const DUE: Record<string, (status: string) => boolean> = {
+/** Per subject type, the statuses in which a passed due date means late. */
+const CAN_BE_LATE: Record<string, (status: string) => boolean> = {
   shipment: (status) => status !== "delivered" && status !== "cancelled",
   order: (status) => status === "agreed",
   invoice: () => true,
@@ -194,30 +194,30 @@ const DUE: Record<string, (status: string) => boolean> = {
   finance: (status) => status === "drawn",
 };
 
-/** In which states something ends by itself with its day. */
-const ENDS: Record<string, readonly string[]> = {
+/** Per subject type, the statuses that expire by themselves on the due date. */
+const EXPIRING_STATUSES: Record<string, readonly string[]> = {
   certificate: ["ok"],
   guarantee: ["offered", "standing"],
   inquiry: ["asked"],
 };
 
-/** How a row stands by now: its line was written when something was said last. */
-function standing(row: Row): string {
-  const over = row.due !== null && new Date(row.due).getTime() < present().getTime();
-  return over && ENDS[row.type]?.includes(row.status) ? "expired" : row.status;
+/** A row's status now. The stored status dates from the subject's last record and may have expired since. */
+function currentStatus(row: Row): string {
+  const isPastDue = row.due !== null && new Date(row.due).getTime() < currentTime().getTime();
+  return isPastDue && EXPIRING_STATUSES[row.type]?.includes(row.status) ? "expired" : row.status;
 }
 
-/** How goods and money stand beside what was promised: late, going to be late, or neither. */
+/** Whether a row is late against its agreed date, expected to be late, or neither. */
 export function lateness(row: Row): "late" | "will-be-late" | null {
-  // Without an agreed date, the ETA of a shipment is the date to keep.
+  // Without an agreed date, a shipment's ETA is its deadline.
   const date = row.due ?? (row.type === "shipment" ? row.expected : null);
-  if (date === null || !DUE[row.type]?.(row.status)) return null;
+  if (date === null || !CAN_BE_LATE[row.type]?.(row.status)) return null;
   const due = new Date(date).getTime();
-  if (due < present().getTime()) return "late";
+  if (due < currentTime().getTime()) return "late";
   return row.expected !== null && new Date(row.expected).getTime() > due ? "will-be-late" : null;
 }
 
-/** What somebody thinks of goods: 1 to 5. */
+/** A rating of 1 to 5 stars. */
 export function Stars(props: { count: number }) {
   const { t } = useTranslation();
   return (
@@ -228,29 +228,29 @@ export function Stars(props: { count: number }) {
   );
 }
 
-/** What is wrong with a row's goods, the gravest first. */
-function useFindings(row: Row): ReactNode[] {
+/** Chips for the problems with a row's goods, most serious first. */
+function useProblemChips(row: Row): ReactNode[] {
   const { t } = useTranslation();
   const { missing = 0, shortage = false, damage = false } = row.discrepancy ?? {};
-  const counted = (state: string, count: number) => (
+  const countChip = (state: string, count: number) => (
     <Chip key={state} tone="refused" icon={IconAlertTriangle} id={`state-${state}`}>
       {t(`states-at.${state}`, { count })}
     </Chip>
   );
-  const plain = (state: string) => <StateChip key={state} state={state} />;
+  const plainChip = (state: string) => <StateChip key={state} state={state} />;
   return [
-    row.type === "shipment" && row.recalled && plain("recalled"),
-    row.recalled_lots && counted("recalled-lots", row.recalled_lots),
-    shortage && (missing > 0 ? counted("missing", missing) : plain("shortage")),
-    damage && plain("damage"),
+    row.type === "shipment" && row.recalled && plainChip("recalled"),
+    row.recalled_lots && countChip("recalled-lots", row.recalled_lots),
+    shortage && (missing > 0 ? countChip("missing", missing) : plainChip("shortage")),
+    damage && plainChip("damage"),
   ].filter(Boolean);
 }
 
-/** Everything that is to be said about a row in chips; in brief the state and the gravest besides. */
+/** All status chips of a row. With `brief`, only the status and the most serious problem. */
 export function RowStates(props: { row: Row; brief?: boolean; place?: string }) {
   const f = useFormats();
   const { row } = props;
-  const findings = useFindings(row);
+  const findings = useProblemChips(row);
   if (row.type === "review") return <Stars count={Number(row.status)} />;
   // Reported damage or shortage has its own chip.
   const reported = Number(!!row.discrepancy?.damage) + Number(!!row.discrepancy?.shortage && !row.discrepancy.missing);
@@ -259,24 +259,24 @@ export function RowStates(props: { row: Row; brief?: boolean; place?: string }) 
     lateness(row),
     row.exceptions > reported && "exception",
   ].filter((state): state is string => !!state);
-  const besides = [...findings, ...more.map((state) => <StateChip key={state} state={state} of={row.type} />)];
-  const alone = besides.length === 0 && !props.brief && row.status === "at-place";
-  const firm = (row.type === "party" || row.type === "partner") && row.status !== "archived";
-  const state = firm ? (row.type === "party" ? "own-key" : "no-key") : standing(row);
-  // Green says that all is well.
-  const troubled = findings.length > 0 || row.exceptions > 0;
+  const extraChips = [...findings, ...more.map((state) => <StateChip key={state} state={state} of={row.type} />)];
+  const showPlace = extraChips.length === 0 && !props.brief && row.status === "at-place";
+  const isCompany = (row.type === "party" || row.type === "partner") && row.status !== "archived";
+  const state = isCompany ? (row.type === "party" ? "own-key" : "no-key") : currentStatus(row);
+  // Green would suggest that nothing is wrong.
+  const hasProblem = findings.length > 0 || row.exceptions > 0;
   return (
     <>
-      {!(state === "ok" && (troubled || row.pending)) && (
+      {!(state === "ok" && (hasProblem || row.pending)) && (
         <StateChip
           state={state}
           of={row.type}
-          place={props.place ?? (alone ? f.own(f.local(row.place)) : undefined)}
-          troubled={troubled}
+          place={props.place ?? (showPlace ? f.own(f.local(row.place)) : undefined)}
+          hasProblem={hasProblem}
         />
       )}
       {row.pending && <StateChip state="pending" />}
-      {props.brief ? besides.slice(0, 1) : besides}
+      {props.brief ? extraChips.slice(0, 1) : extraChips}
     </>
   );
 }

@@ -1,31 +1,31 @@
-// The goods list of customs: words beside a code.
+// Formats customs tariff codes and shows their descriptions.
 
 import type { LocalText, TariffLine } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { local, useFormats } from "./format";
+import { localText, useFormats } from "./format";
 
-/** A code as people in trade write it: `6302 31 00 90`. */
-export const printed = (code: string) => code.replace(/^\d{4}|\d\d/g, "$& ").trimEnd();
+/** Groups a code's digits as is usual in trade: `6302 31 00 90`. */
+export const formatTariffCode = (code: string) => code.replace(/^\d{4}|\d\d/g, "$& ").trimEnd();
 
-/** What a line is in the reader's language, and what only the list's English text says of it. */
-export function said(line: TariffLine, language: string): { name: string; rest: string } {
+/** A tariff line's name in the user's language, plus any detail that exists only in English. */
+export function describeTariffLine(line: TariffLine, language: string): { name: string; rest: string } {
   const text = line.subheading ?? line.heading;
-  if (text[language as keyof LocalText]) return { name: local(text, language), rest: "" };
-  return { name: local(line.heading, language), rest: local(text, "en") };
+  if (text[language as keyof LocalText]) return { name: localText(text, language), rest: "" };
+  return { name: localText(line.heading, language), rest: localText(text, "en") };
 }
 
-/** A code with its words before it. */
+/** A tariff code preceded by its description. */
 export function TariffCode(props: { code: string }) {
   const f = useFormats();
-  // The list ends after six digits; countries add their own.
-  const common = props.code.slice(0, 6);
-  const found = useCall({ call: "tariff", text: common, limit: 1 });
-  const line = found.data?.find((one) => one.code === common);
-  if (!line) return <span className="sr-whole">{printed(props.code)}</span>;
-  const { name, rest } = said(line, f.language);
+  // The HS list has six digits; further digits are national.
+  const hsCode = props.code.slice(0, 6);
+  const found = useCall({ call: "tariff", text: hsCode, limit: 1 });
+  const line = found.data?.find((one) => one.code === hsCode);
+  if (!line) return <span className="sr-whole">{formatTariffCode(props.code)}</span>;
+  const { name, rest } = describeTariffLine(line, f.language);
   return (
     <>
-      {name} <span className="sr-whole">({printed(props.code)})</span>
+      {name} <span className="sr-whole">({formatTariffCode(props.code)})</span>
       {rest && (
         <small className="sr-soft sr-block" lang="en">
           {rest}

@@ -1,32 +1,36 @@
-// What was said about something, newest first: each line opens to what the record says, and leads to its proof.
+// A subject's history, newest first. Each entry expands to the record's details and links to its proof.
 
 import type { TFunction } from "i18next";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { Money, Payload, Place, Prices, TimelineEntry, When } from "../api/generated";
-import { Changes } from "./Changes";
-import { Confided, totalOf } from "./Confided";
+import type { EventTime, Money, Payload, Place, Prices, TimelineEntry } from "../api/generated";
+import { AmendmentChanges } from "./Changes";
+import { PrivateFields, totalPrice } from "./Confided";
 import { clockGap } from "./clock";
 import { shortId, useFormats } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
 import { bodyOf, kindOf } from "./payload";
-import { recordPage } from "./route";
-import { type Names, Said } from "./Said";
-import { RecordState, Sources, StateChip } from "./State";
-import { isAmendment, previousVersions, titleOf } from "./versions";
+import { recordUrl } from "./route";
+import { RecordBody, type SubjectNames } from "./Said";
+import { RecordStateChip, SourceCount, StateChip } from "./State";
+import { isAmendment, previousVersions, titleKey } from "./versions";
 
-/** Members that are the yes or no of an answer. */
-const ANSWERS = ["owed", "agreed", "came"];
+/** Boolean members that carry an answer's yes or no. */
+const ANSWER_MEMBERS = ["owed", "agreed", "came"];
 
-function brief(entry: TimelineEntry, f: ReturnType<typeof useFormats>, t: TFunction): string {
+function summariseEntry(entry: TimelineEntry, f: ReturnType<typeof useFormats>, t: TFunction): string {
   const body = bodyOf(entry.payload) as Record<string, never>;
   const place = body.place as Place | undefined;
   const quantity = body.quantity as { value: number; scale: number; unit: "KGM" } | undefined;
-  const { prices, amount, note: told } = (entry.private ?? {}) as { prices?: Prices; amount?: Money; note?: string };
-  const money = prices ? { amount: totalOf(prices), currency: prices.currency } : amount;
-  const note = (body.note ?? body.remark ?? told ?? entry.private?.partner_note) as string | undefined;
+  const {
+    prices,
+    amount,
+    note: privateNote,
+  } = (entry.private ?? {}) as { prices?: Prices; amount?: Money; note?: string };
+  const money = prices ? { amount: totalPrice(prices), currency: prices.currency } : amount;
+  const note = (body.note ?? body.remark ?? privateNote ?? entry.private?.partner_note) as string | undefined;
   const decided = kindOf(entry.payload) === "customs.decided" && t(`values.decision.${body.decision}`);
-  const answer = ANSWERS.find((name) => typeof body[name] === "boolean");
+  const answer = ANSWER_MEMBERS.find((name) => typeof body[name] === "boolean");
   return [
     decided,
     kindOf(entry.payload) === "customs.requested" && f.local(body.what),
@@ -40,7 +44,7 @@ function brief(entry: TimelineEntry, f: ReturnType<typeof useFormats>, t: TFunct
     .join(" · ");
 }
 
-/** Says so where the author's clock and the validators' are far apart: only one of the two is the author's own word. */
+/** Notes a large gap between claimed and witnessed time, since only the former is the author's own statement. */
 export function ClockGap(props: { entry: TimelineEntry }) {
   const { t } = useTranslation();
   const gap = clockGap(props.entry);
@@ -52,32 +56,32 @@ export function ClockGap(props: { entry: TimelineEntry }) {
   );
 }
 
-function Entry(props: { entry: TimelineEntry; names: Names; awaited: boolean; previous?: Payload }) {
+function TimelineItem(props: { entry: TimelineEntry; names: SubjectNames; awaited: boolean; previous?: Payload }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [open, setOpen] = useState(false);
   const { entry, previous } = props;
   const kind = kindOf(entry.payload);
-  const at = bodyOf(entry.payload).at as When | undefined;
+  const at = bodyOf(entry.payload).at as EventTime | undefined;
   const happened = at?.time ?? entry.claimed;
-  const silent = f.local(entry.on_behalf_name) || (entry.on_behalf && shortId(entry.on_behalf));
+  const onBehalfName = f.local(entry.on_behalf_name) || (entry.on_behalf && shortId(entry.on_behalf));
   return (
     <li className="sr-entry" data-testid={`entry-${kind}`}>
       <div className="sr-entry-head">
         <button type="button" className="sr-entry-open" aria-expanded={open} onClick={() => setOpen(!open)}>
-          <strong>{t(titleOf(entry.payload, previous), kind)}</strong>
+          <strong>{t(titleKey(entry.payload, previous), kind)}</strong>
         </button>
-        <RecordState entry={entry} />
+        <RecordStateChip entry={entry} />
         {entry.suspected && <StateChip state="suspected" title={t("records.suspected")} />}
-        {entry.sources > 1 && <Sources count={entry.sources} />}
+        {entry.sources > 1 && <SourceCount count={entry.sources} />}
         {props.awaited && (
           <StateChip
             state="single-sourced"
-            title={silent ? t("records.on-behalf", { name: silent }) : t("records.sources-one")}
+            title={onBehalfName ? t("records.on-behalf", { name: onBehalfName }) : t("records.sources-one")}
           />
         )}
         {entry.corrected_by && (
-          <a href={recordPage(entry.corrected_by)} className="sr-link">
+          <a href={recordUrl(entry.corrected_by)} className="sr-link">
             {t("records.corrected")}
           </a>
         )}
@@ -87,15 +91,15 @@ function Entry(props: { entry: TimelineEntry; names: Names; awaited: boolean; pr
           <LocalTime time={at ?? happened} place={placeOfTime("at", bodyOf(entry.payload))} />
         </time>
         {` · ${f.local(entry.party_name)}`}
-        {brief(entry, f, t) && ` · ${brief(entry, f, t)}`}
+        {summariseEntry(entry, f, t) && ` · ${summariseEntry(entry, f, t)}`}
       </div>
       <ClockGap entry={entry} />
-      {previous && <Changes previous={previous} amendment={entry.payload} names={props.names} />}
+      {previous && <AmendmentChanges previous={previous} amendment={entry.payload} names={props.names} />}
       {open && (
         <div className="sr-entry-more">
-          <Said payload={entry.payload} names={props.names} />
-          <Confided entry={entry} names={props.names} />
-          <a className="sr-link" href={recordPage(entry.id)} data-testid={`proof-${entry.id}`}>
+          <RecordBody payload={entry.payload} names={props.names} />
+          <PrivateFields entry={entry} names={props.names} />
+          <a className="sr-link" href={recordUrl(entry.id)} data-testid={`proof-${entry.id}`}>
             {t("records.see-proof")}
           </a>
         </div>
@@ -104,52 +108,59 @@ function Entry(props: { entry: TimelineEntry; names: Names; awaited: boolean; pr
   );
 }
 
-/** Said for somebody who has not confirmed it. What a firm says of its own is not awaited from anybody. */
-export const awaitsWord = (entry: TimelineEntry): boolean => entry.on_behalf !== null && entry.sources < 2;
+/**
+ * Whether a record was made on behalf of a party that has not confirmed it. A company's own records need no
+ * confirmation.
+ */
+export const awaitsConfirmation = (entry: TimelineEntry): boolean => entry.on_behalf !== null && entry.sources < 2;
 
-/** So many records in a row that say the same kind of thing are told in one line: two hundred pieces that were numbered. */
-const ALIKE = 4;
+/** The minimum run of similar records that is collapsed into one line, such as two hundred numbered items. */
+const MIN_COLLAPSED_RUN = 4;
 
-function runsOf(entries: TimelineEntry[], awaited: (entry: TimelineEntry) => boolean): TimelineEntry[][] {
-  const plain = (one: TimelineEntry) =>
+function groupRuns(entries: TimelineEntry[], awaited: (entry: TimelineEntry) => boolean): TimelineEntry[][] {
+  const isCollapsible = (one: TimelineEntry) =>
     !one.corrected_by && !one.suspected && !awaited(one) && !isAmendment(one.payload);
-  const like = (a: TimelineEntry, b: TimelineEntry) =>
-    a.payload.kind === b.payload.kind && a.party === b.party && a.status === b.status && plain(a) && plain(b);
+  const isSimilar = (a: TimelineEntry, b: TimelineEntry) =>
+    a.payload.kind === b.payload.kind &&
+    a.party === b.party &&
+    a.status === b.status &&
+    isCollapsible(a) &&
+    isCollapsible(b);
   const runs: TimelineEntry[][] = [];
   for (const entry of entries) {
     const run = runs[runs.length - 1];
-    if (run?.[0] && like(run[0], entry)) run.push(entry);
+    if (run?.[0] && isSimilar(run[0], entry)) run.push(entry);
     else runs.push([entry]);
   }
-  return runs.flatMap((run) => (run.length < ALIKE ? run.map((entry) => [entry]) : [run]));
+  return runs.flatMap((run) => (run.length < MIN_COLLAPSED_RUN ? run.map((entry) => [entry]) : [run]));
 }
 
-/** Many alike, newest first, in one line that opens to each of them. */
-function Alike(props: { of: TimelineEntry[]; newest: TimelineEntry; names: Names }) {
+/** A run of similar records, newest first, as one expandable line. */
+function CollapsedRun(props: { entries: TimelineEntry[]; newest: TimelineEntry; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [open, setOpen] = useState(false);
-  const { of, newest } = props;
+  const { entries, newest } = props;
   const kind = kindOf(newest.payload);
   const at = (entry: TimelineEntry | undefined) => {
-    const when = entry && (bodyOf(entry.payload).at as When | undefined);
+    const when = entry && (bodyOf(entry.payload).at as EventTime | undefined);
     return when ? f.when(when) : f.zoned(entry?.claimed);
   };
   return (
     <li className="sr-entry" data-testid={`alike-${kind}`}>
       <div className="sr-entry-head">
         <button type="button" className="sr-entry-open" aria-expanded={open} onClick={() => setOpen(!open)}>
-          <strong>{t(`kinds.${kind}`, kind)}</strong> × {f.number(of.length)}
+          <strong>{t(`kinds.${kind}`, kind)}</strong> × {f.number(entries.length)}
         </button>
-        <RecordState entry={newest} />
+        <RecordStateChip entry={newest} />
       </div>
       <div className="sr-soft sr-entry-under">
-        {`${at(of[of.length - 1])} – ${at(newest)} · ${f.local(newest.party_name)}`}
+        {`${at(entries[entries.length - 1])} – ${at(newest)} · ${f.local(newest.party_name)}`}
       </div>
       {open && (
         <ol className="sr-timeline sr-above">
-          {of.map((entry) => (
-            <Entry key={entry.id} entry={entry} names={props.names} awaited={false} />
+          {entries.map((entry) => (
+            <TimelineItem key={entry.id} entry={entry} names={props.names} awaited={false} />
           ))}
         </ol>
       )}
@@ -157,37 +168,42 @@ function Alike(props: { of: TimelineEntry[]; newest: TimelineEntry; names: Names
   );
 }
 
-/** Lines shown at once: the file of a busy firm has thousands. */
-const FIRST = 30;
+/** The number of lines shown initially; a busy company's history has thousands. */
+const INITIAL_LINES = 30;
 
-export function Timeline(props: { entries: TimelineEntry[]; names: Names; awaited?: readonly string[] }) {
+export function Timeline(props: { entries: TimelineEntry[]; names: SubjectNames; awaited?: readonly string[] }) {
   const { t } = useTranslation();
-  const [most, setMost] = useState(FIRST);
+  const [limit, setLimit] = useState(INITIAL_LINES);
   const { entries, awaited } = props;
-  const waits = (entry: TimelineEntry) => (awaited ? awaited.includes(entry.id) : awaitsWord(entry));
-  const runs = runsOf([...entries].reverse(), waits);
+  const isAwaited = (entry: TimelineEntry) => (awaited ? awaited.includes(entry.id) : awaitsConfirmation(entry));
+  const runs = groupRuns([...entries].reverse(), isAwaited);
   const previous = previousVersions(entries);
-  const more = runs.slice(most).reduce((sum, run) => sum + run.length, 0);
+  const more = runs.slice(limit).reduce((sum, run) => sum + run.length, 0);
   return (
     <>
       <ol className="sr-timeline" data-testid="timeline">
-        {runs.slice(0, most).map((run) => {
+        {runs.slice(0, limit).map((run) => {
           const newest = run[0] as TimelineEntry;
           return run.length > 1 ? (
-            <Alike key={newest.id} of={run} newest={newest} names={props.names} />
+            <CollapsedRun key={newest.id} entries={run} newest={newest} names={props.names} />
           ) : (
-            <Entry
+            <TimelineItem
               key={newest.id}
               entry={newest}
               names={props.names}
-              awaited={waits(newest)}
+              awaited={isAwaited(newest)}
               previous={previous.get(newest.id)}
             />
           );
         })}
       </ol>
       {more > 0 && (
-        <button type="button" className="sr-unfold" onClick={() => setMost(most + 10 * FIRST)} data-testid="older">
+        <button
+          type="button"
+          className="sr-unfold"
+          onClick={() => setLimit(limit + 10 * INITIAL_LINES)}
+          data-testid="older"
+        >
           {t("report.more", { count: more })}
         </button>
       )}

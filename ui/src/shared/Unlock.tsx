@@ -1,23 +1,23 @@
-// A ledger whose passphrase has not been given: everything can be read, nothing can be signed. One place to unlock it.
+// UI for a locked ledger, which can be read but not signed on until the passphrase is entered.
 
 import { Button, Modal, PasswordInput } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../api/errors";
-import { useAsk } from "../api/hooks";
-import { Empty, PLAIN_HEAD } from "../components/Blocks";
-import { toPage } from "../components/focus";
-import { to } from "./route";
+import { errorMessage } from "../api/errors";
+import { useCallMutation } from "../api/hooks";
+import { DIALOG_HEADER_ATTRIBUTES, Empty } from "../components/Blocks";
+import { focusPage } from "../components/focus";
+import { routeUrl } from "./route";
 import { useSession } from "./session";
 
-/** What only makes sense for somebody who can sign; left out while locked. */
-export function ToSign(props: { children: ReactNode; instead?: ReactNode }) {
+/** Renders its children only while the session is unlocked and can sign. */
+export function WhenUnlocked(props: { children: ReactNode; instead?: ReactNode }) {
   return useSession().locked ? props.instead : props.children;
 }
 
-/** In the place of a form that cannot be signed. */
+/** Replaces a form while the ledger is locked. */
 export function LockedForm() {
   const { t } = useTranslation();
   return <Empty>{t("locked.form")}</Empty>;
@@ -26,37 +26,37 @@ export function LockedForm() {
 function UnlockForm(props: { onDone(): void }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const [secret, setSecret] = useState("");
-  const ask = useAsk<{ call: "unlock"; passphrase: string }>((session) => {
+  const [passphrase, setPassphrase] = useState("");
+  const mutation = useCallMutation<{ call: "unlock"; passphrase: string }>((session) => {
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
     props.onDone();
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (secret) ask.mutate({ call: "unlock", passphrase: secret });
+    if (passphrase) mutation.mutate({ call: "unlock", passphrase: passphrase });
   };
   return (
     <form onSubmit={submit}>
       <PasswordInput
         visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
         label={t("first.passphrase")}
-        value={secret}
-        onChange={(e) => setSecret(e.currentTarget.value)}
-        error={ask.isError ? wordError(t, ask.error) : null}
+        value={passphrase}
+        onChange={(e) => setPassphrase(e.currentTarget.value)}
+        error={mutation.isError ? errorMessage(t, mutation.error) : null}
         data-autofocus
         data-testid="field-passphrase"
         autoComplete="current-password"
       />
-      <Button type="submit" mt={16} loading={ask.isPending} data-testid="unlock">
+      <Button type="submit" mt={16} loading={mutation.isPending} data-testid="unlock">
         {t("locked.unlock")}
       </Button>
     </form>
   );
 }
 
-/** The line that is there as long as the ledger is locked. */
-export function LockedLine() {
+/** The banner shown while the ledger is locked, with the unlock dialog. */
+export function LockedBanner() {
   const { t } = useTranslation();
   const session = useSession();
   const [open, setOpen] = useState(false);
@@ -73,19 +73,19 @@ export function LockedLine() {
         onClose={() => setOpen(false)}
         title={t("locked.open")}
         closeButtonProps={{ "aria-label": t("common.close") }}
-        attributes={PLAIN_HEAD}
+        attributes={DIALOG_HEADER_ATTRIBUTES}
       >
         <UnlockForm
           onDone={() => {
             setOpen(false);
-            // The line with the button that led here goes too.
-            toPage();
+            // The banner and its button disappear, so move the focus to the page.
+            focusPage();
           }}
         />
         <p className="sr-soft sr-note">
           <a
             className="sr-link"
-            href={to(["keys", "recover"])}
+            href={routeUrl(["keys", "recover"])}
             onClick={() => setOpen(false)}
             data-testid="unlock-lost"
           >

@@ -1,11 +1,11 @@
-// Where a reader is told that the author's clock and the validators' are far apart.
+// Tests when the gap between claimed and witnessed time is reported.
 
 import { describe, expect, it } from "vitest";
 import { clockGap } from "./clock";
 
 const WITNESSED = "2026-11-15T12:00:00.000Z";
 
-describe("the author's clock and the validators'", () => {
+describe("clockGap", () => {
   it.each([
     ["2026-11-15T12:00:00.000Z", null],
     ["2026-11-14T12:00:00.001Z", null],
@@ -19,7 +19,7 @@ describe("the author's clock and the validators'", () => {
     expect(clockGap({ claimed, witnessed: WITNESSED })).toEqual(gap);
   });
 
-  it("says nothing before anybody witnessed it", () => {
+  it("returns null for a record not yet witnessed", () => {
     expect(clockGap({ claimed: "2020-01-01T00:00:00.000Z", witnessed: null })).toBeNull();
   });
 });

@@ -1,27 +1,30 @@
-// What time it is for the user: the machine's, or on a ledger with a simulated clock what that clock shows.
+// Provides the current time: the system clock, or the ledger's if it uses a simulated one.
 
-let simulated: string | null = null;
+let simulatedTime: string | null = null;
 
-/** Follows the ledger's own clock; null: the machine's. */
-export function followClock(time: string | null): void {
-  simulated = time;
+/** Sets the ledger's simulated time; null selects the system clock. */
+export function setSimulatedTime(time: string | null): void {
+  simulatedTime = time;
 }
 
-/** Now, as the ledger counts. */
-export function present(): Date {
-  return simulated === null ? new Date() : new Date(simulated);
+/** The current time, simulated or real. */
+export function currentTime(): Date {
+  return simulatedTime === null ? new Date() : new Date(simulatedTime);
 }
 
-/** How far an author's clock may stand from the validators' before a reader is told: an event may lie as far ahead (rule `shared.time-future`). */
-const FAR = 24 * 60 * 60 * 1000;
+/**
+ * The gap between claimed and witnessed time from which the user is warned. An event may be this far in the future
+ * (rule `shared.time-future`).
+ */
+const CLOCK_GAP_THRESHOLD_MS = 24 * 60 * 60 * 1000;
 
-/** Whole days between what the author's clock said and what the validators witnessed, where that is a day or more; null otherwise. */
+/** The whole days between a record's claimed and witnessed time; null if less than one. */
 export function clockGap(entry: {
   claimed: string;
   witnessed: string | null;
 }): { days: number; ahead: boolean } | null {
   if (entry.witnessed === null) return null;
   const gap = Date.parse(entry.claimed) - Date.parse(entry.witnessed);
-  if (Number.isNaN(gap) || Math.abs(gap) < FAR) return null;
-  return { days: Math.floor(Math.abs(gap) / FAR), ahead: gap > 0 };
+  if (Number.isNaN(gap) || Math.abs(gap) < CLOCK_GAP_THRESHOLD_MS) return null;
+  return { days: Math.floor(Math.abs(gap) / CLOCK_GAP_THRESHOLD_MS), ahead: gap > 0 };
 }

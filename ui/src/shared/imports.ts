@@ -1,24 +1,31 @@
-// The import that is going on: kept while the user is on other pages, as long as the program runs.
+// In-memory store for the current import, so that it survives navigation to other pages.
 
 import { useCallback, useSyncExternalStore } from "react";
-import type { ImportOptions, ImportPreview, ImportProgress, MendedCell, UserError, Worksheet } from "../api/generated";
+import type {
+  CorrectedCell,
+  ImportOptions,
+  ImportPreview,
+  ImportProgress,
+  UserError,
+  Worksheet,
+} from "../api/generated";
 import { useSession } from "./session";
 
-export interface ImportStand {
-  /** The party that imports: stepping into another one does not show it somebody else's file. */
+export interface ImportState {
+  /** The importing party, so that switching to another party does not show its file. */
   party: string | null;
   file: { name: string; content: string } | null;
-  /** What the user said the file is; null lets its content decide. */
+  /** The import type the user chose; null detects it from the content. */
   as: string | null;
-  /** How the file is read where the user chose it; the rest is detected. */
+  /** Parsing options the user chose; the rest are detected. */
   choices: ImportOptions;
-  /** The sheets of the workbook: they stay on offer when one of them cannot be read. */
+  /** The workbook's sheets. They remain selectable when one of them cannot be read. */
   sheets: Worksheet[];
-  /** What was found in the file, and until then nothing. */
+  /** The preview of the file; null until it has been read. */
   preview: ImportPreview | null;
-  /** Why it could not be read. */
+  /** The error from reading the file. */
   failed: UserError | null;
-  mended: MendedCell[];
+  corrections: CorrectedCell[];
   /** `expected` is the number of rows that the user confirmed. */
   started: { import: string; first: ImportProgress; expected: number } | null;
   /** The import has ended. */
@@ -27,7 +34,7 @@ export interface ImportStand {
   finished: { accepted: number; refused: number } | null;
 }
 
-const NOTHING: ImportStand = {
+const INITIAL_STATE: ImportState = {
   party: null,
   file: null,
   as: null,
@@ -35,39 +42,42 @@ const NOTHING: ImportStand = {
   sheets: [],
   preview: null,
   failed: null,
-  mended: [],
+  corrections: [],
   started: null,
   over: false,
   finished: null,
 };
 
-let stand = NOTHING;
-const hearers = new Set<() => void>();
+let storedState = INITIAL_STATE;
+const listeners = new Set<() => void>();
 
-function put(next: ImportStand): void {
-  stand = next;
-  for (const hear of hearers) hear();
+function setStoredState(next: ImportState): void {
+  storedState = next;
+  for (const listener of listeners) listener();
 }
 
-function subscribe(hear: () => void): () => void {
-  hearers.add(hear);
-  return () => hearers.delete(hear);
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
-/** Forgets the import; what is being signed goes on. */
-export function forgetImport(): void {
-  put(NOTHING);
+/** Clears the import's state. Signing that is in progress continues. */
+export function clearImport(): void {
+  setStoredState(INITIAL_STATE);
 }
 
-/** Forgets an import whose result the user has seen, so that the page opens ready for the next file. */
-export function forgetEndedImport(): void {
-  if (stand.over) put(NOTHING);
+/** Clears an import whose result the user has seen, so that the page opens ready for the next file. */
+export function clearEndedImport(): void {
+  if (storedState.over) setStoredState(INITIAL_STATE);
 }
 
-/** The import of the party we are, and how to change what is known of it. */
-export function useImportStand(): [ImportStand, (change: Partial<ImportStand>) => void] {
+/** The current party's import state and a function to update it. */
+export function useImportState(): [ImportState, (change: Partial<ImportState>) => void] {
   const { party } = useSession();
-  const now = useSyncExternalStore(subscribe, () => stand);
-  const change = useCallback((next: Partial<ImportStand>) => put({ ...stand, party, ...next }), [party]);
-  return [now.party === party ? now : NOTHING, change];
+  const current = useSyncExternalStore(subscribe, () => storedState);
+  const change = useCallback(
+    (next: Partial<ImportState>) => setStoredState({ ...storedState, party, ...next }),
+    [party],
+  );
+  return [current.party === party ? current : INITIAL_STATE, change];
 }

@@ -1,76 +1,76 @@
-// Money is said in whole minor units of a currency, and typed and read as people write it.
+// Currency data and conversion between typed amounts and the integer minor units that records store.
 
 import type { Money } from "../api/generated";
-import { plain, typedNumber } from "./form/numbers";
+import { decimalToInput, parseAmount } from "./form/numbers";
 
-const listed = (text: string) => text.split(" ");
+const splitCodes = (text: string) => text.split(" ");
 
-/** Currencies whose minor unit is not a hundredth (ISO 4217:2015). `Intl` counts as people pay in shops, which is not the same. */
-const DIGITS: Record<string, number> = Object.fromEntries([
-  ...listed("BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF").map((code) => [code, 0]),
-  ...listed("BHD IQD JOD KWD LYD OMR TND").map((code) => [code, 3]),
-  ...listed("CLF UYW").map((code) => [code, 4]),
+/** Currencies whose minor unit is not a hundredth (ISO 4217:2015). `Intl` follows cash usage, which differs. */
+const MINOR_DIGITS: Record<string, number> = Object.fromEntries([
+  ...splitCodes("BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF").map((code) => [code, 0]),
+  ...splitCodes("BHD IQD JOD KWD LYD OMR TND").map((code) => [code, 3]),
+  ...splitCodes("CLF UYW").map((code) => [code, 4]),
 ]);
 
-/** How many digits of an amount are minor units. */
-export const minorDigits = (currency: string): number => DIGITS[currency] ?? 2;
+/** The number of decimal places of a currency's minor unit. */
+export const minorDigits = (currency: string): number => MINOR_DIGITS[currency] ?? 2;
 
-/** Where people pay in euro (from 2026 on). */
-const EURO = "AD AT BE BG CY DE EE ES FI FR GR HR IE IT LT LU LV MC ME MT NL PT SI SK SM VA XK";
-/** Country and currency of the firms that trade along the roads between China and Europe, and of those they sell to. */
-const OWN =
+/** Countries that use the euro (as of 2026). */
+const EURO_COUNTRIES = "AD AT BE BG CY DE EE ES FI FR GR HR IE IT LT LU LV MC ME MT NL PT SI SK SM VA XK";
+/** Country and currency pairs for the China-Europe trade routes and their export markets. */
+const NATIONAL_CURRENCIES =
   "AE:AED AU:AUD BR:BRL BY:BYN CA:CAD CH:CHF CN:CNY CZ:CZK DK:DKK GB:GBP GE:GEL HK:HKD HU:HUF ID:IDR IL:ILS IN:INR JP:JPY " +
   "KG:KGS KR:KRW KZ:KZT LI:CHF MN:MNT MO:MOP MX:MXN MY:MYR NO:NOK NZ:NZD PH:PHP PL:PLN RO:RON RS:RSD RU:RUB SA:SAR SE:SEK " +
   "SG:SGD TH:THB TR:TRY TW:TWD UA:UAH US:USD UZ:UZS VN:VND ZA:ZAR";
 const BY_COUNTRY = new Map<string, string>([
-  ...listed(EURO).map((country): [string, string] => [country, "EUR"]),
-  ...listed(OWN).map((pair) => pair.split(":") as [string, string]),
+  ...splitCodes(EURO_COUNTRIES).map((country): [string, string] => [country, "EUR"]),
+  ...splitCodes(NATIONAL_CURRENCIES).map((pair) => pair.split(":") as [string, string]),
 ]);
 
-/** Currencies to choose from, those of most trade first. */
+/** The selectable currencies, the most traded first. */
 export const CURRENCIES = [...new Set(["EUR", "USD", "CNY", ...[...BY_COUNTRY.values()].sort()])];
 
-const REMEMBERED = "sealroad-currency";
+const LAST_CURRENCY_KEY = "sealroad-currency";
 
-/** The currency used last on this machine, else that of the firm's country. */
-export function usualCurrency(country: string | undefined): string {
-  const last = localStorage.getItem(REMEMBERED);
+/** The currency last used on this machine, otherwise that of the company's country. */
+export function preferredCurrency(country: string | undefined): string {
+  const last = localStorage.getItem(LAST_CURRENCY_KEY);
   return last && CURRENCIES.includes(last) ? last : (BY_COUNTRY.get(country ?? "") ?? "USD");
 }
-export const rememberCurrency = (currency: string): void => localStorage.setItem(REMEMBERED, currency);
+export const rememberCurrency = (currency: string): void => localStorage.setItem(LAST_CURRENCY_KEY, currency);
 
-/** Money in a field. */
-export interface TypedMoney {
+/** The value of a money input. */
+export interface MoneyInput {
   text: string;
   currency: string;
 }
-export const typedMoney = (money: Money): TypedMoney => ({
-  text: plain(money.amount, minorDigits(money.currency)),
+export const toMoneyInput = (money: Money): MoneyInput => ({
+  text: decimalToInput(money.amount, minorDigits(money.currency)),
   currency: money.currency,
 });
 
-/** A number that stands for money: digits and scale, or why it cannot be taken. */
-export function sumTyped(text: string): { value: number; scale: number } | "not-money" | "unclear-sum" {
-  const sum = typedNumber(text);
+/** Parses a typed amount into digits and scale, or returns an error code. */
+export function parseMoneyAmount(text: string): { value: number; scale: number } | "not-money" | "unclear-sum" {
+  const sum = parseAmount(text);
   return sum === "ambiguous" ? "unclear-sum" : (sum ?? "not-money");
 }
 
-/** An amount typed as minor units of its currency, or why it cannot be taken. */
-export function minorUnits(text: string, currency: string): number | "not-money" | "unclear-sum" | "too-fine" {
-  const sum = sumTyped(text);
+/** Parses a typed amount into minor units of the currency, or returns an error code. */
+export function parseMinorUnits(text: string, currency: string): number | "not-money" | "unclear-sum" | "too-fine" {
+  const sum = parseMoneyAmount(text);
   if (typeof sum === "string") return sum;
-  const more = minorDigits(currency) - sum.scale;
-  if (more < 0) return "too-fine";
-  const amount = sum.value * 10 ** more;
+  const missingDigits = minorDigits(currency) - sum.scale;
+  if (missingDigits < 0) return "too-fine";
+  const amount = sum.value * 10 ** missingDigits;
   return Number.isSafeInteger(amount) ? amount : "not-money";
 }
 
-/** So many basis points of an amount, rounded half to even as on every node (protocol section 19). */
-export function partOf(value: Money, points: number): Money {
+/** A share of an amount in basis points, rounded half to even as on every node (protocol section 19). */
+export function applyBasisPoints(value: Money, points: number): Money {
   const product = BigInt(value.amount) * BigInt(points);
-  const whole = 10_000n;
-  const part = product / whole;
-  const rest = (product % whole) * 2n;
-  const up = rest > whole || (rest === whole && part % 2n === 1n);
-  return { ...value, amount: Number(up ? part + 1n : part) };
+  const divisor = 10_000n;
+  const quotient = product / divisor;
+  const doubledRemainder = (product % divisor) * 2n;
+  const roundUp = doubledRemainder > divisor || (doubledRemainder === divisor && quotient % 2n === 1n);
+  return { ...value, amount: Number(roundUp ? quotient + 1n : quotient) };
 }

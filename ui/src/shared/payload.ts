@@ -1,19 +1,20 @@
-// How a payload is written: `{kind, body}`, the kind with its form number. Only this file knows.
+// Builds and reads record payloads: `{kind, body}`, with a version suffix on the kind. Only this module knows that
+// layout.
 
 import type { JsonValue, Payload } from "../api/generated";
 
 export type Body = { [key: string]: JsonValue | undefined };
 
-/** A payload of form 1. Members that are undefined are left out: absent and null are different things in a record. */
+/** Builds a version 1 payload. Undefined members are dropped, because absent and null differ in a record. */
 export function payload(kind: string, body: Body): Payload {
   return { kind: `${kind}.1`, body: JSON.parse(JSON.stringify(body)) } as Payload;
 }
 
-/** Kind without form: `logistics.departed`. */
-export function kindOf(said: { kind: string }): string {
-  return said.kind.replace(/\.\d+$/, "");
+/** The kind without its version: `logistics.departed`. */
+export function kindOf(record: { kind: string }): string {
+  return record.kind.replace(/\.\d+$/, "");
 }
 
-export function bodyOf(said: Payload): Body {
-  return (said.body ?? {}) as unknown as Body;
+export function bodyOf(record: Payload): Body {
+  return (record.body ?? {}) as unknown as Body;
 }

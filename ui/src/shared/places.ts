@@ -1,4 +1,5 @@
-// The places of this trade in three languages, from the list that the core reads too. The buyer's page has no core to ask.
+// Names of common trade places in three languages, from the list the core also reads. The standalone verifier page has
+// no core to query.
 
 import list from "../../../assets/reference/trade-places.tsv?raw";
 
@@ -7,14 +8,17 @@ export interface TradePlace {
   aliases: string[];
 }
 
-const parts = (cell: string) => cell.split("|").filter(Boolean);
+const splitCell = (cell: string) => cell.split("|").filter(Boolean);
 
 const BY_CODE = new Map<string, TradePlace>();
 for (const line of list.trim().split(/\r?\n/).slice(1)) {
   const [code = "", en = "", zh = "", de, aliases = "", otherCodes = ""] = line.split("\t");
-  const place = { name: { en, zh, de: de || en }, aliases: parts(aliases) };
-  for (const one of [code, ...parts(otherCodes)]) BY_CODE.set(one, place);
+  const place = { name: { en, zh, de: de || en }, aliases: splitCell(aliases) };
+  for (const one of [code, ...splitCell(otherCodes)]) BY_CODE.set(one, place);
 }
 
-/** A town, its port and its airport may have codes of their own; all give the same object. */
-export const placeOf = (locode: string | undefined): TradePlace | undefined => BY_CODE.get(locode ?? "");
+/**
+ * Looks up a place by UN/LOCODE. A town, its port and its airport may have separate codes, which all give the same
+ * object.
+ */
+export const findTradePlace = (locode: string | undefined): TradePlace | undefined => BY_CODE.get(locode ?? "");

@@ -1,26 +1,26 @@
-// Where the user is. The address after `#` says it, so that back, forward and reload do what people expect.
+// Hash-based routing. The route lives in the URL fragment, so back, forward and reload work as expected.
 
 import { useSyncExternalStore } from "react";
 
 export interface Route {
   /** Path parts, decoded: `["goods", "lots"]`. */
   parts: string[];
-  /** What follows `?`. */
+  /** The query parameters. */
   query: URLSearchParams;
 }
 
-/** A page to go to. */
-export interface Target {
+/** A navigation target. */
+export interface RouteTarget {
   parts: string[];
   query?: Record<string, string>;
 }
 
-function subscribe(changed: () => void): () => void {
-  window.addEventListener("hashchange", changed);
-  return () => window.removeEventListener("hashchange", changed);
+function subscribe(listener: () => void): () => void {
+  window.addEventListener("hashchange", listener);
+  return () => window.removeEventListener("hashchange", listener);
 }
 
-export function parse(hash: string): Route {
+export function parseRoute(hash: string): Route {
   const [path = "", query = ""] = hash.replace(/^#\/?/, "").split("?");
   const parts = path.split("/").filter(Boolean).map(decodeURIComponent);
   return { parts, query: new URLSearchParams(query) };
@@ -28,25 +28,25 @@ export function parse(hash: string): Route {
 
 export function useRoute(): Route {
   const hash = useSyncExternalStore(subscribe, () => window.location.hash);
-  return parse(hash);
+  return parseRoute(hash);
 }
 
-/** An address: `to(["goods", "lots"], { open: subject })`. */
-export function to(parts: string[], query: Record<string, string | null | undefined> = {}): string {
-  const given = Object.entries(query).filter((entry): entry is [string, string] => Boolean(entry[1]));
-  const tail = given.length ? `?${new URLSearchParams(given)}` : "";
+/** Builds a URL: `routeUrl(["goods", "lots"], { open: subject })`. */
+export function routeUrl(parts: string[], query: Record<string, string | null | undefined> = {}): string {
+  const params = Object.entries(query).filter((entry): entry is [string, string] => Boolean(entry[1]));
+  const tail = params.length ? `?${new URLSearchParams(params)}` : "";
   return `#/${parts.map(encodeURIComponent).join("/")}${tail}`;
 }
 
-export function go(parts: string[], query: Record<string, string | null | undefined> = {}): void {
-  window.location.hash = to(parts, query);
+export function navigate(parts: string[], query: Record<string, string | null | undefined> = {}): void {
+  window.location.hash = routeUrl(parts, query);
 }
 
-/** Changes the address without a step in the history. */
-export function replace(parts: string[], query: Record<string, string | null | undefined> = {}): void {
-  history.replaceState(null, "", to(parts, query));
+/** Changes the URL without adding a history entry. */
+export function replaceRoute(parts: string[], query: Record<string, string | null | undefined> = {}): void {
+  history.replaceState(null, "", routeUrl(parts, query));
   window.dispatchEvent(new HashChangeEvent("hashchange"));
 }
 
-export const subjectPage = (subject: string): string => to(["subject", subject]);
-export const recordPage = (id: string): string => to(["record", id]);
+export const subjectUrl = (subject: string): string => routeUrl(["subject", subject]);
+export const recordUrl = (id: string): string => routeUrl(["record", id]);

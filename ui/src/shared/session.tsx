@@ -1,13 +1,13 @@
-// Who we are and how old our knowledge is, for every part of the screen.
+// React context that provides the session, with the signing identity and sync status, to the whole UI.
 
 import { createContext, type ReactNode, useContext } from "react";
 import type { Session } from "../api/generated";
-import { followClock } from "./clock";
+import { setSimulatedTime } from "./clock";
 
 const SessionContext = createContext<Session | null>(null);
 
 export function SessionProvider(props: { session: Session; children: ReactNode }) {
-  followClock(props.session.simulated_clock ? props.session.time : null);
+  setSimulatedTime(props.session.simulated_clock ? props.session.time : null);
   return <SessionContext.Provider value={props.session}>{props.children}</SessionContext.Provider>;
 }
 

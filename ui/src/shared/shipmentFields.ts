@@ -1,4 +1,4 @@
-// The private fields that an import stores with the plan of a shipment.
+// Reads the private fields that an import stores with a shipment's plan.
 
 import type { TimelineEntry } from "../api/generated";
 import { kindOf } from "./payload";
@@ -6,7 +6,7 @@ import { kindOf } from "./payload";
 export const isShipmentPlan = (kind: string): boolean =>
   kind === "logistics.shipment-planned" || kind === "logistics.shipment-amended";
 
-/** From the newest version that has the field: an edit by hand carries none. */
+/** The value from the newest version that has the field, since a manual edit carries none. */
 export function shipmentField(timeline: TimelineEntry[], name: string): string | undefined {
   const versions = timeline.filter((entry) => isShipmentPlan(kindOf(entry.payload)));
   const values = versions.map((entry) => entry.private?.[name]);

@@ -1,191 +1,195 @@
-// Ten seconds between the key press and the signature: until then nothing has been signed, and undoing leaves the draft.
-// Routine records are signed at once.
+// Delays signing by ten seconds so that it can be undone, which leaves the draft. Routine records are signed at once.
 
 import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { asUserError, wordError } from "../api/errors";
-import type { Signed, UserError } from "../api/generated";
+import { asUserError, errorMessage } from "../api/errors";
+import type { SignResult, UserError } from "../api/generated";
 import { call } from "../api/host";
-import { useKeys } from "../components/keys";
-import { go, recordPage } from "./route";
+import { useShortcuts } from "../components/keys";
+import { navigate, recordUrl } from "./route";
 
-/** Milliseconds of quiet after a key that signs: a slow scanner must not sign either. */
-export const SURE = 200;
-const SECONDS = 10;
-/** How long the news that it was signed stays, in milliseconds. */
-const NEWS = 8_000;
+/** Milliseconds without input required after a signing key, so that a slow scanner cannot trigger it. */
+export const SIGN_KEY_QUIET_MS = 200;
+const UNDO_SECONDS = 10;
+/** How long the confirmation stays visible, in milliseconds. */
+const CONFIRMATION_MS = 8_000;
 
-export interface Planned {
+export interface SignRequest {
   review: string;
   draft: string | null;
   kind: string;
   count: number;
-  /** The record that was set aside and is said again by this. */
-  again?: string | null;
+  /** The rejected record that this one resubmits. */
+  resubmits?: string | null;
 }
 
-/** Where a signature that waits is noted, so that a page loaded again can say that it never came. */
-const KEPT = "sealroad-unsigned";
+/** Session storage key of a pending signature, so that after a reload the page can report that it was not signed. */
+const PENDING_STORAGE_KEY = "sealroad-unsigned";
 
-type Waited = Pick<Planned, "kind" | "draft">;
+type PendingSignature = Pick<SignRequest, "kind" | "draft">;
 
-function note(plan: Waited | null) {
-  if (plan) sessionStorage.setItem(KEPT, JSON.stringify({ kind: plan.kind, draft: plan.draft }));
-  else sessionStorage.removeItem(KEPT);
+function storePending(plan: PendingSignature | null) {
+  if (plan) sessionStorage.setItem(PENDING_STORAGE_KEY, JSON.stringify({ kind: plan.kind, draft: plan.draft }));
+  else sessionStorage.removeItem(PENDING_STORAGE_KEY);
 }
 
-/** What waited when the page was loaded again. */
-function noted(): Waited | null {
-  const text = sessionStorage.getItem(KEPT);
-  note(null);
-  return text ? (JSON.parse(text) as Waited) : null;
+/** Takes the signature that was pending when the page was reloaded. */
+function takePending(): PendingSignature | null {
+  const text = sessionStorage.getItem(PENDING_STORAGE_KEY);
+  storePending(null);
+  return text ? (JSON.parse(text) as PendingSignature) : null;
 }
 
-type Stand =
-  | { at: "unsigned"; plan: Waited }
-  | { at: "waiting"; plan: Planned; left: number }
-  | { at: "signing"; plan: Planned }
-  | { at: "signed"; plan: Planned; signed: Signed }
-  | { at: "failed"; plan: Planned; error: UserError };
+type SigningState =
+  | { phase: "unsigned"; plan: PendingSignature }
+  | { phase: "waiting"; plan: SignRequest; secondsLeft: number }
+  | { phase: "signing"; plan: SignRequest }
+  | { phase: "signed"; plan: SignRequest; signed: SignResult }
+  | { phase: "failed"; plan: SignRequest; error: UserError };
 
-interface Signing {
-  plan(plan: Planned): void;
-  /** Signs without the wait. Rejects if it fails, so that the form can stay open. */
-  sign(plan: Planned): Promise<void>;
-  stand: Stand | null;
-  now(): void;
+interface SigningControls {
+  schedule(plan: SignRequest): void;
+  /** Signs without the delay. Rejects on failure, so that the form can stay open. */
+  sign(plan: SignRequest): Promise<void>;
+  state: SigningState | null;
+  signNow(): void;
   undo(): void;
   dismiss(): void;
 }
 
-const SigningContext = createContext<Signing | null>(null);
+const SigningContext = createContext<SigningControls | null>(null);
 
-async function submit(plan: Planned): Promise<Signed> {
+async function submit(plan: SignRequest): Promise<SignResult> {
   const signed = await call({ call: "sign", review: plan.review, draft: plan.draft });
-  // It is signed: where the earlier one stays listed, a person lets it go.
-  if (plan.again) await call({ call: "aside-done", id: plan.again }).catch(() => undefined);
+  // Signing succeeded, so ignore a failure here: the user can dismiss the rejected record by hand.
+  if (plan.resubmits) await call({ call: "aside-done", id: plan.resubmits }).catch(() => undefined);
   return signed;
 }
 
-/** What the strip shows: at first what a reload interrupted, and the news of a signature for a while only. */
-function useStand() {
-  const [stand, setStand] = useState<Stand | null>(null);
+/**
+ * The signing bar's state. It starts with any signature that a reload interrupted, and clears a confirmation after a
+ * while.
+ */
+function useSigningState() {
+  const [state, setState] = useState<SigningState | null>(null);
   useEffect(() => {
-    const plan = noted();
+    const plan = takePending();
     if (!plan) return;
-    setStand({ at: "unsigned", plan });
-    if (plan.draft) go(["draft", plan.draft]);
+    setState({ phase: "unsigned", plan });
+    if (plan.draft) navigate(["draft", plan.draft]);
   }, []);
   useEffect(() => {
-    if (stand?.at !== "signed") return;
-    const clock = setTimeout(() => setStand(null), NEWS);
-    return () => clearTimeout(clock);
-  }, [stand]);
-  return [stand, setStand] as const;
+    if (state?.phase !== "signed") return;
+    const timer = setTimeout(() => setState(null), CONFIRMATION_MS);
+    return () => clearTimeout(timer);
+  }, [state]);
+  return [state, setState] as const;
 }
 
 export function SigningProvider(props: { children: ReactNode }) {
   const client = useQueryClient();
-  const [stand, setStand] = useStand();
-  const current = useRef<Stand | null>(null);
-  current.current = stand;
+  const [state, setState] = useSigningState();
+  const current = useRef<SigningState | null>(null);
+  current.current = state;
 
   const send = useCallback(
-    async (plan: Planned) => {
-      note(null);
-      setStand({ at: "signing", plan });
+    async (plan: SignRequest) => {
+      storePending(null);
+      setState({ phase: "signing", plan });
       try {
-        setStand({ at: "signed", plan, signed: await submit(plan) });
+        setState({ phase: "signed", plan, signed: await submit(plan) });
       } catch (problem) {
-        setStand({ at: "failed", plan, error: asUserError(problem) });
+        setState({ phase: "failed", plan, error: asUserError(problem) });
       }
       client.invalidateQueries();
     },
-    [client, setStand],
+    [client, setState],
   );
   useEffect(() => {
-    if (stand?.at !== "waiting") return;
-    const clock = setTimeout(
-      () => (stand.left > 1 ? setStand({ ...stand, left: stand.left - 1 }) : send(stand.plan)),
+    if (state?.phase !== "waiting") return;
+    const timer = setTimeout(
+      () => (state.secondsLeft > 1 ? setState({ ...state, secondsLeft: state.secondsLeft - 1 }) : send(state.plan)),
       1000,
     );
-    return () => clearTimeout(clock);
-  }, [stand, send, setStand]);
+    return () => clearTimeout(timer);
+  }, [state, send, setState]);
 
-  const signing = useMemo<Signing>(
+  const signing = useMemo<SigningControls>(
     () => ({
-      stand,
-      plan(plan) {
-        // Somebody quick signs twice in ten seconds: the first no longer waits.
-        const before = current.current;
-        if (before?.at === "waiting") send(before.plan);
-        note(plan);
-        setStand({ at: "waiting", plan, left: SECONDS });
+      state,
+      schedule(plan) {
+        // A second request within the delay signs the first one immediately.
+        const previous = current.current;
+        if (previous?.phase === "waiting") send(previous.plan);
+        storePending(plan);
+        setState({ phase: "waiting", plan, secondsLeft: UNDO_SECONDS });
       },
       async sign(plan) {
-        // A record that still waits keeps the strip, and its chance to be undone.
+        // A record still in its delay keeps the bar, so that it can still be undone.
         const signed = await submit(plan);
-        setStand((shown) => (shown?.at === "waiting" ? shown : { at: "signed", plan, signed }));
+        setState((shown) => (shown?.phase === "waiting" ? shown : { phase: "signed", plan, signed }));
         client.invalidateQueries();
       },
-      now() {
-        if (stand?.at === "waiting") send(stand.plan);
+      signNow() {
+        if (state?.phase === "waiting") send(state.plan);
       },
       undo() {
-        if (stand?.at !== "waiting") return;
-        note(null);
-        setStand(null);
-        if (stand.plan.draft) go(["draft", stand.plan.draft]);
+        if (state?.phase !== "waiting") return;
+        storePending(null);
+        setState(null);
+        if (state.plan.draft) navigate(["draft", state.plan.draft]);
       },
-      dismiss: () => setStand(null),
+      dismiss: () => setState(null),
     }),
-    [stand, send, client, setStand],
+    [state, send, client, setState],
   );
   return <SigningContext.Provider value={signing}>{props.children}</SigningContext.Provider>;
 }
 
-export function useSigning(): Signing {
+export function useSigning(): SigningControls {
   const signing = useContext(SigningContext);
   if (!signing) throw new Error("no signing around this part of the screen");
   return signing;
 }
 
-/** The strip that says what is about to be signed, and lets it be undone. */
+/** The bar that shows the record about to be signed, with an undo button. */
 export function SigningStrip() {
   const { t } = useTranslation();
-  const { stand, now, undo, dismiss } = useSigning();
-  useKeys({ n: now, u: undo }, stand?.at === "waiting", SURE);
-  if (!stand) return null;
-  const what = t(`kinds.${stand.plan.kind}`, stand.plan.kind);
+  const { state, signNow, undo, dismiss } = useSigning();
+  useShortcuts({ n: signNow, u: undo }, state?.phase === "waiting", SIGN_KEY_QUIET_MS);
+  if (!state) return null;
+  const kindLabel = t(`kinds.${state.plan.kind}`, state.plan.kind);
   return (
-    <div className={`sr-strip sr-strip-${stand.at}`} role="status" data-testid={`signing-${stand.at}`}>
-      {stand.at === "waiting" && (
+    <div className={`sr-strip sr-strip-${state.phase}`} role="status" data-testid={`signing-${state.phase}`}>
+      {state.phase === "waiting" && (
         <>
-          <span>{t("signing.waiting", { what, count: stand.left })}</span>
+          <span>{t("signing.waiting", { what: kindLabel, count: state.secondsLeft })}</span>
           <Button size="xs" variant="default" onClick={undo} rightSection={<kbd>U</kbd>} data-testid="undo">
             {t("signing.undo")}
           </Button>
-          <Button size="xs" onClick={now} rightSection={<kbd>N</kbd>} data-testid="sign-now">
+          <Button size="xs" onClick={signNow} rightSection={<kbd>N</kbd>} data-testid="sign-now">
             {t("signing.now")}
           </Button>
         </>
       )}
-      {stand.at === "unsigned" && (
+      {state.phase === "unsigned" && (
         <>
-          <span>{t("signing.unsigned", { what })}</span>
+          <span>{t("signing.unsigned", { what: kindLabel })}</span>
           <Button size="xs" variant="subtle" onClick={dismiss}>
             {t("common.close")}
           </Button>
         </>
       )}
-      {stand.at === "signing" && <span>{t("signing.signing", { what })}</span>}
-      {stand.at === "signed" && (
+      {state.phase === "signing" && <span>{t("signing.signing", { what: kindLabel })}</span>}
+      {state.phase === "signed" && (
         <>
-          <span>{t("signing.signed", { what, state: t(`states.${stand.signed.records[0]?.[1] ?? "signed"}`) })}</span>
-          {stand.signed.records[0] && (
-            <a className="sr-link" href={recordPage(stand.signed.records[0][0])} data-testid="signed-record">
+          <span>
+            {t("signing.signed", { what: kindLabel, state: t(`states.${state.signed.records[0]?.[1] ?? "signed"}`) })}
+          </span>
+          {state.signed.records[0] && (
+            <a className="sr-link" href={recordUrl(state.signed.records[0][0])} data-testid="signed-record">
               {t("signing.see")}
             </a>
           )}
@@ -194,11 +198,15 @@ export function SigningStrip() {
           </Button>
         </>
       )}
-      {stand.at === "failed" && (
+      {state.phase === "failed" && (
         <>
-          <span>{wordError(t, stand.error)}</span>
-          {stand.plan.draft && (
-            <Button size="xs" variant="default" onClick={() => stand.plan.draft && go(["draft", stand.plan.draft])}>
+          <span>{errorMessage(t, state.error)}</span>
+          {state.plan.draft && (
+            <Button
+              size="xs"
+              variant="default"
+              onClick={() => state.plan.draft && navigate(["draft", state.plan.draft])}
+            >
               {t("signing.back")}
             </Button>
           )}

@@ -1,12 +1,12 @@
-// What a step is called by whose turn it is: who is asked declines, who has asked withdraws.
+// Labels an action by the user's role: the party that was asked declines, the party that asked withdraws.
 
 import { useTranslation } from "react-i18next";
 import type { Detail } from "../api/generated";
 import { idOf } from "./format";
 import { useSession } from "./session";
 
-/** Words by which a firm binds itself to what another has proposed. */
-const ANSWERS = [
+/** Record kinds by which a company accepts another's proposal. */
+const ACCEPTING_KINDS = [
   "marketplace.quoted",
   "marketplace.ordered",
   "marketplace.accepted",
@@ -14,10 +14,10 @@ const ANSWERS = [
   "contracts.accepted",
 ];
 
-export function useStepName(detail: Detail | null): (kind: string) => string {
+export function useActionLabel(detail: Detail | null): (kind: string) => string {
   const { t } = useTranslation();
   const { party } = useSession();
   if (!detail) return (kind) => t(`actions.${kind}`);
-  const asked = detail.owed?.some((one) => ANSWERS.includes(one.kind) && idOf(one.by) === party);
-  return (kind) => t([`actions.${kind}.${asked ? "asked" : "own"}`, `actions.${kind}`]);
+  const awaitsOurAnswer = detail.owed?.some((one) => ACCEPTING_KINDS.includes(one.kind) && idOf(one.by) === party);
+  return (kind) => t([`actions.${kind}.${awaitsOurAnswer ? "asked" : "own"}`, `actions.${kind}`]);
 }

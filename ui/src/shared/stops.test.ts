@@ -1,12 +1,14 @@
+// Tests the merging of planned stops with actual movements.
+
 import { expect, it } from "vitest";
 import type { ShipmentView } from "../api/generated";
-import { stopsOf } from "./stops";
+import { shipmentStops } from "./stops";
 
 const place = (name: string) => ({ name });
 const leg = (from: string, to: string) => ({ from: place(from), to: place(to), mode: "rail" });
 const move = (event: string, at: string) => ({ event, place: place(at), mode: "rail" });
 
-it("puts a stop that was not planned where the goods were", () => {
+it("inserts an unplanned stop after the last one reached", () => {
   const view = {
     legs: [leg("Xi'an", "Alashankou"), leg("Alashankou", "Duisburg")],
     movements: [
@@ -17,7 +19,7 @@ it("puts a stop that was not planned where the goods were", () => {
       move("arrived", "Almaty"),
     ],
   } as ShipmentView;
-  const stops = stopsOf(view);
+  const stops = shipmentStops(view);
   expect(stops.map((stop) => [stop.place.name, stop.reached, stop.unplanned ?? false])).toEqual([
     ["Xi'an", true, false],
     ["Horgos", true, true],

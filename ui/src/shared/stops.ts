@@ -1,7 +1,7 @@
-// Where places lie, and the stops of a shipment: what was planned, and what really happened there.
+// Derives a shipment's stops from its plan and its actual movements, with helpers for places.
 
 import type { Mode, MovementView, Place, ShipmentView } from "../api/generated";
-import { placeOf } from "./places";
+import { findTradePlace } from "./places";
 
 export interface Stop {
   place: Place;
@@ -12,20 +12,22 @@ export interface Stop {
   departed?: MovementView;
   delivered?: MovementView;
   reached: boolean;
-  /** The plan does not have it. */
+  /** The stop is not in the plan. */
   unplanned?: boolean;
 }
 
 export const samePlace = (a: Place, b: Place): boolean =>
-  a.locode && b.locode ? (placeOf(a.locode) ?? a.locode) === (placeOf(b.locode) ?? b.locode) : a.name === b.name;
+  a.locode && b.locode
+    ? (findTradePlace(a.locode) ?? a.locode) === (findTradePlace(b.locode) ?? b.locode)
+    : a.name === b.name;
 
-/** Degrees of a place, or of where it was located; null when they are not known. */
+/** A place's coordinates in degrees; null if unknown. */
 export function pointOf({ point }: { point?: Place["point"] | null }): { lat: number; lon: number } | null {
   return point ? { lat: point.lat_e6 / 1e6, lon: point.lon_e6 / 1e6 } : null;
 }
 
-/** The stops of the plan and those that were not planned, each with what really happened there. */
-export function stopsOf(view: ShipmentView): Stop[] {
+/** The planned and unplanned stops, each with its actual movements. */
+export function shipmentStops(view: ShipmentView): Stop[] {
   const [first] = view.legs;
   if (!first) return [];
   const stops: Stop[] = [
@@ -39,22 +41,22 @@ export function stopsOf(view: ShipmentView): Stop[] {
     })),
   ];
   for (const move of view.movements) {
-    const at = stops.filter((s) => samePlace(s.place, move.place));
-    const planned = at[at.length - 1];
+    const matching = stops.filter((s) => samePlace(s.place, move.place));
+    const planned = matching[matching.length - 1];
     if (!planned && move.event === "packed") continue;
     const stop: Stop = planned ?? { place: move.place, mode: move.mode, reached: true, unplanned: true };
-    if (!planned) stops.splice(farthest(stops) + 1, 0, stop);
+    if (!planned) stops.splice(lastReachedIndex(stops) + 1, 0, stop);
     stop.reached = true;
     if (move.event === "departed") stop.departed = move;
     if (move.event === "arrived") stop.arrived = move;
     if (move.event === "delivered") stop.delivered = move;
   }
-  const last = farthest(stops);
+  const last = lastReachedIndex(stops);
   for (let n = 0; n < last; n += 1) (stops[n] as Stop).reached = true;
   return stops;
 }
 
 /** Index of the last stop that was reached. */
-export function farthest(stops: Stop[]): number {
-  return stops.reduce((far, stop, n) => (stop.reached ? n : far), 0);
+export function lastReachedIndex(stops: Stop[]): number {
+  return stops.reduce((latest, stop, n) => (stop.reached ? n : latest), 0);
 }

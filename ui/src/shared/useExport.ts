@@ -1,42 +1,43 @@
-// Asks the core for a file to hand to somebody. A file that reveals something is saved only once the user has confirmed that.
+// Hook that requests an export from the core. A file that discloses data is saved only after the user confirms.
 
 import { useState } from "react";
-import type { Call, Exported } from "../api/generated";
-import { useAsk } from "../api/hooks";
+import type { Call, ExportReply } from "../api/generated";
+import { useCallMutation } from "../api/hooks";
 import { saveFile } from "../components/FileDrop";
 
 export type ExportCall = Extract<Call, { call: "export" | "paper" }>;
 export type ExportState = ReturnType<typeof useExport>;
 
-/** Forms that are about no subject or record: the core refuses the anchor together with one. */
-const GENERAL = ["anchor", "verifier"];
+/** Export formats that take no subject or record; the core rejects an anchor request that names one. */
+const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
 
 export function useExport(about: { subject?: string | null; record?: string | null } = {}) {
   const [saved, setSaved] = useState<string | null>(null);
-  const save = (file: Exported) => {
+  const save = (file: ExportReply) => {
     if (file.content) saveFile(file.name, file.content);
     setSaved(file.path ?? file.name);
   };
-  const ask = useAsk<ExportCall>((file) => {
+  const mutation = useCallMutation<ExportCall>((file) => {
     if (!file.disclosure) save(file);
   });
   const request = (call: ExportCall) => {
     setSaved(null);
-    ask.mutate(call);
+    mutation.mutate(call);
   };
-  const run = (as: string) => {
-    const { subject = null, record = null } = GENERAL.includes(as) ? {} : about;
-    request({ call: "export", subject, record, as });
+  const run = (format: string) => {
+    const { subject = null, record = null } = SUBJECTLESS_FORMATS.includes(format) ? {} : about;
+    request({ call: "export", subject, record, as: format });
   };
   const reset = () => {
     setSaved(null);
-    ask.reset();
+    mutation.reset();
   };
-  // The very file that was listed is saved, not a newer one.
+  // Save exactly the file whose contents were listed, not a newer one.
   const confirm = () => {
-    if (ask.data) save(ask.data);
-    ask.reset();
+    if (mutation.data) save(mutation.data);
+    mutation.reset();
   };
-  const unconfirmed = ask.data?.disclosure && ask.variables && { disclosure: ask.data.disclosure, call: ask.variables };
-  return { run, request, confirm, reset, unconfirmed, pending: ask.isPending, error: ask.error, saved };
+  const unconfirmed = mutation.data?.disclosure &&
+    mutation.variables && { disclosure: mutation.data.disclosure, call: mutation.variables };
+  return { run, request, confirm, reset, unconfirmed, pending: mutation.isPending, error: mutation.error, saved };
 }

@@ -1,6 +1,8 @@
+// Tests the split of an order's value into line shares.
+
 import { expect, it } from "vitest";
 import type { Line } from "../api/generated";
-import { weighed } from "./value";
+import { withValueShares } from "./value";
 
 it.each([
   [
@@ -20,8 +22,8 @@ it.each([
     [0, 0],
     [undefined, undefined],
   ],
-])("lines that cost %j have the parts %j", (costs, parts) => {
-  const lines = weighed(
+])("lines priced %j get the shares %j", (costs, parts) => {
+  const lines = withValueShares(
     costs.map(() => ({}) as Line),
     { currency: "EUR", freight: 900, lines: costs },
   );

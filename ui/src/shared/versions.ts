@@ -1,9 +1,9 @@
-// Versions of a product, partner or shipment, and what differs between two of them.
+// Finds the versions of a product, partner or shipment and the differences between two of them.
 
 import type { Detail, JsonValue, Payload, TimelineEntry } from "../api/generated";
 import { type Body, bodyOf, kindOf } from "./payload";
 
-/** The kind that amends what another kind has created. */
+/** Maps each creating kind to the kind that amends it. */
 const AMENDED_BY: Record<string, string> = {
   "supply-chain.product-defined": "supply-chain.product-amended",
   "parties.partner-named": "parties.partner-amended",
@@ -16,7 +16,7 @@ const detailsOf = (payload: Payload): Body =>
   isAmendment(payload) ? (bodyOf(payload).details as Body) : bodyOf(payload);
 const statusOf = (payload: Payload): string => String(bodyOf(payload).lifecycle ?? "active");
 
-/** For each amendment among records, oldest first, the version that it replaces. */
+/** Maps each amendment to the version it replaces. `entries` must be oldest first. */
 export function previousVersions(entries: TimelineEntry[]): Map<string, Payload> {
   const newest = new Map<string, Payload>();
   const previous = new Map<string, Payload>();
@@ -31,8 +31,8 @@ export function previousVersions(entries: TimelineEntry[]): Map<string, Payload>
   return previous;
 }
 
-/** The key of a record's title. An amendment that changes the status is named for that. */
-export function titleOf(payload: Payload, previous?: Payload): string {
+/** The i18n key of a record's title. An amendment that changes the status is titled after the new status. */
+export function titleKey(payload: Payload, previous?: Payload): string {
   const changed = previous && statusOf(previous) !== statusOf(payload);
   return `kinds.${kindOf(payload)}${changed ? `.${statusOf(payload)}` : ""}`;
 }
@@ -45,15 +45,15 @@ export function nextStatus({ amendment, view }: Detail): string | null {
   return view.stage === "planned" || view.stage === "packed" ? "cancelled" : null;
 }
 
-export interface Change {
-  /** Member names from the details down: `["cargo", "packages"]`. */
+export interface FieldChange {
+  /** The member's path within the details: `["cargo", "packages"]`. */
   path: string[];
   before: JsonValue | undefined;
   after: JsonValue | undefined;
 }
 
-/** Members whose own members are compared one by one. */
-const GROUPS = ["profile", "cargo"];
+/** Members that are compared field by field. */
+const NESTED_MEMBERS = ["profile", "cargo"];
 
 /** JSON with sorted members. */
 const canonical = (value: unknown): string | undefined =>
@@ -63,16 +63,17 @@ const canonical = (value: unknown): string | undefined =>
       : inner,
   );
 
-function differences(before: Body, after: Body, prefix: string[]): Change[] {
+function differences(before: Body, after: Body, prefix: string[]): FieldChange[] {
   const names = [...new Set([...Object.keys(after), ...Object.keys(before)])].filter((name) => name !== "brought");
   return names.flatMap((name) => {
     const path = [...prefix, name];
-    if (GROUPS.includes(name)) return differences((before[name] ?? {}) as Body, (after[name] ?? {}) as Body, path);
+    if (NESTED_MEMBERS.includes(name))
+      return differences((before[name] ?? {}) as Body, (after[name] ?? {}) as Body, path);
     return canonical(before[name]) === canonical(after[name])
       ? []
       : [{ path, before: before[name], after: after[name] }];
   });
 }
 
-export const changesOf = (previous: Payload, amendment: Payload): Change[] =>
+export const diffVersions = (previous: Payload, amendment: Payload): FieldChange[] =>
   differences(detailsOf(previous), detailsOf(amendment), []);

@@ -1,3 +1,5 @@
+// Byte helpers for the verifier: UTF-8, concatenation, SHA-256, hex and comparison.
+
 import { sha256 } from "@noble/hashes/sha2.js";
 
 const HEX = /^(?:[0-9a-f]{2})*$/;
@@ -8,18 +10,18 @@ export function utf8(text: string): Uint8Array {
   return encoder.encode(text);
 }
 
-/** The parts joined, `‖` in the protocol. */
-export function join(...parts: readonly Uint8Array[]): Uint8Array {
+/** Concatenates the parts: `‖` in the protocol. */
+export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   const joined = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
+  let offset = 0;
   for (const part of parts) {
-    joined.set(part, at);
-    at += part.length;
+    joined.set(part, offset);
+    offset += part.length;
   }
   return joined;
 }
 
-/** SHA-256 (FIPS 180-4) of the joined parts. */
+/** SHA-256 (FIPS 180-4) of the concatenated parts. */
 export function hash(...parts: readonly Uint8Array[]): Uint8Array {
   const state = sha256.create();
   for (const part of parts) state.update(part);
@@ -33,7 +35,7 @@ export function toHex(bytes: Uint8Array): string {
   return text;
 }
 
-/** Bytes of lower-case hex of exactly `length` bytes; null for anything else. */
+/** Decodes lower-case hex of exactly `length` bytes; null for anything else. */
 export function fromHex(text: string, length: number): Uint8Array | null {
   if (text.length !== 2 * length || !HEX.test(text)) return null;
   const bytes = new Uint8Array(length);
@@ -41,8 +43,8 @@ export function fromHex(text: string, length: number): Uint8Array | null {
   return bytes;
 }
 
-/** Whether two byte strings are the same. Nothing here is secret, so time may differ. */
-export function same(a: Uint8Array, b: Uint8Array): boolean {
+/** Whether two byte strings are equal. Nothing here is secret, so it need not run in constant time. */
+export function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   return a.every((byte, i) => byte === b[i]);
 }

@@ -1,24 +1,26 @@
+// Strict parser and serialiser for the protocol's canonical JSON (section 1).
+
 import { utf8 } from "./bytes";
-import { demand, Refusal } from "./refusal";
+import { ensure, Refusal } from "./refusal";
 import { isPermitted } from "./unicode";
 
-/** An object is a Map, so that no key (`__proto__`, `1`) has a meaning of its own or moves. */
+/** Objects are Maps, so that no key (`__proto__`, `1`) is special or gets reordered. */
 export type JsonObject = ReadonlyMap<string, Json>;
-/** A value of the protocol's narrow JSON. Numbers are safe integers. */
+/** A value of the protocol's restricted JSON. Numbers are safe integers. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 
-/** Greatest nesting of records, headers, certificates and states. */
-export const DEPTH = 16;
-/** Greatest nesting of an evidence file. */
-export const EVIDENCE_DEPTH = 24;
+/** Maximum nesting depth of records, headers, certificates and states. */
+export const MAX_DEPTH = 16;
+/** Maximum nesting depth of an evidence file. */
+export const MAX_EVIDENCE_DEPTH = 24;
 
 const NUMBER = /-?(?:0|[1-9][0-9]*)/y;
-/** What may legally follow a number; anything else (`.`, `e`, a digit after 0) is another spelling of it. */
+/** The characters that may follow a number; any other (`.`, `e`, a digit after 0) makes it non-canonical. */
 const AFTER_NUMBER = new Set([",", "]", "}", undefined]);
 
 /**
- * Reads canonical bytes (protocol, section 1) strictly: any other spelling of the same value is refused,
- * so bytes that pass equal their own canonical form.
+ * Parses canonical bytes (protocol, section 1) strictly. Any other encoding of the same value is refused, so accepted
+ * bytes equal their canonical form.
  */
 export function parseCanonical(bytes: Uint8Array, maxDepth: number): Json {
   let text: string;
@@ -31,7 +33,7 @@ export function parseCanonical(bytes: Uint8Array, maxDepth: number): Json {
 }
 
 class CanonicalReader {
-  private at = 0;
+  private position = 0;
   private readonly text: string;
   private readonly maxDepth: number;
 
@@ -42,20 +44,20 @@ class CanonicalReader {
 
   document(): Json {
     const value = this.value(0);
-    demand(this.at === this.text.length, this.strayCode(), this.place());
+    ensure(this.position === this.text.length, this.unexpectedCharCode(), this.location());
     return value;
   }
 
-  private place(): string {
-    return `character ${this.at}`;
+  private location(): string {
+    return `character ${this.position}`;
   }
 
-  private strayCode(): "white-space" | "syntax" {
-    return /[ \t\r\n]/.test(this.text[this.at] ?? "") ? "white-space" : "syntax";
+  private unexpectedCharCode(): "white-space" | "syntax" {
+    return /[ \t\r\n]/.test(this.text[this.position] ?? "") ? "white-space" : "syntax";
   }
 
   private value(depth: number): Json {
-    const first = this.text[this.at];
+    const first = this.text[this.position];
     switch (first) {
       case "{":
         return this.object(depth + 1);
@@ -75,108 +77,108 @@ class CanonicalReader {
   }
 
   private literal<T extends boolean | null>(word: string, value: T): T {
-    demand(this.text.startsWith(word, this.at), "syntax", this.place());
-    this.at += word.length;
+    ensure(this.text.startsWith(word, this.position), "syntax", this.location());
+    this.position += word.length;
     return value;
   }
 
   private number(): number {
-    NUMBER.lastIndex = this.at;
+    NUMBER.lastIndex = this.position;
     const found = NUMBER.exec(this.text)?.[0];
-    demand(found !== undefined, this.strayCode(), this.place());
+    ensure(found !== undefined, this.unexpectedCharCode(), this.location());
     const value = Number(found);
-    demand(found !== "-0" && Number.isSafeInteger(value), "number", this.place());
-    this.at += found.length;
-    const next = this.text[this.at];
-    demand(AFTER_NUMBER.has(next), this.strayCode() === "white-space" ? "white-space" : "number", this.place());
+    ensure(found !== "-0" && Number.isSafeInteger(value), "number", this.location());
+    this.position += found.length;
+    const next = this.text[this.position];
+    ensure(AFTER_NUMBER.has(next), this.unexpectedCharCode() === "white-space" ? "white-space" : "number", this.location());
     return value;
   }
 
   /** Consumes the expected character. */
-  private take(wanted: string): void {
-    demand(this.text[this.at] === wanted, this.strayCode(), this.place());
-    this.at += 1;
+  private consume(expected: string): void {
+    ensure(this.text[this.position] === expected, this.unexpectedCharCode(), this.location());
+    this.position += 1;
   }
 
   private array(depth: number): readonly Json[] {
-    demand(depth <= this.maxDepth, "depth", this.place());
-    this.take("[");
+    ensure(depth <= this.maxDepth, "depth", this.location());
+    this.consume("[");
     const elements: Json[] = [];
-    if (this.text[this.at] === "]") {
-      this.at += 1;
+    if (this.text[this.position] === "]") {
+      this.position += 1;
       return elements;
     }
     for (;;) {
       elements.push(this.value(depth));
-      if (this.text[this.at] === "]") break;
-      this.take(",");
+      if (this.text[this.position] === "]") break;
+      this.consume(",");
     }
-    this.at += 1;
+    this.position += 1;
     return elements;
   }
 
   private object(depth: number): JsonObject {
-    demand(depth <= this.maxDepth, "depth", this.place());
-    this.take("{");
+    ensure(depth <= this.maxDepth, "depth", this.location());
+    this.consume("{");
     const members = new Map<string, Json>();
-    if (this.text[this.at] === "}") {
-      this.at += 1;
+    if (this.text[this.position] === "}") {
+      this.position += 1;
       return members;
     }
     let previous: string | null = null;
     for (;;) {
-      const start = this.place();
+      const start = this.location();
       const key = this.string();
-      // JavaScript compares strings by UTF-16 code units, the very order of RFC 8785, 3.2.3. Strictly
-      // rising keys are sorted and cannot repeat.
-      demand(previous === null || previous < key, "key-order", start);
+      // JavaScript compares strings by UTF-16 code units, which is the order of RFC 8785, 3.2.3. Strictly ascending
+      // keys are sorted and unique.
+      ensure(previous === null || previous < key, "key-order", start);
       previous = key;
-      this.take(":");
+      this.consume(":");
       members.set(key, this.value(depth));
-      if (this.text[this.at] === "}") break;
-      this.take(",");
+      if (this.text[this.position] === "}") break;
+      this.consume(",");
     }
-    this.at += 1;
+    this.position += 1;
     return members;
   }
 
   private string(): string {
-    this.take('"');
-    const start = this.at;
+    this.consume('"');
+    const start = this.position;
     let escaped = false;
     for (;;) {
-      const unit = this.text.charCodeAt(this.at);
-      demand(!Number.isNaN(unit), "syntax", this.place());
+      const unit = this.text.charCodeAt(this.position);
+      ensure(!Number.isNaN(unit), "syntax", this.location());
       if (unit === 0x22) break;
       if (unit === 0x5c) {
-        const next = this.text[this.at + 1];
-        demand(next === '"' || next === "\\", "escape", this.place());
+        const next = this.text[this.position + 1];
+        ensure(next === '"' || next === "\\", "escape", this.location());
         escaped = true;
-        this.at += 1;
+        this.position += 1;
       }
-      this.at += 1;
+      this.position += 1;
     }
-    const raw = this.text.slice(start, this.at);
-    this.at += 1;
+    const raw = this.text.slice(start, this.position);
+    this.position += 1;
     const content = escaped ? raw.replace(/\\(["\\])/g, "$1") : raw;
     checkText(content, `character ${start}`);
     return content;
   }
 }
 
-/** Refuses a text with a character section 1 forbids, or not in Normalization Form C. */
+/** Refuses text that contains a character forbidden by section 1 or is not in Normalization Form C. */
 export function checkText(text: string, where: string): void {
-  let plain = true;
+  let triviallyNormalised = true;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     if (unit >= 0x20 && unit < 0x7f) continue;
     const point = text.codePointAt(i) ?? 0;
-    demand(isPermitted(point), "character", where);
+    ensure(isPermitted(point), "character", where);
     if (point > 0xffff) i += 1;
     // Below U+0300 every code point is its own NFC in any context.
-    if (point >= 0x300) plain = false;
+    if (point >= 0x300) triviallyNormalised = false;
   }
-  demand(plain || text.normalize("NFC") === text, "normal-form", where);
+  ensure(triviallyNormalised || text.normalize("NFC") === text, "normal-form", where);
 }
 
 /** Canonical bytes of a value. */
@@ -184,11 +186,11 @@ export function canonicalBytes(value: Json): Uint8Array {
   return utf8(canonicalText(value));
 }
 
-/** Canonical text of a value whose texts were already checked by the reader. */
+/** Serialises a value whose strings were already validated by the parser. */
 export function canonicalText(value: Json): string {
   if (value === null || typeof value === "boolean") return String(value);
   if (typeof value === "number") {
-    demand(Number.isSafeInteger(value) && !Object.is(value, -0), "number", String(value));
+    ensure(Number.isSafeInteger(value) && !Object.is(value, -0), "number", String(value));
     return String(value);
   }
   if (typeof value === "string") return quoted(value);
@@ -205,7 +207,7 @@ function quoted(text: string): string {
   return `"${text.replace(/["\\]/g, "\\$&")}"`;
 }
 
-/** Levels of nesting: 0 for a text, number or literal, 1 for an object or array that holds only such. */
+/** Nesting depth: 0 for a scalar, 1 for an object or array of scalars. */
 export function depthOf(value: Json): number {
   if (value === null || typeof value !== "object") return 0;
   let deepest = 0;
@@ -224,7 +226,7 @@ export function isObject(value: Json): value is JsonObject {
 }
 
 /** The object without one member. */
-export function without(object: JsonObject, key: string): JsonObject {
+export function omitMember(object: JsonObject, key: string): JsonObject {
   const rest = new Map(object);
   rest.delete(key);
   return rest;

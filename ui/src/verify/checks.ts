@@ -1,28 +1,30 @@
-import { hash, same } from "./bytes";
+// Checks 2 to 12 of evidence verification (protocol, section 10), from signatures to openings.
+
+import { hash, bytesEqual } from "./bytes";
 import { checkCertificate, type Genesis } from "./commit";
 import { checkOpening } from "./commitment";
-import { type Evidence, headerAt, recordsOf, type ShownRecord, type ShownSubject } from "./evidence-form";
+import { type Evidence, headerAt, recordsOf, type EvidenceRecord, type EvidenceSubject } from "./evidence-form";
 import { historyRoot, isInHistory } from "./history";
-import { selfOf } from "./ids";
+import { partySubject } from "./ids";
 import { checkIndex } from "./index-proof";
 import { checkMandate } from "./mandate";
 import { checkInclusion, leafHash } from "./merkle";
 import { checkSignature } from "./record";
-import { demand } from "./refusal";
-import { checkNamedSet, walkSets } from "./set-change";
+import { ensure } from "./refusal";
+import { checkNamedSet, verifySetChanges } from "./set-change";
 
-/** What the verifier was told besides the file. */
-export type Expectation = {
-  /** The network the evidence must come from, of an anchor got elsewhere. */
+/** The verifier's options besides the file. */
+export type VerifyOptions = {
+  /** The network the evidence must come from, from an independently obtained anchor. */
   readonly expected?: Genesis | undefined;
-  /** Networks the verifier merely knows. */
+  /** Networks the verifier knows but does not require. */
   readonly trusted?: readonly Genesis[] | undefined;
-  /** Least height of the head. */
+  /** The minimum height of the head. */
   readonly notBefore?: number | undefined;
 };
 
-/** A check after the first: over the whole file, throws a `Refusal`. */
-export type EvidenceCheck = (evidence: Evidence, expectation: Expectation) => void;
+/** A check of the parsed file. Throws a `Refusal` on failure. */
+export type EvidenceCheck = (evidence: Evidence, options: VerifyOptions) => void;
 
 /** Checks 2 to 12 of section 10, in order. Check 7 runs only where an anchor is expected. */
 export const CHECKS: readonly (readonly [string, EvidenceCheck])[] = [
@@ -39,13 +41,13 @@ export const CHECKS: readonly (readonly [string, EvidenceCheck])[] = [
   ["openings", checkOpenings],
 ];
 
-function placeOf(i: number): string {
+function recordPath(i: number): string {
   return `records[${i}]`;
 }
 
 function checkSignatures(evidence: Evidence): void {
-  evidence.records.forEach((shown, i) => {
-    checkSignature(shown.record, placeOf(i));
+  evidence.records.forEach((entry, i) => {
+    checkSignature(entry.record, recordPath(i));
   });
 }
 
@@ -53,18 +55,18 @@ function checkMandates(evidence: Evidence): void {
   const states = new Map(evidence.subjects.map((one) => [one.subject, one.present?.state]));
   evidence.records.forEach(({ record, height }, i) => {
     const header = headerAt(evidence, height);
-    demand(header !== null, "no-header", placeOf(i));
-    const state = states.get(selfOf(record.party));
-    demand(state !== undefined, "no-party-state", placeOf(i));
-    checkMandate(record, state, height, header.time, placeOf(i));
+    ensure(header !== null, "no-header", recordPath(i));
+    const state = states.get(partySubject(record.party));
+    ensure(state !== undefined, "no-party-state", recordPath(i));
+    checkMandate(record, state, height, header.time, recordPath(i));
   });
 }
 
 function checkInclusions(evidence: Evidence): void {
   evidence.records.forEach(({ record, height, index, path }, i) => {
     const header = headerAt(evidence, height);
-    demand(header !== null, "no-header", placeOf(i));
-    checkInclusion(leafHash(record.leaf), { index, count: header.recordsCount, path }, header.recordsRoot, placeOf(i));
+    ensure(header !== null, "no-header", recordPath(i));
+    checkInclusion(leafHash(record.leaf), { index, count: header.recordsCount, path }, header.recordsRoot, recordPath(i));
   });
 }
 
@@ -72,104 +74,104 @@ function checkHistory(evidence: Evidence): void {
   const { head } = evidence;
   evidence.blocks.forEach(({ header, path }, i) => {
     const where = `blocks[${i}]`;
-    demand(header.height < head.height, "not-below-head", where);
-    const shown = isInHistory(header.id, header.height - 1, head.height - 1, path, head.historyRoot);
-    demand(shown, "history", where);
+    ensure(header.height < head.height, "not-below-head", where);
+    const included = isInHistory(header.id, header.height - 1, head.height - 1, path, head.historyRoot);
+    ensure(included, "history", where);
   });
 }
 
 function checkQuorum(evidence: Evidence): void {
   const { genesis, head, sets } = evidence;
-  demand(genesis.network === head.network, "genesis-hash", "genesis");
+  ensure(genesis.network === head.network, "genesis-hash", "genesis");
   evidence.blocks.forEach(({ header }, i) => {
-    demand(header.network === head.network, "other-network", `blocks[${i}]`);
+    ensure(header.network === head.network, "other-network", `blocks[${i}]`);
   });
   evidence.records.forEach(({ record }, i) => {
-    demand(record.network === head.network, "other-network", placeOf(i));
+    ensure(record.network === head.network, "other-network", recordPath(i));
   });
   sets.forEach(({ header }, i) => {
-    demand(header.network === head.network, "other-network", `sets[${i}]`);
+    ensure(header.network === head.network, "other-network", `sets[${i}]`);
   });
-  checkCertificate(evidence.commit, head, walkSets(genesis, sets, head), "commit");
+  checkCertificate(evidence.commit, head, verifySetChanges(genesis, sets, head), "commit");
   evidence.blocks.forEach(({ header }, i) => {
     checkNamedSet(genesis, sets, header, `blocks[${i}]`);
   });
 }
 
-function checkNetwork(evidence: Evidence, { expected }: Expectation): void {
-  demand(expected?.network === evidence.head.network, "anchor", "genesis");
+function checkNetwork(evidence: Evidence, { expected }: VerifyOptions): void {
+  ensure(expected?.network === evidence.head.network, "anchor", "genesis");
 }
 
 function checkCompleteness(evidence: Evidence): void {
   const listed = new Set(evidence.subjects.map((one) => one.subject));
-  for (const shown of evidence.subjects) {
-    checkIndex(shown.subject, shown.present?.bytes ?? null, shown.proof, evidence.head.indexRoot);
+  for (const entry of evidence.subjects) {
+    checkIndex(entry.subject, entry.present?.bytes ?? null, entry.proof, evidence.head.indexRoot);
   }
-  for (const shown of evidence.subjects) checkCount(shown, recordsOf(evidence, shown.subject));
+  for (const entry of evidence.subjects) checkCount(entry, recordsOf(evidence, entry.subject));
   evidence.records.forEach(({ record }, i) => {
-    demand(
+    ensure(
       record.subjects.some((one) => listed.has(one)),
       "unlisted-record",
-      placeOf(i),
+      recordPath(i),
     );
   });
   const heights = new Set(evidence.records.map((one) => one.height));
   evidence.blocks.forEach(({ header }, i) => {
-    demand(heights.has(header.height), "empty-block", `blocks[${i}]`);
+    ensure(heights.has(header.height), "empty-block", `blocks[${i}]`);
   });
   const ids = new Set<string>();
   for (const { record } of evidence.records) {
-    demand(!ids.has(record.id), "record-twice", record.id);
+    ensure(!ids.has(record.id), "record-twice", record.id);
     ids.add(record.id);
   }
 }
 
-function checkCount({ subject, present }: ShownSubject, records: readonly ShownRecord[]): void {
+function checkCount({ subject, present }: EvidenceSubject, records: readonly EvidenceRecord[]): void {
   if (present === null) {
-    demand(records.length === 0, "absent-with-records", subject);
+    ensure(records.length === 0, "absent-with-records", subject);
     return;
   }
-  demand(records.length === present.count, "count", subject);
+  ensure(records.length === present.count, "count", subject);
   const root = historyRoot(records.map((one) => one.record.idBytes));
-  demand(same(root, present.records), "records-root", subject);
-  demand(records.at(-1)?.height === present.changed, "changed", subject);
+  ensure(bytesEqual(root, present.records), "records-root", subject);
+  ensure(records.at(-1)?.height === present.changed, "changed", subject);
 }
 
-/** The subjects `about` depends on, itself among them: those reached by links and by authors. */
-function reached(evidence: Evidence): ReadonlySet<string> {
-  const shown = new Map(evidence.subjects.map((one) => [one.subject, one]));
+/** The dependency closure of `about`: itself and the subjects reachable through links and authors. */
+function dependencyClosure(evidence: Evidence): ReadonlySet<string> {
+  const bySubject = new Map(evidence.subjects.map((one) => [one.subject, one]));
   const found = new Set([evidence.about]);
-  // A Set yields what is added while it is walked.
+  // Iterating a Set also visits the elements added meanwhile.
   for (const subject of found) {
-    const present = shown.get(subject)?.present;
+    const present = bySubject.get(subject)?.present;
     if (!present) continue;
     for (const link of present.links) found.add(link);
-    for (const { record } of recordsOf(evidence, subject)) found.add(selfOf(record.party));
+    for (const { record } of recordsOf(evidence, subject)) found.add(partySubject(record.party));
   }
   return found;
 }
 
 function checkClosure(evidence: Evidence): void {
-  const wanted = reached(evidence);
-  const shown = new Map(evidence.subjects.map((one) => [one.subject, one]));
-  for (const subject of wanted) demand(shown.has(subject), "missing-subject", subject);
+  const required = dependencyClosure(evidence);
+  const bySubject = new Map(evidence.subjects.map((one) => [one.subject, one]));
+  for (const subject of required) ensure(bySubject.has(subject), "missing-subject", subject);
   for (const { subject, present } of evidence.subjects) {
-    demand(wanted.has(subject), "surplus-subject", subject);
-    demand(present !== null || subject === evidence.about, "absent-subject", subject);
+    ensure(required.has(subject), "surplus-subject", subject);
+    ensure(present !== null || subject === evidence.about, "absent-subject", subject);
   }
 }
 
 function checkStates(evidence: Evidence): void {
   for (const { subject, present } of evidence.subjects) {
-    demand(present === null || same(hash(present.stateBytes), present.stateHash), "state-hash", subject);
+    ensure(present === null || bytesEqual(hash(present.stateBytes), present.stateHash), "state-hash", subject);
   }
 }
 
-function checkFreshness(evidence: Evidence, { notBefore }: Expectation): void {
+function checkFreshness(evidence: Evidence, { notBefore }: VerifyOptions): void {
   const { head } = evidence;
-  demand(notBefore === undefined || head.height >= notBefore, "too-old", `height ${head.height}`);
+  ensure(notBefore === undefined || head.height >= notBefore, "too-old", `height ${head.height}`);
   evidence.blocks.forEach(({ header }, i) => {
-    demand(header.time <= head.time, "time-order", `blocks[${i}]`);
+    ensure(header.time <= head.time, "time-order", `blocks[${i}]`);
   });
 }
 
@@ -177,7 +179,7 @@ function checkOpenings(evidence: Evidence): void {
   const records = new Map(evidence.records.map((one) => [one.record.id, one.record]));
   evidence.openings.forEach((opening, i) => {
     const record = records.get(opening.record);
-    demand(record !== undefined, "opening-record", `openings[${i}]`);
+    ensure(record !== undefined, "opening-record", `openings[${i}]`);
     checkOpening(opening, record.commits, `openings[${i}]`);
   });
 }

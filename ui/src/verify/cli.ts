@@ -1,41 +1,43 @@
+// Command-line verifier for Node: checks one evidence file, or a batch given as JSON lines on standard input.
+
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
-import type { Expectation } from "./checks";
+import type { VerifyOptions } from "./checks";
 import { type Genesis, readAnchor } from "./commit";
-import { certificationOf, EXIT_CODES, type Examination, unreadable, verifyEvidence } from "./evidence";
+import { certificationOf, EXIT_CODES, type VerificationResult, unreadableResult, verifyEvidence } from "./evidence";
 
 const USAGE = "usage: cli.js FILE [--anchor FILE] [--not-before HEIGHT] [--json]\n       cli.js --batch < LINES\n";
-/** sysexits.h EX_USAGE: the command was wrong, nothing is said about any file. */
+/** `EX_USAGE` of sysexits.h: the invocation was wrong, so there is no verdict on any file. */
 const EXIT_USAGE = 64;
 
-type Request = { readonly file: string; readonly anchor?: string; readonly notBefore?: number };
+type VerifyRequest = { readonly file: string; readonly anchor?: string; readonly notBefore?: number };
 
-const anchors = new Map<string, Genesis>();
+const anchorCache = new Map<string, Genesis>();
 
-function anchorOf(path: string): Genesis {
-  const known = anchors.get(path);
-  if (known !== undefined) return known;
+function loadAnchor(path: string): Genesis {
+  const cached = anchorCache.get(path);
+  if (cached !== undefined) return cached;
   const read = readAnchor(readFileSync(path));
-  anchors.set(path, read);
+  anchorCache.set(path, read);
   return read;
 }
 
-/** An anchor that cannot be read throws: the file must not be judged without the network that was demanded. */
-function examine(request: Request): Examination {
-  const expectation: Expectation = {
-    expected: request.anchor === undefined ? undefined : anchorOf(request.anchor),
+/** Verifies one file. An unreadable anchor throws, since the file must not be verified without the required network. */
+function verifyFile(request: VerifyRequest): VerificationResult {
+  const options: VerifyOptions = {
+    expected: request.anchor === undefined ? undefined : loadAnchor(request.anchor),
     notBefore: request.notBefore,
   };
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(request.file);
   } catch {
-    return unreadable();
+    return unreadableResult();
   }
-  return verifyEvidence(bytes, expectation);
+  return verifyEvidence(bytes, options);
 }
 
-function asText({ evidence, report }: Examination): string {
+function formatReport({ evidence, report }: VerificationResult): string {
   const lines = [report.network === null ? report.verdict : `${report.verdict}: ${report.network}`];
   if (report.as_of !== null) lines.push(`as of block ${report.as_of.height}, ${report.as_of.time}`);
   if (report.as_of !== null && evidence !== null) {
@@ -49,26 +51,26 @@ function asText({ evidence, report }: Examination): string {
   return lines.join("\n");
 }
 
-function readArguments(words: readonly string[]): (Request & { readonly json: boolean }) | null {
+function parseArguments(args: readonly string[]): (VerifyRequest & { readonly json: boolean }) | null {
   let file: string | undefined;
   let anchor: string | undefined;
   let notBefore: number | undefined;
   let json = false;
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? "";
-    if (word === "--json") json = true;
-    else if (word === "--anchor") anchor = words[++i];
-    else if (word === "--not-before") notBefore = Number(words[++i]);
-    else if (file === undefined && !word.startsWith("--")) file = word;
+  for (let i = 0; i < args.length; i++) {
+    const arg = args[i] ?? "";
+    if (arg === "--json") json = true;
+    else if (arg === "--anchor") anchor = args[++i];
+    else if (arg === "--not-before") notBefore = Number(args[++i]);
+    else if (file === undefined && !arg.startsWith("--")) file = arg;
     else return null;
   }
-  if (file === undefined || (words.includes("--anchor") && anchor === undefined)) return null;
+  if (file === undefined || (args.includes("--anchor") && anchor === undefined)) return null;
   if (notBefore !== undefined && !(Number.isSafeInteger(notBefore) && notBefore >= 0)) return null;
   return { file, json, ...(anchor === undefined ? {} : { anchor }), ...(notBefore === undefined ? {} : { notBefore }) };
 }
 
-/** One line `{"file":…,"anchor":…,"not_before":…}`; the last two may be missing. */
-function readLine(line: string): Request {
+/** Parses a batch line `{"file":…,"anchor":…,"not_before":…}`; the last two members are optional. */
+function parseBatchLine(line: string): VerifyRequest {
   const parsed: unknown = JSON.parse(line);
   if (typeof parsed !== "object" || parsed === null) throw new TypeError("not an object");
   const { file, anchor, not_before: notBefore } = parsed as Readonly<Record<string, unknown>>;
@@ -80,23 +82,23 @@ function readLine(line: string): Request {
   };
 }
 
-async function batch(): Promise<number> {
+async function runBatch(): Promise<number> {
   for await (const line of createInterface({ input: process.stdin })) {
-    if (line !== "") process.stdout.write(`${JSON.stringify(examine(readLine(line)).report)}\n`);
+    if (line !== "") process.stdout.write(`${JSON.stringify(verifyFile(parseBatchLine(line)).report)}\n`);
   }
   return 0;
 }
 
-async function main(words: readonly string[]): Promise<number> {
-  if (words.length === 1 && words[0] === "--batch") return batch();
-  const request = readArguments(words);
+async function main(args: readonly string[]): Promise<number> {
+  if (args.length === 1 && args[0] === "--batch") return runBatch();
+  const request = parseArguments(args);
   if (request === null) {
     process.stderr.write(USAGE);
     return EXIT_USAGE;
   }
-  const examination = examine(request);
-  process.stdout.write(`${request.json ? JSON.stringify(examination.report) : asText(examination)}\n`);
-  return EXIT_CODES[examination.report.verdict];
+  const result = verifyFile(request);
+  process.stdout.write(`${request.json ? JSON.stringify(result.report) : formatReport(result)}\n`);
+  return EXIT_CODES[result.report.verdict];
 }
 
 main(process.argv.slice(2)).then(

@@ -1,10 +1,13 @@
+// Parses block headers, validator sets, genesis documents and anchors, and verifies commit certificates (protocol,
+// sections 5, 6 and 9).
+
 import { hash, toHex } from "./bytes";
-import { canonicalBytes, DEPTH, depthOf, type Json, parseCanonical } from "./canonical";
+import { canonicalBytes, MAX_DEPTH, depthOf, type Json, parseCanonical } from "./canonical";
 import * as form from "./ids";
 import { isSignedBy } from "./keys";
-import { demand } from "./refusal";
+import { ensure } from "./refusal";
 
-const GREATEST = Number.MAX_SAFE_INTEGER;
+const MAX_INTEGER = Number.MAX_SAFE_INTEGER;
 const HEADER_HASHES = [
   "history_root",
   "index_root",
@@ -15,8 +18,8 @@ const HEADER_HASHES = [
   "rules",
   "validators",
 ];
-/** Most bytes of an anchor file. */
-const ANCHOR_BYTES = 65_536;
+/** Maximum size of an anchor file in bytes. */
+const MAX_ANCHOR_BYTES = 65_536;
 
 /** A block header: protocol, section 5. Hashes that are only compared are hex. */
 export type Header = {
@@ -38,17 +41,17 @@ export type Header = {
 /** Reads a header. */
 export function readHeader(value: Json, where: string): Header {
   const object = form.exactObject(value, [...HEADER_HASHES, "height", "records_count", "time"], where);
-  demand(depthOf(object) <= DEPTH, "depth", where);
+  ensure(depthOf(object) <= MAX_DEPTH, "depth", where);
   const hex = (key: string): Uint8Array => form.hex32(form.member(object, key, where), `${where}.${key}`);
   for (const key of HEADER_HASHES) hex(key);
   return {
     id: hash(canonicalBytes(object)),
-    height: form.integer(form.member(object, "height", where), 1, GREATEST, `${where}.height`),
+    height: form.integer(form.member(object, "height", where), 1, MAX_INTEGER, `${where}.height`),
     historyRoot: hex("history_root"),
     indexRoot: hex("index_root"),
     network: toHex(hex("network")),
     nextValidators: toHex(hex("next_validators")),
-    recordsCount: form.integer(form.member(object, "records_count", where), 0, GREATEST, `${where}.records_count`),
+    recordsCount: form.integer(form.member(object, "records_count", where), 0, MAX_INTEGER, `${where}.records_count`),
     recordsRoot: hex("records_root"),
     time: form.time(form.member(object, "time", where), `${where}.time`),
     validators: toHex(hex("validators")),
@@ -58,14 +61,14 @@ export function readHeader(value: Json, where: string): Header {
 /** One validator of the set. */
 export type Validator = { readonly key: string; readonly party: string; readonly weight: number };
 
-/** A validator set and what names it. */
+/** A validator set with its hash. */
 export type ValidatorSet = {
   readonly validators: readonly Validator[];
   /** Hash of the validator set, hex. */
   readonly validatorsHash: string;
 };
 
-/** The document that founds a network, with its first validator set: protocol, section 6. */
+/** The genesis document of a network, with its first validator set: protocol, section 6. */
 export type Genesis = ValidatorSet & {
   /** Network: the hash of the document, hex. */
   readonly network: string;
@@ -79,34 +82,34 @@ export type Genesis = ValidatorSet & {
 export function readGenesis(value: Json, where: string): Genesis {
   const keys = ["clock", "created", "form", "name", "nonce", "profile", "validators"];
   const object = form.exactObject(value, keys, where);
-  const at = (key: string): Json => form.member(object, key, where);
-  form.constant(at("form"), ["sealroad-genesis.1"], `${where}.form`);
-  form.hex(at("nonce"), 16, `${where}.nonce`);
-  const name = form.text(at("name"), `${where}.name`);
+  const field = (key: string): Json => form.member(object, key, where);
+  form.constant(field("form"), ["sealroad-genesis.1"], `${where}.form`);
+  form.hex(field("nonce"), 16, `${where}.nonce`);
+  const name = form.text(field("name"), `${where}.name`);
   const length = [...name].length;
-  demand(length >= 1 && length <= 100, "range", `${where}.name`);
+  ensure(length >= 1 && length <= 100, "range", `${where}.name`);
   return {
     network: toHex(hash(canonicalBytes(object))),
-    clock: form.constant(at("clock"), ["system", "simulated"], `${where}.clock`),
-    created: form.time(at("created"), `${where}.created`),
+    clock: form.constant(field("clock"), ["system", "simulated"], `${where}.clock`),
+    created: form.time(field("created"), `${where}.created`),
     name,
-    profile: form.constant(at("profile"), ["solo", "alliance"], `${where}.profile`),
-    ...readValidatorSet(at("validators"), `${where}.validators`),
+    profile: form.constant(field("profile"), ["solo", "alliance"], `${where}.profile`),
+    ...readValidatorSet(field("validators"), `${where}.validators`),
   };
 }
 
 /** Reads a validator set. */
 export function readValidatorSet(value: Json, where: string): ValidatorSet {
   const validators = form.array(value, 1, 100, where).map((one, i) => {
-    const at = `${where}[${i}]`;
-    const object = form.exactObject(one, ["key", "party", "weight"], at);
+    const path = `${where}[${i}]`;
+    const object = form.exactObject(one, ["key", "party", "weight"], path);
     return {
-      key: form.key(form.member(object, "key", at), `${at}.key`),
-      party: form.key(form.member(object, "party", at), `${at}.party`),
-      weight: form.integer(form.member(object, "weight", at), 1, 1_000_000, `${at}.weight`),
+      key: form.key(form.member(object, "key", path), `${path}.key`),
+      party: form.key(form.member(object, "party", path), `${path}.party`),
+      weight: form.integer(form.member(object, "weight", path), 1, 1_000_000, `${path}.weight`),
     };
   });
-  form.demandRising(
+  form.ensureAscending(
     validators.map((one) => one.key),
     where,
   );
@@ -115,13 +118,13 @@ export function readValidatorSet(value: Json, where: string): ValidatorSet {
 
 /** Reads an anchor file (protocol, section 9). */
 export function readAnchor(bytes: Uint8Array): Genesis {
-  demand(bytes.length <= ANCHOR_BYTES, "size", "anchor");
-  const object = form.exactObject(parseCanonical(bytes, DEPTH), ["form", "genesis"], "anchor");
+  ensure(bytes.length <= MAX_ANCHOR_BYTES, "size", "anchor");
+  const object = form.exactObject(parseCanonical(bytes, MAX_DEPTH), ["form", "genesis"], "anchor");
   form.constant(form.member(object, "form", "anchor"), ["sealroad-anchor.1"], "anchor.form");
   return readGenesis(form.member(object, "genesis", "anchor"), "anchor.genesis");
 }
 
-/** What the validators signed about a block: protocol, section 6. */
+/** The validators' precommit signatures for a block: protocol, section 6. */
 export type CommitCertificate = {
   readonly block: string;
   readonly height: number;
@@ -132,23 +135,23 @@ export type CommitCertificate = {
 /** Reads a commit certificate. */
 export function readCertificate(value: Json, where: string): CommitCertificate {
   const object = form.exactObject(value, ["block", "height", "round", "signatures"], where);
-  const at = (key: string): Json => form.member(object, key, where);
-  const signatures = form.array(at("signatures"), 1, GREATEST, `${where}.signatures`).map((one, i) => {
-    const here = `${where}.signatures[${i}]`;
-    const vote = form.exactObject(one, ["key", "signature"], here);
+  const field = (key: string): Json => form.member(object, key, where);
+  const signatures = form.array(field("signatures"), 1, MAX_INTEGER, `${where}.signatures`).map((one, i) => {
+    const path = `${where}.signatures[${i}]`;
+    const vote = form.exactObject(one, ["key", "signature"], path);
     return {
-      key: form.key(form.member(vote, "key", here), `${here}.key`),
-      signature: form.hex(form.member(vote, "signature", here), 64, `${here}.signature`),
+      key: form.key(form.member(vote, "key", path), `${path}.key`),
+      signature: form.hex(form.member(vote, "signature", path), 64, `${path}.signature`),
     };
   });
-  form.demandRising(
+  form.ensureAscending(
     signatures.map((one) => one.key),
     `${where}.signatures`,
   );
   return {
-    block: toHex(form.hex32(at("block"), `${where}.block`)),
-    height: form.integer(at("height"), 1, GREATEST, `${where}.height`),
-    round: form.integer(at("round"), 0, 1_000_000, `${where}.round`),
+    block: toHex(form.hex32(field("block"), `${where}.block`)),
+    height: form.integer(field("height"), 1, MAX_INTEGER, `${where}.height`),
+    round: form.integer(field("round"), 0, 1_000_000, `${where}.round`),
     signatures,
   };
 }
@@ -166,7 +169,7 @@ export function precommitBytes(certificate: CommitCertificate, network: string):
   );
 }
 
-/** Refuses a certificate that is not good for the header under the set. */
+/** Refuses a certificate that is not valid for this header and validator set. */
 export function checkCertificate(
   certificate: CommitCertificate,
   header: Header,
@@ -174,17 +177,17 @@ export function checkCertificate(
   where: string,
 ): void {
   const isOfHeader = certificate.block === toHex(header.id) && certificate.height === header.height;
-  demand(isOfHeader, "certificate-block", where);
-  demand(set.validatorsHash === header.validators, "validator-set", where);
+  ensure(isOfHeader, "certificate-block", where);
+  ensure(set.validatorsHash === header.validators, "validator-set", where);
   const message = precommitBytes(certificate, header.network);
   const weights = new Map(set.validators.map((one) => [one.key, one.weight]));
-  let signed = 0;
+  let signedWeight = 0;
   for (const { key, signature } of certificate.signatures) {
     const weight = weights.get(key);
-    demand(weight !== undefined, "certificate-stranger", key);
-    demand(isSignedBy(key, signature, message), "certificate-signature", key);
-    signed += weight;
+    ensure(weight !== undefined, "certificate-stranger", key);
+    ensure(isSignedBy(key, signature, message), "certificate-signature", key);
+    signedWeight += weight;
   }
-  const all = set.validators.reduce((sum, one) => sum + one.weight, 0);
-  demand(3 * signed > 2 * all, "certificate-weight", where);
+  const totalWeight = set.validators.reduce((sum, one) => sum + one.weight, 0);
+  ensure(3 * signedWeight > 2 * totalWeight, "certificate-weight", where);
 }

@@ -1,12 +1,14 @@
-import { CHECKS, type Expectation } from "./checks";
-import { EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-form";
+// Verifies an evidence file: runs the checks of protocol section 10 in order and builds the report.
+
+import { CHECKS, type VerifyOptions } from "./checks";
+import { MAX_EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-form";
 import { Refusal } from "./refusal";
 import { setAt } from "./set-change";
 
-/** What the verifier says: protocol, section 10. */
+/** The verifier's verdict: protocol, section 10. */
 export type Verdict = "accepted" | "consistent" | "refused" | "unreadable";
 
-/** What a good file still does not prove, in the protocol's order. */
+/** The limits of what a valid file proves, in the protocol's order. */
 export type NotProved =
   | "signed-is-not-true"
   | "network-unknown"
@@ -19,11 +21,11 @@ export type NotProved =
 export type CheckReport = {
   readonly name: string;
   readonly passed: boolean;
-  /** What was wrong and where; null where it passed. */
+  /** The error and its location; null if the check passed. */
   readonly reason: string | null;
 };
 
-/** The report, of the same shape as the command line's. */
+/** The report, in the same shape as the command line's. */
 export type Report = {
   readonly verdict: Verdict;
   readonly network: string | null;
@@ -33,8 +35,8 @@ export type Report = {
   readonly not_proved: readonly NotProved[];
 };
 
-/** The report with what it was made of, for whoever shows it. */
-export type Examination = {
+/** The report together with the parsed evidence and the refusal, for display. */
+export type VerificationResult = {
   readonly report: Report;
   /** The file; null when it was unreadable or failed the first check. */
   readonly evidence: Evidence | null;
@@ -56,32 +58,32 @@ const UNREADABLE: Report = {
   not_proved: [],
 };
 
-/** What is said of a file that cannot be read at all. */
-export function unreadable(): Examination {
+/** The result for a file that cannot be read at all. */
+export function unreadableResult(): VerificationResult {
   return { report: UNREADABLE, evidence: null, refusal: null };
 }
 
 /** Runs the checks of section 10 in their order and stops at the first that fails. */
-export function verifyEvidence(bytes: Uint8Array, expectation: Expectation): Examination {
-  if (!isReadable(bytes)) return unreadable();
+export function verifyEvidence(bytes: Uint8Array, options: VerifyOptions): VerificationResult {
+  if (!isReadable(bytes)) return unreadableResult();
   const checks: CheckReport[] = [];
   let evidence: Evidence | null = null;
-  const failed = attempt(FIRST_CHECK, checks, () => {
+  const failed = runCheck(FIRST_CHECK, checks, () => {
     evidence = readEvidence(bytes);
   });
-  if (evidence === null || failed !== null) return refused(checks, null, failed);
-  return runChecks(evidence, expectation, checks);
+  if (evidence === null || failed !== null) return refusedResult(checks, null, failed);
+  return runChecks(evidence, options, checks);
 }
 
-function runChecks(evidence: Evidence, expectation: Expectation, checks: CheckReport[]): Examination {
+function runChecks(evidence: Evidence, options: VerifyOptions, checks: CheckReport[]): VerificationResult {
   for (const [name, check] of CHECKS) {
-    if (name === "network" && expectation.expected === undefined) continue;
-    const failed = attempt(name, checks, () => {
-      check(evidence, expectation);
+    if (name === "network" && options.expected === undefined) continue;
+    const failed = runCheck(name, checks, () => {
+      check(evidence, options);
     });
-    if (failed !== null) return refused(checks, evidence, failed);
+    if (failed !== null) return refusedResult(checks, evidence, failed);
   }
-  const known = [expectation.expected, ...(expectation.trusted ?? [])];
+  const known = [options.expected, ...(options.trusted ?? [])];
   const isKnown = known.some((one) => one?.network === evidence.head.network);
   const report: Report = {
     verdict: isKnown ? "accepted" : "consistent",
@@ -94,13 +96,16 @@ function runChecks(evidence: Evidence, expectation: Expectation, checks: CheckRe
   return { report, evidence, refusal: null };
 }
 
-/** `{` first or `}` last is enough to be taken for an evidence file: a torn one is refused, not merely unreadable. */
+/**
+ * A leading `{` or trailing `}` marks an evidence file, so a truncated one is refused rather than reported as
+ * unreadable.
+ */
 function isReadable(bytes: Uint8Array): boolean {
-  if (bytes.length === 0 || bytes.length > EVIDENCE_BYTES) return false;
+  if (bytes.length === 0 || bytes.length > MAX_EVIDENCE_BYTES) return false;
   return bytes[0] === 0x7b || bytes.at(-1) === 0x7d;
 }
 
-function attempt(name: string, checks: CheckReport[], check: () => void): Refusal | null {
+function runCheck(name: string, checks: CheckReport[], check: () => void): Refusal | null {
   try {
     check();
     checks.push({ name, passed: true, reason: null });
@@ -112,7 +117,7 @@ function attempt(name: string, checks: CheckReport[], check: () => void): Refusa
   }
 }
 
-function refused(checks: readonly CheckReport[], evidence: Evidence | null, refusal: Refusal | null): Examination {
+function refusedResult(checks: readonly CheckReport[], evidence: Evidence | null, refusal: Refusal | null): VerificationResult {
   const isCertified = checks.some((one) => one.name === "quorum" && one.passed);
   const report: Report = {
     verdict: "refused",
@@ -129,7 +134,7 @@ function asOf({ head }: Evidence): { height: number; time: string } {
   return { height: head.height, time: head.time };
 }
 
-/** How the head of a file that passed `quorum` was certified, and what it took to know the certifying set. */
+/** How the head of a file that passed `quorum` was certified, and how many set changes led to its validators. */
 export type Certification = {
   /** Validators of the head's set whose votes are in the certificate. */
   readonly votes: number;
@@ -139,14 +144,14 @@ export type Certification = {
   readonly changes: number;
 };
 
-/** The figures of the certification, for people. */
+/** The certification figures for display. */
 export function certificationOf({ commit, genesis, head, sets }: Evidence): Certification {
   const { validators } = setAt(genesis, sets, head.height);
   return { votes: commit.signatures.length, validators: validators.length, changes: sets.length };
 }
 
-/** Whether a record of `about` stands in a block that nobody certified but the authors of its records. */
-function isOwnWord(evidence: Evidence): boolean {
+/** Whether a record of `about` is in a block certified only by the authors of its records. */
+function isSelfCertified(evidence: Evidence): boolean {
   const about = recordsOf(evidence, evidence.about);
   const authors = new Set(about.map((one) => one.record.party));
   return about.some(({ height }) =>
@@ -159,7 +164,7 @@ function notProved(evidence: Evidence, isKnown: boolean): readonly NotProved[] {
   const applies: readonly (readonly [NotProved, boolean])[] = [
     ["signed-is-not-true", true],
     ["network-unknown", !isKnown],
-    ["order-and-time-own-word", isOwnWord(evidence)],
+    ["order-and-time-own-word", isSelfCertified(evidence)],
     ["simulated-clock", evidence.genesis.clock === "simulated"],
     ["later-than-as-of", true],
     ["not-recorded", isAbsent],

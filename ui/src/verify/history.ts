@@ -1,4 +1,6 @@
-import { hash, same } from "./bytes";
+// The RFC 6962 Merkle tree used for block and subject history: root computation and audit path verification.
+
+import { hash, bytesEqual } from "./bytes";
 import { leafHash, nodeHash } from "./merkle";
 
 /** Root of the RFC 6962 tree (section 2.1) over the leaves' data. */
@@ -18,8 +20,8 @@ function largestPowerBelow(count: number): number {
 }
 
 /**
- * Whether the leaf's data stands at `index` in the tree of `count` leaves under `root`: the audit path of RFC 6962,
- * 2.1.1, from the leaf up (verified as RFC 9162, 2.1.3.2, spells out).
+ * Verifies that `data` is the leaf at `index` in the tree of `count` leaves under `root`. `path` is the audit path of
+ * RFC 6962, 2.1.1, from the leaf up, checked as in RFC 9162, 2.1.3.2.
  */
 export function isInHistory(
   data: Uint8Array,
@@ -36,7 +38,7 @@ export function isInHistory(
     if (last === 0) return false;
     if (node % 2 === 1 || node === last) {
       value = nodeHash(sibling, value);
-      // A last node without a right neighbour rises unchanged until it is a right child.
+      // A last node without a right sibling moves up unchanged until it is a right child.
       while (node % 2 === 0 && node > 0) {
         node = node / 2;
         last = Math.floor(last / 2);
@@ -47,5 +49,5 @@ export function isInHistory(
     node = Math.floor(node / 2);
     last = Math.floor(last / 2);
   }
-  return last === 0 && same(value, root);
+  return last === 0 && bytesEqual(value, root);
 }

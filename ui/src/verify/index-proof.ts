@@ -1,12 +1,14 @@
-import { hash, same, utf8 } from "./bytes";
-import { demand } from "./refusal";
+// Verifies inclusion and exclusion proofs of the subject index, a Jellyfish Merkle tree (protocol, section 7).
 
-/** jmt 0.12 spells it so. */
+import { hash, bytesEqual, utf8 } from "./bytes";
+import { ensure } from "./refusal";
+
+/** The misspelling is that of jmt 0.12. */
 const NODE = utf8("JMT::IntrnalNode");
 const LEAF = utf8("JMT::LeafNode");
 const EMPTY = utf8("SPARSE_MERKLE_PLACEHOLDER_HASH__");
 
-/** Another subject's leaf, where ours would stand. */
+/** Another subject's leaf at the position where the queried one would be. */
 export type OtherLeaf = { readonly key: Uint8Array; readonly value: Uint8Array };
 
 /** Proof that a subject has a value in the index, or none: protocol, section 7. */
@@ -19,25 +21,25 @@ export function indexKey(subject: string): Uint8Array {
 
 /** Refuses unless the subject has the value with these canonical bytes (null: no value) under the root. */
 export function checkIndex(subject: string, value: Uint8Array | null, proof: IndexProof, root: Uint8Array): void {
-  demand(isIndexed(indexKey(subject), value === null ? null : hash(value), proof, root), "index", subject);
+  ensure(isIndexed(indexKey(subject), value === null ? null : hash(value), proof, root), "index", subject);
 }
 
 /** Whether the index key has the value with this hash (null: no value) under the root. */
 export function isIndexed(key: Uint8Array, value: Uint8Array | null, proof: IndexProof, root: Uint8Array): boolean {
-  let node = value === null ? absentStart(key, proof) : hash(LEAF, key, value);
+  let node = value === null ? exclusionStartHash(key, proof) : hash(LEAF, key, value);
   if (node === null) return false;
   const depth = proof.siblings.length;
   for (const [j, sibling] of proof.siblings.entries()) {
     node = bit(key, depth - j - 1) === 0 ? hash(NODE, node, sibling) : hash(NODE, sibling, node);
   }
-  return same(node, root);
+  return bytesEqual(node, root);
 }
 
-/** The hash that stands where the key's leaf would; null when the other leaf's place is not on our path. */
-function absentStart(key: Uint8Array, proof: IndexProof): Uint8Array | null {
+/** The starting hash of an exclusion proof; null if the other leaf is not on the key's path. */
+function exclusionStartHash(key: Uint8Array, proof: IndexProof): Uint8Array | null {
   const other = proof.leaf;
   if (other === null) return EMPTY;
-  if (same(other.key, key)) return null;
+  if (bytesEqual(other.key, key)) return null;
   for (let i = 0; i < proof.siblings.length; i++) if (bit(other.key, i) !== bit(key, i)) return null;
   return hash(LEAF, other.key, other.value);
 }

@@ -1,16 +1,18 @@
+// Decodes and validates Ed25519 `did:key` identifiers and verifies signatures by ZIP-215.
+
 import { ed25519 } from "@noble/curves/ed25519.js";
-import { demand } from "./refusal";
+import { ensure } from "./refusal";
 
 const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 const DIGITS = new Map([...ALPHABET].map((letter, value) => [letter, value] as const));
-/** Beyond this many remembered keys the memory starts afresh; a file of forged keys must not grow it for ever. */
-const MOST_REMEMBERED = 4096;
-/** did:key → its 32 bytes, or null when refused. The subgroup check costs as much as a signature. */
-const remembered = new Map<string, Uint8Array | null>();
+/** The cache is cleared at this size, so that a file of forged keys cannot grow it without bound. */
+const MAX_CACHED_KEYS = 4096;
+/** Maps a did:key to its 32 bytes, or to null if invalid. The subgroup check costs as much as verifying a signature. */
+const keyCache = new Map<string, Uint8Array | null>();
 
-/** Bytes of a base58btc text (Bitcoin alphabet, no multibase prefix) of exactly `length` bytes, else null. */
+/** Decodes base58btc (Bitcoin alphabet, no multibase prefix) of exactly `length` bytes; null otherwise. */
 export function fromBase58(text: string, length: number): Uint8Array | null {
-  // log 256 / log 58 < 1.38 digits a byte: longer cannot fit, and must not cost quadratic time.
+  // A byte takes log 256 / log 58 < 1.38 digits. Longer input cannot fit and must not cost quadratic time.
   if (text.length > Math.ceil(length * 1.38)) return null;
   const bytes = new Uint8Array(length);
   for (const letter of text) {
@@ -23,11 +25,11 @@ export function fromBase58(text: string, length: number): Uint8Array | null {
     }
     if (carry > 0) return null;
   }
-  // Each leading zero byte is written as one `1`: any other count spells another length.
-  return leading(text, "1") === leadingZeros(bytes) ? bytes : null;
+  // Each leading zero byte is encoded as one `1`, so any other count means another length.
+  return countLeading(text, "1") === leadingZeros(bytes) ? bytes : null;
 }
 
-function leading(text: string, letter: string): number {
+function countLeading(text: string, letter: string): number {
   let count = 0;
   while (text[count] === letter) count += 1;
   return count;
@@ -40,17 +42,17 @@ function leadingZeros(bytes: Uint8Array): number {
 
 /** The 32 bytes of a `did:key` that names an acceptable Ed25519 key (protocol, section 2); null for anything else. */
 export function keyBytes(did: string): Uint8Array | null {
-  const known = remembered.get(did);
-  if (known !== undefined) return known;
-  if (remembered.size >= MOST_REMEMBERED) remembered.clear();
+  const cached = keyCache.get(did);
+  if (cached !== undefined) return cached;
+  if (keyCache.size >= MAX_CACHED_KEYS) keyCache.clear();
   const bytes = decodeKey(did);
-  remembered.set(did, bytes);
+  keyCache.set(did, bytes);
   return bytes;
 }
 
-/** Refuses a text that is not an acceptable key. */
+/** Refuses a string that is not an acceptable key. */
 export function checkKey(did: string, where: string): void {
-  demand(keyBytes(did) !== null, "key", where);
+  ensure(keyBytes(did) !== null, "key", where);
 }
 
 function decodeKey(did: string): Uint8Array | null {
@@ -61,7 +63,7 @@ function decodeKey(did: string): Uint8Array | null {
   return isPrimeOrderPoint(key) ? key : null;
 }
 
-/** The canonical encoding of a point of the prime-order subgroup other than the identity. */
+/** Whether the bytes canonically encode a point of the prime-order subgroup other than the identity. */
 function isPrimeOrderPoint(key: Uint8Array): boolean {
   try {
     const point = ed25519.Point.fromBytes(key, false);
@@ -71,7 +73,7 @@ function isPrimeOrderPoint(key: Uint8Array): boolean {
   }
 }
 
-/** ZIP-215 verdict on an Ed25519 signature of 64 bytes by an acceptable key. */
+/** Verifies a 64-byte Ed25519 signature by ZIP-215. The key must be acceptable. */
 export function isSignedBy(did: string, signature: Uint8Array, message: Uint8Array): boolean {
   const key = keyBytes(did);
   return key !== null && ed25519.verify(signature, message, key, { zip215: true });

@@ -1,5 +1,8 @@
+// Light client verification: advances a trusted header across validator-set changes, from an anchor or checkpoint
+// (protocol, section 14).
+
 import { toHex } from "./bytes";
-import { DEPTH, type Json, type JsonObject, parseCanonical } from "./canonical";
+import { MAX_DEPTH, type Json, type JsonObject, parseCanonical } from "./canonical";
 import {
   type CommitCertificate,
   checkCertificate,
@@ -12,28 +15,28 @@ import {
   type ValidatorSet,
 } from "./commit";
 import * as form from "./ids";
-import { demand, Refusal } from "./refusal";
+import { ensure, Refusal } from "./refusal";
 
-/** How far a header may be ahead of the node's clock, in milliseconds. */
-export const AHEAD_MS = 10_000;
-/** How old what is trusted may be, in milliseconds: 30 days. */
+/** How far a header's time may be ahead of the node's clock, in milliseconds. */
+export const MAX_CLOCK_DRIFT_MS = 10_000;
+/** The maximum age of the trusted state, in milliseconds: 30 days. */
 export const TRUSTING_PERIOD_MS = 30 * 24 * 60 * 60 * 1000;
 
-/** Most bytes of a checkpoint. */
-export const CHECKPOINT_BYTES = 65_536;
+/** Maximum size of a checkpoint in bytes. */
+export const MAX_CHECKPOINT_BYTES = 65_536;
 
-/** What a light node trusts: protocol, section 14. */
-export type Trust = {
+/** A light node's trusted state: protocol, section 14. */
+export type TrustedState = {
   readonly network: string;
-  /** The set a further header must be certified by. */
+  /** The validator set that must certify the next header. */
   readonly set: ValidatorSet;
-  /** When what is trusted was witnessed: time of the newest header, or when the anchor's network was founded. */
+  /** The time of the newest trusted header, or the genesis time for an anchor. */
   readonly asOf: string;
-  /** The newest header trusted, with the set that certified it; null where nothing but an anchor is. */
+  /** The newest trusted header with the set that certified it; null if only an anchor is trusted. */
   readonly newest: { readonly header: Header; readonly by: ValidatorSet } | null;
 };
 
-/** A step a light node takes: with `next` it is a change of the set, else the newest header. */
+/** One light client step: a validator-set change if `next` is set, otherwise the newest header. */
 export type LightStep = {
   readonly header: Header;
   readonly commit: CommitCertificate;
@@ -41,24 +44,24 @@ export type LightStep = {
   readonly next: ValidatorSet | null;
 };
 
-/** Trust in an anchor. */
-export function trustAnchor(genesis: Genesis): Trust {
+/** The initial trusted state for an anchor. */
+export function trustAnchor(genesis: Genesis): TrustedState {
   return { network: genesis.network, set: genesis, asOf: genesis.created, newest: null };
 }
 
-/** Reads a checkpoint; to take it is to trust whoever gave it. */
-export function readCheckpoint(bytes: Uint8Array): Trust {
-  demand(bytes.length <= CHECKPOINT_BYTES, "size", "checkpoint");
+/** Reads a checkpoint. Accepting it means trusting its source. */
+export function readCheckpoint(bytes: Uint8Array): TrustedState {
+  ensure(bytes.length <= MAX_CHECKPOINT_BYTES, "size", "checkpoint");
   const members = ["commit", "form", "genesis", "header", "validators"];
-  const object = form.exactObject(parseCanonical(bytes, DEPTH), members, "checkpoint");
-  const at = (key: string): Json => form.member(object, key, "checkpoint");
-  form.constant(at("form"), ["sealroad-checkpoint.1"], "form");
-  const genesis = readGenesis(at("genesis"), "genesis");
-  const header = readHeader(at("header"), "header");
-  const set = readValidatorSet(at("validators"), "validators");
-  demand(genesis.network === header.network, "genesis-hash", "genesis");
-  checkCertified(readCertificate(at("commit"), "commit"), header, set);
-  demandSameNext(header);
+  const object = form.exactObject(parseCanonical(bytes, MAX_DEPTH), members, "checkpoint");
+  const field = (key: string): Json => form.member(object, key, "checkpoint");
+  form.constant(field("form"), ["sealroad-checkpoint.1"], "form");
+  const genesis = readGenesis(field("genesis"), "genesis");
+  const header = readHeader(field("header"), "header");
+  const set = readValidatorSet(field("validators"), "validators");
+  ensure(genesis.network === header.network, "genesis-hash", "genesis");
+  checkCertified(readCertificate(field("commit"), "commit"), header, set);
+  ensureSetUnchanged(header);
   return { network: genesis.network, set, asOf: header.time, newest: { header, by: set } };
 }
 
@@ -86,32 +89,35 @@ function readHeaderAndCommit(object: JsonObject): Pick<LightStep, "header" | "co
   };
 }
 
-/** What is trusted after the step; refuses in the order of section 14. `now` is the node's clock in milliseconds. */
-export function follow(trust: Trust, step: LightStep, now: number): Trust {
+/**
+ * Verifies a step and returns the new trusted state, checking in the order of section 14. `now` is the node's clock in
+ * milliseconds.
+ */
+export function applyStep(trust: TrustedState, step: LightStep, now: number): TrustedState {
   const { header, commit, next } = step;
-  demand(header.network === trust.network, "other-network", "header");
+  ensure(header.network === trust.network, "other-network", "header");
   if (trust.newest !== null) checkForward(trust.newest, step);
-  demand(header.time > trust.asOf, "not-later", "header");
-  demand(Date.parse(header.time) <= now + AHEAD_MS, "ahead-of-clock", "header");
-  demand(now - Date.parse(trust.asOf) <= TRUSTING_PERIOD_MS, "trust-expired", "trusted header");
+  ensure(header.time > trust.asOf, "not-later", "header");
+  ensure(Date.parse(header.time) <= now + MAX_CLOCK_DRIFT_MS, "ahead-of-clock", "header");
+  ensure(now - Date.parse(trust.asOf) <= TRUSTING_PERIOD_MS, "trust-expired", "trusted header");
   checkCertified(commit, header, trust.set);
   const after = { ...trust, asOf: header.time, newest: { header, by: trust.set } };
   if (next === null) {
-    demandSameNext(header);
+    ensureSetUnchanged(header);
     return after;
   }
-  demand(next.validatorsHash !== header.validators, "set-unchanged", "validators");
-  demand(next.validatorsHash === header.nextValidators, "set-named", "validators");
+  ensure(next.validatorsHash !== header.validators, "set-unchanged", "validators");
+  ensure(next.validatorsHash === header.nextValidators, "set-named", "validators");
   return { ...after, set: next };
 }
 
 /** Refuses a header that is not above the trusted one. */
-function checkForward({ header: trusted, by }: NonNullable<Trust["newest"]>, { header, commit }: LightStep): void {
+function checkForward({ header: trusted, by }: NonNullable<TrustedState["newest"]>, { header, commit }: LightStep): void {
   if (header.height === trusted.height && toHex(header.id) !== toHex(trusted.id)) {
-    // What its validators did not certify is no evidence of a fork, and must not stop a node.
-    demand(!isCertified(commit, header, by), "fork", "header");
+    // An uncertified header is no evidence of a fork and must not halt a node.
+    ensure(!isCertified(commit, header, by), "fork", "header");
   }
-  demand(header.height > trusted.height, "not-forward", "header");
+  ensure(header.height > trusted.height, "not-forward", "header");
 }
 
 function isCertified(commit: CommitCertificate, header: Header, set: ValidatorSet): boolean {
@@ -124,13 +130,13 @@ function isCertified(commit: CommitCertificate, header: Header, set: ValidatorSe
   }
 }
 
-/** Refuses a header that does not name the set, before one whose certificate is not good. */
+/** Checks that the header names this set, and only then the certificate. */
 function checkCertified(commit: CommitCertificate, header: Header, set: ValidatorSet): void {
-  demand(set.validatorsHash === header.validators, "validator-set", "header");
+  ensure(set.validatorsHash === header.validators, "validator-set", "header");
   checkCertificate(commit, header, set, "commit");
 }
 
-/** Refuses a change shown without its set: nothing could be trusted after it. */
-function demandSameNext(header: Header): void {
-  demand(header.nextValidators === header.validators, "set-missing", "header");
+/** Refuses a set change that comes without the new set, since nothing after it could be verified. */
+function ensureSetUnchanged(header: Header): void {
+  ensure(header.nextValidators === header.validators, "set-missing", "header");
 }

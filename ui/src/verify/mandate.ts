@@ -1,7 +1,9 @@
+// Checks that a record's signing key held a mandate of its party (protocol, section 3).
+
 import { isArray, isObject, type Json, type JsonObject } from "./canonical";
 import { isTime } from "./ids";
 import type { LedgerRecord } from "./record";
-import { demand } from "./refusal";
+import { ensure } from "./refusal";
 
 /** Refuses a record whose signing key holds no mandate in the party's state (protocol, section 3). */
 export function checkMandate(
@@ -12,16 +14,16 @@ export function checkMandate(
   where: string,
 ): void {
   const entries = state.get("keys") ?? null;
-  const held = isArray(entries) && entries.some((entry) => mandates(entry, record, height, time));
-  demand(held, "no-mandate", where);
+  const authorised = isArray(entries) && entries.some((entry) => authorises(entry, record, height, time));
+  ensure(authorised, "no-mandate", where);
 }
 
-/** A mandate missing a member, or with one of another type, mandates nothing. */
-function mandates(entry: Json, record: LedgerRecord, height: number, time: string): boolean {
+/** Whether a mandate entry authorises the record. An entry with a missing or mistyped member authorises nothing. */
+function authorises(entry: Json, record: LedgerRecord, height: number, time: string): boolean {
   if (!isObject(entry) || entry.get("key") !== record.signer) return false;
   const from = entry.get("from") ?? null;
   if (!isCount(from)) return false;
-  // A party's root key founds it in the very block that carries its mandate.
+  // A party's root key registers it in the same block that records its mandate.
   if (!(from < height || (from === height && record.signer === record.party))) return false;
   const revoked = entry.get("revoked");
   if (revoked === undefined || !(revoked === null || (isCount(revoked) && height <= revoked))) return false;

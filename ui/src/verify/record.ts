@@ -1,9 +1,11 @@
-import { hash, join, toHex } from "./bytes";
-import { canonicalBytes, DEPTH, depthOf, type Json, type JsonObject, without } from "./canonical";
+// Parses a ledger record and verifies its signature (protocol, section 3).
+
+import { hash, concatBytes, toHex } from "./bytes";
+import { canonicalBytes, MAX_DEPTH, depthOf, type Json, type JsonObject, omitMember } from "./canonical";
 import { type Commitment, readCommitments } from "./commitment";
 import * as form from "./ids";
 import { fromBase58, isSignedBy } from "./keys";
-import { demand } from "./refusal";
+import { ensure } from "./refusal";
 
 const KIND = /^[a-z-]{2,24}\.[a-z-]{2,40}\.[1-9][0-9]{0,2}$/;
 const MEMBERS = [
@@ -21,12 +23,12 @@ const MEMBERS = [
   "until",
 ];
 const PROOF_MEMBERS = ["cryptosuite", "proofPurpose", "proofValue", "type", "verificationMethod"];
-/** Most bytes of a record, its proof included. */
-export const RECORD_BYTES = 65_536;
-/** Thirty days, in milliseconds. */
-const LONGEST_OFFER = 30 * 24 * 60 * 60 * 1000;
+/** Maximum size of a record in bytes, including its proof. */
+export const MAX_RECORD_BYTES = 65_536;
+/** The maximum time from `claimed` to `until`: thirty days, in milliseconds. */
+const MAX_VALIDITY_MS = 30 * 24 * 60 * 60 * 1000;
 
-/** A record whose form is good. Nothing says yet that it was signed or committed. */
+/** A structurally valid record. Its signature and inclusion are not checked yet. */
 export type LedgerRecord = {
   /** RecordId, hex. */
   readonly id: string;
@@ -48,58 +50,58 @@ export type LedgerRecord = {
   readonly leaf: Uint8Array;
 };
 
-/** Reads a record of the form of section 3. */
+/** Reads a record as specified in section 3. */
 export function readRecord(value: Json, where: string): LedgerRecord {
   const object = form.exactObject(value, MEMBERS, where, ["commits"]);
   const leaf = canonicalBytes(object);
-  demand(leaf.length <= RECORD_BYTES, "size", where);
-  demand(depthOf(object) <= DEPTH, "depth", where);
-  const at = (key: string): Json => form.member(object, key, where);
-  const claimed = form.time(at("claimed"), `${where}.claimed`);
-  checkUntil(claimed, form.time(at("until"), `${where}.until`), `${where}.until`);
-  form.hex(at("nonce"), 16, `${where}.nonce`);
-  const subjects = form.subjects(at("subjects"), 1, 64, `${where}.subjects`);
-  checkReads(at("reads"), subjects, `${where}.reads`);
-  checkSeen(at("seen"), subjects, `${where}.seen`);
+  ensure(leaf.length <= MAX_RECORD_BYTES, "size", where);
+  ensure(depthOf(object) <= MAX_DEPTH, "depth", where);
+  const field = (key: string): Json => form.member(object, key, where);
+  const claimed = form.time(field("claimed"), `${where}.claimed`);
+  checkUntil(claimed, form.time(field("until"), `${where}.until`), `${where}.until`);
+  form.hex(field("nonce"), 16, `${where}.nonce`);
+  const subjects = form.subjects(field("subjects"), 1, 64, `${where}.subjects`);
+  checkReads(field("reads"), subjects, `${where}.reads`);
+  checkSeen(field("seen"), subjects, `${where}.seen`);
   const commits = object.get("commits");
-  const proof = readProof(at("proof"), `${where}.proof`);
-  const idBytes = hash(canonicalBytes(without(object, "proof")));
+  const proof = readProof(field("proof"), `${where}.proof`);
+  const idBytes = hash(canonicalBytes(omitMember(object, "proof")));
   return {
     id: toHex(idBytes),
     idBytes,
-    body: form.anyObject(at("body"), `${where}.body`),
+    body: form.anyObject(field("body"), `${where}.body`),
     claimed,
     commits: commits === undefined ? [] : readCommitments(commits, `${where}.commits`),
-    kind: form.textLike(at("kind"), KIND, `${where}.kind`),
-    network: toHex(form.hex32(at("network"), `${where}.network`)),
-    party: form.key(at("party"), `${where}.party`),
-    refers: readRefers(at("refers"), `${where}.refers`),
+    kind: form.textMatching(field("kind"), KIND, `${where}.kind`),
+    network: toHex(form.hex32(field("network"), `${where}.network`)),
+    party: form.key(field("party"), `${where}.party`),
+    refers: readRefers(field("refers"), `${where}.refers`),
     subjects,
     signer: proof.signer,
     signature: proof.signature,
-    signed: join(proof.hash, idBytes),
+    signed: concatBytes(proof.hash, idBytes),
     leaf,
   };
 }
 
 function readRefers(value: Json, where: string): readonly string[] {
   const refers = form.hashes(value, 64, where).map(toHex);
-  form.demandRising(refers, where);
+  form.ensureAscending(refers, where);
   return refers;
 }
 
 function checkUntil(claimed: string, until: string, where: string): void {
   const length = Date.parse(until) - Date.parse(claimed);
-  demand(length > 0 && length <= LONGEST_OFFER, "range", where);
+  ensure(length > 0 && length <= MAX_VALIDITY_MS, "range", where);
 }
 
 function checkReads(value: Json, written: readonly string[], where: string): void {
-  for (const read of form.subjects(value, 0, 64, where)) demand(!written.includes(read), "order", where);
+  for (const read of form.subjects(value, 0, 64, where)) ensure(!written.includes(read), "order", where);
 }
 
 function checkSeen(value: Json, written: readonly string[], where: string): void {
   for (const [subject, turn] of form.anyObject(value, where)) {
-    demand(written.includes(subject), "subject", where);
+    ensure(written.includes(subject), "subject", where);
     form.integer(turn, 0, Number.MAX_SAFE_INTEGER, where);
   }
 }
@@ -108,20 +110,20 @@ type Proof = { readonly signer: string; readonly signature: Uint8Array; readonly
 
 function readProof(value: Json, where: string): Proof {
   const object = form.exactObject(value, PROOF_MEMBERS, where);
-  const at = (key: string): Json => form.member(object, key, where);
-  form.constant(at("type"), ["DataIntegrityProof"], `${where}.type`);
-  form.constant(at("cryptosuite"), ["eddsa-jcs-2022"], `${where}.cryptosuite`);
-  form.constant(at("proofPurpose"), ["assertionMethod"], `${where}.proofPurpose`);
-  const method = form.text(at("verificationMethod"), `${where}.verificationMethod`);
+  const field = (key: string): Json => form.member(object, key, where);
+  form.constant(field("type"), ["DataIntegrityProof"], `${where}.type`);
+  form.constant(field("cryptosuite"), ["eddsa-jcs-2022"], `${where}.cryptosuite`);
+  form.constant(field("proofPurpose"), ["assertionMethod"], `${where}.proofPurpose`);
+  const method = form.text(field("verificationMethod"), `${where}.verificationMethod`);
   const signer = form.key(method.split("#", 1)[0] ?? "", `${where}.verificationMethod`);
-  demand(method === `${signer}#${signer.slice("did:key:".length)}`, "form", `${where}.verificationMethod`);
-  const value58 = form.text(at("proofValue"), `${where}.proofValue`);
+  ensure(method === `${signer}#${signer.slice("did:key:".length)}`, "form", `${where}.verificationMethod`);
+  const value58 = form.text(field("proofValue"), `${where}.proofValue`);
   const signature = value58.startsWith("z") ? fromBase58(value58.slice(1), 64) : null;
-  demand(signature !== null, "form", `${where}.proofValue`);
-  return { signer, signature, hash: hash(canonicalBytes(without(object, "proofValue"))) };
+  ensure(signature !== null, "form", `${where}.proofValue`);
+  return { signer, signature, hash: hash(canonicalBytes(omitMember(object, "proofValue"))) };
 }
 
 /** Refuses a record whose signature does not verify (ZIP-215). */
 export function checkSignature(record: LedgerRecord, where: string): void {
-  demand(isSignedBy(record.signer, record.signature, record.signed), "signature", where);
+  ensure(isSignedBy(record.signer, record.signature, record.signed), "signature", where);
 }

@@ -1,4 +1,6 @@
-/** Why a file is refused: a stable code (with words in three languages) and the place in the file. */
+// The verifier's error type, `Refusal`, with its stable codes.
+
+/** The stable codes with which the verifier refuses a file. Each has a message in three languages. */
 export type RefusalCode =
   | "utf8"
   | "syntax"
@@ -68,9 +70,9 @@ export type RefusalCode =
 
 /** Thrown by every reader and check; never escapes `verifyEvidence`. */
 export class Refusal extends Error {
-  /** What is wrong. */
+  /** The reason for the refusal. */
   readonly code: RefusalCode;
-  /** Where, as a path into the file such as `records[3].record.claimed`, or a subject or record id. */
+  /** The location: a path into the file such as `records[3].record.claimed`, or a subject or record id. */
   readonly where: string;
 
   constructor(code: RefusalCode, where: string) {
@@ -81,7 +83,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Refuse unless `held`. */
-export function demand(held: boolean, code: RefusalCode, where: string): asserts held {
-  if (!held) throw new Refusal(code, where);
+/** Throws a `Refusal` unless `condition` holds. */
+export function ensure(condition: boolean, code: RefusalCode, where: string): asserts condition {
+  if (!condition) throw new Refusal(code, where);
 }

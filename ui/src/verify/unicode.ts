@@ -1,3 +1,5 @@
+// Decides which Unicode code points the protocol permits in strings (section 1).
+
 /**
  * The code points assigned in Unicode 15.1 (General_Category other than Cn), protocol section 1, rule 5.
  * Source: Unicode Character Database 15.1.0 (12 September 2023), DerivedGeneralCategory, by way of the npm
@@ -70,7 +72,7 @@ export function isAssigned(point: number): boolean {
   return (firsts[low] ?? 0) <= point && point <= (lasts[low] ?? -1);
 }
 
-/** Assigned, but never allowed in a text: control, surrogate, private use, direction and invisible characters. */
+/** Assigned but forbidden in strings: control, surrogate, private use, directional and invisible characters. */
 const FORBIDDEN: readonly (readonly [number, number])[] = [
   [0x0000, 0x001f],
   [0x007f, 0x009f],
@@ -88,7 +90,7 @@ const FORBIDDEN: readonly (readonly [number, number])[] = [
   [0x100000, 0x10fffd],
 ];
 
-/** Whether a text of the protocol may hold the code point. */
+/** Whether a protocol string may contain the code point. */
 export function isPermitted(point: number): boolean {
   for (const [first, last] of FORBIDDEN) {
     if (point < first) break;
@@ -98,9 +100,9 @@ export function isPermitted(point: number): boolean {
 }
 
 /**
- * Whether this engine normalises by Unicode 15.0 or later (15.1 added nothing that normalises): U+10EFD, new in
- * 15.0, has combining class 220 and must move before U+0301 (class 230). An older engine would judge wrongly.
+ * Whether this engine normalises by Unicode 15.0 or later (15.1 added nothing that normalises). U+10EFD, new in 15.0,
+ * has combining class 220 and must move before U+0301 (class 230). An older engine would give wrong verdicts.
  */
-export function normalizesCurrently(): boolean {
+export function hasCurrentNormalization(): boolean {
   return "a\u0301\u{10EFD}".normalize("NFD") === "a\u{10EFD}\u0301";
 }

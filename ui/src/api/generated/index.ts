@@ -102,13 +102,13 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How.
  */
 mode: Mode, };
 
-export type AsideLine = { 
+export type RejectedRecordLine = { 
 /**
  * RecordId.
  */
@@ -138,7 +138,7 @@ instead: string | null,
  */
 private?: Record<string, unknown>, };
 
-export type Attached = { 
+export type AttachedFile = { 
 /**
  * By which a review is told of it.
  */
@@ -194,7 +194,7 @@ height: number, };
 
 export type Bps = number;
 
-export type BringDone = { 
+export type MigrationResult = { 
 /**
  * Records that were signed.
  */
@@ -202,13 +202,13 @@ records: number,
 /**
  * What the rules here did not allow.
  */
-refused: Array<BringRefused>, 
+refused: Array<MigrationRefusal>, 
 /**
  * How it stands now.
  */
-page: BringPage, };
+page: MigrationPreview, };
 
-export type BringLine = { 
+export type MigrationLine = { 
 /**
  * Its line there.
  */
@@ -227,7 +227,7 @@ amount: Quantity | null,
  */
 along: Array<string>, };
 
-export type BringPage = { 
+export type MigrationPreview = { 
 /**
  * The old ledger's name.
  */
@@ -235,9 +235,9 @@ network: string,
 /**
  * Its products and lots.
  */
-lines: Array<BringLine>, };
+lines: Array<MigrationLine>, };
 
-export type BringRefused = { 
+export type MigrationRefusal = { 
 /**
  * Its number.
  */
@@ -247,7 +247,7 @@ number: string,
  */
 why: UserError, };
 
-export type Brought = { 
+export type Provenance = { 
 /**
  * SHA-256 of the evidence file about it, which its author keeps.
  */
@@ -483,7 +483,7 @@ as: string, } | { "call": "paper",
 /**
  * Which.
  */
-paper: PaperKind, 
+paper: PdfKind, 
 /**
  * What about.
  */
@@ -535,7 +535,7 @@ mapping: Mapping | null,
 /**
  * Cells mended by hand before signing.
  */
-mended: Array<MendedCell>, } | { "call": "import-progress", 
+mended: Array<CorrectedCell>, } | { "call": "import-progress", 
 /**
  * Which.
  */
@@ -699,7 +699,7 @@ trade: PromisedTrade,
 /**
  * Which of its numbers the curve goes over …
  */
-dragged: Dragged, 
+dragged: CurveParameter, 
 /**
  * … from where …
  */
@@ -719,7 +719,7 @@ regime: Regime | null, } | { "call": "customs-check",
 /**
  * What is being typed.
  */
-typed: FilingTyped | null, 
+typed: FilingInput | null, 
 /**
  * A filing.
  */
@@ -879,7 +879,7 @@ reason: LocalText,
 /**
  * When.
  */
-at: When, };
+at: EventTime, };
 
 export type CaseOrigin = { 
 /**
@@ -897,7 +897,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Country of origin, as its maker said it.
  */
@@ -923,7 +923,7 @@ problems: Array<UserError>,
 /**
  * The messages that are ready but for the signature.
  */
-files: Array<FileMade>, };
+files: Array<GeneratedFile>, };
 
 export type CebParticulars = { 
 /**
@@ -1203,7 +1203,7 @@ read: Day,
  */
 confidence: Confidence, };
 
-export type Checked = { 
+export type CheckResult = { 
 /**
  * Empty when allowed.
  */
@@ -1211,17 +1211,17 @@ problems: Array<UserError>,
 /**
  * What it says to some only, and to whom.
  */
-private?: ConfidedFields, };
+private?: ReviewPrivateFields, };
 
-export type ChoiceLine = { 
+export type ConflictLine = { 
 /**
  * Ours, which waits here.
  */
-ours: WaitingLine, 
+ours: PendingRecordLine, 
 /**
  * Theirs, which was handed over.
  */
-theirs: WaitingLine, };
+theirs: PendingRecordLine, };
 
 export type Claim = { 
 /**
@@ -1256,13 +1256,13 @@ reason: DisputeReason, };
 
 export type ClaimStage = "open" | "due" | "disputed" | "met";
 
-export type ClaimStanding = "backed" | "own-word" | "unbacked" | "not-covered" | "early" | "expired" | "revoked" | "contradicted";
+export type ClaimStatus = "backed" | "own-word" | "unbacked" | "not-covered" | "early" | "expired" | "revoked" | "contradicted";
 
 export type ClaimView = { 
 /**
  * What it is worth.
  */
-standing: ClaimStanding, 
+standing: ClaimStatus, 
 /**
  * On whose word it rests: did:keys of certifier, maker or inspectors.
  */
@@ -1292,7 +1292,7 @@ when: Condition,
 /**
  * What.
  */
-owes: Owes, };
+owes: ClauseAmount, };
 
 export type ClauseOutcome = { 
 /**
@@ -1396,11 +1396,11 @@ debtor: string,
 /**
  * What it comes to now.
  */
-now: Reckoned, 
+now: ExplainedOutcome, 
 /**
  * What it would come to without what only the debtor says, if that is more: this too can be claimed.
  */
-without: Reckoned | null, 
+without: ExplainedOutcome | null, 
 /**
  * What is claimed.
  */
@@ -1452,7 +1452,7 @@ debtor: Side,
  */
 by: string, } };
 
-export type ConfidedFields = { 
+export type ReviewPrivateFields = { 
 /**
  * Name → what it says.
  */
@@ -1472,7 +1472,7 @@ internal?: Array<string>, };
 
 export type Confidence = "low" | "medium" | "high";
 
-export type Consequence = { 
+export type SigningEffect = { 
 /**
  * Code for words.
  */
@@ -1486,15 +1486,15 @@ values: { [key in string]: string },
  */
 names: { [key in string]: LocalText }, };
 
-export type Consequences = { 
+export type RecordEffects = { 
 /**
  * The subjects that it is written to; none while it is in no block.
  */
-moved: Array<Moved>, 
+moved: Array<SubjectEffect>, 
 /**
  * Records that answer it, and those that answer these, nearest first.
  */
-followed: Array<Followed>, 
+followed: Array<ResponseRecord>, 
 /**
  * There are more.
  */
@@ -1560,7 +1560,7 @@ offer: SettlementView | null,
 /**
  * How it was reckoned, from what is known now.
  */
-reckoned: Reckoned, };
+reckoned: ExplainedOutcome, };
 
 export type ContractClaimed = { 
 /**
@@ -1921,11 +1921,11 @@ shipment: string,
 /**
  * Who held it.
  */
-from: Who, 
+from: PartyRef, 
 /**
  * Who holds it now.
  */
-to: Who, 
+to: PartyRef, 
 /**
  * Where.
  */
@@ -1933,7 +1933,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How many packages.
  */
@@ -1947,15 +1947,15 @@ record: string,
 /**
  * From whom; none at the beginning.
  */
-from: Who | null, 
+from: PartyRef | null, 
 /**
  * To whom.
  */
-to: Who, 
+to: PartyRef, 
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How many packages.
  */
@@ -2035,7 +2035,7 @@ place?: Place,
 /**
  * When.
  */
-at: When, };
+at: EventTime, };
 
 export type Day = string;
 
@@ -2137,7 +2137,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How many packages.
  */
@@ -2169,7 +2169,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How.
  */
@@ -2211,7 +2211,7 @@ deposit: number,
  */
 explanation: LocalText, };
 
-export type DeskLine = { 
+export type ContactLine = { 
 /**
  * did:key of its node key.
  */
@@ -2241,7 +2241,7 @@ failed: string | null,
  */
 reads: boolean, };
 
-export type DesksPage = { 
+export type DirectExchangeOverview = { 
 /**
  * Where our desktop listens, `host:port` as others may reach it; null while it only asks.
  */
@@ -2253,19 +2253,19 @@ card: string | null,
 /**
  * Desktops that were introduced, by name.
  */
-desks: Array<DeskLine>, 
+desks: Array<ContactLine>, 
 /**
  * What waits for the validators, ours and theirs, oldest first.
  */
-waiting: Array<WaitingLine>, 
+waiting: Array<PendingRecordLine>, 
 /**
  * Theirs that contradict ours: a person chooses.
  */
-choices: Array<ChoiceLine>, 
+choices: Array<ConflictLine>, 
 /**
  * Ours that can never be confirmed, or were taken back, until somebody has seen to them.
  */
-aside: Array<AsideLine>, 
+aside: Array<RejectedRecordLine>, 
 /**
  * The newest documents that records name, newest first.
  */
@@ -2295,7 +2295,7 @@ actions: Array<Action>,
 /**
  * The answers that are awaited on it, by whomever.
  */
-owed?: Array<OwedAnswer>, 
+owed?: Array<AwaitedAnswer>, 
 /**
  * Recalls that stand on anything it comes from, or on lots and items of a product or listing: subject, and the recall.
  */
@@ -2421,7 +2421,7 @@ readers: Array<LocalText>,
 /**
  * Where it stands.
  */
-standing: DocumentStanding, 
+standing: DownloadStatus, 
 /**
  * Bytes of it that are here, as it travels …
  */
@@ -2461,7 +2461,7 @@ what: LocalText,
  */
 until: string, };
 
-export type DocumentStanding = "here" | "coming" | "awaited";
+export type DownloadStatus = "here" | "coming" | "awaited";
 
 export type DocumentSupplied = { 
 /**
@@ -2509,9 +2509,9 @@ form: unknown,
  */
 changed: string, };
 
-export type Dragged = "cost" | "discount" | "survival" | "detection";
+export type CurveParameter = "cost" | "discount" | "survival" | "detection";
 
-export type DrawnCell = { 
+export type PrefilledCell = { 
 /**
  * Which, as findings name it: `declaration.lines.0.tariff`.
  */
@@ -2569,7 +2569,7 @@ consignee?: PaperParty,
  */
 euros?: Decimal, };
 
-export type EnclosedDocument = { 
+export type ReviewDocument = { 
 /**
  * Its file name.
  */
@@ -2617,7 +2617,7 @@ event_type: string,
 /**
  * When it happened.
  */
-at: When, 
+at: EventTime, 
 /**
  * The goods it speaks of, single ones and classes, as canonical GS1 Digital Links where they are GS1 keys; sorted, the
  * first 50, each 1–500 code points.
@@ -2681,7 +2681,7 @@ event_type: string,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * The goods it speaks of, at most 50.
  */
@@ -2765,7 +2765,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * In words, 1–1,000 code points.
  */
@@ -2809,7 +2809,7 @@ note: string,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Who says so.
  */
@@ -2903,7 +2903,7 @@ online: boolean,
  */
 fen?: number, };
 
-export type ExportWays = { 
+export type ExportModes = { 
 /**
  * The sale.
  */
@@ -2913,7 +2913,7 @@ sale: ExportSale,
  */
 ways: Array<ExportChoice>, };
 
-export type Exported = { 
+export type ExportReply = { 
 /**
  * None where it reveals nothing about anybody.
  */
@@ -2953,7 +2953,7 @@ record: string | null,
  */
 what: string, };
 
-export type FileMade = { 
+export type GeneratedFile = { 
 /**
  * Proposed name.
  */
@@ -3081,7 +3081,7 @@ place: Place | null,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * When it ended: by the next decision, or by an appeal.
  */
@@ -3107,7 +3107,7 @@ private: Record<string, unknown>,
 /**
  * What each cell is called, and where it comes from.
  */
-cells: Array<DrawnCell>, 
+cells: Array<PrefilledCell>, 
 /**
  * Cells that nobody has said yet.
  */
@@ -3115,7 +3115,7 @@ missing: Array<string>,
 /**
  * Ways out of China, for each kind of sale.
  */
-ways: Array<ExportWays>, };
+ways: Array<ExportModes>, };
 
 export type FilingLine = { 
 /**
@@ -3197,7 +3197,7 @@ answer: FilingAnswerView | null, };
 
 export type FilingStatus = "declared" | "waiting" | "requested" | "inspected" | "held" | "detained" | "released" | "refused" | "withdrawn";
 
-export type FilingTyped = { 
+export type FilingInput = { 
 /**
  * The shipment.
  */
@@ -3217,7 +3217,7 @@ private: Record<string, unknown>,
 /**
  * What to reckon the landed cost with.
  */
-landing?: LandingChoices, };
+landing?: LandedCostOptions, };
 
 export type FilingVersionView = { 
 /**
@@ -3311,7 +3311,7 @@ offer: string,
  */
 lender: string, };
 
-export type FinanceAsked = { 
+export type FinanceRequested = { 
 /**
  * Our own number, 1–60 code points.
  */
@@ -3333,7 +3333,7 @@ finance: string,
 /**
  * When.
  */
-at: When, };
+at: EventTime, };
 
 export type FinanceEnded = { 
 /**
@@ -3393,7 +3393,7 @@ finance: string,
 /**
  * When.
  */
-at: When, };
+at: EventTime, };
 
 export type FinanceStage = "asked" | "pledged" | "sent" | "drawn" | "repaid" | "ended";
 
@@ -3417,7 +3417,7 @@ invoice: string,
 /**
  * Who owes it.
  */
-payer: Who | null, 
+payer: PartyRef | null, 
 /**
  * When the buyer has to pay it, and the money has to be back.
  */
@@ -3453,7 +3453,7 @@ arrears: number, };
 
 export type FindingLevel = "contradiction" | "missing" | "look";
 
-export type Followed = { 
+export type ResponseRecord = { 
 /**
  * It.
  */
@@ -3465,9 +3465,9 @@ answers: string,
 /**
  * The subjects that it is written to.
  */
-moved: Array<Moved>, };
+moved: Array<SubjectEffect>, };
 
-export type FollowingLine = { 
+export type LightNodeStatus = { 
 /**
  * Subjects that are followed: their records are here, complete up to the newest certified header that a validator has shown.
  */
@@ -3481,7 +3481,7 @@ waiting: number,
  */
 good_until: string, };
 
-export type Found = { 
+export type SearchResults = { 
 /**
  * Best first.
  */
@@ -3525,7 +3525,7 @@ root: string,
  */
 faults: Array<Fault>, };
 
-export type Gap = "manufacturer" | "responsible" | "picture" | "warnings" | "fibres" | "tariff" | "gross-mass" | "manufacturer-number";
+export type RequiredInfo = "manufacturer" | "responsible" | "picture" | "warnings" | "fibres" | "tariff" | "gross-mass" | "manufacturer-number";
 
 export type GoodsConfirmed = { 
 /**
@@ -3565,7 +3565,7 @@ place?: Place,
 /**
  * The right time.
  */
-at?: When, 
+at?: EventTime, 
 /**
  * What a reader must know, 1–1,000 code points.
  */
@@ -3592,7 +3592,7 @@ instead?: Array<ReceivedLine>,
 /**
  * When it was counted.
  */
-at: When, };
+at: EventTime, };
 
 export type GuaranteeAccepted = { 
 /**
@@ -3718,7 +3718,7 @@ offer: string,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How many packages were counted; fewer than offered needs a remark.
  */
@@ -3750,7 +3750,7 @@ shipment: string,
 /**
  * To whom; must be a party with a key (for a partner without one see [`CustodyStated`]).
  */
-to: Who, 
+to: PartyRef, 
 /**
  * Where.
  */
@@ -3758,7 +3758,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How many packages are handed over.
  */
@@ -3920,7 +3920,7 @@ overwrite_all?: boolean,
 /**
  * Corrected cells. The previewed values include them; the report is that of the file itself.
  */
-corrections?: Array<MendedCell>, 
+corrections?: Array<CorrectedCell>, 
 /**
  * Language of the report; none: that of the settings.
  */
@@ -4072,7 +4072,7 @@ values: { [key in string]: ImportValue },
  */
 changes: Array<ImportChange>, };
 
-export type ImportValue = { "type": "text", "value": string } | { "type": "number", "value": string } | { "type": "mass", "value": string } | { "type": "day", "value": string } | { "type": "time", "value": When } | { "type": "place", "value": Place } | { "type": "unit", "value": Unit } | { "type": "mode", "value": Mode } | { "type": "modes", "value": Array<Mode> } | { "type": "firm", "value": { 
+export type ImportValue = { "type": "text", "value": string } | { "type": "number", "value": string } | { "type": "mass", "value": string } | { "type": "day", "value": string } | { "type": "time", "value": EventTime } | { "type": "place", "value": Place } | { "type": "unit", "value": Unit } | { "type": "mode", "value": Mode } | { "type": "modes", "value": Array<Mode> } | { "type": "firm", "value": { 
 /**
  * Its subject.
  */
@@ -4178,7 +4178,7 @@ outcome: Outcome,
 /**
  * Who inspected, when it was not us.
  */
-inspector?: Who, 
+inspector?: PartyRef, 
 /**
  * The certificate.
  */
@@ -4194,7 +4194,7 @@ place?: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * 1–1,000 code points.
  */
@@ -4212,7 +4212,7 @@ outcome: Outcome,
 /**
  * Who inspected, if not the author.
  */
-inspector: Who | null, 
+inspector: PartyRef | null, 
 /**
  * Author.
  */
@@ -4224,17 +4224,17 @@ certificate: CertificateReference | null,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Note.
  */
 note: string | null, };
 
-export type Invited = { 
+export type InvitationReply = { 
 /**
  * The file.
  */
-file: FileMade, 
+file: GeneratedFile, 
 /**
  * The same as a QR code, in half blocks for a screen of dark letters on light ground; null: it is too large for one, or would let
  * nobody in any more.
@@ -4267,9 +4267,9 @@ invoice: string,
 /**
  * When the money left.
  */
-at: When, };
+at: EventTime, };
 
-export type InvoiceStanding = "open" | "owed" | "disputed" | "reported" | "settled";
+export type InvoiceStatus = "open" | "owed" | "disputed" | "reported" | "settled";
 
 export type InvoiceView = { 
 /**
@@ -4287,7 +4287,7 @@ seller: string,
 /**
  * Who owes it.
  */
-buyer: Who, 
+buyer: PartyRef, 
 /**
  * Its order.
  */
@@ -4307,7 +4307,7 @@ due: string,
 /**
  * Where it stands.
  */
-standing: InvoiceStanding, 
+standing: InvoiceStatus, 
 /**
  * What the buyer has said: that it owes it, or not.
  */
@@ -4341,7 +4341,7 @@ order: string,
 /**
  * The buyer, where it is not who founded the order.
  */
-buyer?: Who, 
+buyer?: PartyRef, 
 /**
  * Last moment to pay.
  */
@@ -4403,7 +4403,7 @@ until: string | null,
 /**
  * Whether it may speak.
  */
-standing: KeyStanding, 
+standing: MandateStatus, 
 /**
  * Block of the record that ended it; it held up to that one.
  */
@@ -4425,7 +4425,7 @@ doubtful: boolean,
  */
 here: boolean, };
 
-export type KeyStanding = "in-force" | "expiring" | "expired" | "revoked";
+export type MandateStatus = "in-force" | "expiring" | "expired" | "revoked";
 
 export type KeysPage = { 
 /**
@@ -4491,7 +4491,7 @@ tried: string | null,
  */
 file: string | null, };
 
-export type KitMade = { 
+export type CreatedKit = { 
 /**
  * did:key, to be named by `parties.recovery-named`.
  */
@@ -4503,9 +4503,9 @@ fingerprint: string,
 /**
  * The printable page: written to disk, never passed on.
  */
-file: FileMade, };
+file: GeneratedFile, };
 
-export type KitTried = { 
+export type KitTestResult = { 
 /**
  * did:key they give.
  */
@@ -4541,7 +4541,7 @@ total: number,
  */
 complete: boolean, };
 
-export type LandingChoices = { 
+export type LandedCostOptions = { 
 /**
  * How value added tax is paid: `F48`, `F49`, `F53`.
  */
@@ -4680,7 +4680,7 @@ identifiers: Identifiers,
 /**
  * What the law wants on the page and is missing.
  */
-missing: Array<Missing>, 
+missing: Array<MissingInfo>, 
 /**
  * How many reviews gave one star, two … five.
  */
@@ -4728,7 +4728,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Country of origin, ISO 3166-1 alpha-2 (not the country of dispatch).
  */
@@ -4736,7 +4736,7 @@ origin: string,
 /**
  * Who made it, when it was not us: then this is entered on its behalf.
  */
-maker?: Who, 
+maker?: PartyRef, 
 /**
  * The lot commits to the serial numbers of its pieces.
  */
@@ -4744,7 +4744,7 @@ serials?: Serials,
 /**
  * Where it comes from, if it was first said on another ledger.
  */
-brought?: Brought, };
+brought?: Provenance, };
 
 export type LotOutput = { 
 /**
@@ -4806,7 +4806,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Country of origin, when stated (processing outputs inherit nothing).
  */
@@ -4818,7 +4818,7 @@ owner: string,
 /**
  * Who is said to have made it, if not the owner.
  */
-maker: Who | null, 
+maker: PartyRef | null, 
 /**
  * Only one party says so (nobody confirmed what was entered on behalf).
  */
@@ -4954,13 +4954,13 @@ name: LocalText,
 /**
  * Where it stands.
  */
-standing: MemberStanding, 
+standing: MemberStatus, 
 /**
  * Votes that count, for it to stand elsewhere.
  */
 votes: Array<MemberVoteView>, };
 
-export type MemberStanding = "proposed" | "admitted" | "suspended" | "authority";
+export type MemberStatus = "proposed" | "admitted" | "suspended" | "authority";
 
 export type MemberVote = "admitted" | "suspended" | "authority";
 
@@ -4992,7 +4992,7 @@ standing: MemberVote,
  */
 reason: string, };
 
-export type MendedCell = { 
+export type CorrectedCell = { 
 /**
  * Row of the sheet: 2 is the first below the header.
  */
@@ -5006,11 +5006,11 @@ field: string,
  */
 value: string, };
 
-export type Missing = { 
+export type MissingInfo = { 
 /**
  * What.
  */
-what: Gap, 
+what: RequiredInfo, 
 /**
  * The law that wants it.
  */
@@ -5028,7 +5028,7 @@ amount: number,
  */
 currency: string, };
 
-export type Moved = { 
+export type SubjectEffect = { 
 /**
  * The subject as it stands now.
  */
@@ -5036,7 +5036,7 @@ row: Row,
 /**
  * How it took the record.
  */
-took: Took, 
+took: SubjectEffectKind, 
 /**
  * It is a file of all that its party does: a record counts there by being heard.
  */
@@ -5044,7 +5044,7 @@ collects: boolean,
 /**
  * What people see of it that was otherwise just before; of one that began, all there is.
  */
-changes: Array<Shift>, };
+changes: Array<RowFieldChange>, };
 
 export type MovementView = { 
 /**
@@ -5062,7 +5062,7 @@ place: Place,
 /**
  * When (after corrections).
  */
-at: When, 
+at: EventTime, 
 /**
  * How.
  */
@@ -5176,13 +5176,13 @@ fork: string | null,
 /**
  * What is kept here of the ledger; null: all of it.
  */
-following: FollowingLine | null, 
+following: LightNodeStatus | null, 
 /**
  * The rule set in force, and how far an upgrade is.
  */
 rules: RuleSetStatus, };
 
-export type NewSeat = { 
+export type ValidatorEndpoint = { 
 /**
  * Where its node listens, `host:port`, 1–4.
  */
@@ -5266,11 +5266,11 @@ record: string,
 /**
  * From whom.
  */
-from: Who, 
+from: PartyRef, 
 /**
  * To whom.
  */
-to: Who, 
+to: PartyRef, 
 /**
  * Where.
  */
@@ -5278,7 +5278,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * How many packages.
  */
@@ -5358,11 +5358,11 @@ number: string,
 /**
  * Who buys: we or the partner.
  */
-buyer: Who, 
+buyer: PartyRef, 
 /**
  * Who sells: the other.
  */
-seller: Who, 
+seller: PartyRef, 
 /**
  * What, 1–20 products, each once.
  */
@@ -5446,11 +5446,11 @@ owner: string,
 /**
  * Who buys.
  */
-buyer: Who, 
+buyer: PartyRef, 
 /**
  * Who sells.
  */
-seller: Who, 
+seller: PartyRef, 
 /**
  * One side entered it for a partner who has not confirmed it.
  */
@@ -5560,7 +5560,7 @@ until?: string, };
 
 export type Outcome = "passed" | "failed" | "conditional";
 
-export type OwedAnswer = { 
+export type AwaitedAnswer = { 
 /**
  * Kind that gives it, without form: `marketplace.accepted`.
  */
@@ -5568,17 +5568,17 @@ kind: string,
 /**
  * Who is to give it.
  */
-by: Who, 
+by: PartyRef, 
 /**
  * Who waits for it.
  */
-to: Who, 
+to: PartyRef, 
 /**
  * Until when.
  */
 until: string | null, };
 
-export type Owes = { "once": { 
+export type ClauseAmount = { "once": { 
 /**
  * Of the contract's value.
  */
@@ -5612,9 +5612,9 @@ fingerprint: string,
 /**
  * What it is to the firm.
  */
-standing: OwnStanding, };
+standing: KeyAuthority, };
 
-export type OwnStanding = "root" | "granted" | "ended" | "waiting";
+export type KeyAuthority = "root" | "granted" | "ended" | "waiting";
 
 export type Package = { 
 /**
@@ -5650,7 +5650,7 @@ place: Place,
 /**
  * When.
  */
-at: When, };
+at: EventTime, };
 
 export type Page = { 
 /**
@@ -5956,7 +5956,7 @@ origin?: string,
  */
 materials: Array<Material>, };
 
-export type PaperKind = "quotation" | "order-confirmation" | "invoice" | "packing-list" | "contract" | "penalties" | "credit-report" | "customs-case";
+export type PdfKind = "quotation" | "order-confirmation" | "invoice" | "packing-list" | "contract" | "penalties" | "credit-report" | "customs-case";
 
 export type PaperMeasure = { 
 /**
@@ -6206,7 +6206,7 @@ profile: Profile,
 /**
  * Where it comes from, if it was first said on another ledger.
  */
-brought?: Brought, };
+brought?: Provenance, };
 
 export type PartyView = { 
 /**
@@ -6226,7 +6226,7 @@ profile: Profile,
  */
 mandates: Array<MandateView>, };
 
-export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceAsked } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
+export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
 
 export type PaymentConfirmed = { 
 /**
@@ -6244,7 +6244,7 @@ whole: boolean,
 /**
  * When it came.
  */
-at: When, };
+at: EventTime, };
 
 export type PaymentView = { 
 /**
@@ -6254,11 +6254,11 @@ record: string | null,
 /**
  * When the money left, says the buyer.
  */
-paid: When | null, 
+paid: EventTime | null, 
 /**
  * When it came, says the payee.
  */
-came: When | null, };
+came: EventTime | null, };
 
 export type PeerLine = { 
 /**
@@ -6333,19 +6333,19 @@ hash: string,
  */
 shows: LocalText, };
 
-export type PictureKept = { 
+export type StoredPicture = { 
 /**
  * SHA-256, by which a page names it.
  */
 hash: string, };
 
-export type PictureShown = { 
+export type PictureReply = { 
 /**
  * The picture itself, as a `data:` address; null: it has not come yet.
  */
 address: string | null, };
 
-export type Pinned = { 
+export type PinnedNetwork = { 
 /**
  * Its name.
  */
@@ -6461,7 +6461,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Explains why the mass out is more than the mass in (water taken up, packaging); without it that is refused.
  */
@@ -6469,7 +6469,7 @@ difference?: string,
 /**
  * Where it comes from, if it was first said on another ledger.
  */
-brought?: Brought, };
+brought?: Provenance, };
 
 export type ProductDefined = { 
 /**
@@ -6507,7 +6507,7 @@ tariff?: string,
 /**
  * Where it comes from, if it was first said on another ledger.
  */
-brought?: Brought, };
+brought?: Provenance, };
 
 export type ProductView = { 
 /**
@@ -6585,9 +6585,9 @@ identifiers: Array<Identifier>,
  */
 roles: Array<Role>, };
 
-export type Progress = "signed" | "shared" | "agreed";
+export type ExchangeStatus = "signed" | "shared" | "agreed";
 
-export type PromisePage = { 
+export type DepositModelPage = { 
 /**
  * What follows from the numbers.
  */
@@ -6807,7 +6807,7 @@ received: Quantity,
  */
 rejected?: Quantity, };
 
-export type Reckoned = { 
+export type ExplainedOutcome = { 
 /**
  * The outcome.
  */
@@ -6881,7 +6881,7 @@ export type Registered = {
  */
 profile: Profile, };
 
-export type RepairDone = { 
+export type RepairResult = { 
 /**
  * Nothing is wrong any more.
  */
@@ -7019,7 +7019,7 @@ quantity: Quantity, };
 
 export type ReturnReason = "withdrawal" | "defect" | "wrong" | "description" | "recall";
 
-export type ReturnStanding = "asked" | "agreed" | "reported" | "unpaid" | "ended" | "refunded";
+export type ReturnStatus = "asked" | "agreed" | "reported" | "unpaid" | "ended" | "refunded";
 
 export type ReturnView = { 
 /**
@@ -7041,7 +7041,7 @@ lines: Array<ReturnLine>,
 /**
  * How far it is.
  */
-standing: ReturnStanding, 
+standing: ReturnStatus, 
 /**
  * How much of what was paid for the goods was refunded.
  */
@@ -7095,15 +7095,15 @@ subjects: Array<Row>,
 /**
  * What follows from it: codes for words with values.
  */
-consequences: Array<Consequence>, 
+consequences: Array<SigningEffect>, 
 /**
  * The documents that it names, by commitments; only those who may read them are told what they are.
  */
-documents: Array<EnclosedDocument>, 
+documents: Array<ReviewDocument>, 
 /**
  * What it says to some only, by commitments too.
  */
-private?: ConfidedFields, };
+private?: ReviewPrivateFields, };
 
 export type ReviewView = { 
 /**
@@ -7366,7 +7366,7 @@ place: Place,
 /**
  * When.
  */
-at: When, };
+at: EventTime, };
 
 export type SerialView = { 
 /**
@@ -7400,7 +7400,7 @@ place: Place,
 /**
  * When.
  */
-at: When, 
+at: EventTime, 
 /**
  * Shipment it is packed in, the latest.
  */
@@ -7460,7 +7460,7 @@ key: string | null,
 /**
  * What it is to the firm; null while locked.
  */
-key_standing: OwnStanding | null, 
+key_standing: KeyAuthority | null, 
 /**
  * In the sample: whose shoes one can step into.
  */
@@ -7468,7 +7468,7 @@ shoes: Array<PartyView>,
 /**
  * Network name and id.
  */
-network: Pinned | null, 
+network: PinnedNetwork | null, 
 /**
  * Height of the newest block.
  */
@@ -7572,7 +7572,7 @@ quantity: Quantity,
  */
 lots: number, };
 
-export type Shift = { 
+export type RowFieldChange = { 
 /**
  * A member of [`Row`]; or `gist`: a phrase of its room, by the code of its words and the number in it.
  */
@@ -7620,7 +7620,7 @@ place?: Place,
 /**
  * The right time.
  */
-at?: When, 
+at?: EventTime, 
 /**
  * What a reader must know, 1–1,000 code points.
  */
@@ -7644,11 +7644,11 @@ number: string,
 /**
  * Who sends.
  */
-consignor: Who, 
+consignor: PartyRef, 
 /**
  * Who receives.
  */
-consignee: Who, 
+consignee: PartyRef, 
 /**
  * The route, 1–12 legs, each beginning where the one before ends.
  */
@@ -7714,15 +7714,15 @@ owner: string,
 /**
  * Who sends.
  */
-consignor: Who, 
+consignor: PartyRef, 
 /**
  * Who receives.
  */
-consignee: Who, 
+consignee: PartyRef, 
 /**
  * Who holds it now.
  */
-holder: Who, 
+holder: PartyRef, 
 /**
  * Where it stands.
  */
@@ -7778,7 +7778,7 @@ plan?: ShipmentPlanned, };
 
 export type Side = "buyer" | "seller";
 
-export type Signed = { 
+export type SignResult = { 
 /**
  * RecordIds in order with their status (`signed` or `confirmed`).
  */
@@ -7922,7 +7922,7 @@ private_closed?: Array<string>,
  */
 committed?: Record<string, string>, };
 
-export type Took = "began" | "changed" | "noted" | "heard" | "unread";
+export type SubjectEffectKind = "began" | "changed" | "noted" | "heard" | "unread";
 
 export type Trace = { 
 /**
@@ -8026,7 +8026,7 @@ weight: number,
 /**
  * Where it sits, of a key that comes into the set or can be reached from now on. It stands in the record only, not in the state.
  */
-seat?: NewSeat, };
+seat?: ValidatorEndpoint, };
 
 export type ValidatorLine = { 
 /**
@@ -8204,7 +8204,7 @@ export type VerifyReport = { verdict: "accepted" | "consistent" | "refused" | "u
 
 export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView;
 
-export type WaitingLine = { 
+export type PendingRecordLine = { 
 /**
  * RecordId.
  */
@@ -8232,7 +8232,7 @@ claimed: string,
 /**
  * How far it has come.
  */
-progress: Progress, 
+progress: ExchangeStatus, 
 /**
  * Who else has it.
  */
@@ -8262,7 +8262,7 @@ documents: Array<DocumentLine>,
  */
 private?: Record<string, unknown>, };
 
-export type When = { 
+export type EventTime = { 
 /**
  * UTC.
  */
@@ -8272,7 +8272,7 @@ time: string,
  */
 zone: string, };
 
-export type Who = { "party": string } | { "partner": string };
+export type PartyRef = { "party": string } | { "partner": string };
 
 export type Worksheet = { 
 /**

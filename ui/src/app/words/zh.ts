@@ -1,8 +1,8 @@
-// All Chinese words, put together in one piece that is loaded when they are shown or searched.
+// All Chinese translations, bundled as one chunk that is loaded on demand.
 
-import type { Tree } from "../i18n";
+import type { MessageTree } from "../i18n";
 
-export const files = import.meta.glob<Tree>(
+export const files = import.meta.glob<MessageTree>(
   [
     "../../words/*.zh.json",
     "../../shared/words.zh.json",

@@ -1,21 +1,21 @@
-// What is claimed on a clause: how long it can be disputed, what was corrected since, and what somebody offers instead.
+// Shows the claim on a clause: its dispute deadline, later corrections and any settlement offer.
 
 import { useTranslation } from "react-i18next";
 import type { ClauseView, ContractClaimView, Money } from "../../api/generated";
 import { useFormats } from "../../shared/format";
-import { partOf } from "../../shared/money";
-import { recordPage } from "../../shared/route";
-import { type Names, SubjectLink } from "../../shared/Said";
-import { Reckoning } from "./Reckoning";
+import { applyBasisPoints } from "../../shared/money";
+import { recordUrl } from "../../shared/route";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
+import { Calculation } from "./Reckoning";
 
-/** A share, and what that is in money. */
-export function useAmount(value: Money | null): (share: number) => string {
+/** Formats a share, with its amount if the contract's value is known. */
+export function useShareFormatter(value: Money | null): (share: number) => string {
   const f = useFormats();
-  return (share) => f.share(share) + (value && share > 0 ? ` (${f.money(partOf(value, share))})` : "");
+  return (share) => f.share(share) + (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
 }
 
-/** What was claimed first stays beside what it is worth now. */
-function Changed(props: { claim: ContractClaimView; amount(share: number): string }) {
+/** Shows the originally claimed share next to the current one. */
+function ClaimChange(props: { claim: ContractClaimView; amount(share: number): string }) {
   const { t } = useTranslation();
   const { claim, amount } = props;
   if (claim.claimed === claim.share) return claim.settled && <p className="sr-tight">{t("contracts.settled")}</p>;
@@ -27,7 +27,7 @@ function Changed(props: { claim: ContractClaimView; amount(share: number): strin
   );
 }
 
-function Offer(props: { claim: ContractClaimView; names: Names; amount(share: number): string }) {
+function SettlementOffer(props: { claim: ContractClaimView; names: SubjectNames; amount(share: number): string }) {
   const { t } = useTranslation();
   const { claim, amount } = props;
   if (!claim.offer) return null;
@@ -47,15 +47,20 @@ function Offer(props: { claim: ContractClaimView; names: Names; amount(share: nu
   );
 }
 
-export function Claim(props: { clause: ClauseView; claim: ContractClaimView; names: Names; value: Money | null }) {
+export function Claim(props: {
+  clause: ClauseView;
+  claim: ContractClaimView;
+  names: SubjectNames;
+  value: Money | null;
+}) {
   const { t } = useTranslation();
   const f = useFormats();
   const { clause, claim, value } = props;
-  const amount = useAmount(value);
+  const amount = useShareFormatter(value);
   return (
     <div className="sr-claim" data-testid="claim">
       <p className="sr-tight">
-        <a className="sr-link" href={recordPage(claim.record)}>
+        <a className="sr-link" href={recordUrl(claim.record)}>
           {t("contracts.claim-for", { share: amount(claim.share) })}
         </a>
         {claim.stage === "open" && (
@@ -68,16 +73,16 @@ export function Claim(props: { clause: ClauseView; claim: ContractClaimView; nam
         )}
         {claim.reason && claim.stage === "disputed" && ` · ${t(`values.reason.${claim.reason}`)}`}
       </p>
-      <Changed claim={claim} amount={amount} />
+      <ClaimChange claim={claim} amount={amount} />
       {clause.earlier.map((earlier) => (
         <p key={earlier.record} className="sr-soft sr-tight">
-          <a className="sr-link" href={recordPage(earlier.record)}>
+          <a className="sr-link" href={recordUrl(earlier.record)}>
             {t("contracts.earlier", { share: f.share(earlier.share), time: f.zoned(earlier.as_of) })}
           </a>
         </p>
       ))}
-      <Offer claim={claim} names={props.names} amount={amount} />
-      <Reckoning of={claim.reckoned} share={claim.reckoned.outcome.share} value={value} />
+      <SettlementOffer claim={claim} names={props.names} amount={amount} />
+      <Calculation evaluation={claim.reckoned} share={claim.reckoned.outcome.share} value={value} />
     </div>
   );
 }

@@ -1,18 +1,18 @@
-// A clause: its sentence, how far it has run up, what is claimed on it, and what one can say now.
+// Shows one contract clause: its text, the accrued penalty, any claim and the available actions.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ClauseView, Money } from "../../api/generated";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import type { Names } from "../../shared/Said";
+import type { SubjectNames } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
-import { ToSign } from "../../shared/Unlock";
-import { Claim, useAmount } from "./Claim";
-import { Reckoning } from "./Reckoning";
-import { awaited, type Step } from "./steps";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { Claim, useShareFormatter } from "./Claim";
+import { Calculation } from "./Reckoning";
+import { type ClauseAction, isAwaited } from "./steps";
 
-/** The most that a clause can bring. */
+/** The maximum share that a clause can yield. */
 function capOf({ clause }: ClauseView): number {
   const owes = clause.owes;
   if ("once" in owes) return owes.once.share;
@@ -25,13 +25,13 @@ function stateOf(clause: ClauseView): string | null {
   return clause.now.outcome.share > 0 ? "running-up" : null;
 }
 
-function Gauge(props: { clause: ClauseView; amount(share: number): string }) {
+function AccrualGauge(props: { clause: ClauseView; amount(share: number): string }) {
   const { t } = useTranslation();
   const f = useFormats();
   const cap = capOf(props.clause);
   const { share, grows } = props.clause.now.outcome;
   const values = { share: props.amount(share), cap: f.share(cap) };
-  // A deposit is one sum, so there is no limit to name.
+  // A deposit is a fixed sum, so no cap is shown.
   const whole = "due" in props.clause.clause.when && share === cap;
   const text = whole ? values.share : t(grows ? "contracts.growing" : "contracts.so-far", values);
   return (
@@ -52,27 +52,27 @@ function Gauge(props: { clause: ClauseView; amount(share: number): string }) {
 }
 
 export interface ClauseProps {
-  place: number;
+  index: number;
   clause: ClauseView;
-  /** The contract, and whether it binds both. */
+  /** The contract's subject, and whether it binds both parties. */
   contract: string;
   bound: boolean;
-  names: Names;
+  names: SubjectNames;
   value: Money | null;
-  /** What we can say on it now. */
-  steps: Step[];
+  /** The actions currently available on this clause. */
+  steps: ClauseAction[];
 }
 
 export function ClauseItem(props: ClauseProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { clause, place, value, contract } = props;
-  const amount = useAmount(value);
+  const { clause, index: place, value, contract } = props;
+  const amount = useShareFormatter(value);
   const state = props.bound ? stateOf(clause) : null;
   const { now, without } = clause;
-  // Money that is owed in any case runs up to nothing before its day.
-  const measured = now.outcome.share > 0 || !("due" in clause.clause.when);
-  const shown = "uncertified" in clause.clause.when && !awaited(clause) && now.outcome.share === 0;
+  // An unconditional payment shows no gauge before it is due.
+  const showGauge = now.outcome.share > 0 || !("due" in clause.clause.when);
+  const certified = "uncertified" in clause.clause.when && !isAwaited(clause) && now.outcome.share === 0;
   return (
     <li className="sr-clause" data-testid={`clause-${place}`}>
       <div className="sr-clause-head">
@@ -80,8 +80,8 @@ export function ClauseItem(props: ClauseProps) {
         {state && <StateChip state={state} />}
       </div>
       <p className="sr-clause-words">{f.local(clause.text)}</p>
-      {props.bound && measured && <Gauge clause={clause} amount={amount} />}
-      {props.bound && shown && <p className="sr-tight">{t("contracts.certified")}</p>}
+      {props.bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
+      {props.bound && certified && <p className="sr-tight">{t("contracts.certified")}</p>}
       {without && (
         <p className="sr-tight" data-testid="without">
           {t("contracts.without", { share: amount(without.outcome.share) })}
@@ -89,17 +89,17 @@ export function ClauseItem(props: ClauseProps) {
       )}
       {clause.claim && <Claim clause={clause} claim={clause.claim} names={props.names} value={value} />}
       {!clause.claim && props.bound && now.lines.length > 0 && (
-        <Reckoning of={now} share={now.outcome.share} value={value} />
+        <Calculation evaluation={now} share={now.outcome.share} value={value} />
       )}
-      <ToSign>
+      <WhenUnlocked>
         {props.steps.length > 0 && (
           <div className="sr-line">
-            {props.steps.map(({ kind, said, share }) => (
+            {props.steps.map(({ kind, target, share }) => (
               <Button
                 key={kind}
                 size="xs"
                 variant="default"
-                onClick={() => openPrepared(kind, { [MEMBER[kind] ?? "clause"]: said }, { about: contract })}
+                onClick={() => openPrefilled(kind, { [TARGET_MEMBER[kind] ?? "clause"]: target }, { about: contract })}
                 data-testid={`step-${kind}`}
               >
                 {kind === "contracts.claimed"
@@ -109,13 +109,13 @@ export function ClauseItem(props: ClauseProps) {
             ))}
           </div>
         )}
-      </ToSign>
+      </WhenUnlocked>
     </li>
   );
 }
 
-/** The member of a record that names what it answers. */
-const MEMBER: Record<string, string> = {
+/** The body member that references the record being answered, by kind. */
+const TARGET_MEMBER: Record<string, string> = {
   "contracts.disputed": "claim",
   "contracts.settlement-offered": "claim",
   "contracts.settlement-accepted": "offer",

@@ -1,47 +1,47 @@
-// Choosing clauses and adjusting them: each stands there as the sentence that both will sign.
+// The form field for choosing and adjusting clauses, each previewed as the text that both parties will sign.
 
 import { ActionIcon, Checkbox } from "@mantine/core";
 import { IconCopyPlus } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Detail, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Shape } from "../../components/Blocks";
+import { LoadingSkeleton } from "../../components/Blocks";
 import { Fields } from "../../shared/form/Fields";
-import type { OwnProps } from "../../shared/form/spec";
+import type { CustomFieldProps } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { useSession } from "../../shared/session";
-import { begun, clauseOf, fieldsOf, problemsOf, type Written } from "./clauses";
+import { type ClauseDraft, clauseOf, draftFromTemplate, fieldsOf, problemsOf } from "./clauses";
 import { Deposit } from "./Deposit";
-import { Sentence } from "./Sentence";
+import { ClauseText } from "./Sentence";
 
-/** These can be wanted more than once: two certificates, two payments. */
-const AGAIN = ["failed", "uncertified", "due"];
+/** Clause types that may occur more than once, such as two certificates or two payments. */
+const REPEATABLE_CLAUSES = ["failed", "uncertified", "due"];
 
-interface RowProps {
-  row: Written;
+interface ClauseRowProps {
+  row: ClauseDraft;
   path: string;
   detail: Detail | null;
   problems: UserError[];
-  set(row: Written): void;
-  again(): void;
+  set(row: ClauseDraft): void;
+  duplicate(): void;
 }
 
-/** What is wrong with a clause as a whole. */
-function Whole(props: { path: string; problems: UserError[] }) {
+/** Errors that concern a whole clause rather than one field. */
+function ClauseErrors(props: { path: string; problems: UserError[] }) {
   const { t } = useTranslation();
   const whole = props.problems.filter(({ field }) =>
     [props.path, `${props.path}.when`, `${props.path}.owes`].includes(field ?? ""),
   );
   return whole.map((problem) => (
     <p key={problem.code} className="sr-field-error">
-      {wordError(t, problem)}
+      {errorMessage(t, problem)}
     </p>
   ));
 }
 
-function Adjust(props: RowProps) {
+function ClauseParameters(props: ClauseRowProps) {
   const session = useSession();
   const { row, path, detail, problems, set } = props;
   return (
@@ -60,15 +60,15 @@ function Adjust(props: RowProps) {
         <Deposit
           order={detail}
           side={row.values.debtor === "seller" ? "seller" : "buyer"}
-          take={(share) => set({ ...row, values: { ...row.values, share } })}
+          onApply={(share) => set({ ...row, values: { ...row.values, share } })}
         />
       )}
-      <Whole path={path} problems={problems} />
+      <ClauseErrors path={path} problems={problems} />
     </>
   );
 }
 
-function Row(props: RowProps) {
+function ClauseRow(props: ClauseRowProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { row, path, detail } = props;
@@ -81,11 +81,11 @@ function Row(props: RowProps) {
           checked={row.chosen}
           onChange={(event) => props.set({ ...row, chosen: event.currentTarget.checked })}
         />
-        {row.chosen && AGAIN.includes(row.when) && (
+        {row.chosen && REPEATABLE_CLAUSES.includes(row.when) && (
           <ActionIcon
             variant="subtle"
             color="gray"
-            onClick={props.again}
+            onClick={props.duplicate}
             aria-label={t("contracts.again", { name })}
             title={t("contracts.again", { name })}
           >
@@ -93,23 +93,23 @@ function Row(props: RowProps) {
           </ActionIcon>
         )}
       </div>
-      {detail?.view.type === "order" && <Sentence order={detail.row.subject} clause={clauseOf(row).clause} />}
-      {row.chosen && <Adjust {...props} />}
+      {detail?.view.type === "order" && <ClauseText order={detail.row.subject} clause={clauseOf(row).clause} />}
+      {row.chosen && <ClauseParameters {...props} />}
     </li>
   );
 }
 
-export function ClausesField(props: OwnProps) {
+export function ClausesField(props: CustomFieldProps) {
   const { t } = useTranslation();
   const { detail, path, problems } = props;
   const order = detail?.view.type === "order" ? detail.row.subject : null;
-  const kept = props.value as Written[] | undefined;
-  const templates = useCall({ call: "contract-templates", order: order ?? "" }, { enabled: order !== null && !kept });
-  const rows = kept ?? templates.data?.map(begun);
+  const saved = props.value as ClauseDraft[] | undefined;
+  const templates = useCall({ call: "contract-templates", order: order ?? "" }, { enabled: order !== null && !saved });
+  const rows = saved ?? templates.data?.map(draftFromTemplate);
   const own = problems.find((problem) => problem.field === path);
-  if (templates.isError) return <Problem error={templates.error} again={() => templates.refetch()} />;
-  if (!rows) return <Shape label={t("common.loading")} />;
-  const put = (place: number, ...next: Written[]) =>
+  if (templates.isError) return <ErrorBanner error={templates.error} onRetry={() => templates.refetch()} />;
+  if (!rows) return <LoadingSkeleton label={t("common.loading")} />;
+  const put = (place: number, ...next: ClauseDraft[]) =>
     props.set([...rows.slice(0, place), ...next, ...rows.slice(place + 1)]);
   let chosen = 0;
   return (
@@ -117,23 +117,23 @@ export function ClausesField(props: OwnProps) {
       <legend>{props.label}</legend>
       <ul className="sr-plain">
         {rows.map((row, n) => {
-          // The record counts those that are chosen; the others are named by letters that no rule says.
+          // Error paths index only the chosen clauses; the others get a negative index that no rule reports.
           const place = row.chosen ? chosen++ : null;
           const at = place === null ? `${path}.-${n}` : `${path}.${place}`;
           return (
-            <Row
+            <ClauseRow
               key={n}
               row={row}
               path={at}
               detail={detail}
               problems={place === null ? [] : problemsOf(problems, path, place)}
               set={(next) => put(n, next)}
-              again={() => put(n, row, { ...row, values: { ...row.values } })}
+              duplicate={() => put(n, row, { ...row, values: { ...row.values } })}
             />
           );
         })}
       </ul>
-      {own && <p className="sr-field-error">{wordError(t, own)}</p>}
+      {own && <p className="sr-field-error">{errorMessage(t, own)}</p>}
     </fieldset>
   );
 }

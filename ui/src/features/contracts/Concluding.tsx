@@ -1,20 +1,20 @@
-// What a contract says beside its clauses, and all of it for who is about to conclude it.
+// Shows a contract's key facts, and its full terms on the accept and decline forms.
 
 import { useTranslation } from "react-i18next";
 import type { ContractView } from "../../api/generated";
 import { Facts } from "../../components/Blocks";
-import type { AroundProps } from "../../shared/form/spec";
+import type { FormLayoutProps } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
-import { type Names, SubjectLink } from "../../shared/Said";
-import { useValue } from "../../shared/value";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
+import { useOrderValue } from "../../shared/value";
 
-export function ContractFacts({ view, names }: { view: ContractView; names: Names }) {
+export function ContractFacts({ view, names }: { view: ContractView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const value = useValue(view.order);
+  const value = useOrderValue(view.order);
   return (
     <Facts
-      of={[
+      items={[
         [t("types.order"), <SubjectLink key="o" id={view.order} names={names} />],
         [t("contracts.value"), value && f.money(value)],
         [t("contracts.delivery"), `${f.local(view.place)}, ${f.zoned(view.by)}`],
@@ -26,8 +26,8 @@ export function ContractFacts({ view, names }: { view: ContractView; names: Name
   );
 }
 
-/** All that a contract says, where it is concluded or declined as it stands. */
-export function Concluding({ from: { detail }, children }: AroundProps) {
+/** Wraps the accept and decline forms with the contract's full terms. */
+export function ContractTerms({ from: { detail }, children }: FormLayoutProps) {
   const f = useFormats();
   if (detail?.view.type !== "contract") return children;
   return (

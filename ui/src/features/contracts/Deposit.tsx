@@ -1,73 +1,80 @@
-// The deposit that makes a promise worth keeping, from four numbers that people can judge.
+// Proposes the deposit that makes performing a contract more profitable than breaching it, from four adjustable inputs.
 
 import { Button } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { Detail, Who } from "../../api/generated";
+import type { Detail, PartyRef } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
-import type { Field, Values } from "../../shared/form/spec";
+import type { Field, FormValues } from "../../shared/form/spec";
 import { idOf, useFormats } from "../../shared/format";
-import { partOf } from "../../shared/money";
-import { to } from "../../shared/route";
-import { valueIn } from "../../shared/value";
+import { applyBasisPoints } from "../../shared/money";
+import { routeUrl } from "../../shared/route";
+import { orderValue } from "../../shared/value";
 
 const SHARE: Field = { path: "share", type: "share" };
-const NUMBERS: Field[] = ["cost", "discount", "survival", "detection"].map((path) => ({ path, type: "share" }));
+const INPUT_FIELDS: Field[] = ["cost", "discount", "survival", "detection"].map((path) => ({ path, type: "share" }));
 
-/** Where every firm begins. */
-const NEW = 200;
-/** All of the contract's value. */
-const WHOLE = 10_000;
+/** The credit score of a new firm. */
+const BASE_SCORE = 200;
+/** The full contract value, in basis points. */
+const FULL_VALUE = 10_000;
 
 /**
- * Numbers to begin with, in basis points: a fifth of the price is left when all is paid for; from one trade to the next money costs two percent;
- * nine of ten breaches are found out where goods are traced. Whoever always kept its word will be there for the next trade, of a stranger one
- * cannot be sure.
+ * Default inputs in basis points: a 20% margin, 2% interest between trades, and 90% of breaches detected for traced
+ * goods. The chance of a next trade rises with the credit score.
  */
-const usual = (score: number) => ({ cost: 8_000, discount: 200, survival: WHOLE / 2 + score * 5, detection: 9_000 });
+const defaultInputs = (score: number) => ({
+  cost: 8_000,
+  discount: 200,
+  survival: FULL_VALUE / 2 + score * 5,
+  detection: 9_000,
+});
 
-/** The score of who is to keep the promise. */
-function useScore(who: Who, side: "buyer" | "seller") {
+/** The credit score of the party that must perform. */
+function useScore(who: PartyRef, side: "buyer" | "seller") {
   const party = "party" in who ? who.party : "";
   const credit = useCall({ call: "credit", about: party }, { enabled: party !== "" });
   const report = credit.data?.report;
-  return { score: (side === "buyer" ? report?.buyer : report?.merchant)?.score.score ?? NEW, known: !credit.isPending };
+  return {
+    score: (side === "buyer" ? report?.buyer : report?.merchant)?.score.score ?? BASE_SCORE,
+    known: !credit.isPending,
+  };
 }
 
-function useProposal(values: Values, known: boolean) {
-  const { body, problems } = assemble(NUMBERS, values);
-  // Rates and chances are asked in millionths.
-  const fine = (name: string) => Number(body[name] ?? 0) * 100;
+function useProposal(values: FormValues, known: boolean) {
+  const { body, problems } = assemble(INPUT_FIELDS, values);
+  // The core takes rates and probabilities in millionths.
+  const millionths = (name: string) => Number(body[name] ?? 0) * 100;
   const trade = {
-    worth: WHOLE,
+    worth: FULL_VALUE,
     cost: Number(body.cost ?? 0),
-    discount: fine("discount"),
-    survival: fine("survival"),
-    detection: fine("detection"),
+    discount: millionths("discount"),
+    survival: millionths("survival"),
+    detection: millionths("detection"),
   };
-  const whole = { dragged: "detection", from: trade.detection, to: trade.detection } as const;
-  const able = known && problems.length === 0;
-  const page = useCall({ call: "promise", trade, ...whole }, { enabled: able, keep: true });
+  const range = { dragged: "detection", from: trade.detection, to: trade.detection } as const;
+  const enabled = known && problems.length === 0;
+  const page = useCall({ call: "promise", trade, ...range }, { enabled: enabled, keep: true });
   return { problems, proposal: page.data?.proposal };
 }
 
-export function Deposit(props: { order: Detail; side: "buyer" | "seller"; take(share: unknown): void }) {
+export function Deposit(props: { order: Detail; side: "buyer" | "seller"; onApply(share: unknown): void }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { order, side } = props;
-  const [typed, setTyped] = useState<Values>({});
+  const [typed, setTyped] = useState<FormValues>({});
   const [open, setOpen] = useState(false);
   const view = order.view.type === "order" ? order.view : null;
   const who = view?.[side] ?? { party: "" };
   const { score, known } = useScore(who, side);
-  const values = { ...fill(NUMBERS, usual(score)), ...typed };
+  const values = { ...fill(INPUT_FIELDS, defaultInputs(score)), ...typed };
   const { problems, proposal } = useProposal(values, known);
-  const value = valueIn(order);
-  const share = Math.min(proposal?.deposit ?? 0, WHOLE);
-  const amount = value && share > 0 ? ` (${f.money(partOf(value, share))})` : "";
+  const value = orderValue(order);
+  const share = Math.min(proposal?.deposit ?? 0, FULL_VALUE);
+  const amount = value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "";
   const name = f.local(order.names[idOf(who)]?.name);
   return (
     <section className="sr-deposit" aria-label={t("contracts.deposit")} data-testid="deposit">
@@ -80,7 +87,7 @@ export function Deposit(props: { order: Detail; side: "buyer" | "seller"; take(s
             <Button
               size="xs"
               variant="default"
-              onClick={() => props.take(fill([SHARE], { share }).share)}
+              onClick={() => props.onApply(fill([SHARE], { share }).share)}
               data-testid="deposit-take"
             >
               {t("contracts.deposit-take")}
@@ -97,7 +104,7 @@ export function Deposit(props: { order: Detail; side: "buyer" | "seller"; take(s
           <p className="sr-soft sr-tight">{t("contracts.deposit-score", { name, score: f.number(score) })}</p>
           <Fields
             kind="contracts.deposit"
-            fields={NUMBERS}
+            fields={INPUT_FIELDS}
             values={values}
             problems={problems}
             detail={null}
@@ -105,7 +112,7 @@ export function Deposit(props: { order: Detail; side: "buyer" | "seller"; take(s
             set={setTyped}
           />
           <p className="sr-tight">
-            <a className="sr-link" href={to(["credit", "promise"])}>
+            <a className="sr-link" href={routeUrl(["credit", "promise"])}>
               {t("contracts.deposit-chart")}
             </a>
           </p>

@@ -1,4 +1,4 @@
-// A contract: who owes what to whom when something happens, what it has come to, and why.
+// The contract detail page: parties, facts, clauses with their claims, and history.
 
 import { useTranslation } from "react-i18next";
 import { PageHead, Section } from "../../components/Blocks";
@@ -8,11 +8,11 @@ import type { DetailProps } from "../../shared/Opened";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { Timeline } from "../../shared/Timeline";
-import { Turn } from "../../shared/Turn";
-import { useValue } from "../../shared/value";
+import { AwaitingAction } from "../../shared/Turn";
+import { useOrderValue } from "../../shared/value";
 import { ClauseItem } from "./Clause";
 import { ContractFacts } from "./Concluding";
-import { steps } from "./steps";
+import { availableActions } from "./steps";
 
 export function ContractsDetail(props: DetailProps) {
   const { t } = useTranslation();
@@ -20,11 +20,11 @@ export function ContractsDetail(props: DetailProps) {
   const me = useSession().party ?? "";
   const { detail } = props;
   const view = detail.view.type === "contract" ? detail.view : null;
-  const value = useValue(view?.order ?? "");
+  const value = useOrderValue(view?.order ?? "");
   if (!view) return null;
   const { names, row } = detail;
   const sides = [view.seller, view.buyer].map((id) => nameOf(id, names, f.language));
-  const next = steps(view, me);
+  const next = availableActions(view, me);
   const bound = view.stage === "binding" || view.stage === "cancelled";
   const owing = bound && view.clauses.some((clause) => clause.claim || clause.now.outcome.share > 0);
   return (
@@ -34,8 +34,8 @@ export function ContractsDetail(props: DetailProps) {
         <StateChip state={row.status} />
         {row.status !== view.stage && <StateChip state={view.stage} />}
       </div>
-      <Turn detail={detail} />
-      <Actions detail={detail} next={next[0]?.kind} papers={owing ? ["contract", "penalties"] : ["contract"]} />
+      <AwaitingAction detail={detail} />
+      <Actions detail={detail} next={next[0]?.kind} pdfs={owing ? ["contract", "penalties"] : ["contract"]} />
       <div className="sr-detail-top">
         <ContractFacts view={view} names={names} />
       </div>
@@ -44,13 +44,13 @@ export function ContractsDetail(props: DetailProps) {
           {view.clauses.map((clause, place) => (
             <ClauseItem
               key={place}
-              place={place}
+              index={place}
               clause={clause}
               contract={view.subject}
               bound={bound}
               names={names}
               value={value}
-              steps={next.filter((step) => step.place === place)}
+              steps={next.filter((step) => step.clauseIndex === place)}
             />
           ))}
         </ol>

@@ -1,12 +1,12 @@
-// Contracts: what is offered, in force, claimed and disputed.
+// The list of contracts, filterable by status.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { OrderTabs } from "../../shared/PageTabs";
-import { go, replace } from "../../shared/route";
+import { navigate, replaceRoute } from "../../shared/route";
 import { ContractsDetail } from "./Detail";
 
 const PATH = ["orders", "contracts"];
@@ -19,17 +19,19 @@ export function ContractsPage() {
     <div className="sr-page sr-page-list">
       <PageHead title={t("nav.orders")} />
       <OrderTabs tab="contracts" />
-      <List
+      <SubjectList
         table="contracts"
         path={PATH}
         chips={CHIPS}
         columns={COLUMNS}
         empty={t("contracts.empty")}
-        emptyAction={<Button onClick={() => go(["orders"])}>{t("contracts.orders")}</Button>}
-        beside={(subject) => (
+        emptyAction={<Button onClick={() => navigate(["orders"])}>{t("contracts.orders")}</Button>}
+        renderDetail={(subject) => (
           <>
-            <PanelCorner subject={subject} onClose={() => replace(PATH)} />
-            <Opened subject={subject}>{(detail) => <ContractsDetail detail={detail} full={false} />}</Opened>
+            <PanelControls subject={subject} onClose={() => replaceRoute(PATH)} />
+            <SubjectLoader subject={subject}>
+              {(detail) => <ContractsDetail detail={detail} full={false} />}
+            </SubjectLoader>
           </>
         )}
       />

@@ -1,18 +1,19 @@
-// How an outcome came about: the records it rests on, the arithmetic, the share, and for those who know the prices the amount.
+// Shows how a penalty was calculated: the source records, the steps, the share and, if the prices are known, the
+// amount.
 
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { Money, Reckoned } from "../../api/generated";
+import type { ExplainedOutcome, Money } from "../../api/generated";
 import { useFormats } from "../../shared/format";
-import { partOf } from "../../shared/money";
-import { RecordName } from "../../shared/Said";
+import { applyBasisPoints } from "../../shared/money";
+import { RecordLink } from "../../shared/Said";
 
-export function Reckoning(props: { of: Reckoned; share: number; value: Money | null }) {
+export function Calculation(props: { evaluation: ExplainedOutcome; share: number; value: Money | null }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [open, setOpen] = useState(false);
-  const { of, share, value } = props;
-  const records = of.outcome.records;
+  const { evaluation, share, value } = props;
+  const records = evaluation.outcome.records;
   const points = t("contracts.points", { count: share });
   return (
     <div>
@@ -25,18 +26,18 @@ export function Reckoning(props: { of: Reckoned; share: number; value: Money | n
             <li>
               <span className="sr-soft">{t("contracts.rests-on")}</span>
               {records.map((record) => (
-                <RecordName key={record} id={record} />
+                <RecordLink key={record} id={record} />
               ))}
             </li>
           )}
-          {of.lines.map((line, n) => (
+          {evaluation.lines.map((line, n) => (
             <li key={n}>{f.local(line)}</li>
           ))}
           {share > 0 && (
             <li>
               {`${f.share(share)} = ${points}`}
               {value && ` × ${f.money(value)} = `}
-              {value && <strong>{f.money(partOf(value, share))}</strong>}
+              {value && <strong>{f.money(applyBasisPoints(value, share))}</strong>}
             </li>
           )}
         </ol>

@@ -1,22 +1,23 @@
-// What can be said about contracts, as forms. Sides, goods, place and time are the order's; what a claim comes to is reckoned.
+// Form definitions for contract records. Parties, goods, place and date come from the order; claim amounts are
+// calculated.
 
-import type { Clause, JsonValue, OrderView, Prices, Who } from "../../api/generated";
+import type { Clause, JsonValue, OrderView, PartyRef, Prices } from "../../api/generated";
 import { NOTE } from "../../shared/form/notes";
-import type { Form, Start } from "../../shared/form/spec";
+import type { Form, FormContext } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
-import { byValue, pricesIn, weighed } from "../../shared/value";
-import { among, choice, viewOf, Worth } from "./Choice";
+import { isProportional, orderPrices, withValueShares } from "../../shared/value";
+import { actionsOfKind, contractViewOf, ShareAmount, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";
-import { Concluding } from "./Concluding";
-import { make, refill } from "./clauses";
-import { Sentences } from "./Sentence";
-import { claimable } from "./steps";
+import { ContractTerms } from "./Concluding";
+import { buildClauses, draftsFromClauses } from "./clauses";
+import { ClauseTextList } from "./Sentence";
+import { claimableEvaluation } from "./steps";
 
 const HOME = ["orders", "contracts"];
 
-const about = (from: Start): Body => ({ contract: viewOf(from)?.subject });
+const contractRef = (from: FormContext): Body => ({ contract: contractViewOf(from)?.subject });
 
-/** Where such contracts are usually decided, by the law that applies. */
+/** The usual arbitration forum for each governing law. */
 const FORUMS: Record<string, string> = {
   AT: "Vienna International Arbitral Centre (VIAC)",
   CH: "Swiss Arbitration Centre",
@@ -28,10 +29,13 @@ const FORUMS: Record<string, string> = {
   NL: "Netherlands Arbitration Institute (NAI)",
 };
 
-const party = (who: Who | undefined): string | undefined => (who && "party" in who ? who.party : undefined);
+const partyIdOf = (who: PartyRef | undefined): string | undefined => (who && "party" in who ? who.party : undefined);
 
-/** What a contract repeats of its order, so that it can be reckoned by itself; with `prices` what each line counts for. */
-function asOrdered(order: OrderView, prices: Prices | undefined): Body {
+/**
+ * The order terms that a contract repeats so that it can be evaluated on its own. With `prices`, each line is weighted
+ * by value.
+ */
+function termsFromOrder(order: OrderView, prices: Prices | undefined): Body {
   const lines = order.lines.map(({ product, ordered, share }) => ({
     product,
     quantity: ordered,
@@ -39,9 +43,9 @@ function asOrdered(order: OrderView, prices: Prices | undefined): Body {
   }));
   return {
     order: order.subject,
-    buyer: party(order.buyer),
-    seller: party(order.seller),
-    lines: (lines[0]?.share ? lines : weighed(lines, prices)) as unknown as JsonValue,
+    buyer: partyIdOf(order.buyer),
+    seller: partyIdOf(order.seller),
+    lines: (lines[0]?.share ? lines : withValueShares(lines, prices)) as unknown as JsonValue,
     incoterm: order.delivery?.incoterm,
     place: order.delivery?.place as unknown as JsonValue,
     by: order.by,
@@ -53,7 +57,11 @@ const offered: Form = {
   home: HOME,
   fields: [
     { path: "number", type: "text" },
-    { path: "clauses", type: "own", own: { Draw: ClausesField, make, fill: refill, Show: Sentences } },
+    {
+      path: "clauses",
+      type: "own",
+      own: { Input: ClausesField, parse: buildClauses, fill: draftsFromClauses, Display: ClauseTextList },
+    },
     { path: "dispute_days", type: "count" },
     { path: "law", type: "country" },
     { path: "forum", type: "text", wide: true },
@@ -61,15 +69,18 @@ const offered: Form = {
   private: [NOTE],
   start: ({ detail }) => {
     const order = detail?.view.type === "order" ? detail.view : null;
-    // Without a word on it the law of the seller applies (Regulation (EC) No 593/2008, Article 4).
-    const law = detail?.names[party(order?.seller) ?? ""]?.country ?? undefined;
+    // By default the seller's law applies (Regulation (EC) No 593/2008, Article 4).
+    const law = detail?.names[partyIdOf(order?.seller) ?? ""]?.country ?? undefined;
     return { number: order?.number, dispute_days: "14", law, forum: FORUMS[law ?? ""] };
   },
   fixed({ detail }, values) {
     if (detail?.view.type !== "order") return {};
-    const clauses = (make(values.clauses, "clauses").value ?? []) as unknown as Array<Clause | null>;
-    // How prices stand to each other is told to everybody only where a clause needs it.
-    return asOrdered(detail.view, clauses.some((clause) => clause && byValue(clause)) ? pricesIn(detail) : undefined);
+    const clauses = (buildClauses(values.clauses, "clauses").value ?? []) as unknown as Array<Clause | null>;
+    // Relative line values become public only if a clause needs them.
+    return termsFromOrder(
+      detail.view,
+      clauses.some((clause) => clause && isProportional(clause)) ? orderPrices(detail) : undefined,
+    );
   },
 };
 
@@ -77,45 +88,51 @@ const accepted: Form = {
   kind: "contracts.accepted",
   home: HOME,
   fields: [],
-  fixed: (from) => ({ ...about(from), order: viewOf(from)?.order }),
-  Around: Concluding,
+  fixed: (from) => ({ ...contractRef(from), order: contractViewOf(from)?.order }),
+  Layout: ContractTerms,
 };
 
-const declined: Form = { kind: "contracts.declined", home: HOME, fields: [], fixed: about, Around: Concluding };
+const declined: Form = {
+  kind: "contracts.declined",
+  home: HOME,
+  fields: [],
+  fixed: contractRef,
+  Layout: ContractTerms,
+};
 
-/** A form about a clause, claim or offer, which begins with the first that it can be about. */
-function chosen(kind: string, path: string, more: Partial<Form> = {}): Form {
+/** Builds a form about a clause, claim or offer, with the first eligible one preselected. */
+function targetedForm(kind: string, path: string, more: Partial<Form> = {}): Form {
   return {
     kind,
     home: HOME,
-    start: (from) => ({ [path]: among(kind, from)[0]?.said }),
-    fixed: about,
+    start: (from) => ({ [path]: actionsOfKind(kind, from)[0]?.target }),
+    fixed: contractRef,
     ...more,
-    fields: [{ path, type: "own", own: choice(kind) }, ...(more.fields ?? [])],
+    fields: [{ path, type: "own", own: targetField(kind) }, ...(more.fields ?? [])],
   };
 }
 
-const claimed = chosen("contracts.claimed", "clause", {
+const claimed = targetedForm("contracts.claimed", "clause", {
   fixed: (from, values) => {
-    const clause = viewOf(from)?.clauses[Number(values.clause)];
-    const more = clause && claimable(clause);
-    return { ...about(from), as_of: more?.claim_as_of, share: more?.outcome.share };
+    const clause = contractViewOf(from)?.clauses[Number(values.clause)];
+    const more = clause && claimableEvaluation(clause);
+    return { ...contractRef(from), as_of: more?.claim_as_of, share: more?.outcome.share };
   },
 });
 
-const shown = chosen("contracts.shown", "clause", {
+const shown = targetedForm("contracts.shown", "clause", {
   fields: [{ path: "certificates", type: "subjects", from: ["certificates"] }],
 });
 
 const REASONS = ["facts", "beyond", "creditor", "other"];
-const disputed = chosen("contracts.disputed", "claim", {
+const disputed = targetedForm("contracts.disputed", "claim", {
   fields: [{ path: "reason", type: "select", options: REASONS }],
   private: [NOTE],
 });
 
-const settlement = chosen("contracts.settlement-offered", "claim", {
+const settlement = targetedForm("contracts.settlement-offered", "claim", {
   fields: [{ path: "share", type: "share" }],
-  Extra: Worth,
+  Extra: ShareAmount,
 });
 
 export const forms: Form[] = [
@@ -126,6 +143,6 @@ export const forms: Form[] = [
   shown,
   disputed,
   settlement,
-  chosen("contracts.settlement-accepted", "offer"),
-  chosen("contracts.met", "clause"),
+  targetedForm("contracts.settlement-accepted", "offer"),
+  targetedForm("contracts.met", "clause"),
 ];

@@ -1,64 +1,68 @@
-// What a side can say next on each clause of a contract. The page offers it beside the clause, the forms choose among it.
+// Computes the actions available to a party on each clause of a contract, for the page's buttons and the forms'
+// choices.
 
-import type { ClauseView, ContractView, JsonValue, Reckoned } from "../../api/generated";
+import type { ClauseView, ContractView, ExplainedOutcome, JsonValue } from "../../api/generated";
 
-export interface Step {
+export interface ClauseAction {
   kind: string;
-  /** Place of the clause, from 0. */
-  place: number;
-  /** What the record names: the clause, or the record that it answers. */
-  said: JsonValue;
-  /** How much of the contract's value it is about. */
+  /** Zero-based index of the clause. */
+  clauseIndex: number;
+  /** The value that the record references: the clause index, or the id of the record it answers. */
+  target: JsonValue;
+  /** The share of the contract's value at stake. */
   share: number | null;
 }
 
-/** What who is owed can claim on a clause now: by all that is known, else without what only the debtor says. */
-export function claimable(clause: ClauseView): Reckoned | null {
-  return [clause.now, clause.without].find((reckoned) => reckoned?.claim_as_of) ?? null;
+/**
+ * The evaluation that the creditor can claim on now: with all records, or else without those that only the debtor
+ * reports.
+ */
+export function claimableEvaluation(clause: ClauseView): ExplainedOutcome | null {
+  return [clause.now, clause.without].find((evaluation) => evaluation?.claim_as_of) ?? null;
 }
 
-/** What a clause asks for has not come, and its last moment has not passed. */
-export function awaited(clause: ClauseView): boolean {
+/** Whether the clause's condition is still unmet and its deadline has not passed. */
+export function isAwaited(clause: ClauseView): boolean {
   const last = clause.now.outcome.steps.at(-1);
   return last !== undefined && "by" in last;
 }
 
-function owing(clause: ClauseView, place: number): Step[] {
+function debtorActions(clause: ClauseView, place: number): ClauseAction[] {
   const { claim } = clause;
-  const steps: Step[] = [];
+  const steps: ClauseAction[] = [];
   if (claim?.stage === "open")
-    steps.push({ kind: "contracts.disputed", place, said: claim.record, share: claim.share });
-  if ("uncertified" in clause.clause.when && awaited(clause))
-    steps.push({ kind: "contracts.shown", place, said: place, share: null });
+    steps.push({ kind: "contracts.disputed", clauseIndex: place, target: claim.record, share: claim.share });
+  if ("uncertified" in clause.clause.when && isAwaited(clause))
+    steps.push({ kind: "contracts.shown", clauseIndex: place, target: place, share: null });
   return steps;
 }
 
-function owed(clause: ClauseView, place: number): Step[] {
+function creditorActions(clause: ClauseView, place: number): ClauseAction[] {
   const { claim, met } = clause;
-  const steps: Step[] = [];
-  const more = claimable(clause);
-  if (more) steps.push({ kind: "contracts.claimed", place, said: place, share: more.outcome.share });
+  const steps: ClauseAction[] = [];
+  const more = claimableEvaluation(clause);
+  if (more) steps.push({ kind: "contracts.claimed", clauseIndex: place, target: place, share: more.outcome.share });
   const obligation = "due" in clause.clause.when && "once" in clause.clause.owes && met === 0;
   if (claim && claim.stage !== "met")
-    steps.push({ kind: "contracts.met", place, said: place, share: claim.share - met });
+    steps.push({ kind: "contracts.met", clauseIndex: place, target: place, share: claim.share - met });
   else if (obligation && "once" in clause.clause.owes)
-    steps.push({ kind: "contracts.met", place, said: place, share: clause.clause.owes.once.share });
+    steps.push({ kind: "contracts.met", clauseIndex: place, target: place, share: clause.clause.owes.once.share });
   return steps;
 }
 
-/** All of it, for who acts as `me`. */
-export function steps(view: ContractView, me: string): Step[] {
+/** All actions available to the party `me`. */
+export function availableActions(view: ContractView, me: string): ClauseAction[] {
   const bound = view.stage === "binding" || view.stage === "cancelled";
   if (!bound || ![view.buyer, view.seller].includes(me)) return [];
   return view.clauses.flatMap((clause, place) => {
     const { claim } = clause;
-    const found = clause.debtor === me ? owing(clause, place) : owed(clause, place);
+    const found = clause.debtor === me ? debtorActions(clause, place) : creditorActions(clause, place);
     if (!claim || claim.stage === "met" || claim.settled) return found;
     if (claim.offer && claim.offer.by !== me) {
       const { record, share } = claim.offer;
-      found.unshift({ kind: "contracts.settlement-accepted", place, said: record, share });
+      found.unshift({ kind: "contracts.settlement-accepted", clauseIndex: place, target: record, share });
     }
-    found.push({ kind: "contracts.settlement-offered", place, said: claim.record, share: claim.share });
+    found.push({ kind: "contracts.settlement-offered", clauseIndex: place, target: claim.record, share: claim.share });
     return found;
   });
 }

@@ -1,18 +1,19 @@
-// Fields that are chosen from what can be meant now: our answer to an inquiry, a lender's offer, a claim that a guarantee stands for.
+// Choice fields of the credit forms: the answer to an inquiry, a lender's offer, the claim to call a guarantee for, and
+// the debtor.
 
 import { Radio } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { GuaranteeView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, Shape } from "../../components/Blocks";
+import { Facts, LoadingSkeleton } from "../../components/Blocks";
 import { CreditReportView } from "../../shared/CreditReport";
-import type { OwnProps, Start } from "../../shared/form/spec";
+import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
 import { nameOf, useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import type { Callable } from "./forms";
-import { amountOf, useContract, useWorth } from "./worth";
+import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./worth";
 
 interface Option {
   value: string;
@@ -20,7 +21,7 @@ interface Option {
   description?: string;
 }
 
-function Choice(props: OwnProps & { of: Option[]; none?: string; children?: ReactNode }) {
+function RadioChoice(props: CustomFieldProps & { options: Option[]; emptyText?: string; children?: ReactNode }) {
   const { t } = useTranslation();
   const problem = props.problems[0];
   const chosen = props.value === undefined || props.value === null ? null : String(props.value);
@@ -30,26 +31,26 @@ function Choice(props: OwnProps & { of: Option[]; none?: string; children?: Reac
       withAsterisk
       value={chosen}
       onChange={(next) => props.set(next)}
-      error={problem && wordError(t, problem)}
+      error={problem && errorMessage(t, problem)}
       data-testid={`field-${props.path}`}
     >
       <div className="sr-stack sr-options">
-        {props.of.map((option) => (
+        {props.options.map((option) => (
           <Radio key={option.value} {...option} data-testid={`choice-${option.value}`} />
         ))}
-        {!props.of.length && <p className="sr-soft sr-tight">{props.none}</p>}
+        {!props.options.length && <p className="sr-soft sr-tight">{props.emptyText}</p>}
         {props.children}
       </div>
     </Radio.Group>
   );
 }
 
-/** The report as it will be sent: made anew by the core when it is signed, and the same. */
-function Preview(props: { inquiry: string }) {
+/** Previews the report to be sent. The core regenerates the identical report at signing. */
+function ReportPreview(props: { inquiry: string }) {
   const { t } = useTranslation();
   const credit = useCall({ call: "credit", about: props.inquiry });
-  if (credit.isError) return <Problem error={credit.error} again={() => credit.refetch()} />;
-  if (!credit.data) return <Shape label={t("common.loading")} />;
+  if (credit.isError) return <ErrorBanner error={credit.error} onRetry={() => credit.refetch()} />;
+  if (!credit.data) return <LoadingSkeleton label={t("common.loading")} />;
   return (
     <section className="sr-card" aria-label={t("credit.sent")}>
       <p className="sr-tight">{t("credit.sent")}</p>
@@ -63,7 +64,7 @@ function Preview(props: { inquiry: string }) {
   );
 }
 
-export function Answer(props: OwnProps) {
+export function Answer(props: CustomFieldProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail } = props;
@@ -77,24 +78,24 @@ export function Answer(props: OwnProps) {
           {t(`values.purpose.${view.purpose}`)}
         </p>
       )}
-      <Choice {...props} of={options}>
-        {props.value === "yes" && view && <Preview inquiry={view.subject} />}
-      </Choice>
+      <RadioChoice {...props} options={options}>
+        {props.value === "yes" && view && <ReportPreview inquiry={view.subject} />}
+      </RadioChoice>
     </>
   );
 }
 
-/** What is lent on. It can come after the form was opened, so it is asked for here. */
-export function Invoiced(props: { from: Start }) {
+/** Shows the invoice amount. It may be disclosed after the form opens, so it is queried here. */
+export function InvoiceAmount(props: { from: FormContext }) {
   const { t } = useTranslation();
   const f = useFormats();
   const subject = props.from.detail?.row.subject;
   const detail = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== undefined });
-  const amount = amountOf(detail.data ?? props.from.detail);
+  const amount = invoiceAmountOf(detail.data ?? props.from.detail);
   return (
     <div className="sr-card" style={{ marginTop: 16 }} role="status" data-testid="finance-amount">
       {amount ? (
-        <Facts of={[[t("credit.invoiced"), f.money(amount)]]} />
+        <Facts items={[[t("credit.invoiced"), f.money(amount)]]} />
       ) : (
         <p className="sr-warn sr-tight">{t("consequences.loan-unknown")}</p>
       )}
@@ -102,10 +103,10 @@ export function Invoiced(props: { from: Start }) {
   );
 }
 
-export function Offers(props: OwnProps) {
+export function Offers(props: CustomFieldProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const worth = useWorth(props.detail);
+  const worth = useInvoiceShareFormatter(props.detail);
   const view = props.detail?.view.type === "finance" ? props.detail.view : null;
   const names = props.detail?.names ?? {};
   const options = (view?.offers ?? [])
@@ -115,10 +116,10 @@ export function Offers(props: OwnProps) {
       label: nameOf(offer.lender, names, f.language),
       description: t("credit.offer-says", { advance: worth(offer.advance), fee: worth(offer.fee) }),
     }));
-  return <Choice {...props} of={options} none={t("credit.no-offers")} />;
+  return <RadioChoice {...props} options={options} emptyText={t("credit.no-offers")} />;
 }
 
-/** What is due on a clause, undisputed and not met, once, and within the cap. */
+/** The amount callable per clause: due, undisputed, not yet met or called, and within the cap. */
 function useCallable(view: GuaranteeView | null): Array<Callable & { title: string }> {
   const f = useFormats();
   const contract = useContract(view?.contract);
@@ -131,12 +132,12 @@ function useCallable(view: GuaranteeView | null): Array<Callable & { title: stri
   });
 }
 
-export function Claims(props: OwnProps) {
+export function Claims(props: CustomFieldProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const view = props.detail?.view.type === "guarantee" ? props.detail.view : null;
   const all = useCallable(view);
-  const given = props.value as Callable | undefined;
+  const selected = props.value as Callable | undefined;
   const options = all.map((one) => ({
     value: String(one.clause),
     label: `${one.clause + 1}. ${one.title}`,
@@ -146,14 +147,16 @@ export function Claims(props: OwnProps) {
     const one = all.find(({ clause }) => String(clause) === next);
     props.set(one && { clause: one.clause, met: one.met, share: one.share });
   };
-  return <Choice {...props} value={given?.clause} set={set} of={options} none={t("credit.nothing-due")} />;
+  return (
+    <RadioChoice {...props} value={selected?.clause} set={set} options={options} emptyText={t("credit.nothing-due")} />
+  );
 }
 
-export function Sides(props: OwnProps) {
+export function Sides(props: CustomFieldProps) {
   const f = useFormats();
   const { detail } = props;
   const view = detail?.view.type === "contract" ? detail.view : null;
   const sides = view ? [view.seller, view.buyer] : [];
   const options = sides.map((side) => ({ value: side, label: nameOf(side, detail?.names ?? {}, f.language) }));
-  return <Choice {...props} of={options} />;
+  return <RadioChoice {...props} options={options} />;
 }

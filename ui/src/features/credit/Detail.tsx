@@ -1,4 +1,4 @@
-// What concerns credit, each with its own page: a file, an inquiry, a guarantee, money on an invoice.
+// The detail page for credit subjects: a credit file, an inquiry, a guarantee or invoice financing.
 
 import { useTranslation } from "react-i18next";
 import type { CreditFileView } from "../../api/generated";
@@ -10,10 +10,10 @@ import { Timeline } from "../../shared/Timeline";
 import { Finance } from "./Finance";
 import { Guarantee } from "./Guarantee";
 import { Inquiry } from "./Inquiry";
-import { Asked } from "./OwnFile";
+import { InquiryList } from "./OwnFile";
 
-/** What the ledger shows of any firm. What it is worth it says itself, to those it consents to. */
-function File(props: DetailProps & { view: CreditFileView }) {
+/** The public part of a firm's credit file. The score is disclosed only with the firm's consent. */
+function CreditFile(props: DetailProps & { view: CreditFileView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail, view } = props;
@@ -23,24 +23,24 @@ function File(props: DetailProps & { view: CreditFileView }) {
       <Actions detail={detail} />
       <div className="sr-detail-top">
         <Facts
-          of={[
+          items={[
             [t("credit.since"), f.day(view.since)],
             [t("credit.settled"), f.number(view.settled)],
           ]}
         />
       </div>
       <Section title={t("credit.asked-after")}>
-        <Asked of={view} names={detail.names} />
+        <InquiryList file={view} names={detail.names} />
       </Section>
     </>
   );
 }
 
-function Shown(props: DetailProps) {
+function DetailByType(props: DetailProps) {
   const { view } = props.detail;
   switch (view.type) {
     case "credit":
-      return <File {...props} view={view} />;
+      return <CreditFile {...props} view={view} />;
     case "inquiry":
       return <Inquiry {...props} view={view} />;
     case "guarantee":
@@ -57,7 +57,7 @@ export function CreditDetail(props: DetailProps) {
   const { detail } = props;
   return (
     <div className="sr-detail" data-testid={`detail-${detail.row.subject}`}>
-      <Shown {...props} />
+      <DetailByType {...props} />
       <Section title={t("records.timeline")}>
         <Timeline entries={detail.timeline} names={detail.names} />
       </Section>

@@ -1,4 +1,4 @@
-// Money on an invoice before it is due: how good the invoice is, what lenders offer, and where the money is.
+// The invoice financing detail: the invoice's eligibility, the lenders' offers and the loan's status.
 
 import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
@@ -9,10 +9,10 @@ import { idOf, nameOf, useFormats } from "../../shared/format";
 import type { DetailProps } from "../../shared/Opened";
 import { SubjectLink, SubjectLinks } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
-import { amountOf, useWorth } from "./worth";
+import { invoiceAmountOf, useInvoiceShareFormatter } from "./worth";
 
-/** What makes an invoice worth lending on: all of it the buyer's own word. */
-function Standing(props: { view: FinanceView }) {
+/** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
+function InvoiceEligibility(props: { view: FinanceView }) {
   const { t } = useTranslation();
   const { view } = props;
   const facts: Array<[string, boolean]> = [
@@ -24,10 +24,10 @@ function Standing(props: { view: FinanceView }) {
     <Section title={t("credit.standing")} id="standing">
       <ul className="sr-plain">
         {facts.map(([name, holds]) => {
-          const Mark = holds ? IconCircleCheck : IconCircleDashed;
+          const StatusIcon = holds ? IconCircleCheck : IconCircleDashed;
           return (
             <li key={name} className="sr-line" data-testid={`${name}-${holds}`}>
-              <Mark size={16} aria-hidden="true" className={holds ? "sr-mark-ok" : "sr-soft"} />
+              <StatusIcon size={16} aria-hidden="true" className={holds ? "sr-mark-ok" : "sr-soft"} />
               {t(`credit.is.${name}-${holds ? "yes" : "no"}`)}
             </li>
           );
@@ -37,15 +37,15 @@ function Standing(props: { view: FinanceView }) {
   );
 }
 
-function Offer(props: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
+function OfferCard(props: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const worth = useWorth(props.detail);
+  const worth = useInvoiceShareFormatter(props.detail);
   const { offer, detail } = props;
   return (
     <li className="sr-card" data-testid={`offer-${offer.lender}`}>
       <Facts
-        of={[
+        items={[
           [t("fields.lender"), <SubjectLink key="l" id={offer.lender} names={detail.names} />],
           [t("fields.advance"), worth(offer.advance)],
           [t("fields.fee"), worth(offer.fee)],
@@ -64,9 +64,9 @@ export function Finance(props: DetailProps & { view: FinanceView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail, view } = props;
-  const amount = amountOf(detail);
-  const asked = view.stage === "asked";
-  const closed = asked && view.obstacle !== null;
+  const amount = invoiceAmountOf(detail);
+  const requested = view.stage === "asked";
+  const closed = requested && view.obstacle !== null;
   return (
     <>
       <PageHead
@@ -86,22 +86,22 @@ export function Finance(props: DetailProps & { view: FinanceView }) {
         )}
         {closed && <Banner tone="late" title={t(`rules.${view.obstacle}`)} id="obstacle" />}
         <Facts
-          of={[
+          items={[
             [t("fields.amount"), amount ? f.money(amount) : t("credit.amount-closed")],
             [t("fields.invoice"), <SubjectLink key="i" id={view.invoice} names={detail.names} />],
             [t("fields.seller"), <SubjectLink key="s" id={view.seller} names={detail.names} />],
             [t("credit.due"), f.zoned(view.due)],
             [t("credit.paid"), view.paid && t("common.yes")],
-            [t("fields.lenders"), asked && <SubjectLinks key="l" ids={view.lenders} names={detail.names} />],
+            [t("fields.lenders"), requested && <SubjectLinks key="l" ids={view.lenders} names={detail.names} />],
           ]}
         />
       </div>
-      {(asked || view.stage === "pledged") && <Standing view={view} />}
-      <Section title={t(asked ? "credit.offers" : "credit.loan")} id="offers">
+      {(requested || view.stage === "pledged") && <InvoiceEligibility view={view} />}
+      <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
         {view.offers.length > 0 ? (
           <ul className="sr-plain">
             {view.offers.map((offer) => (
-              <Offer key={offer.record} offer={offer} detail={detail} taken={!asked} />
+              <OfferCard key={offer.record} offer={offer} detail={detail} taken={!requested} />
             ))}
           </ul>
         ) : (

@@ -1,24 +1,24 @@
-// A guarantee: who stands in for whom, up to how much, and what of it was called.
+// The guarantee detail: guarantor, debtor, cap and the amounts called.
 
 import { useTranslation } from "react-i18next";
 import type { GuaranteeView } from "../../api/generated";
 import { Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { useFormats } from "../../shared/format";
-import { partOf } from "../../shared/money";
+import { applyBasisPoints } from "../../shared/money";
 import type { DetailProps } from "../../shared/Opened";
-import { recordPage } from "../../shared/route";
+import { recordUrl } from "../../shared/route";
 import { SubjectLink } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
-import { useValue } from "../../shared/value";
+import { useOrderValue } from "../../shared/value";
 import { useContract } from "./worth";
 
-function Cap(props: { view: GuaranteeView }) {
+function CapUsage(props: { view: GuaranteeView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { cap, left, calls, contract } = props.view;
-  const value = useValue(useContract(contract)?.order ?? "");
-  const worth = (share: number) => (value && share > 0 ? ` (${f.money(partOf(value, share))})` : "");
+  const value = useOrderValue(useContract(contract)?.order ?? "");
+  const worth = (share: number) => (value && share > 0 ? ` (${f.money(applyBasisPoints(value, share))})` : "");
   const called = calls.reduce((sum, call) => sum + call.share, 0);
   return (
     <div className="sr-balance" data-testid="cap">
@@ -45,7 +45,7 @@ function Cap(props: { view: GuaranteeView }) {
   );
 }
 
-function Calls(props: { view: GuaranteeView }) {
+function GuaranteeCalls(props: { view: GuaranteeView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const contract = useContract(props.view.contract);
@@ -54,7 +54,7 @@ function Calls(props: { view: GuaranteeView }) {
       <ul className="sr-plain">
         {props.view.calls.map((call) => (
           <li key={call.clause} className="sr-line">
-            <a className="sr-link" href={recordPage(call.record)}>
+            <a className="sr-link" href={recordUrl(call.record)}>
               {f.local(contract?.clauses[call.clause]?.title) || t("credit.clause", { place: call.clause + 1 })}
             </a>
             <strong className="sr-num">{f.share(call.open || call.share)}</strong>
@@ -85,16 +85,16 @@ export function Guarantee(props: DetailProps & { view: GuaranteeView }) {
       <Actions detail={detail} />
       <div className="sr-detail-top">
         <Facts
-          of={[
+          items={[
             [t("fields.credit.guarantee-offered.debtor"), <SubjectLink key="d" id={view.debtor} names={names} />],
             [t("fields.creditor"), <SubjectLink key="c" id={view.creditor} names={names} />],
             [t("fields.contract"), <SubjectLink key="k" id={view.contract} names={names} />],
             [t("fields.until"), f.zoned(view.until)],
           ]}
         />
-        <Cap view={view} />
+        <CapUsage view={view} />
       </div>
-      {view.calls.length > 0 && <Calls view={view} />}
+      {view.calls.length > 0 && <GuaranteeCalls view={view} />}
     </>
   );
 }

@@ -1,19 +1,19 @@
-// An inquiry: who wants to know what a firm is worth and what for, and the report, once the firm has sent it.
+// The credit inquiry detail: the requester, the purpose, and the report once it is sent.
 
 import { useTranslation } from "react-i18next";
 import type { InquiryView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { CreditReportView, isReport } from "../../shared/CreditReport";
+import { CreditReportView, isCreditReport } from "../../shared/CreditReport";
 import { useFormats } from "../../shared/format";
 import type { DetailProps } from "../../shared/Opened";
 import { SubjectLink } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
-/** What our own records make of a report that somebody gave. */
-function Checked(props: { inquiry: string }) {
+/** Compares a received report with one computed from our own records. */
+function ReportCheck(props: { inquiry: string }) {
   const { t } = useTranslation();
   const credit = useCall({ call: "credit", about: props.inquiry });
   const { answer, report } = credit.data ?? {};
@@ -38,7 +38,7 @@ function Checked(props: { inquiry: string }) {
 
 type Props = DetailProps & { view: InquiryView };
 
-/** The report as far as it is open to us. */
+/** The report, if it was disclosed to us. */
 const reportOf = ({ detail, view }: Props): unknown =>
   detail.timeline.find((entry) => entry.id === view.report)?.private?.report;
 
@@ -50,9 +50,9 @@ function Report(props: Props) {
   if (view.report === null || ![view.by, view.about].includes(me)) return null;
   return (
     <Section title={t("fields.report")} id="report">
-      {isReport(report) ? (
+      {isCreditReport(report) ? (
         <>
-          {view.by === me && <Checked inquiry={view.subject} />}
+          {view.by === me && <ReportCheck inquiry={view.subject} />}
           <CreditReportView report={report} />
         </>
       ) : (
@@ -69,12 +69,14 @@ export function Inquiry(props: Props) {
   const { names } = detail;
   const me = useSession().party;
   const name = (party: string) => f.local(names[party]?.name);
-  const ours = view.by === me ? "credit.we-ask" : "credit.they-ask";
+  const subtitleKey = view.by === me ? "credit.we-ask" : "credit.they-ask";
   return (
     <>
       <PageHead
         title={`${t("types.inquiry")} ${view.number}`}
-        under={[view.by, view.about].includes(me ?? "") && t(ours, { by: name(view.by), about: name(view.about) })}
+        under={
+          [view.by, view.about].includes(me ?? "") && t(subtitleKey, { by: name(view.by), about: name(view.about) })
+        }
       />
       <div className="sr-line sr-detail-states">
         <StateChip state={view.over ? "expired" : view.stage} of="inquiry" />
@@ -82,11 +84,11 @@ export function Inquiry(props: Props) {
       <Actions
         detail={detail}
         next={view.stage === "consented" ? "credit.read" : null}
-        papers={isReport(reportOf(props)) ? ["credit-report"] : []}
+        pdfs={isCreditReport(reportOf(props)) ? ["credit-report"] : []}
       />
       <div className="sr-detail-top">
         <Facts
-          of={[
+          items={[
             [t("credit.asked-by"), <SubjectLink key="by" id={view.by} names={names} />],
             [t("fields.credit.inquired.about"), <SubjectLink key="about" id={view.about} names={names} />],
             [t("fields.purpose"), t(`values.purpose.${view.purpose}`)],

@@ -1,22 +1,22 @@
-// Our own credit file: what others see of us if we let them, why, what would raise it, and who wanted to see it.
+// The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
 
 import { useTranslation } from "react-i18next";
 import type { CreditFileView, CreditReport, Detail } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Section, Shape } from "../../components/Blocks";
+import { LoadingSkeleton, Section } from "../../components/Blocks";
 import { CreditReportView } from "../../shared/CreditReport";
 import { useFormats } from "../../shared/format";
-import { PapersMenu } from "../../shared/Papers";
-import { Problem } from "../../shared/Problem";
-import { subjectPage } from "../../shared/route";
-import { type Names, SubjectLink } from "../../shared/Said";
+import { PdfMenu } from "../../shared/Papers";
+import { ErrorBanner } from "../../shared/Problem";
+import { subjectUrl } from "../../shared/route";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
-/** A partner counts for at most four promises, so with few partners a score cannot be high. */
-const FEW = 5;
+/** Each partner counts for at most four obligations, so fewer partners than this limit the score. */
+const RECOMMENDED_PARTNERS = 5;
 
-/** What a firm can do, the most pressing first. */
+/** Advice for raising the score, most urgent first. */
 function adviceOf({ merchant, buyer }: CreditReport): Array<[string, number]> {
   const { facts: sells } = merchant;
   const { facts: buys } = buyer;
@@ -29,13 +29,13 @@ function adviceOf({ merchant, buyer }: CreditReport): Array<[string, number]> {
   const partners = Math.max(sells.partners, buys.partners);
   return [
     ...all.filter(([, count]) => count > 0),
-    ...(partners < FEW ? [["trade", partners] as [string, number]] : []),
+    ...(partners < RECOMMENDED_PARTNERS ? [["trade", partners] as [string, number]] : []),
   ];
 }
 
-function Advice(props: { of: CreditReport }) {
+function Advice(props: { report: CreditReport }) {
   const { t } = useTranslation();
-  const advice = adviceOf(props.of);
+  const advice = adviceOf(props.report);
   if (!advice.length) return null;
   return (
     <Section title={t("credit.raise")} id="advice">
@@ -48,11 +48,11 @@ function Advice(props: { of: CreditReport }) {
   );
 }
 
-/** Who asked after a firm, when, what for, and what became of it; the newest first. */
-export function Asked(props: { of: CreditFileView; names: Names }) {
+/** Lists the inquiries about a firm with requester, purpose, date and status, newest first. */
+export function InquiryList(props: { file: CreditFileView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const inquiries = [...props.of.inquiries].reverse();
+  const inquiries = [...props.file.inquiries].reverse();
   if (!inquiries.length) return <p className="sr-soft">{t("credit.nobody-asked")}</p>;
   return (
     <ul className="sr-plain sr-asked" data-testid="asked">
@@ -61,7 +61,7 @@ export function Asked(props: { of: CreditFileView; names: Names }) {
           <SubjectLink id={one.by} names={props.names} />
           <span>{t(`values.purpose.${one.purpose}`)}</span>
           <time dateTime={one.asked}>{f.day(one.asked)}</time>
-          <a className="sr-link" href={subjectPage(one.subject)}>
+          <a className="sr-link" href={subjectUrl(one.subject)}>
             <StateChip state={one.over ? "expired" : one.stage} of="inquiry" />
           </a>
         </li>
@@ -76,11 +76,11 @@ export function OwnFile() {
   const { t } = useTranslation();
   const me = useSession().party ?? "";
   const credit = useCall({ call: "credit", about: me }, { keep: true });
-  // Before the first order or inquiry there is none.
+  // The file does not exist before the first order or inquiry.
   const detail = useCall({ call: "open", subject: `credit:${me}:self` });
   const file = asFile(detail.data);
-  if (credit.isError) return <Problem error={credit.error} again={() => credit.refetch()} />;
-  if (!credit.data) return <Shape lines={8} label={t("common.loading")} />;
+  if (credit.isError) return <ErrorBanner error={credit.error} onRetry={() => credit.refetch()} />;
+  if (!credit.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
   return (
     <div data-testid="own-file">
       <p className="sr-soft sr-lead">{t("credit.lead")}</p>
@@ -92,13 +92,13 @@ export function OwnFile() {
       <CreditReportView report={credit.data.report} own />
       {file && (
         <div className="sr-actions sr-above">
-          <PapersMenu subject={file.subject} papers={["credit-report"]} />
+          <PdfMenu subject={file.subject} kinds={["credit-report"]} />
         </div>
       )}
-      <Advice of={credit.data.report} />
+      <Advice report={credit.data.report} />
       <Section title={t("credit.who-asked")} id="who-asked">
         {file ? (
-          <Asked of={file} names={detail.data?.names ?? {}} />
+          <InquiryList file={file} names={detail.data?.names ?? {}} />
         ) : (
           <p className="sr-soft">{t("credit.nobody-asked")}</p>
         )}

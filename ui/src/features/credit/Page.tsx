@@ -1,17 +1,18 @@
-// Credit: what we are worth and why, who asks after whom, who stands in for whom, who lends on invoices, and what a promise is worth.
+// The credit page, with tabs for the own credit file, inquiries, guarantees, invoice financing and the deposit
+// calculator.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { PageTabs } from "../../shared/PageTabs";
-import { go, replace } from "../../shared/route";
-import { ToSign } from "../../shared/Unlock";
+import { navigate, replaceRoute } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
 import { CreditDetail } from "./Detail";
 import { OwnFile } from "./OwnFile";
-import { PromiseModel } from "./PromiseModel";
+import { DepositCalculator } from "./PromiseModel";
 
 const LISTS = ["inquiries", "guarantees", "finance"] as const;
 type ListName = (typeof LISTS)[number];
@@ -24,36 +25,39 @@ const CHIPS: Record<ListName, readonly string[]> = {
 };
 const COLUMNS: readonly ColumnName[] = ["number", "other", "status", "due", "owner", "at"];
 
-/** What begins each; a guarantee begins at its contract. */
-const NEW: Partial<Record<ListName, string>> = { inquiries: "credit.inquired", finance: "credit.finance-asked" };
+/** The record kind that creates an entry of each list. A guarantee is created from its contract. */
+const CREATE_KINDS: Partial<Record<ListName, string>> = {
+  inquiries: "credit.inquired",
+  finance: "credit.finance-asked",
+};
 
-function New(props: { of: ListName | undefined }) {
+function NewButton(props: { list: ListName | undefined }) {
   const { t } = useTranslation();
-  const kind = props.of && NEW[props.of];
+  const kind = props.list && CREATE_KINDS[props.list];
   if (!kind) return null;
   return (
-    <ToSign>
+    <WhenUnlocked>
       <Button size="sm" onClick={() => openForm(kind)} data-testid="new">
         {t(`actions.${kind}`)}
       </Button>
-    </ToSign>
+    </WhenUnlocked>
   );
 }
 
-function CreditList(props: { of: ListName }) {
+function CreditList(props: { list: ListName }) {
   const { t } = useTranslation();
-  const path = ["credit", props.of];
+  const path = ["credit", props.list];
   return (
-    <List
-      table={props.of}
+    <SubjectList
+      table={props.list}
       path={path}
-      chips={CHIPS[props.of]}
+      chips={CHIPS[props.list]}
       columns={COLUMNS}
-      empty={t(`credit.empty-${props.of}`)}
-      beside={(subject) => (
+      empty={t(`credit.empty-${props.list}`)}
+      renderDetail={(subject) => (
         <>
-          <PanelCorner subject={subject} onClose={() => replace(path)} />
-          <Opened subject={subject}>{(detail) => <CreditDetail detail={detail} full={false} />}</Opened>
+          <PanelControls subject={subject} onClose={() => replaceRoute(path)} />
+          <SubjectLoader subject={subject}>{(detail) => <CreditDetail detail={detail} full={false} />}</SubjectLoader>
         </>
       )}
     />
@@ -64,16 +68,16 @@ export function CreditPage(props: { tab: string }) {
   const { t } = useTranslation();
   const tab = TABS.find((name) => name === props.tab) ?? "file";
   const list = LISTS.find((name) => name === tab);
-  const open = (next: string) => go(next === "file" ? ["credit"] : ["credit", next]);
+  const open = (next: string) => navigate(next === "file" ? ["credit"] : ["credit", next]);
   return (
     <div className={list ? "sr-page sr-page-list" : "sr-page"}>
       <PageHead title={t("nav.credit")}>
-        <New of={list} />
+        <NewButton list={list} />
       </PageHead>
-      <PageTabs tabs={TABS} tab={tab} words="credit.tabs" open={open} />
+      <PageTabs tabs={TABS} tab={tab} labelPrefix="credit.tabs" open={open} />
       {tab === "file" && <OwnFile />}
-      {list && <CreditList key={list} of={list} />}
-      {tab === "promise" && <PromiseModel />}
+      {list && <CreditList key={list} list={list} />}
+      {tab === "promise" && <DepositCalculator />}
     </div>
   );
 }

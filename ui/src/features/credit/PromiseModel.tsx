@@ -1,49 +1,52 @@
-// The promise model: five numbers to drag, whether a promise is kept with them, and the deposit that makes it worth keeping.
+// The deposit calculator: five sliders, whether performing pays off with those values, and the deposit needed if not.
 
 import { type PointerEvent, useId, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { DepositPoint, Dragged, PromisePage } from "../../api/generated";
+import type { CurveParameter, DepositModelPage, DepositPoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Section, Shape } from "../../components/Blocks";
+import { LoadingSkeleton, Section } from "../../components/Blocks";
 import { type Formats, useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 
-/** What people set: worth and cost in any unit, the others in percent. */
-type Name = "worth" | Dragged;
-type Numbers = Record<Name, number>;
+/** The inputs: worth and cost in any unit, the others in percent. */
+type InputName = "worth" | CurveParameter;
+type Inputs = Record<InputName, number>;
 
-/** From where to where each goes, and in which steps. */
-const RANGES: Record<Name, { from: number; to: number; step: number }> = {
+/** Range and step of each slider. */
+const RANGES: Record<InputName, { from: number; to: number; step: number }> = {
   worth: { from: 1, to: 10, step: 0.1 },
   cost: { from: 0, to: 10, step: 0.1 },
   discount: { from: 1, to: 150, step: 1 },
   survival: { from: 1, to: 100, step: 1 },
   detection: { from: 10, to: 100, step: 1 },
 };
-const NAMES = Object.keys(RANGES) as Name[];
-/** As the founding paper calls them. */
-const SIGNS: Record<Name, string> = { worth: "U", cost: "C", discount: "δ", survival: "q", detection: "p" };
-/** A trade that is worth three and costs two, where half of all breaches are found out. */
-const FIRST: Numbers = { worth: 3, cost: 2, discount: 10, survival: 90, detection: 50 };
-/** The core reckons in whole numbers: so many of them to one unit, and to a percent. */
+const INPUT_NAMES = Object.keys(RANGES) as InputName[];
+/** The symbols that the founding paper uses. */
+const SYMBOLS: Record<InputName, string> = { worth: "U", cost: "C", discount: "δ", survival: "q", detection: "p" };
+/** Defaults: a trade worth three that costs two, with half of all breaches detected. */
+const DEFAULT_INPUTS: Inputs = { worth: 3, cost: 2, discount: 10, survival: 90, detection: 50 };
+/** The core uses integers; these are its scale factors for one unit and for one percent. */
 const UNIT = 1_000;
 const PERCENT = 10_000;
 
-const fine = (name: Name, value: number): number =>
+const toCoreUnits = (name: InputName, value: number): number =>
   Math.round(value * (name === "worth" || name === "cost" ? UNIT : PERCENT));
 
-function usePromise(numbers: Numbers, dragged: Dragged) {
-  const all = NAMES.map((name) => [name, fine(name, numbers[name])]);
-  const trade = Object.fromEntries(all) as Record<Name, number>;
+function useDepositModel(numbers: Inputs, dragged: CurveParameter) {
+  const all = INPUT_NAMES.map((name) => [name, toCoreUnits(name, numbers[name])]);
+  const trade = Object.fromEntries(all) as Record<InputName, number>;
   const { from, to } = RANGES[dragged];
-  return useCall({ call: "promise", trade, dragged, from: fine(dragged, from), to: fine(dragged, to) }, { keep: true });
+  return useCall(
+    { call: "promise", trade, dragged, from: toCoreUnits(dragged, from), to: toCoreUnits(dragged, to) },
+    { keep: true },
+  );
 }
 
-const shown = (name: Name, value: number, f: Formats): string =>
+const formatInput = (name: InputName, value: number, f: Formats): string =>
   name === "worth" || name === "cost" ? f.number(value) : f.share(value * 100);
 
 interface SliderProps {
-  name: Name;
+  name: InputName;
   value: number;
   set(value: number): void;
 }
@@ -57,10 +60,10 @@ function Slider(props: SliderProps) {
   return (
     <div className="sr-slider">
       <label htmlFor={id}>
-        {t(`promise.${name}`)} <i aria-hidden="true">{SIGNS[name]}</i>
+        {t(`promise.${name}`)} <i aria-hidden="true">{SYMBOLS[name]}</i>
       </label>
       <span className="sr-num" aria-hidden="true">
-        {shown(name, value, f)}
+        {formatInput(name, value, f)}
       </span>
       <input
         id={id}
@@ -69,7 +72,7 @@ function Slider(props: SliderProps) {
         max={to}
         step={step}
         value={value}
-        aria-valuetext={shown(name, value, f)}
+        aria-valuetext={formatInput(name, value, f)}
         aria-describedby={`${id}-why`}
         onChange={(e) => props.set(Number(e.currentTarget.value))}
         data-testid={`slider-${name}`}
@@ -84,27 +87,29 @@ function Slider(props: SliderProps) {
 const BOX = { width: 640, height: 280, left: 64, right: 12, top: 12, bottom: 40 };
 const INNER = { width: BOX.width - BOX.left - BOX.right, height: BOX.height - BOX.top - BOX.bottom };
 
-/** A round number that is not below this: the top of the scale. */
-function roof(value: number): number {
+/** Rounds up to a round number for the top of the axis. */
+function axisMaximum(value: number): number {
   const size = 10 ** Math.floor(Math.log10(Math.max(value, 0.1)));
   return [1, 1.5, 2, 3, 4, 6, 8, 10].map((n) => n * size).find((n) => n >= value) ?? value;
 }
 
 interface ChartProps {
   curve: DepositPoint[];
-  dragged: Dragged;
+  dragged: CurveParameter;
   value: number;
   deposit: number;
   set(value: number): void;
 }
 
-/** The deposit over what was dragged last. The chart can be dragged too; the sliders do the same by keyboard. */
+/**
+ * Plots the deposit against the last changed input. The chart is draggable; the sliders are its keyboard equivalent.
+ */
 function Chart(props: ChartProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { curve, dragged, value, deposit } = props;
   const { from, to, step } = RANGES[dragged];
-  const top = roof(Math.max(...curve.map((point) => point.deposit)) / UNIT);
+  const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT);
   const x = (at: number) => BOX.left + ((at - from) / (to - from)) * INNER.width;
   const y = (amount: number) => BOX.top + (1 - amount / top) * INNER.height;
   const scale = dragged === "cost" ? UNIT : PERCENT;
@@ -122,7 +127,7 @@ function Chart(props: ChartProps) {
   const label = t("promise.chart", {
     deposit: f.number(deposit),
     what: t(`promise.${dragged}`),
-    at: shown(dragged, value, f),
+    at: formatInput(dragged, value, f),
   });
   return (
     <svg
@@ -145,7 +150,7 @@ function Chart(props: ChartProps) {
       ))}
       {[from, (from + to) / 2, to].map((at, n) => (
         <text key={at} x={x(at)} y={BOX.height - 22} textAnchor={(["start", "middle", "end"] as const)[n]}>
-          {shown(dragged, at, f)}
+          {formatInput(dragged, at, f)}
         </text>
       ))}
       <text x={BOX.left + INNER.width / 2} y={BOX.height - 5} textAnchor="middle" className="sr-promise-axis">
@@ -158,15 +163,15 @@ function Chart(props: ChartProps) {
   );
 }
 
-/** What follows, in a word and in a sentence. */
-function Outcome(props: { page: PromisePage; worth: number }) {
+/** The result, as a headline and an explanation. */
+function Outcome(props: { page: DepositModelPage; worth: number }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { proposal } = props.page;
-  // The core says the first whole number above what is needed. Rounded up: with less the promise would be broken.
+  // The core returns the first integer above the required deposit. Round up, since less would not deter a breach.
   const needed = proposal.deposit - 1;
   const deposit = Math.ceil(needed / (UNIT / 100)) / 100;
-  const share = f.share(Math.ceil((needed * 1_000) / fine("worth", props.worth)) * 10);
+  const share = f.share(Math.ceil((needed * 1_000) / toCoreUnits("worth", props.worth)) * 10);
   const below = proposal.threshold > 0;
   return (
     <div className="sr-explain" role="status" data-testid="promise-outcome">
@@ -181,29 +186,29 @@ function Outcome(props: { page: PromisePage; worth: number }) {
   );
 }
 
-export function PromiseModel() {
+export function DepositCalculator() {
   const { t } = useTranslation();
   const f = useFormats();
-  const [numbers, setNumbers] = useState(FIRST);
-  const [dragged, setDragged] = useState<Dragged>("detection");
-  const page = usePromise(numbers, dragged);
-  // Until the new curve is here the old one stands over what it is about.
+  const [numbers, setNumbers] = useState(DEFAULT_INPUTS);
+  const [dragged, setDragged] = useState<CurveParameter>("detection");
+  const page = useDepositModel(numbers, dragged);
+  // Until the new curve arrives, draw the old one against its own input.
   const drawn = useRef(dragged);
   if (!page.isPlaceholderData) drawn.current = dragged;
-  const set = (name: Name, value: number) => {
+  const set = (name: InputName, value: number) => {
     setNumbers((before) => ({ ...before, [name]: Math.round(value * 10) / 10 }));
     if (name !== "worth") setDragged(name);
   };
   return (
     <div className="sr-promise" data-testid="promise">
       <p className="sr-soft sr-lead">{t("promise.lead")}</p>
-      {page.isError && <Problem error={page.error} />}
+      {page.isError && <ErrorBanner error={page.error} />}
       {page.data ? (
         <>
           <Outcome page={page.data} worth={numbers.worth} />
           <div className="sr-promise-both">
             <div className="sr-sliders">
-              {NAMES.map((name) => (
+              {INPUT_NAMES.map((name) => (
                 <Slider key={name} name={name} value={numbers[name]} set={(value) => set(name, value)} />
               ))}
             </div>
@@ -223,7 +228,7 @@ export function PromiseModel() {
           </Section>
         </>
       ) : (
-        !page.isError && <Shape lines={8} label={t("common.loading")} />
+        !page.isError && <LoadingSkeleton lines={8} label={t("common.loading")} />
       )}
     </div>
   );

@@ -1,52 +1,52 @@
-// What can be said about credit, as forms. Amounts, reports and heights are nobody's to type.
+// Form definitions for credit records. Amounts, reports and heights are derived, never typed.
 
 import { type ComponentType, lazy } from "react";
 import type { ContractView, JsonValue } from "../../api/generated";
-import { inDays, minuteHere, nowHere } from "../../shared/form/assemble";
-import type { Field, Form, Own, OwnProps, Start } from "../../shared/form/spec";
+import { dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
+import type { CustomField, CustomFieldProps, Field, Form, FormContext } from "../../shared/form/spec";
 
 const AT: Field = { path: "at", type: "when" };
-const UNTIL: Field = { path: "until", type: "time", latest: true };
+const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
 const NUMBER: Field = { path: "number", type: "text" };
 
-/** What can be called on a guarantee for a clause, on top of what is met. */
+/** The share that can be called on a guarantee for a clause, beyond the part already met. */
 export interface Callable {
   clause: number;
   met: number;
   share: number;
 }
 
-/** Fields that show more than a form that nobody has opened should hold. */
-const drawn = (name: "Answer" | "Offers" | "Claims" | "Sides"): ComponentType<OwnProps> =>
+/** Loads a field component lazily, so that unopened forms do not pull it in. */
+const lazyField = (name: "Answer" | "Offers" | "Claims" | "Sides"): ComponentType<CustomFieldProps> =>
   lazy(async () => ({ default: (await import("./Choices"))[name] }));
 
-const text = (Draw: ComponentType<OwnProps>): Own => ({
-  Draw,
-  make: (value) => (typeof value === "string" ? { value } : {}),
+const stringField = (Draw: ComponentType<CustomFieldProps>): CustomField => ({
+  Input: Draw,
+  parse: (value) => (typeof value === "string" ? { value } : {}),
   fill: (value) => value,
 });
-const OFFER = text(drawn("Offers"));
-const SIDE = text(drawn("Sides"));
-const ANSWER: Own = {
-  Draw: drawn("Answer"),
-  make: (value) => (value === undefined ? {} : { value: value === "yes" }),
+const OFFER = stringField(lazyField("Offers"));
+const SIDE = stringField(lazyField("Sides"));
+const ANSWER: CustomField = {
+  Input: lazyField("Answer"),
+  parse: (value) => (value === undefined ? {} : { value: value === "yes" }),
   fill: (value) => (value ? "yes" : "no"),
 };
-const CLAIM: Own = {
-  Draw: drawn("Claims"),
-  make: (value) => (value ? { value: (value as Callable).clause } : {}),
+const CLAIM: CustomField = {
+  Input: lazyField("Claims"),
+  parse: (value) => (value ? { value: (value as Callable).clause } : {}),
   fill: (value: JsonValue) => ({ clause: value }),
 };
 
-/** A number of our own that nobody has to think of: when it was. */
-const numbered = minuteHere;
+/** The default number of a record: the current time. */
+const defaultNumber = localMinuteDigits;
 
-const subject = (from: Start): string | undefined => from.detail?.row.subject;
-const contractOf = (from: Start): ContractView | null =>
+const subject = (from: FormContext): string | undefined => from.detail?.row.subject;
+const contractOf = (from: FormContext): ContractView | null =>
   from.detail?.view.type === "contract" ? from.detail.view : null;
 
-/** Whose page it was opened from. */
-function firmOf(from: Start): string | undefined {
+/** The party whose page the form was opened from. */
+function originParty(from: FormContext): string | undefined {
   const view = from.detail?.view;
   return (view && "party" in view && typeof view.party === "string" && view.party) || undefined;
 }
@@ -60,14 +60,14 @@ const inquired: Form = {
     UNTIL,
     NUMBER,
   ],
-  start: (from) => ({ number: numbered(), about: firmOf(from), purpose: "trade", until: inDays(7) }),
+  start: (from) => ({ number: defaultNumber(), about: originParty(from), purpose: "trade", until: dateInputInDays(7) }),
 };
 
 const answered: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
   fields: [{ path: "consent", type: "own", own: ANSWER }],
-  // As of the block in which it was asked: whoever asked knows it, and nobody can choose a better one.
+  // The report is as of the inquiry's block, which the requester knows, so a more favourable one cannot be chosen.
   fixed: (from, values) => ({
     inquiry: subject(from),
     as_of: values.consent === "yes" ? (from.detail?.timeline[0]?.height ?? undefined) : undefined,
@@ -85,7 +85,7 @@ const offered: Form = {
   kind: "credit.guarantee-offered",
   home: ["credit", "guarantees"],
   fields: [{ path: "debtor", type: "own", own: SIDE }, { path: "cap", type: "share" }, UNTIL, NUMBER],
-  start: (from) => ({ number: numbered(), debtor: contractOf(from)?.seller, until: inDays(180) }),
+  start: (from) => ({ number: defaultNumber(), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
   fixed: (from, values) => {
     const contract = contractOf(from);
     const creditor = values.debtor === contract?.seller ? contract?.buyer : contract?.seller;
@@ -93,7 +93,7 @@ const offered: Form = {
   },
 };
 
-const guarantee = (from: Start) => ({ guarantee: subject(from) });
+const guarantee = (from: FormContext) => ({ guarantee: subject(from) });
 
 const accepted: Form = {
   kind: "credit.guarantee-accepted",
@@ -122,28 +122,28 @@ const released: Form = {
   fixed: guarantee,
 };
 
-const asked: Form = {
+const financeRequested: Form = {
   kind: "credit.finance-asked",
   home: ["credit", "finance"],
   fields: [{ path: "invoice", type: "subject", from: ["invoices"] }, NUMBER, { path: "lenders", type: "parties" }],
   start: (from) => ({
-    number: numbered(),
+    number: defaultNumber(),
     invoice: from.detail?.view.type === "invoice" ? subject(from) : undefined,
   }),
 };
 
-const finance = (from: Start) => ({ finance: subject(from) });
+const finance = (from: FormContext) => ({ finance: subject(from) });
 
-const lent: Form = {
+const financeOffered: Form = {
   kind: "credit.finance-offered",
   home: ["credit", "finance"],
   fields: [{ path: "advance", type: "share" }, { path: "fee", type: "share" }, UNTIL],
-  start: () => ({ until: inDays(7) }),
+  start: () => ({ until: dateInputInDays(7) }),
   fixed: finance,
-  Extra: lazy(async () => ({ default: (await import("./Choices")).Invoiced })),
+  Extra: lazy(async () => ({ default: (await import("./Choices")).InvoiceAmount })),
 };
 
-const taken: Form = {
+const financeAccepted: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
   fields: [{ path: "offer", type: "own", own: OFFER }],
@@ -154,12 +154,12 @@ const taken: Form = {
   },
 };
 
-/** The lender has paid, or the seller has the money; the lender has it back. */
-const moved = (kind: string): Form => ({
+/** Builds the form that records a payout or a repayment of the loan. */
+const paymentForm = (kind: string): Form => ({
   kind,
   home: ["credit", "finance"],
   fields: [AT],
-  start: () => ({ at: nowHere() }),
+  start: () => ({ at: nowInput() }),
   fixed: finance,
 });
 
@@ -173,10 +173,10 @@ export const forms: Form[] = [
   accepted,
   called,
   released,
-  asked,
-  lent,
-  taken,
-  moved("credit.finance-drawn"),
-  moved("credit.finance-repaid"),
+  financeRequested,
+  financeOffered,
+  financeAccepted,
+  paymentForm("credit.finance-drawn"),
+  paymentForm("credit.finance-repaid"),
   ended,
 ];

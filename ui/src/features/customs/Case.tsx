@@ -1,16 +1,16 @@
-// Parts of a case: what was declared, how it was amended, which certificates held, where the goods come from, what is still asked for.
+// Sections of a customs case: declared lines, amendments, status, certificates and the origin of the goods.
 
 import { useTranslation } from "react-i18next";
 import type { CaseCertificate, CaseFile, FilingVersionView, FilingView, Prices } from "../../api/generated";
 import { Facts, Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { recordPage } from "../../shared/route";
-import { type Names, SubjectLink } from "../../shared/Said";
-import { printed, TariffCode } from "../../shared/Tariff";
-import { cited, useCellName, useHours } from "./names";
+import { recordUrl } from "../../shared/route";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
+import { formatTariffCode, TariffCode } from "../../shared/Tariff";
+import { translateCitation, useCellName, useHours } from "./names";
 
-/** The goods as they are declared now. */
-export function Lines(props: { view: FilingView; values: Prices | undefined; names: Names }) {
+/** The goods as currently declared. */
+export function DeclaredLines(props: { view: FilingView; values: Prices | undefined; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { values, names } = props;
@@ -52,25 +52,25 @@ export function Lines(props: { view: FilingView; values: Prices | undefined; nam
   );
 }
 
-function Version(props: { of: FilingVersionView; names: Names }) {
+function Version(props: { version: FilingVersionView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const name = useCellName();
-  const { of, names } = props;
+  const { version, names } = props;
   const text = (path: string, value: string | null) => {
     if (value === null) return t("common.none");
     if (value.startsWith("product:")) return <SubjectLink id={value} names={names} />;
-    if (path.endsWith("tariff")) return printed(value);
+    if (path.endsWith("tariff")) return formatTariffCode(value);
     return path.endsWith("_grams") ? f.mass(Number(value)) : value;
   };
   return (
     <li data-testid="version">
-      <a className="sr-link" href={recordPage(of.record)}>
-        {f.stamp(of.at)}
+      <a className="sr-link" href={recordUrl(version.record)}>
+        {f.stamp(version.at)}
       </a>{" "}
-      {of.reason}
+      {version.reason}
       <ul className="sr-plain sr-changes">
-        {of.changes.map((change) => (
+        {version.changes.map((change) => (
           <li key={change.path}>
             {name(`declaration.${change.path}`)} <del>{text(change.path, change.before)}</del>{" "}
             <ins>{text(change.path, change.after)}</ins>
@@ -81,7 +81,7 @@ function Version(props: { of: FilingVersionView; names: Names }) {
   );
 }
 
-export function Versions(props: { view: FilingView; names: Names }) {
+export function Versions(props: { view: FilingView; names: SubjectNames }) {
   const { t } = useTranslation();
   const later = props.view.versions.slice(1).reverse();
   if (!later.length) return null;
@@ -89,33 +89,33 @@ export function Versions(props: { view: FilingView; names: Names }) {
     <Section title={t("customs.versions")} id="versions">
       <ul className="sr-plain">
         {later.map((version) => (
-          <Version key={version.record} of={version} names={props.names} />
+          <Version key={version.record} version={version} names={props.names} />
         ))}
       </ul>
     </Section>
   );
 }
 
-/** What the authority waits for, and the decision that stands. */
-export function Standing(props: { view: FilingView }) {
+/** The authority's open requests and the decision in force. */
+export function CaseStatus(props: { view: FilingView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view } = props;
   const last = view.decisions.at(-1);
-  // A decision may be appealed after another has taken its place.
+  // A decision may be appealed after it was superseded.
   const appealed = view.decisions.findLast((one) => one.appeal);
-  const asked = view.requests.filter((request) => request.open);
+  const openRequests = view.requests.filter((request) => request.open);
   const hours = useHours();
   return (
     <Facts
-      of={[
-        ...asked.map((one): [string, React.ReactNode] => [
+      items={[
+        ...openRequests.map((one): [string, React.ReactNode] => [
           t("customs.asked"),
           `${f.local(one.what)} · ${t("turn.until", { time: f.zoned(one.until) })}`,
         ]),
         [t("customs.decided"), last && `${t(`values.decision.${last.decision}`)} · ${f.when(last.at)}`],
         [t("fields.reason"), last && f.local(last.reason)],
-        [t("fields.basis"), last && cited(last.basis, f.language)],
+        [t("fields.basis"), last && translateCitation(last.basis, f.language)],
         [t("customs.fault"), last?.at_fault && t("common.yes")],
         [
           t("customs.appeal"),
@@ -130,19 +130,19 @@ export function Standing(props: { view: FilingView }) {
   );
 }
 
-function Then(props: { of: CaseCertificate["declared"] }) {
+function ValidityWhenDeclared(props: { validity: CaseCertificate["declared"] }) {
   const { t } = useTranslation();
-  const text = t("customs.then", { state: t(`customs.validity.${props.of}`) });
-  return props.of === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
+  const text = t("customs.then", { state: t(`customs.validity.${props.validity}`) });
+  return props.validity === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
 }
 
 export function Certificates(props: { file: CaseFile }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { certificates, names, papers } = props.file;
+  const { certificates, names, papers: documents } = props.file;
   if (!certificates.length) return null;
-  // The file has all certificates of the goods; only one that is named can contradict the declaration.
-  const named = papers.declaration?.lines.flatMap((line) => line.certificates) ?? [];
+  // The file lists all certificates of the goods; only a declared one can contradict the declaration.
+  const named = documents.declaration?.lines.flatMap((line) => line.certificates) ?? [];
   return (
     <Section title={t("tables.certificates")} id="case-certificates">
       <ul className="sr-plain">
@@ -154,7 +154,7 @@ export function Certificates(props: { file: CaseFile }) {
               <SubjectLink id={one.issuer} names={names} />
             </span>
             {!named.includes(one.subject) && <span>{t("customs.not-named")}</span>}
-            <Then of={one.declared} />
+            <ValidityWhenDeclared validity={one.declared} />
             {one.today !== one.declared && (
               <strong>{t("customs.now", { state: t(`customs.validity.${one.today}`) })}</strong>
             )}
@@ -165,7 +165,7 @@ export function Certificates(props: { file: CaseFile }) {
   );
 }
 
-/** Each step back to the raw material, with the record that says so. */
+/** Each production step back to the raw material, linked to its record. */
 export function Origins(props: { file: CaseFile }) {
   const { t } = useTranslation();
   const f = useFormats();
@@ -179,7 +179,7 @@ export function Origins(props: { file: CaseFile }) {
             <SubjectLink id={one.lot} names={names} />
             <span>{f.place(one.place)}</span>
             {one.origin && <span>{f.country(one.origin)}</span>}
-            <a className="sr-link" href={recordPage(one.record)}>
+            <a className="sr-link" href={recordUrl(one.record)}>
               {f.day(one.at.time)}
             </a>
           </li>

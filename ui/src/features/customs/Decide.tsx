@@ -1,26 +1,28 @@
-// What an officer can decide now, each on a law that allows it. The form comes with all that is known.
+// The officer's decision buttons, each with a menu of legal bases that opens the prefilled form.
 
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { CustomsCase, Decision, DecisionBasis, JsonValue } from "../../api/generated";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { cited } from "./names";
+import { translateCitation } from "./names";
 
 const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
-/** Checks whose sentences tell nothing that is sealed: a reason stands in clear. */
-const CLEAR = ["certificate", "description", "identifiers", "mass", "origin", "packages", "quantity", "tariff"];
+/** Checks whose messages reveal nothing confidential, since a decision's reason is public. */
+const PUBLIC_CHECKS = ["certificate", "description", "identifiers", "mass", "origin", "packages", "quantity", "tariff"];
 
-export function Decide(props: { of: CustomsCase; filing: string }) {
+export function DecisionButtons(props: { customsCase: CustomsCase; filing: string }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { findings, file } = props.of;
-  const grave = findings.find((finding) => finding.level === "contradiction" && CLEAR.includes(finding.check));
+  const { findings, file } = props.customsCase;
+  const contradiction = findings.find(
+    (finding) => finding.level === "contradiction" && PUBLIC_CHECKS.includes(finding.check),
+  );
   const decide = (decision: Decision, basis: DecisionBasis) => {
-    const reason = decision === "release" ? basis.about : (grave?.reason ?? basis.about);
-    const said = { decision, basis: basis.source, reason: reason as JsonValue };
-    openPrepared("customs.decided", said, { about: props.filing });
+    const reason = decision === "release" ? basis.about : (contradiction?.reason ?? basis.about);
+    const prefill = { decision, basis: basis.source, reason: reason as JsonValue };
+    openPrefilled("customs.decided", prefill, { about: props.filing });
   };
   return (
     <div className="sr-actions sr-decide" data-testid="decide">
@@ -31,7 +33,7 @@ export function Decide(props: { of: CustomsCase; filing: string }) {
             <Menu.Target>
               <Button
                 size="sm"
-                variant={decision === "release" && !grave ? "filled" : "default"}
+                variant={decision === "release" && !contradiction ? "filled" : "default"}
                 rightSection={<IconChevronDown size={14} />}
                 disabled={!bases.length}
                 data-testid={`decide-${decision}`}
@@ -44,7 +46,7 @@ export function Decide(props: { of: CustomsCase; filing: string }) {
               {bases.map((basis) => (
                 <Menu.Item key={basis.id} onClick={() => decide(decision, basis)} data-testid={`basis-${basis.id}`}>
                   {f.local(basis.about)}
-                  <small className="sr-soft sr-block">{cited(basis.source, f.language)}</small>
+                  <small className="sr-soft sr-block">{translateCitation(basis.source, f.language)}</small>
                 </Menu.Item>
               ))}
             </Menu.Dropdown>

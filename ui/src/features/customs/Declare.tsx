@@ -1,41 +1,42 @@
-// From a shipment to its declaration: which way over the border fits, and why. What the ledger knows is filled in.
+// Starts a declaration from a shipment: explains which customs regimes apply, then opens the form prefilled from the
+// ledger.
 
 import { Button, Checkbox, Select } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Call, ExportBuyer, FilingDraft, Regime } from "../../api/generated";
-import { useAsk, useCall } from "../../api/hooks";
-import { Section, Shape } from "../../components/Blocks";
-import { openPrepared } from "../../shared/form/open";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { LoadingSkeleton, Section } from "../../components/Blocks";
+import { openPrefilled } from "../../shared/form/open";
 import { SubjectField } from "../../shared/form/pickers";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import type { Body } from "../../shared/payload";
-import { go } from "../../shared/route";
-import { cited, useCellName } from "./names";
+import { navigate } from "../../shared/route";
+import { translateCitation, useCellName } from "./names";
 
-type Ask = Extract<Call, { call: "filing-draft" }>;
-const EU: Regime[] = ["eu-h7", "eu-h1"];
+type FilingDraftCall = Extract<Call, { call: "filing-draft" }>;
+const EU_REGIMES: Regime[] = ["eu-h7", "eu-h1"];
 const BUYERS: ExportBuyer[] = ["business", "consumer", "warehouse"];
 
-interface WayProps {
+interface RegimeOptionProps {
   title: string;
-  why: string;
+  description: string;
   under?: string;
-  /** Nothing: it is declared elsewhere. */
+  /** Undefined if this regime is declared outside the app. */
   regime: Regime | undefined;
-  best: boolean;
+  recommended: boolean;
   choose(regime: Regime): void;
 }
 
-function Way(props: WayProps) {
+function RegimeOption(props: RegimeOptionProps) {
   const { t } = useTranslation();
-  const { regime, best } = props;
+  const { regime, recommended: best } = props;
   return (
     <li className="sr-way" data-testid={`way-${regime ?? "elsewhere"}`}>
       <div>
         <strong>{props.title}</strong>
-        <p className="sr-tight">{props.why}</p>
+        <p className="sr-tight">{props.description}</p>
         {props.under && <small className="sr-soft">{props.under}</small>}
       </div>
       {regime ? (
@@ -54,23 +55,23 @@ function Way(props: WayProps) {
   );
 }
 
-interface WaysProps {
+interface RegimeListProps {
   draft: FilingDraft;
   choose(regime: Regime): void;
 }
 
-function IntoEurope({ draft, choose }: WaysProps) {
+function EuImportRegimes({ draft, choose }: RegimeListProps) {
   const { t } = useTranslation();
   return (
     <Section title={t("customs.into-eu")} id="into-eu">
       <ul className="sr-plain">
-        {EU.map((regime) => (
-          <Way
+        {EU_REGIMES.map((regime) => (
+          <RegimeOption
             key={regime}
             title={t(`values.regime.${regime}`)}
-            why={t(`customs.why.${regime}`)}
+            description={t(`customs.why.${regime}`)}
             regime={regime}
-            best={regime === draft.regime}
+            recommended={regime === draft.regime}
             choose={choose}
           />
         ))}
@@ -79,8 +80,8 @@ function IntoEurope({ draft, choose }: WaysProps) {
   );
 }
 
-/** The way out of China follows from who bought the goods, and where. */
-function OutOfChina({ draft, choose }: WaysProps) {
+/** The Chinese export mode depends on the type of buyer and on whether the sale was online. */
+function ChinaExportRegimes({ draft, choose }: RegimeListProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const [buyer, setBuyer] = useState<ExportBuyer>("business");
@@ -107,19 +108,19 @@ function OutOfChina({ draft, choose }: WaysProps) {
       {!fit.length && <p className="sr-soft">{t("customs.no-way")}</p>}
       <ul className="sr-plain">
         {fit.map(({ mode, list }, n) => (
-          <Way
+          <RegimeOption
             key={mode.id}
             title={`${f.local(mode.name)} (${mode.code})`}
-            why={f.local(mode.about)}
+            description={f.local(mode.about)}
             under={[
-              cited(mode.source, f.language),
+              translateCitation(mode.source, f.language),
               list === true && t("customs.list-does"),
               list === false && t("customs.list-not"),
             ]
               .filter(Boolean)
               .join(" · ")}
             regime={mode.regime}
-            best={n === 0 && draft.regime.startsWith("cn")}
+            recommended={n === 0 && draft.regime.startsWith("cn")}
             choose={choose}
           />
         ))}
@@ -128,8 +129,8 @@ function OutOfChina({ draft, choose }: WaysProps) {
   );
 }
 
-/** What is filled in already, and what nobody has said yet. */
-function Drawn({ draft }: { draft: FilingDraft }) {
+/** Summarises the prefilled and the still missing fields. */
+function PrefillSummary({ draft }: { draft: FilingDraft }) {
   const { t } = useTranslation();
   const f = useFormats();
   const name = useCellName();
@@ -144,28 +145,28 @@ function Drawn({ draft }: { draft: FilingDraft }) {
   );
 }
 
-function Ways(props: { shipment: string }) {
+function RegimeChooser(props: { shipment: string }) {
   const { t } = useTranslation();
   const { shipment } = props;
   const first = useCall({ call: "filing-draft", shipment, regime: null });
-  const open = ({ body, private: own }: FilingDraft) =>
-    openPrepared("customs.filed", body as Body, { about: shipment, confided: own as Body });
-  const ask = useAsk<Ask>(open);
-  if (first.isError) return <Problem error={first.error} again={() => first.refetch()} />;
-  if (!first.data) return <Shape label={t("common.loading")} />;
+  const open = ({ body, private: privateFields }: FilingDraft) =>
+    openPrefilled("customs.filed", body as Body, { about: shipment, confided: privateFields as Body });
+  const draftMutation = useCallMutation<FilingDraftCall>(open);
+  if (first.isError) return <ErrorBanner error={first.error} onRetry={() => first.refetch()} />;
+  if (!first.data) return <LoadingSkeleton label={t("common.loading")} />;
   const draft = first.data;
   const choose = (regime: Regime) => {
     if (regime === draft.regime) open(draft);
-    else ask.mutate({ call: "filing-draft", shipment, regime });
+    else draftMutation.mutate({ call: "filing-draft", shipment, regime });
   };
   const sides: ReactNode[] = [
-    <IntoEurope key="eu" draft={draft} choose={choose} />,
-    <OutOfChina key="cn" draft={draft} choose={choose} />,
+    <EuImportRegimes key="eu" draft={draft} choose={choose} />,
+    <ChinaExportRegimes key="cn" draft={draft} choose={choose} />,
   ];
   return (
     <>
-      <Drawn draft={draft} />
-      {ask.isError && <Problem error={ask.error} />}
+      <PrefillSummary draft={draft} />
+      {draftMutation.isError && <ErrorBanner error={draftMutation.error} />}
       {draft.regime.startsWith("cn") ? sides.reverse() : sides}
     </>
   );
@@ -184,9 +185,9 @@ export function Declare(props: { shipment: string | null }) {
         from={["shipments"]}
         known={[]}
         value={shipment}
-        set={(next) => go(["customs", "declare"], { shipment: next as string | undefined })}
+        set={(next) => navigate(["customs", "declare"], { shipment: next as string | undefined })}
       />
-      {shipment && <Ways key={shipment} shipment={shipment} />}
+      {shipment && <RegimeChooser key={shipment} shipment={shipment} />}
     </div>
   );
 }

@@ -1,27 +1,28 @@
-// Files that a declarant hands on to customs: data elements for the EU, messages for China's customs client. Nothing of ours sends them.
+// Exports the files that a declarant submits to customs: EU data elements, or CEB messages for China's customs client.
+// The app does not send them.
 
 import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Call, CebExport, CebParticulars, FilingView, UserError } from "../../api/generated";
-import { useAsk, useCall } from "../../api/hooks";
-import { Section, Shape } from "../../components/Blocks";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { LoadingSkeleton, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ExportResult } from "../../shared/ExportDialog";
 import { assemble } from "../../shared/form/assemble";
 import { Fields, problemAt } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
 import type { Field } from "../../shared/form/spec";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import type { Body } from "../../shared/payload";
 import { useSession } from "../../shared/session";
 import { useExport } from "../../shared/useExport";
 import { useCellName } from "./names";
-import { Units, unitsMade, unitsTyped } from "./Units";
+import { formatUnitFactors, parseUnitFactors, StatutoryUnitFields } from "./Units";
 
-const firm = (path: string): Field => ({
+const companyField = (path: string): Field => ({
   path,
   type: "group",
   folds: true,
@@ -30,42 +31,48 @@ const firm = (path: string): Field => ({
     { path: "number", type: "text", optional: true },
   ],
 });
-const text = (path: string): Field => ({ path, type: "text", optional: true });
+const textField = (path: string): Field => ({ path, type: "text", optional: true });
 const FIELDS: Field[] = [
-  text("exchange"),
-  text("office"),
-  text("border"),
-  text("port"),
-  text("leaves"),
+  textField("exchange"),
+  textField("office"),
+  textField("border"),
+  textField("port"),
+  textField("leaves"),
   { path: "transport", type: "select", options: ["rail", "truck", "vessel", "barge", "air"], words: "values.mode" },
   { path: "simplified", type: "yes-no", options: ["list", "full"], wide: true },
-  ...["sender", "platform", "carrier", "agent", "producer"].map(firm),
+  ...["sender", "platform", "carrier", "agent", "producer"].map(companyField),
 ];
 
-/** What is left empty is said as empty: customs' own rules tell what may be. */
-function typed(body: Body, models: string[], at: string): CebParticulars {
+/** Blank fields are sent as empty strings; the customs rules decide which may be empty. */
+function toParticulars(body: Body, models: string[], at: string): CebParticulars {
   const texts = Object.fromEntries(["exchange", "office", "border", "port", "leaves"].map((name) => [name, ""]));
   return { ...texts, ...body, models: models.map((model) => model.trim()), at } as unknown as CebParticulars;
 }
 
-function placed(problem: UserError): UserError {
+function toFormProblem(problem: UserError): UserError {
   return { ...problem, field: problem.field?.replace(/^particulars\./, "") ?? null };
 }
 
-/** What customs miss at first is asked for, and so stands open with its asterisk: nobody has made a mistake yet. */
-function wanted(fields: Field[], missed: UserError[], prefix = ""): Field[] {
+/** Marks the initially missing fields as required, rather than showing errors before the user has typed anything. */
+function markRequired(fields: Field[], missed: UserError[], prefix = ""): Field[] {
   return fields.map((field) => {
     const path = `${prefix}${field.path}`;
-    if (field.of) return { ...field, of: wanted(field.of, missed, `${path}.`) };
+    if (field.of) return { ...field, of: markRequired(field.of, missed, `${path}.`) };
     return problemAt(missed, path, true) ? { ...field, optional: false } : field;
   });
 }
 
-/** One field for each line of the declaration, called by its goods. */
-function Models(props: { view: FilingView; of: string[]; problems: UserError[]; set(models: string[]): void }) {
+/** One model field per declaration line, labelled with its goods. */
+function ModelFields(props: {
+  view: FilingView;
+  models: string[];
+  problems: UserError[];
+  set(models: string[]): void;
+}) {
   const { t } = useTranslation();
   const { lines } = props.view.declaration;
-  const put = (at: number, model: string) => props.set(lines.map((_, n) => (n === at ? model : (props.of[n] ?? ""))));
+  const put = (at: number, model: string) =>
+    props.set(lines.map((_, n) => (n === at ? model : (props.models[n] ?? ""))));
   return (
     <fieldset className="sr-list-field sr-above">
       <legend>{t("fields.ceb.models")}</legend>
@@ -78,8 +85,8 @@ function Models(props: { view: FilingView; of: string[]; problems: UserError[]; 
               className="sr-field sr-wide"
               label={`${t("customs.line", { number: n + 1 })} · ${line.description}`}
               placeholder={t("fields.ceb.model")}
-              value={props.of[n] ?? ""}
-              error={problem && wordError(t, problem)}
+              value={props.models[n] ?? ""}
+              error={problem && errorMessage(t, problem)}
               onChange={(e) => put(n, e.currentTarget.value)}
             />
           );
@@ -89,60 +96,68 @@ function Models(props: { view: FilingView; of: string[]; problems: UserError[]; 
   );
 }
 
-function Particulars(props: { view: FilingView; first: CebExport }) {
+function ParticularsForm(props: { view: FilingView; initial: CebExport }) {
   const { t } = useTranslation();
   const { party } = useSession();
   const name = useCellName();
-  const { particulars } = props.first;
+  const { particulars } = props.initial;
   const [values, setValues] = useState(() => fill(FIELDS, particulars as unknown as Body));
   const [models, setModels] = useState(particulars.models);
-  const [units, setUnits] = useState(() => unitsTyped(particulars.units ?? []));
-  const [unread, setUnread] = useState<UserError[]>([]);
-  const ask = useAsk<Extract<Call, { call: "ceb-export" }>>((made) => {
-    for (const file of made.files) saveFile(file.name, file.content);
+  const [units, setUnits] = useState(() => formatUnitFactors(particulars.units ?? []));
+  const [parseProblems, setParseProblems] = useState<UserError[]>([]);
+  const exportMutation = useCallMutation<Extract<Call, { call: "ceb-export" }>>((result) => {
+    for (const file of result.files) saveFile(file.name, file.content);
   });
-  const problems = [...unread, ...(ask.data?.problems.map(placed) ?? [])];
-  const here = ({ field }: UserError) =>
+  const problems = [...parseProblems, ...(exportMutation.data?.problems.map(toFormProblem) ?? [])];
+  const hasField = ({ field }: UserError) =>
     /^(models|units)\./.test(field ?? "") || FIELDS.some(({ path }) => field?.split(".")[0] === path);
   const run = () => {
-    const made = unitsMade(units);
-    setUnread(made.problems);
-    if (made.problems.length) return ask.reset();
-    const given = { ...typed(assemble(FIELDS, values).body, models, particulars.at), units: made.units };
-    ask.mutate({ call: "ceb-export", filing: props.view.subject, particulars: given });
+    const result = parseUnitFactors(units);
+    setParseProblems(result.problems);
+    if (result.problems.length) return exportMutation.reset();
+    const entered = { ...toParticulars(assemble(FIELDS, values).body, models, particulars.at), units: result.units };
+    exportMutation.mutate({ call: "ceb-export", filing: props.view.subject, particulars: entered });
   };
   return (
     <div data-testid="ceb">
       <p className="sr-soft sr-tight">{t("customs.ceb-why")}</p>
       <Fields
         kind="ceb"
-        fields={wanted(FIELDS, props.first.problems.map(placed))}
+        fields={markRequired(FIELDS, props.initial.problems.map(toFormProblem))}
         values={values}
         problems={problems}
         detail={null}
         me={party ?? ""}
         set={setValues}
       />
-      <Models view={props.view} of={models} problems={problems} set={setModels} />
-      <Units view={props.view} of={units} made={ask.data ?? props.first} problems={problems} set={setUnits} />
+      <ModelFields view={props.view} models={models} problems={problems} set={setModels} />
+      <StatutoryUnitFields
+        view={props.view}
+        productUnits={units}
+        reply={exportMutation.data ?? props.initial}
+        problems={problems}
+        set={setUnits}
+      />
       <ul className="sr-plain sr-above">
         {problems
-          .filter((problem) => !here(problem))
+          .filter((problem) => !hasField(problem))
           .map((problem) => (
             <li key={problem.code + problem.field} className="sr-field-error">
               {problem.field && <strong>{name(problem.field)} </strong>}
-              {wordError(t, problem)}
+              {errorMessage(t, problem)}
             </li>
           ))}
       </ul>
-      {ask.isError && <Problem error={ask.error} />}
+      {exportMutation.isError && <ErrorBanner error={exportMutation.error} />}
       <div className="sr-form-foot">
-        <Button onClick={run} loading={ask.isPending} data-testid="ceb-make">
+        <Button onClick={run} loading={exportMutation.isPending} data-testid="ceb-make">
           {t("customs.ceb-make")}
         </Button>
-        {ask.data && (
+        {exportMutation.data && (
           <span role="status" className="sr-soft" data-testid="ceb-made">
-            {ask.data.files.length ? t("customs.ceb-made", { count: ask.data.files.length }) : t("customs.ceb-unsaved")}
+            {exportMutation.data.files.length
+              ? t("customs.ceb-made", { count: exportMutation.data.files.length })
+              : t("customs.ceb-unsaved")}
           </span>
         )}
       </div>
@@ -150,15 +165,15 @@ function Particulars(props: { view: FilingView; first: CebExport }) {
   );
 }
 
-function Messages(props: { view: FilingView }) {
+function CebMessages(props: { view: FilingView }) {
   const { t } = useTranslation();
   const first = useCall({ call: "ceb-export", filing: props.view.subject, particulars: null });
-  if (first.isError) return <Problem error={first.error} />;
-  if (!first.data) return <Shape label={t("common.loading")} />;
-  return <Particulars view={props.view} first={first.data} />;
+  if (first.isError) return <ErrorBanner error={first.error} />;
+  if (!first.data) return <LoadingSkeleton label={t("common.loading")} />;
+  return <ParticularsForm view={props.view} initial={first.data} />;
 }
 
-export function Files(props: { view: FilingView }) {
+export function CustomsFiles(props: { view: FilingView }) {
   const { t } = useTranslation();
   const [open, setOpen] = useState(false);
   const { subject, declaration } = props.view;
@@ -180,8 +195,8 @@ export function Files(props: { view: FilingView }) {
           {t(china ? "customs.ceb" : "customs.data")}
         </Button>
       )}
-      <ExportResult of={file} />
-      {open && <Messages view={props.view} />}
+      <ExportResult exporter={file} />
+      {open && <CebMessages view={props.view} />}
     </Section>
   );
 }

@@ -1,59 +1,60 @@
-// What the checks found: a sentence, how grave it is, and the way to the paper that says otherwise. Words and signs, never colour alone.
+// Shows customs risk findings: the message, the severity and a link to the contradicting document. Severity is shown by
+// label and icon, never by colour alone.
 
 import { type Icon, IconAlertTriangle, IconEye, IconPencilExclamation } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { CaseFinding, CustomsCase, FindingLevel, Papers } from "../../api/generated";
 import { Chip, type Tone } from "../../components/Chip";
 import { useFormats } from "../../shared/format";
-import { recordPage, subjectPage } from "../../shared/route";
-import { paperOf, recordAt } from "./cells";
+import { recordUrl, subjectUrl } from "../../shared/route";
+import { documentKindOf, recordAt } from "./cells";
 import { useCellName } from "./names";
 
-const LOOKS: Record<FindingLevel, [Tone, Icon]> = {
+const LEVEL_STYLES: Record<FindingLevel, [Tone, Icon]> = {
   contradiction: ["refused", IconAlertTriangle],
   missing: ["late", IconPencilExclamation],
   look: ["signed", IconEye],
 };
-export const LEVELS = Object.keys(LOOKS) as FindingLevel[];
+export const LEVELS = Object.keys(LEVEL_STYLES) as FindingLevel[];
 
 export function LevelChip(props: { level: FindingLevel; count?: number }) {
   const { t } = useTranslation();
-  const [tone, icon] = LOOKS[props.level];
-  const word = t(`customs.levels.${props.level}`);
+  const [tone, icon] = LEVEL_STYLES[props.level];
+  const label = t(`customs.levels.${props.level}`);
   return (
     <Chip tone={tone} icon={icon} id={`level-${props.level}`}>
-      {props.count === undefined ? word : `${props.count} × ${word}`}
+      {props.count === undefined ? label : `${props.count} × ${label}`}
     </Chip>
   );
 }
 
-/** The sentence, and the record of the paper that it does not agree with. */
-export function FindingText(props: { of: CaseFinding; papers: Papers | undefined }) {
+/** A finding's message, with a link to the record of the contradicting document. */
+export function FindingText(props: { finding: CaseFinding; documents: Papers | undefined }) {
   const { t } = useTranslation();
   const f = useFormats();
   const name = useCellName();
-  const { of, papers } = props;
-  const record = papers && of.against && recordAt(papers, of.against);
+  const { finding, documents } = props;
+  const record = documents && finding.against && recordAt(documents, finding.against);
   return (
     <>
-      {of.check === "form" && <strong>{t("customs.for-export", { field: name(of.field) })} </strong>}
-      {f.local(of.reason)} {of.field.startsWith("particulars.") && t("customs.at-export")}
+      {finding.check === "form" && <strong>{t("customs.for-export", { field: name(finding.field) })} </strong>}
+      {f.local(finding.reason)} {finding.field.startsWith("particulars.") && t("customs.at-export")}
       {record && (
-        <a className="sr-link" href={recordPage(record)}>
-          {t("customs.see", { paper: t(`customs.papers.${paperOf(of.against ?? "")}`) })}
+        <a className="sr-link" href={recordUrl(record)}>
+          {t("customs.see", { paper: t(`customs.papers.${documentKindOf(finding.against ?? "")}`) })}
         </a>
       )}
     </>
   );
 }
 
-/** Beside a field of the form. */
-export function FieldFinding(props: { of: CaseFinding; papers: Papers | undefined }) {
+/** A finding shown next to a form field. */
+export function FieldFinding(props: { finding: CaseFinding; documents: Papers | undefined }) {
   const { t } = useTranslation();
-  const [tone, Mark] = LOOKS[props.of.level];
+  const [tone, LevelIcon] = LEVEL_STYLES[props.finding.level];
   return (
-    <p className={`sr-finding sr-tone-${tone}`} data-testid={`finding-${props.of.field}`}>
-      <Mark size={14} role="img" aria-label={t(`customs.levels.${props.of.level}`)} />
+    <p className={`sr-finding sr-tone-${tone}`} data-testid={`finding-${props.finding.field}`}>
+      <LevelIcon size={14} role="img" aria-label={t(`customs.levels.${props.finding.level}`)} />
       <span>
         <FindingText {...props} />
       </span>
@@ -61,57 +62,57 @@ export function FieldFinding(props: { of: CaseFinding; papers: Papers | undefine
   );
 }
 
-function Weight(props: { points: number; of: number }) {
+function Weight(props: { points: number; total: number }) {
   const { t } = useTranslation();
-  const { points, of } = props;
+  const { points, total } = props;
   return (
     <span className="sr-weight" title={t("customs.points", { count: points })}>
       <strong className="sr-num">{points}</strong>
       <span aria-hidden="true">
-        <i style={{ width: `${of ? (100 * points) / of : 0}%` }} />
+        <i style={{ width: `${total ? (100 * points) / total : 0}%` }} />
       </span>
     </span>
   );
 }
 
-/** Names what was compared and agrees, and nothing else. */
-export function Agreed({ of }: { of: CustomsCase }) {
+/** Lists only the aspects that were compared and agree. */
+export function AgreedAspects({ customsCase }: { customsCase: CustomsCase }) {
   const { t } = useTranslation();
   const f = useFormats();
-  if (!of.agreed.length) return null;
+  if (!customsCase.agreed.length) return null;
   return (
     <p className="sr-soft sr-tight" data-testid="agreed">
-      {t("customs.agreed", { what: f.list(of.agreed.map((aspect) => t(`customs.aspects.${aspect}`))) })}
+      {t("customs.agreed", { what: f.list(customsCase.agreed.map((aspect) => t(`customs.aspects.${aspect}`))) })}
     </p>
   );
 }
 
-/** All that speaks against a consignment. The weights add up to its points. */
-export function Reasons(props: { of: CustomsCase }) {
+/** All risk findings of a consignment. Their weights add up to its points. */
+export function RiskFindings(props: { customsCase: CustomsCase }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { findings, holds, points, file } = props.of;
+  const { findings, holds, points, file } = props.customsCase;
   if (!findings.length && !holds.length) return <p className="sr-soft">{t("customs.nothing-found")}</p>;
   return (
     <ul className="sr-plain sr-reasons" data-testid="reasons">
       {findings.map((one, n) => (
         <li key={n}>
-          <Weight points={one.points} of={points} />
+          <Weight points={one.points} total={points} />
           <LevelChip level={one.level} />
           <span>
-            <FindingText of={one} papers={file?.papers} />
+            <FindingText finding={one} documents={file?.papers} />
           </span>
         </li>
       ))}
       {holds.map((one) => (
         <li key={one.record} data-testid="held-before">
-          <Weight points={one.points} of={points} />
+          <Weight points={one.points} total={points} />
           <Chip tone={one.points ? "late" : "draft"} icon={IconEye}>
             {t("customs.held-before")}
           </Chip>
           <span>
             {[t(`values.decision.${one.decision}`), f.day(one.at.time), f.local(one.reason)].join(" · ")}{" "}
-            <a className="sr-link" href={subjectPage(one.filing)}>
+            <a className="sr-link" href={subjectUrl(one.filing)}>
               {t("customs.see-case")}
             </a>
           </span>

@@ -1,73 +1,75 @@
-// What the goods cost when they have arrived: each number with the rule behind it, and what would change it.
+// Shows the landed cost: each charge with its legal source, and inputs to explore alternatives.
 
 import { Select, TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import type { Charge, LandedCost, LandingChoices, Papers } from "../../api/generated";
+import type { Charge, LandedCost, LandedCostOptions, Papers } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { decimal } from "../../shared/form/numbers";
+import { parseDecimal } from "../../shared/form/numbers";
 import { useFormats } from "../../shared/format";
-import { printed } from "../../shared/Tariff";
-import { cited } from "./names";
+import { formatTariffCode } from "../../shared/Tariff";
+import { translateCitation } from "./names";
 
-/** Ways to pay value added tax, by their procedure codes: with the purchase, to the carrier, at the border. */
-const VAT = ["F48", "F49", "F53"];
-const EU = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK".split(" ");
-const BY_TARIFF = "eu-tariff";
+/** Procedure codes for paying VAT: at purchase, to the carrier, or at the border. */
+const VAT_PROCEDURES = ["F48", "F49", "F53"];
+const EU_COUNTRIES = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK".split(" ");
+const TARIFF_RULE = "eu-tariff";
 
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 
-/** `asked`: there is a field for the rate that is missing. */
-function ChargeRow(props: { of: Charge; asked: boolean }) {
+/** One charge. `hasRateField` is true if the user can enter the missing rate. */
+function ChargeRow(props: { charge: Charge; hasRateField: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { of } = props;
+  const { charge } = props;
   const how = [
-    of.count !== undefined && `× ${f.number(of.count)}`,
-    of.rate !== undefined && f.share(of.rate),
-    of.at_sale && t("customs.at-sale"),
+    charge.count !== undefined && `× ${f.number(charge.count)}`,
+    charge.rate !== undefined && f.share(charge.rate),
+    charge.at_sale && t("customs.at-sale"),
   ];
   const known = [
-    of.since && t("customs.since", { day: f.day(of.since) }),
-    t(`customs.confidence.${of.confidence}`),
-    t("customs.read-on", { day: f.day(of.read) }),
+    charge.since && t("customs.since", { day: f.day(charge.since) }),
+    t(`customs.confidence.${charge.confidence}`),
+    t("customs.read-on", { day: f.day(charge.read) }),
   ];
   return (
-    <tr data-testid={`charge-${of.rule}`}>
+    <tr data-testid={`charge-${charge.rule}`}>
       <th scope="row">
-        {f.local(of.what)} <span className="sr-soft">{how.filter(Boolean).join(" · ")}</span>
+        {f.local(charge.what)} <span className="sr-soft">{how.filter(Boolean).join(" · ")}</span>
         <small className="sr-soft sr-block">
-          {cited(of.source, f.language)} · {known.filter(Boolean).join(" · ")}
+          {translateCitation(charge.source, f.language)} · {known.filter(Boolean).join(" · ")}
         </small>
       </th>
       <td>
-        {of.amount === null ? t(props.asked ? "customs.unknown" : "customs.left-out") : f.money(euros(of.amount))}
+        {charge.amount === null
+          ? t(props.hasRateField ? "customs.unknown" : "customs.left-out")
+          : f.money(euros(charge.amount))}
       </td>
     </tr>
   );
 }
 
-interface Props {
-  of: LandedCost | null;
-  papers: Papers | undefined;
-  choices: LandingChoices;
-  /** Without it nothing can be changed. */
-  set?(choices: LandingChoices): void;
+interface LandedProps {
+  cost: LandedCost | null;
+  documents: Papers | undefined;
+  choices: LandedCostOptions;
+  /** Omit for a read-only view. */
+  set?(choices: LandedCostOptions): void;
 }
 
-/** What a person changes to see what the goods would cost then. */
-function Choices(props: Props & { set(choices: LandingChoices): void }) {
+/** Inputs for recalculating the landed cost. */
+function LandingInputs(props: LandedProps & { set(choices: LandedCostOptions): void }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { choices, set, papers } = props;
-  const declared = papers?.declaration;
-  const countries = EU.map((code) => ({ value: code, label: f.country(code) }));
-  const asked = props.of?.charges.some((charge) => charge.rule === BY_TARIFF);
-  const codes = asked ? [...new Set(declared?.lines.flatMap((line) => line.tariff ?? []))] : [];
+  const { choices, set, documents } = props;
+  const declared = documents?.declaration;
+  const countries = EU_COUNTRIES.map((code) => ({ value: code, label: f.country(code) }));
+  const needsRate = props.cost?.charges.some((charge) => charge.rule === TARIFF_RULE);
+  const codes = needsRate ? [...new Set(declared?.lines.flatMap((line) => line.tariff ?? []))] : [];
   return (
     <div className="sr-landed-choices">
       <Select
         label={t("customs.vat")}
-        data={VAT.map((value) => ({ value, label: t(`customs.vat-ways.${value}`) }))}
+        data={VAT_PROCEDURES.map((value) => ({ value, label: t(`customs.vat-ways.${value}`) }))}
         value={choices.vat ?? null}
         placeholder={t("customs.as-declared")}
         clearable
@@ -89,18 +91,18 @@ function Choices(props: Props & { set(choices: LandingChoices): void }) {
   );
 }
 
-function DutyRate(props: Props & { set(choices: LandingChoices): void; code: string }) {
+function DutyRate(props: LandedProps & { set(choices: LandedCostOptions): void; code: string }) {
   const { t } = useTranslation();
   const { choices, set, code } = props;
   const read = (text: string) => {
     const { [code]: _before, ...rates } = choices.rates;
-    const percent = decimal(text.replace(/[%％]/, ""));
+    const percent = parseDecimal(text.replace(/[%％]/, ""));
     const points = percent && Math.round((percent.value * 100) / 10 ** percent.scale);
     set({ ...choices, rates: points === null ? rates : { ...rates, [code]: points } });
   };
   return (
     <TextInput
-      label={t("customs.duty-rate", { code: printed(code) })}
+      label={t("customs.duty-rate", { code: formatTariffCode(code) })}
       inputMode="decimal"
       rightSection="%"
       onChange={(e) => read(e.currentTarget.value)}
@@ -109,62 +111,62 @@ function DutyRate(props: Props & { set(choices: LandingChoices): void; code: str
   );
 }
 
-/** Without the customs value the sum may be too high as well as too low. */
-function totalWord(of: LandedCost, papers: Papers | undefined): string {
-  if (of.complete) return "customs.total";
-  const declared = papers?.declaration;
+/** Without the customs value the total may be too high as well as too low. */
+function totalLabelKey(cost: LandedCost, documents: Papers | undefined): string {
+  if (cost.complete) return "customs.total";
+  const declared = documents?.declaration;
   return declared?.regime === "eu-h1" && !declared.customs_value ? "customs.total-estimated" : "customs.total-least";
 }
 
-function Costs(props: { of: LandedCost; papers: Papers | undefined; asks: boolean }) {
+function CostTable(props: { cost: LandedCost; documents: Papers | undefined; hasRateField: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { of, asks } = props;
+  const { cost, hasRateField } = props;
   return (
     <table className="sr-landed">
       <tbody>
         <tr>
           <th scope="row">{t("fields.lines")}</th>
-          <td>{f.money(euros(of.goods))}</td>
+          <td>{f.money(euros(cost.goods))}</td>
         </tr>
         <tr>
           <th scope="row">
-            {t(props.papers?.declaration?.adjustments?.length ? "customs.adjusted" : "fields.freight")}
+            {t(props.documents?.declaration?.adjustments?.length ? "customs.adjusted" : "fields.freight")}
           </th>
-          <td>{f.money(euros(of.freight))}</td>
+          <td>{f.money(euros(cost.freight))}</td>
         </tr>
-        {of.charges.map((charge) => (
-          <ChargeRow key={charge.rule} of={charge} asked={asks && charge.rule === BY_TARIFF} />
+        {cost.charges.map((charge) => (
+          <ChargeRow key={charge.rule} charge={charge} hasRateField={hasRateField && charge.rule === TARIFF_RULE} />
         ))}
       </tbody>
       <tfoot>
         <tr>
-          <th scope="row">{t(totalWord(of, props.papers))}</th>
-          <td data-testid="landed-total">{f.money(euros(of.total))}</td>
+          <th scope="row">{t(totalLabelKey(cost, props.documents))}</th>
+          <td data-testid="landed-total">{f.money(euros(cost.total))}</td>
         </tr>
       </tfoot>
     </table>
   );
 }
 
-/** Where it can be changed it stands in a form, which is long enough: there the sum is seen, and how it comes about unfolds. */
-export function Landed(props: Props) {
+/** The editable variant is part of a long form, so it shows the total and collapses the breakdown. */
+export function Landed(props: LandedProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { of, set } = props;
-  const destination = props.papers?.declaration?.destination;
-  if (destination && !EU.includes(destination)) return null;
+  const { cost, set } = props;
+  const destination = props.documents?.declaration?.destination;
+  if (destination && !EU_COUNTRIES.includes(destination)) return null;
   return (
     <Section title={t("customs.landed")} id="landed">
-      {!of && <p className="sr-soft">{t("customs.not-landed")}</p>}
-      {of && !set && <Costs of={of} papers={props.papers} asks={false} />}
-      {of && set && (
+      {!cost && <p className="sr-soft">{t("customs.not-landed")}</p>}
+      {cost && !set && <CostTable cost={cost} documents={props.documents} hasRateField={false} />}
+      {cost && set && (
         <details className="sr-landed-more">
           <summary>
-            {t(totalWord(of, props.papers))} <strong className="sr-num">{f.money(euros(of.total))}</strong>
+            {t(totalLabelKey(cost, props.documents))} <strong className="sr-num">{f.money(euros(cost.total))}</strong>
           </summary>
-          <Choices {...props} set={set} />
-          <Costs of={of} papers={props.papers} asks />
+          <LandingInputs {...props} set={set} />
+          <CostTable cost={cost} documents={props.documents} hasRateField />
         </details>
       )}
     </Section>

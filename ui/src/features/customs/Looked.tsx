@@ -1,57 +1,57 @@
-// Around the form of a declaration: what contradicts it stands beside its cells while it is typed, with where each value comes from. Customs
-// see the same list. Nobody is kept from signing.
+// Wraps the declaration form with live checks: each field shows its findings and the source of its value. Customs see
+// the same findings, and none blocks signing.
 
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { CustomsCase, FilingDraft, FilingTyped, JsonValue, LandingChoices, Regime } from "../../api/generated";
+import type { CustomsCase, FilingDraft, FilingInput, JsonValue, LandedCostOptions, Regime } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Section } from "../../components/Blocks";
-import { type AroundProps, type Beside, BesideContext } from "../../shared/form/spec";
+import { type FieldHints, FieldHintsContext, type FormLayoutProps } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
-import { recordPage } from "../../shared/route";
+import { recordUrl } from "../../shared/route";
 import { fieldOf, valueAt } from "./cells";
-import { Agreed, FieldFinding, FindingText, LEVELS, LevelChip } from "./Findings";
+import { AgreedAspects, FieldFinding, FindingText, LEVELS, LevelChip } from "./Findings";
 import { Landed } from "./Landed";
 import { CheckedContext } from "./Valuation";
 
-/** What is checked; null as long as nobody knows which goods it is about. */
-function useTyped(props: AroundProps, landing: LandingChoices): FilingTyped | null {
-  const { said, confided, from } = props;
+/** The form's current content for checking; null until the shipment is known. */
+function useCheckInput(props: FormLayoutProps, landing: LandedCostOptions): FilingInput | null {
+  const { body, privateBody: privateFields, from } = props;
   const filing = from.detail?.view.type === "filing" ? from.detail.view : null;
-  const shipment = filing?.shipment ?? said.shipment;
-  const number = filing?.number ?? said.number;
+  const shipment = filing?.shipment ?? body.shipment;
+  const number = filing?.number ?? body.number;
   return useMemo(() => {
     if (typeof shipment !== "string") return null;
     return {
       shipment,
       ...(typeof number === "string" && { number }),
-      declaration: (said.declaration ?? {}) as JsonValue,
-      private: confided,
+      declaration: (body.declaration ?? {}) as JsonValue,
+      private: privateFields,
       landing,
     };
-  }, [shipment, number, said.declaration, confided, landing]);
+  }, [shipment, number, body.declaration, privateFields, landing]);
 }
 
-/** What the ledger says itself of these goods: a value that is still the same can be shown where it comes from. */
-function useSources(shipment: string | undefined, said: Body) {
-  const regime = valueAt(said, "declaration.regime") as Regime | undefined;
+/** The draft derived from the ledger, used to show the source of unchanged values. */
+function useLedgerDraft(shipment: string | undefined, body: Body) {
+  const regime = valueAt(body, "declaration.regime") as Regime | undefined;
   const ask = { call: "filing-draft", shipment: shipment ?? "", regime: regime ?? null } as const;
   const draft = useCall(ask, { enabled: Boolean(shipment && regime), keep: true });
   return draft.data;
 }
 
-function Source(props: { code: string | null; record: string | null }) {
+function ValueSource(props: { code: string | null; record: string | null }) {
   const { t } = useTranslation();
   const { code, record } = props;
-  // The EU numbers its data elements, and people know them by these; names of members in a message tell nobody anything.
+  // Show EU data element numbers, which users know, but not the member names of messages.
   const element = code && /^\d/.test(code) ? code : null;
   if (!element && !record) return null;
   return (
     <small className="sr-soft sr-source">
       {element && <span>{t("customs.element", { code: element })}</span>}{" "}
       {record && (
-        <a className="sr-link" href={recordPage(record)}>
+        <a className="sr-link" href={recordUrl(record)}>
           {t("customs.drawn-from")}
         </a>
       )}
@@ -59,72 +59,84 @@ function Source(props: { code: string | null; record: string | null }) {
   );
 }
 
-/** Beside each field: where its value comes from, and what was found in it or in the group that it stands in. */
-function useBeside(
-  drawn: FilingDraft | undefined,
-  one: CustomsCase | undefined,
-  { said, confided }: AroundProps,
-): Beside {
+/** Annotates each field with the source of its value and the findings about it or its group. */
+function useFieldAnnotations(
+  ledgerDraft: FilingDraft | undefined,
+  customsCase: CustomsCase | undefined,
+  { body, privateBody: privateFields }: FormLayoutProps,
+): FieldHints {
   return useMemo(() => {
-    const found = (one?.findings ?? []).map((finding) => ({ finding, at: fieldOf(finding.field) }));
+    const found = (customsCase?.findings ?? []).map((finding) => ({ finding, at: fieldOf(finding.field) }));
     return {
-      against(path) {
+      hasWarning(path) {
         const group = path.slice(0, path.lastIndexOf("."));
         return found.some(({ at }) => at !== null && (at === path || at === group || at.startsWith(`${path}.`)));
       },
-      say(path) {
-        // The values of all lines are one field, and have one source.
-        const cell = drawn?.cells.find((cell) => fieldOf(cell.cell) === path);
-        const was = valueAt(drawn?.body, path) ?? valueAt(drawn?.private, path);
-        const same = JSON.stringify(was) === JSON.stringify(valueAt({ ...said, ...confided }, path));
+      render(path) {
+        // The values of all lines are one field with one source.
+        const cell = ledgerDraft?.cells.find((cell) => fieldOf(cell.cell) === path);
+        const was = valueAt(ledgerDraft?.body, path) ?? valueAt(ledgerDraft?.private, path);
+        const same = JSON.stringify(was) === JSON.stringify(valueAt({ ...body, ...privateFields }, path));
         const here = found.filter(({ at }) => at === path);
         return (
           <>
-            {cell && <Source code={cell.code} record={same ? cell.record : null} />}
+            {cell && <ValueSource code={cell.code} record={same ? cell.record : null} />}
             {here.map(({ finding }, n) => (
-              <FieldFinding key={n} of={finding} papers={one?.file?.papers} />
+              <FieldFinding key={n} finding={finding} documents={customsCase?.file?.papers} />
             ))}
           </>
         );
       },
     };
-  }, [drawn, one, said, confided]);
+  }, [ledgerDraft, customsCase, body, privateFields]);
 }
 
-export function Looked(props: AroundProps) {
+export function LiveChecks(props: FormLayoutProps) {
   const { t } = useTranslation();
-  const [landing, setLanding] = useState<LandingChoices>({ rates: {} });
-  const [slow] = useDebouncedValue(useTyped(props, landing), 400);
-  const looked = useCall({ call: "customs-check", typed: slow, filing: null }, { enabled: slow !== null, keep: true });
-  const one = looked.data?.[0];
-  const drawn = useSources(slow?.shipment, props.said);
-  const beside = useBeside(drawn, one, props);
-  const others = one?.findings.filter((finding) => fieldOf(finding.field) === null) ?? [];
+  const [landing, setLanding] = useState<LandedCostOptions>({ rates: {} });
+  const [debouncedInput] = useDebouncedValue(useCheckInput(props, landing), 400);
+  const checkQuery = useCall(
+    { call: "customs-check", typed: debouncedInput, filing: null },
+    { enabled: debouncedInput !== null, keep: true },
+  );
+  const customsCase = checkQuery.data?.[0];
+  const ledgerDraft = useLedgerDraft(debouncedInput?.shipment, props.body);
+  const annotations = useFieldAnnotations(ledgerDraft, customsCase, props);
+  const others = customsCase?.findings.filter((finding) => fieldOf(finding.field) === null) ?? [];
   return (
     <>
-      <CheckedContext.Provider value={one?.file ?? null}>
-        <BesideContext.Provider value={beside}>{props.children}</BesideContext.Provider>
+      <CheckedContext.Provider value={customsCase?.file ?? null}>
+        <FieldHintsContext.Provider value={annotations}>{props.children}</FieldHintsContext.Provider>
       </CheckedContext.Provider>
-      {one && (
+      {customsCase && (
         <Section title={t("customs.look")} id="customs-look">
           <div className="sr-line">
             {LEVELS.map((level) => {
-              const count = one.findings.filter((finding) => finding.level === level).length;
+              const count = customsCase.findings.filter((finding) => finding.level === level).length;
               return count > 0 && <LevelChip key={level} level={level} count={count} />;
             })}
           </div>
-          <p className="sr-soft sr-tight">{t(one.findings.length ? "customs.look-why" : "customs.nothing-found")}</p>
+          <p className="sr-soft sr-tight">
+            {t(customsCase.findings.length ? "customs.look-why" : "customs.nothing-found")}
+          </p>
           <ul className="sr-plain">
             {others.map((finding, n) => (
               <li key={n}>
-                <FindingText of={finding} papers={one.file?.papers} />
+                <FindingText finding={finding} documents={customsCase.file?.papers} />
               </li>
             ))}
           </ul>
-          <Agreed of={one} />
+          <AgreedAspects customsCase={customsCase} />
         </Section>
       )}
-      {one && <Landed of={one.file?.landed ?? null} papers={one.file?.papers} choices={landing} set={setLanding} />}
+      {customsCase && (
+        <Landed
+          cost={customsCase.file?.landed ?? null}
+          documents={customsCase.file?.papers}
+          choices={landing}
+          set={setLanding}
+        />
+      )}
     </>
   );
 }

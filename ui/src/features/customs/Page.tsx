@@ -1,15 +1,15 @@
-// Customs: what we have declared, and for an authority the cases that wait for its word.
+// The customs page: the firm's declarations and, for an authority, the queue of cases awaiting a decision.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../api/hooks";
 import { PageHead } from "../../components/Blocks";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { PageTabs } from "../../shared/PageTabs";
-import { go, replace, useRoute } from "../../shared/route";
+import { navigate, replaceRoute, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { ToSign } from "../../shared/Unlock";
+import { WhenUnlocked } from "../../shared/Unlock";
 import { Declare } from "./Declare";
 import { CustomsDetail } from "./Detail";
 import { Worklist } from "./Worklist";
@@ -22,11 +22,11 @@ const PATH = ["customs", "filings"];
 function NewFiling() {
   const { t } = useTranslation();
   return (
-    <ToSign>
-      <Button size="sm" onClick={() => go(["customs", "declare"])} data-testid="new">
+    <WhenUnlocked>
+      <Button size="sm" onClick={() => navigate(["customs", "declare"])} data-testid="new">
         {t("actions.customs.filed")}
       </Button>
-    </ToSign>
+    </WhenUnlocked>
   );
 }
 
@@ -34,7 +34,7 @@ function Filings() {
   const { t } = useTranslation();
   const { party } = useSession();
   return (
-    <List
+    <SubjectList
       table="filings"
       path={PATH}
       only={{ by: party ?? undefined }}
@@ -43,10 +43,10 @@ function Filings() {
       columns={COLUMNS}
       empty={t("customs.empty")}
       emptyAction={<NewFiling />}
-      beside={(subject) => (
+      renderDetail={(subject) => (
         <>
-          <PanelCorner subject={subject} onClose={() => replace(PATH)} />
-          <Opened subject={subject}>{(detail) => <CustomsDetail detail={detail} full={false} />}</Opened>
+          <PanelControls subject={subject} onClose={() => replaceRoute(PATH)} />
+          <SubjectLoader subject={subject}>{(detail) => <CustomsDetail detail={detail} full={false} />}</SubjectLoader>
         </>
       )}
     />
@@ -56,7 +56,7 @@ function Filings() {
 export function CustomsPage(props: { tab: string }) {
   const { t } = useTranslation();
   const { query } = useRoute();
-  const { party, party_view: firm } = useSession();
+  const { party, party_view: partyView } = useSession();
   const alliance = useCall({ call: "network" });
   if (props.tab === "declare")
     return (
@@ -65,16 +65,16 @@ export function CustomsPage(props: { tab: string }) {
         <Declare shipment={query.get("shipment")} />
       </div>
     );
-  // An authority has its desk before it.
-  const us = alliance.data?.members.find((one) => one.party === party);
-  const authority = us?.standing === "authority" || (firm?.profile.roles.includes("authority") ?? false);
-  const usual = authority ? "desk" : "filings";
-  const tab = TABS.find((name) => name === props.tab) ?? usual;
+  // An authority starts on its queue.
+  const membership = alliance.data?.members.find((one) => one.party === party);
+  const authority = membership?.standing === "authority" || (partyView?.profile.roles.includes("authority") ?? false);
+  const defaultTab = authority ? "desk" : "filings";
+  const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("customs.title")}>{tab === "filings" && <NewFiling />}</PageHead>
       {(authority || tab === "desk") && (
-        <PageTabs tabs={TABS} tab={tab} words="customs.tabs" open={(next) => go(["customs", next])} />
+        <PageTabs tabs={TABS} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
       )}
       {tab === "filings" ? <Filings /> : <Worklist />}
     </div>

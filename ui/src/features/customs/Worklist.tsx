@@ -1,28 +1,28 @@
-// The officer's desk: the cases on which our word is awaited, the gravest first, each with what speaks against it and how long it waits.
+// The officer's queue: cases awaiting a decision, highest risk first, each with its findings and waiting time.
 
 import { useTranslation } from "react-i18next";
 import type { CustomsCase } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, Shape } from "../../components/Blocks";
+import { Empty, LoadingSkeleton } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
-import { subjectPage } from "../../shared/route";
+import { ErrorBanner } from "../../shared/Problem";
+import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import { LEVELS, LevelChip } from "./Findings";
 import { useHours } from "./names";
 
-function CaseRow(props: { of: CustomsCase }) {
+function CaseRow(props: { customsCase: CustomsCase }) {
   const { t } = useTranslation();
   const f = useFormats();
   const hours = useHours();
-  const { row, clock, appeals, findings, holds, points } = props.of;
+  const { row, clock, appeals, findings, holds, points } = props.customsCase;
   if (!row) return null;
-  const grave = findings[0];
+  const topFinding = findings[0];
   const held = holds.filter((hold) => hold.points > 0).length;
   return (
     <tr data-testid={`case-${row.subject}`}>
       <th scope="row">
-        <a className="sr-link" href={subjectPage(row.subject)}>
+        <a className="sr-link" href={subjectUrl(row.subject)}>
           {row.number}
         </a>
         <small className="sr-soft sr-block">
@@ -50,7 +50,7 @@ function CaseRow(props: { of: CustomsCase }) {
           {held > 0 && <span className="sr-soft">{t("customs.held-times", { count: held })}</span>}
         </span>
         {!findings.length && !held && <span className="sr-soft">{t("customs.nothing-found")}</span>}
-        {grave && <small className="sr-soft sr-block">{f.local(grave.reason)}</small>}
+        {topFinding && <small className="sr-soft sr-block">{f.local(topFinding.reason)}</small>}
       </td>
       <td>{clock && hours(clock.waited)}</td>
       <td>{f.time(row.due)}</td>
@@ -61,8 +61,8 @@ function CaseRow(props: { of: CustomsCase }) {
 export function Worklist() {
   const { t } = useTranslation();
   const cases = useCall({ call: "customs-check", typed: null, filing: null });
-  if (cases.isError) return <Problem error={cases.error} again={() => cases.refetch()} />;
-  if (!cases.data) return <Shape lines={8} label={t("common.loading")} />;
+  if (cases.isError) return <ErrorBanner error={cases.error} onRetry={() => cases.refetch()} />;
+  if (!cases.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
   if (!cases.data.length) return <Empty>{t("customs.desk-empty")}</Empty>;
   return (
     <div className="sr-trade-scroll">
@@ -79,7 +79,7 @@ export function Worklist() {
         </thead>
         <tbody>
           {cases.data.map((one) => (
-            <CaseRow key={one.row?.subject} of={one} />
+            <CaseRow key={one.row?.subject} customsCase={one} />
           ))}
         </tbody>
       </table>

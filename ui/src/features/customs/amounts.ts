@@ -1,30 +1,30 @@
-// Decimals as the core takes them: texts with a point, never floats.
+// Converts between typed numbers and the core's decimals, which are strings with a point, never floats.
 
-import { ambiguity, plain, typedNumber } from "../../shared/form/numbers";
-import type { Made } from "../../shared/form/spec";
+import { ambiguousNumberError, decimalToInput, parseAmount } from "../../shared/form/numbers";
+import type { ParsedField } from "../../shared/form/spec";
 import { minorDigits } from "../../shared/money";
 
-/** What was typed, as a decimal text; nothing where nothing was typed. */
-export function decimalMade(text: string | undefined): Made {
+/** Parses typed text to a decimal string; empty input yields no value. */
+export function parseDecimalInput(text: string | undefined): ParsedField {
   if (!text?.trim()) return {};
-  const number = typedNumber(text);
-  if (number === "ambiguous") return ambiguity(text);
+  const number = parseAmount(text);
+  if (number === "ambiguous") return ambiguousNumberError(text);
   if (!number) return { problem: "not-a-number" };
   const digits = String(number.value).padStart(number.scale + 1, "0");
   return { value: number.scale ? `${digits.slice(0, -number.scale)}.${digits.slice(-number.scale)}` : digits };
 }
 
-/** Digits and scale of a decimal text, with at least so many decimals. */
-export function digitsOf(text: string, least = 0): { value: number; scale: number } {
+/** Digits and scale of a decimal string, padded to `minScale` decimals. */
+export function digitsOf(text: string, minScale = 0): { value: number; scale: number } {
   const [whole = "", part = ""] = text.split(".");
-  const decimals = part.padEnd(least, "0");
+  const decimals = part.padEnd(minScale, "0");
   return { value: Number(whole + decimals), scale: decimals.length };
 }
 
-/** A decimal text as it is typed in the language of the screen. */
-export function decimalTyped(text: string): string {
+/** Formats a decimal string for editing in the UI language. */
+export function formatDecimalInput(text: string): string {
   const { value, scale } = digitsOf(text);
-  return plain(value, scale);
+  return decimalToInput(value, scale);
 }
 
 export const moneyOf = (text: string, currency: string) => ({

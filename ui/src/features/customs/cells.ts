@@ -1,9 +1,9 @@
-// Cells of papers as findings name them, and the fields in which those of a declaration are typed.
+// Maps the cell paths of trade documents, as findings use them, to the fields of the declaration form.
 
 import type { Papers } from "../../api/generated";
 
-/** Members that a record calls otherwise than the papers do. */
-export const CALLED: Record<string, string> = {
+/** Cell names whose member in the record has another name. */
+export const MEMBER_NAMES: Record<string, string> = {
   gross: "gross_grams",
   net: "net_grams",
   item: "product",
@@ -14,36 +14,36 @@ export const CALLED: Record<string, string> = {
   standard: "identifiers.standard",
   no_standard: "identifiers.standard",
 };
-const VALUES = ["total", "price", "currency", "goods", "freight", "insurance", "rate"];
-const PERSONS = ["exporter", "consignee", "consumer", "ioss", "euro"];
-const TYPED = ["regime", "transport_document", "packages", "gross", "lines"];
+const VALUE_CELLS = ["total", "price", "currency", "goods", "freight", "insurance", "rate"];
+const PERSON_CELLS = ["exporter", "consignee", "consumer", "ioss", "euro"];
+const EDITABLE_CELLS = ["regime", "transport_document", "packages", "gross", "lines"];
 
-/** The field for a cell; null for cells of other papers, and for what follows from them. */
+/** The form field of a cell; null for cells of other documents and for derived values. */
 export function fieldOf(cell: string): string | null {
-  const [paper, head = "", at, name] = cell.split(".");
-  if (paper !== "declaration") return null;
+  const [kind, head = "", at, name] = cell.split(".");
+  if (kind !== "declaration") return null;
   if (head === "incoterm" || head === "costs") return "valuation";
-  if (VALUES.includes(name ?? head)) return "values";
-  if (head === "lines" && name) return `declaration.lines.${at}.${CALLED[name] ?? name}`;
-  if (PERSONS.includes(head)) return ["persons", ...cell.split(".").slice(1)].join(".");
+  if (VALUE_CELLS.includes(name ?? head)) return "values";
+  if (head === "lines" && name) return `declaration.lines.${at}.${MEMBER_NAMES[name] ?? name}`;
+  if (PERSON_CELLS.includes(head)) return ["persons", ...cell.split(".").slice(1)].join(".");
   if (head === "procedures") return "declaration.lines.0.procedures";
   if (head === "number") return "number";
-  return TYPED.includes(head) ? `declaration.${CALLED[head] ?? head}` : null;
+  return EDITABLE_CELLS.includes(head) ? `declaration.${MEMBER_NAMES[head] ?? head}` : null;
 }
 
-export type Paper = keyof Papers;
-export const paperOf = (cell: string): Paper => cell.split(".")[0] as Paper;
+export type TradeDocumentKind = keyof Papers;
+export const documentKindOf = (cell: string): TradeDocumentKind => cell.split(".")[0] as TradeDocumentKind;
 
 /** The record that a cell comes from. */
-export function recordAt(papers: Papers, cell: string): string | undefined {
+export function recordAt(documents: Papers, cell: string): string | undefined {
   const [, at] = cell.split(".");
-  const paper = papers[paperOf(cell)];
-  return Array.isArray(paper) ? paper[Number(at) || 0]?.record : paper?.record;
+  const source = documents[documentKindOf(cell)];
+  return Array.isArray(source) ? source[Number(at) || 0]?.record : source?.record;
 }
 
-/** What stands in a cell. */
-export function valueAt(papers: unknown, cell: string): unknown {
+/** The value at a dotted path. */
+export function valueAt(documents: unknown, cell: string): unknown {
   return cell
     .split(".")
-    .reduce<unknown>((value, name) => (value as Record<string, unknown> | null | undefined)?.[name], papers);
+    .reduce<unknown>((value, name) => (value as Record<string, unknown> | null | undefined)?.[name], documents);
 }

@@ -1,23 +1,24 @@
-// Fields that only declarations and their answers have.
+// Custom form fields for customs declarations and their responses.
 
 import { Input, Radio, Select, TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { FilingView, JsonValue, LocalText } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { decimal, plain } from "../../shared/form/numbers";
-import type { Made, Own, OwnProps, Start } from "../../shared/form/spec";
+import { decimalToInput, parseDecimal } from "../../shared/form/numbers";
+import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
-import { Value } from "../../shared/Said";
+import { MemberValue } from "../../shared/Said";
 
-export const viewOf = (from: Pick<Start, "detail">): FilingView | null =>
+export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null =>
   from.detail?.view.type === "filing" ? from.detail.view : null;
 
-const asIs = (value: unknown): Made => (value === undefined || value === null ? {} : { value: value as JsonValue });
+const asIs = (value: unknown): ParsedField =>
+  value === undefined || value === null ? {} : { value: value as JsonValue };
 
-/** What follows from elsewhere and cannot be changed here. */
-export const kept: Own = {
-  Draw({ label, path, value, problems, detail }) {
+/** A read-only field for a derived value. */
+export const readOnlyField: CustomField = {
+  Input({ label, path, value, problems, detail }) {
     const { t } = useTranslation();
     if (!value && !problems.length) return null;
     const name = path.slice(path.lastIndexOf(".") + 1);
@@ -25,55 +26,55 @@ export const kept: Own = {
       <Input.Wrapper
         label={label}
         labelElement="div"
-        error={problems[0] && wordError(t, problems[0])}
+        error={problems[0] && errorMessage(t, problems[0])}
         data-testid={`field-${path}`}
       >
         {Boolean(value) && (
           <div>
-            <Value name={name} value={value as JsonValue} names={detail?.names ?? {}} kind="" field={undefined} />
+            <MemberValue name={name} value={value as JsonValue} names={detail?.names ?? {}} kind="" field={undefined} />
           </div>
         )}
       </Input.Wrapper>
     );
   },
-  make: asIs,
+  parse: asIs,
   fill: (value) => value,
 };
 
-/** A rate of exchange: typed as numbers are here, said with a point. */
-export const rate: Own = {
-  Draw({ label, path, value, problems, set }) {
+/** An exchange rate: typed in the UI locale, stored with a decimal point. */
+export const exchangeRateField: CustomField = {
+  Input({ label, path, value, problems, set }) {
     const { t } = useTranslation();
     return (
       <TextInput
         label={label}
         inputMode="decimal"
         value={(value as string) ?? ""}
-        error={problems[0] && wordError(t, problems[0])}
+        error={problems[0] && errorMessage(t, problems[0])}
         onChange={(e) => set(e.currentTarget.value)}
         data-testid={`field-${path}`}
       />
     );
   },
-  make(value) {
+  parse(value) {
     if (!(value as string | undefined)?.trim()) return {};
-    const number = decimal(value as string);
+    const number = parseDecimal(value as string);
     return number ? { value: (number.value / 10 ** number.scale).toFixed(number.scale) } : { problem: "not-a-number" };
   },
   fill(value) {
     const [whole, part = ""] = String(value).split(".");
-    return plain(Number(whole + part), part.length);
+    return decimalToInput(Number(whole + part), part.length);
   },
-  Show({ value }) {
+  Display({ value }) {
     const f = useFormats();
-    const number = decimal(String(value));
+    const number = parseDecimal(String(value));
     return <span className="sr-num">{number ? f.digits(number) : String(value)}</span>;
   },
 };
 
-/** The authorities that the alliance has voted for. */
-export const authority: Own = {
-  Draw({ label, path, value, problems, set }) {
+/** Selects one of the authorities that the alliance has voted in. */
+export const authorityField: CustomField = {
+  Input({ label, path, value, problems, set }) {
     const { t } = useTranslation();
     const f = useFormats();
     const alliance = useCall({ call: "network" });
@@ -86,32 +87,32 @@ export const authority: Own = {
         value={(value as string) ?? null}
         clearable
         placeholder={t("customs.no-authority")}
-        error={problems[0] && wordError(t, problems[0])}
+        error={problems[0] && errorMessage(t, problems[0])}
         onChange={(next) => set(next ?? undefined)}
         data-testid={`field-${path}`}
       />
     );
   },
-  make: asIs,
+  parse: asIs,
   fill: (value) => value,
 };
 
-/** Codes of three characters, in the order that records want. */
-export const codes: Own = {
-  Draw({ label, path, value, problems, set }) {
+/** Three-character procedure codes, deduplicated and sorted as records require. */
+export const procedureCodesField: CustomField = {
+  Input({ label, path, value, problems, set }) {
     const { t } = useTranslation();
     return (
       <TextInput
         label={label}
         value={(value as string) ?? ""}
         placeholder="F48"
-        error={problems[0] && wordError(t, problems[0])}
+        error={problems[0] && errorMessage(t, problems[0])}
         onChange={(e) => set(e.currentTarget.value)}
         data-testid={`field-${path}`}
       />
     );
   },
-  make(value) {
+  parse(value) {
     const typed = String(value ?? "").toUpperCase();
     return { value: [...new Set(typed.split(/[\s,;，、]+/).filter(Boolean))].sort() };
   },
@@ -122,20 +123,20 @@ interface Option {
   record: string;
   text: LocalText;
 }
-type Among = (view: FilingView | null) => Option[];
+type OptionSource = (view: FilingView | null) => Option[];
 
-function Choices(props: OwnProps & { among: Among }) {
+function RecordChoices(props: CustomFieldProps & { getOptions: OptionSource }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { label, path, value, problems, set } = props;
-  const options = props.among(viewOf(props));
+  const options = props.getOptions(filingViewOf(props));
   return (
     <Radio.Group
       label={label}
       withAsterisk
       value={(value as string) ?? null}
       onChange={set}
-      error={problems[0] && wordError(t, problems[0])}
+      error={problems[0] && errorMessage(t, problems[0])}
       data-testid={`field-${path}`}
     >
       <div className="sr-stack">
@@ -148,21 +149,25 @@ function Choices(props: OwnProps & { among: Among }) {
   );
 }
 
-/** One of the records that can be answered now, by what it says. */
-export function answered(among: Among): Own {
-  return { Draw: (props) => <Choices {...props} among={among} />, make: asIs, fill: (value) => value };
+/** Builds a field that selects one of the records that can currently be answered. */
+export function recordChoiceField(getOptions: OptionSource): CustomField {
+  return {
+    Input: (props) => <RecordChoices {...props} getOptions={getOptions} />,
+    parse: asIs,
+    fill: (value) => value,
+  };
 }
 
-export const openRequests: Among = (view) =>
+export const openRequests: OptionSource = (view) =>
   (view?.requests ?? []).filter((one) => one.open).map((one) => ({ record: one.record, text: one.what }));
 
-/** What holds goods can be appealed, once. */
-export const appealable: Among = (view) =>
+/** Any decision other than release can be appealed, once. */
+export const appealableDecisions: OptionSource = (view) =>
   (view?.decisions ?? [])
     .filter((one) => one.decision !== "release" && !one.appeal)
     .map((one) => ({ record: one.record, text: one.reason }));
 
-export const openAppeals: Among = (view) =>
+export const openAppeals: OptionSource = (view) =>
   (view?.decisions ?? []).flatMap(({ appeal }) =>
     appeal && appeal.upheld === null ? [{ record: appeal.record, text: appeal.grounds }] : [],
   );

@@ -1,24 +1,34 @@
-// What can be said at the border, as forms. A declaration comes drawn from what is known (Declare.tsx).
+// Form definitions for customs records. A new declaration is prefilled from the ledger (Declare.tsx).
 
 import type { JsonValue } from "../../api/generated";
-import { present } from "../../shared/clock";
-import { nowHere, typed } from "../../shared/form/assemble";
+import { currentTime } from "../../shared/clock";
+import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
-import type { Field, Form, Start, Values } from "../../shared/form/spec";
+import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
-import { answered, appealable, authority, codes, kept, openAppeals, openRequests, rate, viewOf } from "./fields";
-import { Looked } from "./Looked";
-import { terms } from "./Valuation";
+import {
+  appealableDecisions,
+  authorityField,
+  exchangeRateField,
+  filingViewOf,
+  openAppeals,
+  openRequests,
+  procedureCodesField,
+  readOnlyField,
+  recordChoiceField,
+} from "./fields";
+import { LiveChecks } from "./Looked";
+import { valuationField } from "./Valuation";
 
 const HOME = ["customs"];
 const REGIMES = ["eu-h7", "eu-h1", "cn9610", "cn9710", "cn9810"];
-/** Days that an authority usually gives for an answer. */
+/** The usual deadline in days for answering an authority's request. */
 const ANSWER_DAYS = 14;
 
 const LINES: Field = {
   path: "lines",
   type: "list",
-  least: 1,
+  minEntries: 1,
   folds: true,
   of: [
     { path: "product", type: "subject", from: ["products"], units: true, wide: true },
@@ -28,7 +38,7 @@ const LINES: Field = {
     { path: "quantity", type: "quantity" },
     { path: "net_grams", type: "grams" },
     { path: "gross_grams", type: "grams" },
-    { path: "procedures", type: "own", own: codes },
+    { path: "procedures", type: "own", own: procedureCodesField },
     {
       path: "identifiers",
       type: "group",
@@ -38,8 +48,8 @@ const LINES: Field = {
   ],
 };
 
-/** The declaration; `chosen` are the fields for what later versions keep. */
-const declaration = (chosen: Field[]): Field => ({
+/** The declaration group; `chosen` are the fields that amendments cannot change. */
+const declarationField = (chosen: Field[]): Field => ({
   path: "declaration",
   type: "group",
   of: [
@@ -47,7 +57,7 @@ const declaration = (chosen: Field[]): Field => ({
     { path: "transport_document", type: "text" },
     { path: "packages", type: "count" },
     { path: "gross_grams", type: "grams" },
-    { path: "rules", type: "own", own: kept, wide: false },
+    { path: "rules", type: "own", own: readOnlyField, wide: false },
     LINES,
   ],
 });
@@ -60,7 +70,7 @@ const PERSON: Field[] = [
 ];
 const PRIVATE: Field[] = [
   { path: "values", type: "prices", priced: (body) => (body.declaration as Body | undefined)?.lines },
-  { path: "valuation", type: "own", own: terms, optional: true },
+  { path: "valuation", type: "own", own: valuationField, optional: true },
   {
     path: "persons",
     type: "group",
@@ -69,7 +79,7 @@ const PRIVATE: Field[] = [
       { path: "consignee", type: "group", of: PERSON, folds: true, wide: false },
       { path: "consumer", type: "yes-no", options: ["consumer", "firm"] },
       { path: "ioss", type: "text", optional: true },
-      { path: "euro", type: "own", own: rate, optional: true, wide: false },
+      { path: "euro", type: "own", own: exchangeRateField, optional: true, wide: false },
     ],
   },
 ];
@@ -80,49 +90,49 @@ const filed: Form = {
   fields: [
     { path: "number", type: "text" },
     { path: "shipment", type: "subject", from: ["shipments"] },
-    declaration([
+    declarationField([
       { path: "regime", type: "select", options: REGIMES },
-      { path: "authority", type: "own", own: authority, optional: true, wide: false },
+      { path: "authority", type: "own", own: authorityField, optional: true, wide: false },
     ]),
   ],
   private: PRIVATE,
-  Around: Looked,
+  Layout: LiveChecks,
 };
 
 const AMENDED: Field[] = [
-  declaration([
-    { path: "regime", type: "own", own: kept, wide: false },
-    { path: "authority", type: "own", own: kept, optional: true, wide: false },
+  declarationField([
+    { path: "regime", type: "own", own: readOnlyField, wide: false },
+    { path: "authority", type: "own", own: readOnlyField, optional: true, wide: false },
   ]),
 ];
 
-/** The version in force, with what of it is private. */
-function inForce(from: Start): Values {
-  const view = viewOf(from);
+/** The form values of the current version, including its private fields. */
+function currentValues(from: FormContext): FormValues {
+  const view = filingViewOf(from);
   if (!view) return {};
-  const said = { declaration: view.declaration as unknown as JsonValue };
+  const body = { declaration: view.declaration as unknown as JsonValue };
   const newest = view.versions.at(-1)?.record;
-  const own = from.detail?.timeline.find((entry) => entry.id === newest)?.private ?? {};
-  return { ...fill(AMENDED, said), ...fill(PRIVATE, own as Body, said) };
+  const privateFields = from.detail?.timeline.find((entry) => entry.id === newest)?.private ?? {};
+  return { ...fill(AMENDED, body), ...fill(PRIVATE, privateFields as Body, body) };
 }
 
-const about = (from: Start): Body => ({ filing: viewOf(from)?.subject });
+const filingRef = (from: FormContext): Body => ({ filing: filingViewOf(from)?.subject });
 
 const amended: Form = {
   kind: "customs.amended",
   home: HOME,
   fields: [{ path: "reason", type: "long" }, ...AMENDED],
   private: PRIVATE,
-  start: inForce,
-  fixed: about,
-  Around: Looked,
+  start: currentValues,
+  fixed: filingRef,
+  Layout: LiveChecks,
 };
 
 const withdrawn: Form = {
   kind: "customs.withdrawn",
   home: HOME,
   fields: [{ path: "reason", type: "long" }],
-  fixed: about,
+  fixed: filingRef,
 };
 
 const requested: Form = {
@@ -130,14 +140,14 @@ const requested: Form = {
   home: HOME,
   fields: [
     { path: "what", type: "local", wide: true },
-    { path: "until", type: "time", latest: true },
+    { path: "until", type: "time", endOfDay: true },
   ],
   start: () => {
-    const { zone } = nowHere();
-    const last = new Date(present().getTime() + ANSWER_DAYS * 86_400_000);
-    return { until: { text: typed(last.toISOString(), zone).slice(0, 10), zone } };
+    const { zone } = nowInput();
+    const last = new Date(currentTime().getTime() + ANSWER_DAYS * 86_400_000);
+    return { until: { text: formatTimeInput(last.toISOString(), zone).slice(0, 10), zone } };
   },
-  fixed: about,
+  fixed: filingRef,
 };
 
 const supplied: Form = {
@@ -145,12 +155,12 @@ const supplied: Form = {
   home: HOME,
   documents: true,
   fields: [
-    { path: "request", type: "own", own: answered(openRequests) },
+    { path: "request", type: "own", own: recordChoiceField(openRequests) },
     { path: "certificates", type: "subjects", from: ["certificates"], optional: true, empty: true },
   ],
   private: [{ path: "note", type: "long", optional: true }],
-  start: (from) => ({ request: openRequests(viewOf(from))[0]?.record }),
-  fixed: about,
+  start: (from) => ({ request: openRequests(filingViewOf(from))[0]?.record }),
+  fixed: filingRef,
 };
 
 const decided: Form = {
@@ -164,33 +174,33 @@ const decided: Form = {
     { path: "at_fault", type: "yes-no", options: ["declarant", "nobody"] },
     { path: "place", type: "place", optional: true },
   ],
-  start: () => ({ at: nowHere(), at_fault: "nobody" }),
-  fixed: (from) => ({ ...about(from), declaration: viewOf(from)?.versions.at(-1)?.record }),
+  start: () => ({ at: nowInput(), at_fault: "nobody" }),
+  fixed: (from) => ({ ...filingRef(from), declaration: filingViewOf(from)?.versions.at(-1)?.record }),
 };
 
 const appealed: Form = {
   kind: "customs.appealed",
   home: HOME,
   fields: [
-    { path: "decision", type: "own", own: answered(appealable) },
+    { path: "decision", type: "own", own: recordChoiceField(appealableDecisions) },
     { path: "grounds", type: "local", wide: true },
   ],
-  start: (from) => ({ decision: appealable(viewOf(from)).at(-1)?.record }),
-  fixed: about,
+  start: (from) => ({ decision: appealableDecisions(filingViewOf(from)).at(-1)?.record }),
+  fixed: filingRef,
 };
 
 const appealAnswered: Form = {
   kind: "customs.appeal-answered",
   home: HOME,
   fields: [
-    { path: "appeal", type: "own", own: answered(openAppeals) },
+    { path: "appeal", type: "own", own: recordChoiceField(openAppeals) },
     { path: "upheld", type: "yes-no", options: ["upheld", "rejected"] },
     { path: "reason", type: "local", wide: true },
   ],
-  start: (from) => ({ appeal: openAppeals(viewOf(from))[0]?.record }),
+  start: (from) => ({ appeal: openAppeals(filingViewOf(from))[0]?.record }),
   fixed: (from, values) => {
-    const decision = viewOf(from)?.decisions.find((one) => one.appeal?.record === values.appeal);
-    return { ...about(from), decision: decision?.record };
+    const decision = filingViewOf(from)?.decisions.find((one) => one.appeal?.record === values.appeal);
+    return { ...filingRef(from), decision: decision?.record };
   },
 };
 

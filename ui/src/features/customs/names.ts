@@ -1,18 +1,20 @@
-// What cells of a declaration and sources of law are called on the screen.
+// Display names for declaration cells, legal citations and durations.
 
 import { useTranslation } from "react-i18next";
 import type { LocalText } from "../../api/generated";
-import { local } from "../../shared/format";
-import { CALLED, fieldOf, paperOf } from "./cells";
+import { localText } from "../../shared/format";
+import { documentKindOf, fieldOf, MEMBER_NAMES } from "./cells";
 import citations from "./citations.json";
 
-const CITED = new Map<string, LocalText>(Object.entries(citations));
+const CITATIONS = new Map<string, LocalText>(Object.entries(citations));
 
-/** Packs and records cite in English. Only a whole citation is translated: what an officer wrote otherwise stays as it was signed. */
-export const cited = (source: string, language: string): string =>
-  local({ ...CITED.get(source), en: source }, language);
+/**
+ * Rule packs and records cite in English. Only an exact citation is translated; any other text stays as it was signed.
+ */
+export const translateCitation = (source: string, language: string): string =>
+  localText({ ...CITATIONS.get(source), en: source }, language);
 
-/** How long something takes, in whole hours. */
+/** Formats a duration in whole hours. */
 export function useHours(): (minutes: number) => string {
   const { t } = useTranslation();
   return (minutes) =>
@@ -39,20 +41,20 @@ export function useCellName(): (cell: string, short?: boolean) => string {
     }
     const parts = (fieldOf(cell) ?? cell).split(".");
     const name = parts.at(-1) ?? "";
-    const word = t(
+    const label = t(
       [
         `fields.customs.filed.${name}`,
         `fields.${parts.slice(-2).join(".")}`,
         `fields.${name}`,
-        `fields.${CALLED[name]}`,
+        `fields.${MEMBER_NAMES[name]}`,
       ],
       name,
     );
-    if (short) return word;
+    if (short) return label;
     const line = /\.lines\.(\d+)/.exec(cell)?.[1];
     const person = /^(exporter|consignee|seller|buyer)$/.test(parts.at(-2) ?? "") ? t(`fields.${parts.at(-2)}`) : null;
     const before = line !== undefined ? t("customs.line", { number: Number(line) + 1 }) : person;
-    const paper = paperOf(cell) !== "declaration" && t(`customs.papers.${paperOf(cell)}`, "");
-    return [paper, before, word].filter(Boolean).join(" · ");
+    const documentLabel = documentKindOf(cell) !== "declaration" && t(`customs.papers.${documentKindOf(cell)}`, "");
+    return [documentLabel, before, label].filter(Boolean).join(" · ");
   };
 }

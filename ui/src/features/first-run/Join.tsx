@@ -1,17 +1,22 @@
-// Joining: the invitation, what it means, and then the firm.
+// The flow for joining a network: read the invitation, review it, then set up the firm.
 
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { Banner, Facts } from "../../components/Blocks";
 import { FileDrop } from "../../components/FileDrop";
-import { useGoingOn } from "../../components/focus";
+import { useStepFocus } from "../../components/focus";
 import { shortId, useFormats } from "../../shared/format";
 import { type Invitation, readInvitation } from "./invitation";
-import { Known } from "./Known";
+import { JoinExisting } from "./Known";
 import { SetUp } from "./SetUp";
 
-function Meaning(props: { invitation: Invitation; onGo(): void; onKnown(): void; onBack(): void }) {
+function InvitationSummary(props: {
+  invitation: Invitation;
+  onJoinAsNew(): void;
+  onJoinAsExisting(): void;
+  onBack(): void;
+}) {
   const { t } = useTranslation();
   const f = useFormats();
   const { invitation } = props;
@@ -20,7 +25,7 @@ function Meaning(props: { invitation: Invitation; onGo(): void; onKnown(): void;
       <h1 tabIndex={-1}>{invitation.name}</h1>
       <p className="sr-soft sr-first-lead">{t("first.invited")}</p>
       <Facts
-        of={[
+        items={[
           [t("first.founded-on"), f.day(invitation.created)],
           [t("first.validators"), f.number(invitation.validators.length)],
         ]}
@@ -40,10 +45,10 @@ function Meaning(props: { invitation: Invitation; onGo(): void; onKnown(): void;
       </ul>
       <p className="sr-warn">{t("first.trust")}</p>
       <div className="sr-form-foot">
-        <Button onClick={props.onGo} data-testid="join-go">
+        <Button onClick={props.onJoinAsNew} data-testid="join-go">
           {t("first.join-go")}
         </Button>
-        <Button variant="default" onClick={props.onKnown} data-testid="join-known">
+        <Button variant="default" onClick={props.onJoinAsExisting} data-testid="join-known">
           {t("first.join-known")}
         </Button>
         <Button variant="subtle" color="gray" onClick={props.onBack} data-testid="join-other">
@@ -54,8 +59,8 @@ function Meaning(props: { invitation: Invitation; onGo(): void; onKnown(): void;
   );
 }
 
-/** Takes the text of an invitation's QR code: pasted, or typed by a scanner that ends with Enter. */
-function ByText(props: { onRead(invitation: Invitation): void; onBack(): void }) {
+/** Accepts the text of an invitation's QR code, pasted or typed by a scanner that ends with Enter. */
+function InvitationTextForm(props: { onRead(invitation: Invitation): void; onBack(): void }) {
   const { t } = useTranslation();
   const [text, setText] = useState("");
   const [wrong, setWrong] = useState(false);
@@ -93,8 +98,8 @@ function ByText(props: { onRead(invitation: Invitation): void; onBack(): void })
   );
 }
 
-/** Takes an invitation as a file or as text. */
-function Given(props: { onRead(invitation: Invitation): void; onBack(): void }) {
+/** Accepts an invitation as a file or as text. */
+function InvitationInput(props: { onRead(invitation: Invitation): void; onBack(): void }) {
   const { t } = useTranslation();
   const [wrong, setWrong] = useState<string | null>(null);
   const read = async (file: File) => {
@@ -114,29 +119,29 @@ function Given(props: { onRead(invitation: Invitation): void; onBack(): void }) 
         accept=".json,application/json"
         onFile={read}
       />
-      <ByText onRead={props.onRead} onBack={props.onBack} />
+      <InvitationTextForm onRead={props.onRead} onBack={props.onBack} />
     </div>
   );
 }
 
 export function Join(props: { onBack(): void }) {
   const [invitation, setInvitation] = useState<Invitation | null>(null);
-  const [going, setGoing] = useState<"new" | "known" | null>(null);
-  const box = useGoingOn(going ?? (invitation ? "read" : "given"));
-  const back = () => setGoing(null);
+  const [joinAs, setJoinAs] = useState<"new" | "known" | null>(null);
+  const box = useStepFocus(joinAs ?? (invitation ? "read" : "given"));
+  const back = () => setJoinAs(null);
   return (
     <div ref={box}>
-      {!invitation && <Given onRead={setInvitation} onBack={props.onBack} />}
-      {invitation && going === null && (
-        <Meaning
+      {!invitation && <InvitationInput onRead={setInvitation} onBack={props.onBack} />}
+      {invitation && joinAs === null && (
+        <InvitationSummary
           invitation={invitation}
-          onGo={() => setGoing("new")}
-          onKnown={() => setGoing("known")}
+          onJoinAsNew={() => setJoinAs("new")}
+          onJoinAsExisting={() => setJoinAs("known")}
           onBack={() => setInvitation(null)}
         />
       )}
-      {invitation && going === "new" && <SetUp invitation={invitation} onBack={back} />}
-      {invitation && going === "known" && <Known invitation={invitation} onBack={back} />}
+      {invitation && joinAs === "new" && <SetUp invitation={invitation} onBack={back} />}
+      {invitation && joinAs === "known" && <JoinExisting invitation={invitation} onBack={back} />}
     </div>
   );
 }

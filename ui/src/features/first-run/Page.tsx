@@ -1,15 +1,15 @@
-// The first screen: try the sample company, set up one's own firm, or join an alliance. Under two minutes without reading.
+// The first-run screen: try the sample company, set up a firm, join an alliance or restore a backup.
 
 import { Loader, Select } from "@mantine/core";
 import { IconAffiliate, IconBuildingFactory2, IconCompass } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import { useAsk } from "../../api/hooks";
-import { useGoingOn } from "../../components/focus";
-import { Problem } from "../../shared/Problem";
+import { useCallMutation } from "../../api/hooks";
+import { useStepFocus } from "../../components/focus";
+import { ErrorBanner } from "../../shared/Problem";
 import { Join } from "./Join";
 import { Restore } from "./Restore";
-import { SetUp, useEnter } from "./SetUp";
+import { SetUp, useEnterLedger } from "./SetUp";
 
 export function LanguageChoice(props: { language: string; onChange(language: string): void }) {
   const { t } = useTranslation();
@@ -28,15 +28,15 @@ export function LanguageChoice(props: { language: string; onChange(language: str
   );
 }
 
-function Choice(props: { onSetUp(): void; onJoin(): void; onRestore(): void }) {
+function StartOptions(props: { onSetUp(): void; onJoin(): void; onRestore(): void }) {
   const { t } = useTranslation();
-  const enter = useEnter();
-  const sample = useAsk<{ call: "load-sample" }>(enter);
+  const enter = useEnterLedger();
+  const sample = useCallMutation<{ call: "load-sample" }>(enter);
   return (
     <>
       <h1 tabIndex={-1}>{t("first.title")}</h1>
       <p className="sr-soft sr-first-lead">{t("first.lead")}</p>
-      {sample.isError && <Problem error={sample.error} />}
+      {sample.isError && <ErrorBanner error={sample.error} />}
       <div className="sr-choices">
         <button
           type="button"
@@ -82,9 +82,9 @@ function Choice(props: { onSetUp(): void; onJoin(): void; onRestore(): void }) {
 }
 
 export function FirstRun(props: { language: string; onLanguage(language: string): void }) {
-  const [at, setAt] = useState<"choice" | "set-up" | "join" | "restore">("choice");
-  const box = useGoingOn(at);
-  const back = () => setAt("choice");
+  const [step, setStep] = useState<"choice" | "set-up" | "join" | "restore">("choice");
+  const box = useStepFocus(step);
+  const back = () => setStep("choice");
   return (
     <main className="sr-first" data-testid="first-run">
       <div className="sr-first-top">
@@ -92,12 +92,16 @@ export function FirstRun(props: { language: string; onLanguage(language: string)
         <LanguageChoice language={props.language} onChange={props.onLanguage} />
       </div>
       <div className="sr-first-box" ref={box}>
-        {at === "choice" && (
-          <Choice onSetUp={() => setAt("set-up")} onJoin={() => setAt("join")} onRestore={() => setAt("restore")} />
+        {step === "choice" && (
+          <StartOptions
+            onSetUp={() => setStep("set-up")}
+            onJoin={() => setStep("join")}
+            onRestore={() => setStep("restore")}
+          />
         )}
-        {at === "set-up" && <SetUp invitation={null} onBack={back} />}
-        {at === "join" && <Join onBack={back} />}
-        {at === "restore" && <Restore onBack={back} />}
+        {step === "set-up" && <SetUp invitation={null} onBack={back} />}
+        {step === "join" && <Join onBack={back} />}
+        {step === "restore" && <Restore onBack={back} />}
       </div>
     </main>
   );

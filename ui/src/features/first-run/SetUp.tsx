@@ -1,16 +1,16 @@
-// The form by which a firm begins: on a ledger of its own, or on one that several keep.
+// The form for setting up a firm, on a solo ledger or in an alliance.
 
 import { Button, PasswordInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Profile, Session, UserError } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
-import type { Field, Values } from "../../shared/form/spec";
-import { Problem } from "../../shared/Problem";
+import type { Field, FormValues } from "../../shared/form/spec";
+import { ErrorBanner } from "../../shared/Problem";
 import type { Invitation } from "./invitation";
 
 const FIELDS: Field[] = [
@@ -23,10 +23,10 @@ const FIELDS: Field[] = [
     options: ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector"],
   },
 ];
-const LEAST = 8;
+const MIN_PASSPHRASE_LENGTH = 8;
 
-/** Shows the ledger that was just opened, beginning at a page. */
-export function useEnter(page = "#/") {
+/** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
+export function useEnterLedger(page = "#/") {
   const client = useQueryClient();
   return (session: Session) => {
     client.setQueryData(["session", { call: "session" }], session);
@@ -35,43 +35,56 @@ export function useEnter(page = "#/") {
   };
 }
 
-/** The firm and its passphrase; with an invitation it joins that network, else it founds a ledger of its own. */
+/**
+ * Collects the firm's profile and passphrase. With an invitation it joins that network; otherwise it creates a solo
+ * ledger.
+ */
 export function SetUp(props: { invitation: Invitation | null; onBack(): void }) {
   const { t } = useTranslation();
-  const enter = useEnter();
-  const [values, setValues] = useState<Values>({ roles: ["exporter"] });
+  const enter = useEnterLedger();
+  const [values, setValues] = useState<FormValues>({ roles: ["exporter"] });
   const [secret, setSecret] = useState("");
-  const [tried, setTried] = useState(false);
-  const ask = useAsk<{ call: "set-up"; profile: Profile; passphrase: string | null; invitation?: string }>(enter);
+  const [submitted, setSubmitted] = useState(false);
+  const mutation = useCallMutation<{
+    call: "set-up";
+    profile: Profile;
+    passphrase: string | null;
+    invitation?: string;
+  }>(enter);
   const { invitation } = props;
-  const made = assemble(FIELDS, values);
-  const short = secret.length > 0 && secret.length < LEAST;
-  const refused: UserError[] = ask.error?.field
-    ? [{ ...ask.error, field: ask.error.field.replace(/^profile\./, "") }]
+  const assembled = assemble(FIELDS, values);
+  const short = secret.length > 0 && secret.length < MIN_PASSPHRASE_LENGTH;
+  const refused: UserError[] = mutation.error?.field
+    ? [{ ...mutation.error, field: mutation.error.field.replace(/^profile\./, "") }]
     : [];
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    setTried(true);
-    if (made.problems.length || secret.length < LEAST) return;
-    const profile = { ...made.body, identifiers: [] } as unknown as Profile;
-    ask.mutate({ call: "set-up", profile, passphrase: secret, ...(invitation && { invitation: invitation.content }) });
+    setSubmitted(true);
+    if (assembled.problems.length || secret.length < MIN_PASSPHRASE_LENGTH) return;
+    const profile = { ...assembled.body, identifiers: [] } as unknown as Profile;
+    mutation.mutate({
+      call: "set-up",
+      profile,
+      passphrase: secret,
+      ...(invitation && { invitation: invitation.content }),
+    });
   };
   const problem =
-    tried && (short || !secret)
-      ? t("errors.passphrase-short", { least: LEAST })
-      : ask.error?.field === "passphrase"
-        ? wordError(t, ask.error)
+    submitted && (short || !secret)
+      ? t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
+      : mutation.error?.field === "passphrase"
+        ? errorMessage(t, mutation.error)
         : null;
   return (
     <form onSubmit={submit} className="sr-set-up" data-testid="form-set-up">
       <h1>{invitation ? t("first.join-as", { name: invitation.name }) : t("first.set-up")}</h1>
       <p className="sr-soft sr-first-lead">{t(invitation ? "first.join-lead" : "first.set-up-lead")}</p>
-      {ask.isError && !ask.error.field && <Problem error={ask.error} />}
+      {mutation.isError && !mutation.error.field && <ErrorBanner error={mutation.error} />}
       <Fields
         kind="set-up"
         fields={FIELDS}
         values={values}
-        problems={tried ? [...made.problems, ...refused] : refused}
+        problems={submitted ? [...assembled.problems, ...refused] : refused}
         detail={null}
         me=""
         set={setValues}
@@ -80,7 +93,7 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
         visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
         mt={16}
         label={t("first.passphrase")}
-        description={t("first.passphrase-why", { least: LEAST })}
+        description={t("first.passphrase-why", { least: MIN_PASSPHRASE_LENGTH })}
         withAsterisk
         value={secret}
         error={problem}
@@ -89,7 +102,7 @@ export function SetUp(props: { invitation: Invitation | null; onBack(): void }) 
         autoComplete="new-password"
       />
       <div className="sr-form-foot">
-        <Button type="submit" loading={ask.isPending} data-testid="set-up">
+        <Button type="submit" loading={mutation.isPending} data-testid="set-up">
           {t(invitation ? "first.join-do" : "first.found")}
         </Button>
         <Button variant="subtle" color="gray" onClick={props.onBack} data-testid="set-up-back">

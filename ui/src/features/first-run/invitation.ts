@@ -1,4 +1,4 @@
-// What an invitation says, for people to see before they join. The core reads and checks it itself.
+// Parses an invitation for display before joining. The core validates it independently.
 
 import { base64Of } from "../../components/FileDrop";
 
@@ -7,32 +7,32 @@ export interface Invitation {
   content: string;
   /** Name of the network. */
   name: string;
-  /** When it was founded. */
+  /** When the network was created. */
   created: string;
   validators: Array<{ key: string; name: string; addresses: string[] }>;
 }
 
-/** Most bytes of an invitation, as the core reads it. */
-const BYTES = 256 * 1024;
+/** Maximum size of an invitation, as in the core. */
+const MAX_INVITATION_BYTES = 256 * 1024;
 
-interface Paper {
+interface InvitationFile {
   form?: string;
   genesis?: { name?: string; created?: string; validators?: Array<{ key: string; party: string }> };
   seats?: Array<{ vote: string; name: string; addresses: string[] }>;
 }
 
-/** Reads an invitation, a file or the text of its QR code; null when it is none. */
+/** Parses an invitation from a file or the text of its QR code; null if it is not one. */
 export async function readInvitation(file: Blob): Promise<Invitation | null> {
-  if (file.size > BYTES) return null;
+  if (file.size > MAX_INVITATION_BYTES) return null;
   try {
     const content = await base64Of(file);
     const bytes = Uint8Array.from(atob(content), (c) => c.charCodeAt(0));
-    const paper = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) as Paper;
-    const { genesis, seats = [] } = paper;
-    if (paper.form !== "sealroad-invitation.1" || !genesis?.name || !genesis.validators?.length) return null;
+    const parsed = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) as InvitationFile;
+    const { genesis, seats: descriptors = [] } = parsed;
+    if (parsed.form !== "sealroad-invitation.1" || !genesis?.name || !genesis.validators?.length) return null;
     const validators = genesis.validators.map(({ key }) => {
-      const seat = seats.find((one) => one.vote === key);
-      return { key, name: seat?.name ?? "", addresses: seat?.addresses ?? [] };
+      const descriptor = descriptors.find((one) => one.vote === key);
+      return { key, name: descriptor?.name ?? "", addresses: descriptor?.addresses ?? [] };
     });
     return { content, name: genesis.name, created: genesis.created ?? "", validators };
   } catch {

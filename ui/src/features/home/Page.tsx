@@ -1,32 +1,33 @@
-// Home: what needs me now, what I wait for, what I had better watch. Empty is a good state and says so.
+// The home page: three columns for required actions, awaited answers and things to watch, each with an explicit empty
+// state.
 
 import { Button } from "@mantine/core";
 import { IconArrowRight, IconCheck } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import type { HomeEntry, LocalText, Session } from "../../api/generated";
-import { forgetParty, useAsk, useCall } from "../../api/hooks";
-import { PageHead, Shape } from "../../components/Blocks";
-import { openThread } from "../../shared/form/open";
+import { resetQueriesForParty, useCall, useCallMutation } from "../../api/hooks";
+import { LoadingSkeleton, PageHead } from "../../components/Blocks";
+import { openTourStep } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
 import { ImportButton } from "../../shared/ImportButton";
-import { Problem } from "../../shared/Problem";
-import { subjectPage, to } from "../../shared/route";
+import { ErrorBanner } from "../../shared/Problem";
+import { routeUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
-/** Where it is seen to, for what is about no single thing. */
-const PLACES: Record<string, string> = {
-  unsent: to(["ledger"]),
-  "more-recalls": to(["goods", "lots"], { chip: "recalled" }),
-  "desk-offers": to(["network", "desks"], { at: "waiting" }),
-  "desk-statements": to(["network", "desks"], { at: "waiting" }),
-  "desk-choices": to(["network", "desks"], { at: "choices" }),
-  aside: to(["network", "desks"], { at: "aside" }),
+/** Link targets for entries that concern no single subject. */
+const ENTRY_LINKS: Record<string, string> = {
+  unsent: routeUrl(["ledger"]),
+  "more-recalls": routeUrl(["goods", "lots"], { chip: "recalled" }),
+  "desk-offers": routeUrl(["network", "desks"], { at: "waiting" }),
+  "desk-statements": routeUrl(["network", "desks"], { at: "waiting" }),
+  "desk-choices": routeUrl(["network", "desks"], { at: "choices" }),
+  aside: routeUrl(["network", "desks"], { at: "aside" }),
 };
 
-/** The chip of a line, by its code or that of its exception. */
-const STATES: Record<string, string> = {
+/** The state chip of an entry, by its code or its exception's code. */
+const ENTRY_STATES: Record<string, string> = {
   recall: "recalled",
   "recall-inherited": "recalled",
   shortage: "shortage",
@@ -34,14 +35,14 @@ const STATES: Record<string, string> = {
 };
 
 function pageOf(entry: HomeEntry): string | null {
-  if (entry.draft) return to(["draft", entry.draft]);
+  if (entry.draft) return routeUrl(["draft", entry.draft]);
   const subject = entry.subject ?? entry.row?.subject;
-  if (subject) return subjectPage(subject);
-  if (/^(key|kit)-/.test(entry.code)) return to(["keys"]);
-  return PLACES[entry.code] ?? null;
+  if (subject) return subjectUrl(subject);
+  if (/^(key|kit)-/.test(entry.code)) return routeUrl(["keys"]);
+  return ENTRY_LINKS[entry.code] ?? null;
 }
 
-function useSentence(): (entry: HomeEntry) => string {
+function useEntryText(): (entry: HomeEntry) => string {
   const { t, i18n } = useTranslation();
   const f = useFormats();
   return (entry) => {
@@ -52,7 +53,7 @@ function useSentence(): (entry: HomeEntry) => string {
     return t([`home.entries.${entry.code}`, "home.entries.other"], {
       number: entry.row?.number ?? "",
       ...values,
-      // The form of the sentence follows the number, not its text.
+      // Plural selection needs the count as a number, not as text.
       ...(values.count && { count: Number(values.count) }),
       name,
       what,
@@ -62,32 +63,32 @@ function useSentence(): (entry: HomeEntry) => string {
   };
 }
 
-/** Number or name typed into a draft, so that two drafts of one kind can be told apart. */
-function useTypedName(): (draft: string | null) => string {
+/** The number or name typed into a draft, to distinguish drafts of one kind. */
+function useDraftName(): (draft: string | null) => string {
   const f = useFormats();
   const drafts = useCall({ call: "drafts" });
   return (draft) => {
-    const form = drafts.data?.find((d) => d.id === draft)?.form as { values?: Typed } | null | undefined;
+    const form = drafts.data?.find((d) => d.id === draft)?.form as { values?: DraftValues } | null | undefined;
     const { number, serial, name, profile } = form?.values ?? {};
     return [number ?? serial, f.local(name ?? profile?.name)].filter(Boolean).join(" · ");
   };
 }
 
-interface Typed {
+interface DraftValues {
   number?: string;
   serial?: string;
   name?: LocalText;
   profile?: { name?: LocalText };
 }
 
-function Entry(props: { entry: HomeEntry }) {
+function EntryItem(props: { entry: HomeEntry }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const typed = useTypedName();
-  const sentence = useSentence();
+  const typed = useDraftName();
+  const sentence = useEntryText();
   const { entry } = props;
   const page = pageOf(entry);
-  const state = STATES[entry.values.exception ?? entry.code];
+  const state = ENTRY_STATES[entry.values.exception ?? entry.code];
   const inside = (
     <>
       {state && <StateChip state={state} />}
@@ -111,7 +112,7 @@ function Entry(props: { entry: HomeEntry }) {
   );
 }
 
-function Column(props: { id: string; entries: HomeEntry[] }) {
+function EntryColumn(props: { id: string; entries: HomeEntry[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   return (
@@ -130,7 +131,7 @@ function Column(props: { id: string; entries: HomeEntry[] }) {
       ) : (
         <ul className="sr-plain">
           {props.entries.map((entry, n) => (
-            <Entry key={n} entry={entry} />
+            <EntryItem key={n} entry={entry} />
           ))}
         </ul>
       )}
@@ -138,17 +139,17 @@ function Column(props: { id: string; entries: HomeEntry[] }) {
   );
 }
 
-/** The sample's thread: the next real step, in one sentence. */
-function Thread(props: { entry: HomeEntry }) {
+/** The next step of the sample's guided tour. */
+function TourCard(props: { entry: HomeEntry }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const sentence = useSentence();
+  const sentence = useEntryText();
   const session = useSession();
   const client = useQueryClient();
   const { values } = props.entry;
-  const form = () => openThread(props.entry);
-  const step = useAsk<{ call: "step-into"; party: string }>((next: Session) => {
-    forgetParty(client, next);
+  const form = () => openTourStep(props.entry);
+  const step = useCallMutation<{ call: "step-into"; party: string }>((next: Session) => {
+    resetQueriesForParty(client, next);
     form();
   });
   const other = values.shoes && values.shoes !== session.party ? values.shoes : null;
@@ -173,27 +174,27 @@ function Thread(props: { entry: HomeEntry }) {
   );
 }
 
-/** What a firm does first on a ledger that holds little more than its own name. */
-const FIRST: Array<[string, string]> = [
+/** Suggested first steps on a nearly empty ledger. */
+const FIRST_STEPS: Array<[string, string]> = [
   ["supply-chain.product-defined", "product"],
   ["supply-chain.lot-made", "lot"],
   ["parties.partner-named", "partner"],
   ["logistics.shipment-planned", "shipment"],
 ];
-/** Blocks after which somebody knows the way. */
-const KNOWN = 6;
+/** The first steps are hidden from this height on. */
+const ONBOARDING_END_HEIGHT = 6;
 
-function Begin() {
+function GettingStarted() {
   const { t } = useTranslation();
   const session = useSession();
-  if (session.sample || session.locked || session.height >= KNOWN) return null;
+  if (session.sample || session.locked || session.height >= ONBOARDING_END_HEIGHT) return null;
   return (
     <section className="sr-begin" aria-label={t("home.begin")} data-testid="home-begin">
       <h2>{t("home.begin")}</h2>
       <ol>
-        {FIRST.map(([kind, why]) => (
+        {FIRST_STEPS.map(([kind, why]) => (
           <li key={kind}>
-            <a className="sr-link" href={to(["form", kind])} data-testid={`begin-${why}`}>
+            <a className="sr-link" href={routeUrl(["form", kind])} data-testid={`begin-${why}`}>
               {t(`actions.${kind}`)}
             </a>
             <span className="sr-soft">{t(`home.begin-${why}`)}</span>
@@ -202,7 +203,7 @@ function Begin() {
       </ol>
       <p className="sr-soft">
         {t("home.begin-import")}{" "}
-        <a className="sr-link" href={to(["import"])} data-testid="begin-import">
+        <a className="sr-link" href={routeUrl(["import"])} data-testid="begin-import">
           {t("import.title")}
         </a>
       </p>
@@ -218,17 +219,17 @@ export function HomePage() {
   return (
     <div className="sr-page">
       <PageHead title={t("home.title")} under={f.local(session.party_view?.profile.name)}>
-        {!session.locked && <ImportButton words={t("import.title")} id="home-import" />}
+        {!session.locked && <ImportButton label={t("import.title")} id="home-import" />}
       </PageHead>
-      {home.isError && <Problem error={home.error} again={() => home.refetch()} />}
-      {home.isPending && <Shape label={t("common.loading")} />}
-      {home.data?.thread && <Thread entry={home.data.thread} />}
-      {home.data && <Begin />}
+      {home.isError && <ErrorBanner error={home.error} onRetry={() => home.refetch()} />}
+      {home.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      {home.data?.thread && <TourCard entry={home.data.thread} />}
+      {home.data && <GettingStarted />}
       {home.data && (
         <div className="sr-columns">
-          <Column id="now" entries={home.data.now} />
-          <Column id="waiting" entries={home.data.waiting} />
-          <Column id="watch" entries={home.data.watch} />
+          <EntryColumn id="now" entries={home.data.now} />
+          <EntryColumn id="waiting" entries={home.data.waiting} />
+          <EntryColumn id="watch" entries={home.data.watch} />
         </div>
       )}
     </div>

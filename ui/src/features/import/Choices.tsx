@@ -1,12 +1,12 @@
-// How a file is read: its sheet, encoding and header row, and what was guessed or passed over.
+// Controls for how an import file is read (sheet, encoding, header row), and notes on guessed or skipped content.
 
 import { Checkbox, NativeSelect, TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ImportOptions, ImportReport } from "../../api/generated";
 import { Banner } from "../../components/Blocks";
-import type { ImportStand } from "../../shared/imports";
+import type { ImportState } from "../../shared/imports";
 
-/** Encodings by their names in the Encoding Standard, and what each is for. */
+/** Encodings by their Encoding Standard name, with the i18n key of their description. */
 const ENCODINGS: Record<string, string> = {
   "UTF-8": "unicode",
   "UTF-16LE": "unicode",
@@ -19,9 +19,9 @@ const ENCODINGS: Record<string, string> = {
   "windows-1257": "baltic",
 };
 
-export function Choices(props: { stand: ImportStand; busy: boolean; onChange(choices: ImportOptions): void }) {
+export function ReadOptions(props: { state: ImportState; busy: boolean; onChange(choices: ImportOptions): void }) {
   const { t } = useTranslation();
-  const { choices, sheets, preview, failed } = props.stand;
+  const { choices, sheets, preview, failed } = props.state;
   const undecided = failed?.code === "import.encoding";
   const encoding = preview?.encoding ?? choices.encoding ?? (undecided ? "" : undefined);
   const row = preview?.header_row ?? choices.header_row;
@@ -77,12 +77,14 @@ export function Choices(props: { stand: ImportStand; busy: boolean; onChange(cho
   );
 }
 
-/** Notes whose content the page shows elsewhere. */
-const ELSEWHERE = ["columns-unread", "rows-amended", "rows-edited", "rows-unchanged"].map((name) => `import.${name}`);
+/** Notes whose content is shown elsewhere on the page. */
+const NOTES_SHOWN_ELSEWHERE = ["columns-unread", "rows-amended", "rows-edited", "rows-unchanged"].map(
+  (name) => `import.${name}`,
+);
 
-export function Notes(props: { report: ImportReport; onHiddenRows(read: boolean): void }) {
+export function ImportNotes(props: { report: ImportReport; onHiddenRows(read: boolean): void }) {
   const { t } = useTranslation();
-  const notes = (props.report.notes ?? []).filter((note) => !ELSEWHERE.includes(note.code));
+  const notes = (props.report.notes ?? []).filter((note) => !NOTES_SHOWN_ELSEWHERE.includes(note.code));
   if (!notes.length) return null;
   return (
     <Banner tone="late" title={t("import.notes")} id="import-notes">

@@ -1,4 +1,4 @@
-// Which field each column of the file fills, and which columns are not read.
+// The grid that maps the file's columns to fields and lists unread columns.
 
 import { Select } from "@mantine/core";
 import { useTranslation } from "react-i18next";
@@ -6,8 +6,8 @@ import type { ImportPreview, Mapping } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
 
-/** Rows of the file shown under the columns: one, so that the values below stay in view. */
-const SAMPLE = 1;
+/** Sample rows shown under the columns: only one, so that the preview below stays in view. */
+const SAMPLE_ROWS = 1;
 
 export function MappingGrid(props: { preview: ImportPreview; onChange(mapping: Mapping): void }) {
   const { t } = useTranslation();
@@ -19,8 +19,8 @@ export function MappingGrid(props: { preview: ImportPreview; onChange(mapping: M
     ([field, required]) => required && !taken.includes(field) && !mapping.defaults[field],
   );
   const unread = preview.report.notes?.find((note) => note.code === "import.columns-unread");
-  const give = (column: string, field: string | null) => {
-    const others = Object.entries(mapping.columns).filter(([, given]) => given !== field);
+  const assign = (column: string, field: string | null) => {
+    const others = Object.entries(mapping.columns).filter(([, assigned]) => assigned !== field);
     const columns = Object.fromEntries(others);
     if (field) columns[column] = field;
     else delete columns[column];
@@ -57,14 +57,14 @@ export function MappingGrid(props: { preview: ImportPreview; onChange(mapping: M
                       value: field,
                       label: t(`import.fields.${field}`, field) + (required ? " *" : ""),
                     }))}
-                    onChange={(field) => give(column, field)}
+                    onChange={(field) => assign(column, field)}
                   />
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {preview.sample.slice(0, SAMPLE).map((line, n) => (
+            {preview.sample.slice(0, SAMPLE_ROWS).map((line, n) => (
               <tr key={n}>
                 {preview.columns.map((column, m) => (
                   <td key={column}>{line[m]}</td>

@@ -1,30 +1,30 @@
-// Import: choose a file, check what it will become, confirm. An import that goes as previewed ends on its list.
+// The import page: choose a file, preview it and confirm. An import that matches its preview ends on the list page.
 
 import { Button, SegmentedControl } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Call, ImportProgress } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
-import { PageHead, Shape } from "../../components/Blocks";
+import { useCallMutation } from "../../api/hooks";
+import { LoadingSkeleton, PageHead } from "../../components/Blocks";
 import { FileDrop, saveFile } from "../../components/FileDrop";
-import { forgetEndedImport } from "../../shared/imports";
-import { Problem } from "../../shared/Problem";
-import { go } from "../../shared/route";
-import { LockedForm, ToSign } from "../../shared/Unlock";
-import { Choices } from "./Choices";
+import { clearEndedImport } from "../../shared/imports";
+import { ErrorBanner } from "../../shared/Problem";
+import { navigate } from "../../shared/route";
+import { LockedForm, WhenUnlocked } from "../../shared/Unlock";
+import { ReadOptions } from "./Choices";
 import { Preview } from "./Preview";
-import { rowsOf } from "./Problems";
-import { listOf, Running } from "./Running";
+import { affectedRows } from "./Problems";
+import { ImportProgressPanel, resultListFor } from "./Running";
 import { useImport } from "./useImport";
 
 const KINDS = ["epcis", "shipments", "products"] as const;
-/** The file is sound, but not what was chosen. */
-const AS_IT_IS = ["is-events", "is-products", "is-shipments", "is-table"].map((what) => `import.${what}`);
+/** Errors for a valid file of another type than the selected one. */
+const WRONG_TYPE_ERRORS = ["is-events", "is-products", "is-shipments", "is-table"].map((what) => `import.${what}`);
 
 function Templates() {
   const { t, i18n } = useTranslation();
-  const template = useAsk<Call & { call: "import-template" }>((file) => saveFile(file.name, file.content));
+  const template = useCallMutation<Call & { call: "import-template" }>((file) => saveFile(file.name, file.content));
   return (
     <>
       <div className="sr-actions">
@@ -39,12 +39,12 @@ function Templates() {
           </Button>
         ))}
       </div>
-      {template.isError && <Problem error={template.error} />}
+      {template.isError && <ErrorBanner error={template.error} />}
     </>
   );
 }
 
-function Asked(props: { as: string | null; onAs(as: string | null): void; onFile(file: File): void }) {
+function FilePicker(props: { as: string | null; onTypeChange(as: string | null): void; onFile(file: File): void }) {
   const { t } = useTranslation();
   return (
     <>
@@ -52,7 +52,7 @@ function Asked(props: { as: string | null; onAs(as: string | null): void; onFile
         mb={16}
         aria-label={t("import.kind")}
         value={props.as ?? "guess"}
-        onChange={(v) => props.onAs(v === "guess" ? null : v)}
+        onChange={(v) => props.onTypeChange(v === "guess" ? null : v)}
         data={["guess", ...KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
       />
       <FileDrop
@@ -69,73 +69,81 @@ function Asked(props: { as: string | null; onAs(as: string | null): void; onFile
   );
 }
 
-/** The import under way. `confirmed`: the user has stayed on this page since confirming it. */
-function Started(props: { of: ReturnType<typeof useImport>; confirmed: boolean }) {
+/** The running import. `confirmed` is true if the user has stayed on this page since confirming it. */
+function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirmed: boolean }) {
   const client = useQueryClient();
-  const { stand, change, other } = props.of;
-  const { started } = stand;
+  const { stand: state, change, other: reset } = props.controller;
+  const { started } = state;
   if (!started) return null;
-  const as = stand.preview?.as ?? "";
+  const as = state.preview?.as ?? "";
   const end = (last: ImportProgress) => {
-    if (stand.over) return;
+    if (state.over) return;
     client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== "import-progress" });
     const { accepted, refused } = last.report;
     if (props.confirmed && last.state === "done" && accepted >= started.expected) {
-      other();
-      change({ finished: { accepted, refused: rowsOf(refused).size } });
-      go(listOf(as)[1]);
+      reset();
+      change({ finished: { accepted, refused: affectedRows(refused).size } });
+      navigate(resultListFor(as)[1]);
     } else {
       change({ over: true, started: { ...started, first: last } });
     }
   };
-  return <Running import={started.import} first={started.first} as={as} onOther={other} onDone={end} />;
+  return (
+    <ImportProgressPanel
+      import={started.import}
+      initialProgress={started.first}
+      importType={as}
+      onChooseAnotherFile={reset}
+      onDone={end}
+    />
+  );
 }
 
 export function ImportPage() {
   const { t } = useTranslation();
   const [as, setAs] = useState<string | null>(null);
   const current = useImport(as);
-  const { stand, reading, start, other } = current;
-  const { file, preview, started, failed } = stand;
+  const { stand: state, reading, start, other: reset } = current;
+  const { file, preview, started, failed } = state;
   const confirmed = useRef(false);
-  useEffect(() => forgetEndedImport, []);
+  useEffect(() => clearEndedImport, []);
   return (
     <div className="sr-page">
       <PageHead title={t("import.title")} under={file?.name ?? t("import.lead")} />
-      <Started of={current} confirmed={confirmed.current} />
-      {(!file || stand.over) && (
-        <ToSign instead={<LockedForm />}>
-          <Asked as={as} onAs={setAs} onFile={current.take} />
-        </ToSign>
+      <ActiveImport controller={current} confirmed={confirmed.current} />
+      {(!file || state.over) && (
+        <WhenUnlocked instead={<LockedForm />}>
+          <FilePicker as={as} onTypeChange={setAs} onFile={current.take} />
+        </WhenUnlocked>
       )}
-      {file && !started && <Choices stand={stand} busy={reading} onChange={current.reread} />}
-      {file && !failed && !preview && <Shape label={t("import.reading", { name: file.name })} />}
+      {file && !started && <ReadOptions state={state} busy={reading} onChange={current.reread} />}
+      {file && !failed && !preview && <LoadingSkeleton label={t("import.reading", { name: file.name })} />}
       {failed && (
         <>
-          <Problem error={failed} />
+          <ErrorBanner error={failed} />
           <div className="sr-actions">
-            {file && AS_IT_IS.includes(failed.code) && (
+            {file && WRONG_TYPE_ERRORS.includes(failed.code) && (
               <Button onClick={current.automatic} loading={reading} data-testid="import-automatic">
                 {t("import.automatic")}
               </Button>
             )}
-            <Button variant="default" onClick={other}>
+            <Button variant="default" onClick={reset}>
               {t("import.other")}
             </Button>
           </div>
         </>
       )}
-      {start.isError && <Problem error={start.error} />}
+      {start.isError && <ErrorBanner error={start.error} />}
       {preview && !started && (
         <Preview
           preview={preview}
-          choices={stand.choices}
-          mended={stand.mended}
-          onMended={current.mend}
+          choices={state.choices}
+          corrections={state.corrections}
+          onCorrectionsChange={current.mend}
           onChoose={current.choose}
           onMapping={current.map}
           busy={start.isPending || reading}
-          onOther={other}
+          onChooseAnotherFile={reset}
           onStart={(count) => {
             confirmed.current = true;
             current.begin(count).catch(() => undefined);

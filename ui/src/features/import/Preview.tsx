@@ -1,22 +1,23 @@
-// A file before anything is signed: its mapping, what must be decided or corrected, and the values.
+// Previews an import before anything is signed: column mapping, open questions, errors to correct and the parsed
+// values.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import type { ImportOptions, ImportPreview, Mapping, MendedCell, RowProblem } from "../../api/generated";
+import type { CorrectedCell, ImportOptions, ImportPreview, Mapping, RowProblem } from "../../api/generated";
 import { Banner } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { Notes } from "./Choices";
+import { ImportNotes } from "./Choices";
 import { MappingGrid } from "./Mapping";
-import { mendedRows, Problems, rowsOf } from "./Problems";
-import { Questions } from "./Questions";
-import { Conflicts, equalRows, Values } from "./Values";
+import { affectedRows, countCorrectedRows, ImportProblems } from "./Problems";
+import { ImportQuestions } from "./Questions";
+import { Conflicts, equalRows, ImportValueTables } from "./Values";
 
-/** Problems that a question or a note stands for. */
-const isAsked = (problem: RowProblem) =>
+/** Whether a question or a note already covers this problem. */
+const isCoveredByQuestion = (problem: RowProblem) =>
   /^import\.(number-ambiguous|date-ambiguous|mode-assumed|row-hidden)$/.test(problem.code);
-const unasked = (problems: RowProblem[]) => problems.filter((problem) => !isAsked(problem));
+const uncoveredProblems = (problems: RowProblem[]) => problems.filter((problem) => !isCoveredByQuestion(problem));
 
-function Counts(props: { preview: ImportPreview; mended: number }) {
+function RowCounts(props: { preview: ImportPreview; correctedRows: number }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { report, values } = props.preview;
@@ -29,9 +30,9 @@ function Counts(props: { preview: ImportPreview; mended: number }) {
   const parts: Array<[string, number]> = [
     [props.preview.as === "epcis" ? "events" : "rows", report.rows],
     ...outcome,
-    ["refused", rowsOf(unasked(report.refused)).size - props.mended],
-    ["mended", props.mended],
-    ["doubtful", rowsOf(unasked(report.doubtful)).size],
+    ["refused", affectedRows(uncoveredProblems(report.refused)).size - props.correctedRows],
+    ["mended", props.correctedRows],
+    ["doubtful", affectedRows(uncoveredProblems(report.doubtful)).size],
   ];
   return (
     <ul className="sr-counts" data-testid="import-counts">
@@ -49,33 +50,33 @@ function Counts(props: { preview: ImportPreview; mended: number }) {
 export function Preview(props: {
   preview: ImportPreview;
   choices: ImportOptions;
-  mended: MendedCell[];
-  onMended(mended: MendedCell[]): void;
+  corrections: CorrectedCell[];
+  onCorrectionsChange(corrections: CorrectedCell[]): void;
   onMapping(mapping: Mapping): void;
   onChoose(choices: ImportOptions): void;
   onStart(count: number): void;
-  onOther(): void;
+  onChooseAnotherFile(): void;
   busy: boolean;
 }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { preview, mended, onChoose } = props;
+  const { preview, corrections: correctedCells, onChoose } = props;
   const { report, values, questions = [] } = preview;
-  const mend = (cell: MendedCell) =>
-    props.onMended([...mended.filter((c) => c.row !== cell.row || c.field !== cell.field), cell]);
-  const whole = mendedRows(report.refused, mended);
-  const ready = values ? values.new + values.changed : report.accepted + whole;
-  const open = questions.some((question) => !question.chosen);
-  const problems = (title: string, of: RowProblem[], warnings = false) =>
-    of.length > 0 && (
-      <Problems
+  const correctCell = (cell: CorrectedCell) =>
+    props.onCorrectionsChange([...correctedCells.filter((c) => c.row !== cell.row || c.field !== cell.field), cell]);
+  const correctedRows = countCorrectedRows(report.refused, correctedCells);
+  const readyCount = values ? values.new + values.changed : report.accepted + correctedRows;
+  const hasOpenQuestions = questions.some((question) => !question.chosen);
+  const renderProblems = (title: string, items: RowProblem[], warnings = false) =>
+    items.length > 0 && (
+      <ImportProblems
         title={title}
-        of={of}
+        problems={items}
         warnings={warnings}
-        as={preview.as}
+        importType={preview.as}
         fields={preview.fields}
-        mended={mended}
-        onMend={mend}
+        corrections={correctedCells}
+        onCorrect={correctCell}
       />
     );
   return (
@@ -86,30 +87,30 @@ export function Preview(props: {
           {t("import.before-why")}
         </Banner>
       )}
-      <Notes report={report} onHiddenRows={(hidden_rows) => onChoose({ hidden_rows })} />
-      <Questions
-        of={questions}
+      <ImportNotes report={report} onHiddenRows={(hidden_rows) => onChoose({ hidden_rows })} />
+      <ImportQuestions
+        questions={questions}
         onAnswer={(field, format) => onChoose({ formats: { ...props.choices.formats, [field]: format } })}
       />
-      <Counts preview={preview} mended={whole} />
+      <RowCounts preview={preview} correctedRows={correctedRows} />
       <div className="sr-actions">
         <Button
-          onClick={() => props.onStart(Math.max(ready, report.accepted + whole))}
-          disabled={open || ready + whole === 0}
+          onClick={() => props.onStart(Math.max(readyCount, report.accepted + correctedRows))}
+          disabled={hasOpenQuestions || readyCount + correctedRows === 0}
           loading={props.busy}
           data-testid="import-start"
         >
-          {t(preview.as === "epcis" ? "import.start-events" : "import.start", { count: ready })}
+          {t(preview.as === "epcis" ? "import.start-events" : "import.start", { count: readyCount })}
         </Button>
-        <Button variant="default" onClick={props.onOther}>
+        <Button variant="default" onClick={props.onChooseAnotherFile}>
           {t("import.other")}
         </Button>
-        {open && <span className="sr-warn">{t("import.answer-first")}</span>}
+        {hasOpenQuestions && <span className="sr-warn">{t("import.answer-first")}</span>}
       </div>
       {values && <Conflicts values={values} onChoose={onChoose} />}
-      {problems(t("import.to-mend"), open ? unasked(report.refused) : report.refused)}
-      {problems(t("import.to-look"), unasked(report.doubtful), true)}
-      {values && !open && <Values values={values} fields={preview.fields} />}
+      {renderProblems(t("import.to-mend"), hasOpenQuestions ? uncoveredProblems(report.refused) : report.refused)}
+      {renderProblems(t("import.to-look"), uncoveredProblems(report.doubtful), true)}
+      {values && !hasOpenQuestions && <ImportValueTables values={values} fields={preview.fields} />}
     </>
   );
 }

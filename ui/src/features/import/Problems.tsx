@@ -1,60 +1,61 @@
-// Bad cells, each with its reason and, where it is a sheet, a field to mend it. Identical warnings share one line.
+// Lists an import's invalid cells with the reason and, for spreadsheets, an input to correct each. Identical warnings
+// share one line.
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { ImportPreview, MendedCell, RowProblem } from "../../api/generated";
+import type { CorrectedCell, ImportPreview, RowProblem } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
 
-const SHOWN = 200;
-/** Codes whose sentence depends on more than the code and the value. */
-const FROM_CORE = ["import.not-a-number", "shared.already-exists"];
+const MAX_LINES = 200;
+/** Codes whose message needs more than the code and the value, so the core supplies it. */
+const CORE_MESSAGE_CODES = ["import.not-a-number", "shared.already-exists"];
 
-const keyOf = (problem: RowProblem) => JSON.stringify([problem.field, problem.code, problem.value, problem.reason]);
+const groupKey = (problem: RowProblem) => JSON.stringify([problem.field, problem.code, problem.value, problem.reason]);
 
-/** The problems that differ only in their row, in the order of their first rows. */
-function grouped(problems: RowProblem[]): RowProblem[][] {
+/** Groups problems that differ only in their row, ordered by first occurrence. */
+function groupProblems(problems: RowProblem[]): RowProblem[][] {
   const groups = new Map<string, RowProblem[]>();
   for (const problem of problems) {
-    const group = groups.get(keyOf(problem));
+    const group = groups.get(groupKey(problem));
     if (group) group.push(problem);
-    else groups.set(keyOf(problem), [problem]);
+    else groups.set(groupKey(problem), [problem]);
   }
   return [...groups.values()];
 }
 
-/** The rows that these problems are in; what is said of the whole file (row 0) is in none. */
-export const rowsOf = (problems: RowProblem[]) => new Set(problems.map((p) => p.row).filter((row) => row > 0));
+/** The row numbers of these problems. Row 0 means the whole file and is excluded. */
+export const affectedRows = (problems: RowProblem[]) => new Set(problems.map((p) => p.row).filter((row) => row > 0));
 
-const isMended = (problem: RowProblem, mended: MendedCell[]) =>
-  mended.find((m) => m.row === problem.row && m.field === problem.field);
+const findCorrection = (problem: RowProblem, corrections: CorrectedCell[]) =>
+  corrections.find((m) => m.row === problem.row && m.field === problem.field);
 
-/** How many bad rows could be good now: each of their bad cells was mended. They are checked again before they are signed. */
-export function mendedRows(problems: RowProblem[], mended: MendedCell[]): number {
-  const open = rowsOf(problems.filter((problem) => !isMended(problem, mended)));
-  return [...rowsOf(problems)].filter((row) => !open.has(row)).length;
+/** Counts invalid rows whose invalid cells all have a correction. They are validated again before signing. */
+export function countCorrectedRows(problems: RowProblem[], corrections: CorrectedCell[]): number {
+  const uncorrected = affectedRows(problems.filter((problem) => !findCorrection(problem, corrections)));
+  return [...affectedRows(problems)].filter((row) => !uncorrected.has(row)).length;
 }
 
-/** What is wrong, in the reader's language; a sentence that needs values we were not given comes from the core. */
-function useReason(): (problem: RowProblem, field: string) => string {
+/** Translates a problem. Falls back to the core's message when the translation needs values that are missing here. */
+function useProblemMessage(): (problem: RowProblem, field: string) => string {
   const { t } = useTranslation();
   return (problem, field) => {
-    if (FROM_CORE.includes(problem.code) && problem.reason) return problem.reason;
+    if (CORE_MESSAGE_CODES.includes(problem.code) && problem.reason) return problem.reason;
     const keys = [`import.reasons.${problem.code.replace(/^import\./, "")}`, `rules.${problem.code}`];
     keys.push(`errors.${problem.code}`);
-    const given = { value: problem.value, field, code: problem.code };
-    const sentence = t(keys, { defaultValue: "", skipInterpolation: true });
-    const asks = [...sentence.matchAll(/\{(\w+)\}/g)].map((m) => m[1] as string);
-    if (!sentence || asks.some((name) => !(name in given))) return problem.reason || problem.code;
-    return t(keys, given);
+    const params = { value: problem.value, field, code: problem.code };
+    const template = t(keys, { defaultValue: "", skipInterpolation: true });
+    const placeholders = [...template.matchAll(/\{(\w+)\}/g)].map((m) => m[1] as string);
+    if (!template || placeholders.some((name) => !(name in params))) return problem.reason || problem.code;
+    return t(keys, params);
   };
 }
 
-function Group(props: { problem: RowProblem; rows: number; onOpen(): void }) {
+function ProblemGroupRow(props: { problem: RowProblem; rows: number; onOpen(): void }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const reason = useReason();
+  const reason = useProblemMessage();
   const { problem } = props;
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
   return (
@@ -71,34 +72,34 @@ function Group(props: { problem: RowProblem; rows: number; onOpen(): void }) {
   );
 }
 
-function Line(props: {
+function ProblemRow(props: {
   problem: RowProblem;
   warning: boolean;
-  mended: MendedCell | undefined;
+  correction: CorrectedCell | undefined;
   fields: ImportPreview["fields"];
-  onMend: ((cell: MendedCell) => void) | null;
+  onCorrect: ((cell: CorrectedCell) => void) | null;
 }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { problem, onMend } = props;
-  const reason = useReason();
-  const mendable = onMend && props.fields.some(([name]) => name === problem.field);
+  const { problem, onCorrect } = props;
+  const reason = useProblemMessage();
+  const correctable = onCorrect && props.fields.some(([name]) => name === problem.field);
   const field = problem.field ? t(`import.fields.${problem.field}`, problem.field) : "";
   return (
-    <tr className={props.mended ? "sr-mended" : props.warning ? "sr-warning" : "sr-bad"}>
+    <tr className={props.correction ? "sr-mended" : props.warning ? "sr-warning" : "sr-bad"}>
       <td className="sr-right">{problem.row > 0 && f.number(problem.row)}</td>
       <td>{problem.id}</td>
       <td>{field}</td>
       <td>
-        {mendable ? (
+        {correctable ? (
           <TextInput
             size="xs"
             aria-label={t("import.mend", { field, row: problem.row })}
-            defaultValue={props.mended?.value ?? problem.value}
-            error={!props.mended && !props.warning}
+            defaultValue={props.correction?.value ?? problem.value}
+            error={!props.correction && !props.warning}
             onBlur={(e) =>
-              e.currentTarget.value !== (props.mended?.value ?? problem.value) &&
-              onMend({ row: problem.row, field: problem.field, value: e.currentTarget.value })
+              e.currentTarget.value !== (props.correction?.value ?? problem.value) &&
+              onCorrect({ row: problem.row, field: problem.field, value: e.currentTarget.value })
             }
             data-testid={`mend-${problem.row}-${problem.field}`}
           />
@@ -107,7 +108,7 @@ function Line(props: {
         )}
       </td>
       <td>
-        {props.mended ? (
+        {props.correction ? (
           <span data-testid={`mended-${problem.row}-${problem.field}`}>{t("import.mended-check")}</span>
         ) : (
           reason(problem, field)
@@ -117,39 +118,45 @@ function Line(props: {
   );
 }
 
-export function Problems(props: {
+export function ImportProblems(props: {
   title: string;
-  of: RowProblem[];
-  /** Their rows are imported all the same. */
+  problems: RowProblem[];
+  /** The problems are warnings: their rows are still imported. */
   warnings?: boolean;
-  /** What is imported: `epcis`, `shipments`, `products`. */
-  as: string;
-  /** Fields of the sheet: those can be mended. */
+  /** The import type: `epcis`, `shipments` or `products`. */
+  importType: string;
+  /** The spreadsheet's fields. Only these can be corrected. */
   fields: ImportPreview["fields"];
-  mended: MendedCell[];
-  onMend: ((cell: MendedCell) => void) | null;
+  corrections: CorrectedCell[];
+  onCorrect: ((cell: CorrectedCell) => void) | null;
 }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [opened, setOpened] = useState<string[]>([]);
-  const singly = (problems: RowProblem[]) => problems.map((problem) => [problem]);
-  const isOpen = (group: RowProblem[]) => group.some((p) => opened.includes(keyOf(p)) || isMended(p, props.mended));
+  const ungrouped = (problems: RowProblem[]) => problems.map((problem) => [problem]);
+  const isOpen = (group: RowProblem[]) =>
+    group.some((p) => opened.includes(groupKey(p)) || findCorrection(p, props.corrections));
   const lines = props.warnings
-    ? grouped(props.of).flatMap((group) => (isOpen(group) ? singly(group) : [group]))
-    : singly(props.of);
-  const line = ([p, ...alike]: RowProblem[], n: number) => {
+    ? groupProblems(props.problems).flatMap((group) => (isOpen(group) ? ungrouped(group) : [group]))
+    : ungrouped(props.problems);
+  const line = ([p, ...duplicates]: RowProblem[], n: number) => {
     if (!p) return null;
     const key = `${n}:${p.row}:${p.field}:${p.value}`;
-    return alike.length > 0 ? (
-      <Group key={key} problem={p} rows={rowsOf([p, ...alike]).size} onOpen={() => setOpened([...opened, keyOf(p)])} />
+    return duplicates.length > 0 ? (
+      <ProblemGroupRow
+        key={key}
+        problem={p}
+        rows={affectedRows([p, ...duplicates]).size}
+        onOpen={() => setOpened([...opened, groupKey(p)])}
+      />
     ) : (
-      <Line
+      <ProblemRow
         key={key}
         problem={p}
         warning={!!props.warnings}
-        mended={isMended(p, props.mended)}
+        correction={findCorrection(p, props.corrections)}
         fields={props.fields}
-        onMend={props.onMend}
+        onCorrect={props.onCorrect}
       />
     );
   };
@@ -160,19 +167,19 @@ export function Problems(props: {
         <table className="sr-grid">
           <thead>
             <tr>
-              {[props.as === "epcis" ? "event" : "row", "id", "field", "value", "reason"].map((name) => (
+              {[props.importType === "epcis" ? "event" : "row", "id", "field", "value", "reason"].map((name) => (
                 <th key={name} scope="col" className={name === "event" || name === "row" ? "sr-right" : undefined}>
                   {t(`import.head.${name}`)}
                 </th>
               ))}
             </tr>
           </thead>
-          <tbody>{lines.slice(0, SHOWN).map(line)}</tbody>
+          <tbody>{lines.slice(0, MAX_LINES).map(line)}</tbody>
         </table>
       </div>
-      {lines.length > SHOWN && (
+      {lines.length > MAX_LINES && (
         <p className="sr-soft">
-          {t("import.and-more", { count: lines.length - SHOWN, total: f.number(lines.length - SHOWN) })}
+          {t("import.and-more", { count: lines.length - MAX_LINES, total: f.number(lines.length - MAX_LINES) })}
         </p>
       )}
     </Section>

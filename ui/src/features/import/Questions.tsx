@@ -1,25 +1,25 @@
-// Columns that can be read in more than one way: one choice each, with an example under every reading.
-// Rows without a mode of transport are one more question.
+// Asks how to parse ambiguous import columns, showing an example for each format, and which transport mode to use for
+// rows without one.
 
 import { Radio } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ImportQuestion, ImportValue } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { useValue } from "./useValue";
+import { useFormatValue } from "./useValue";
 
-export function Questions(props: { of: ImportQuestion[]; onAnswer(field: string, format: string): void }) {
+export function ImportQuestions(props: { questions: ImportQuestion[]; onAnswer(field: string, format: string): void }) {
   const { t } = useTranslation();
-  const text = useValue();
+  const formatValue = useFormatValue();
   const label = (format: string, value: ImportValue) => {
-    if (value.type === "mode") return text(value);
+    if (value.type === "mode") return formatValue(value);
     // Without grouping, "1,250" cannot be mistaken for the other reading.
-    const isWhole = value.type === "number" && !value.value.includes(".");
-    return t(`import.formats.${format}`, { value: isWhole ? value.value : text(value) });
+    const isInteger = value.type === "number" && !value.value.includes(".");
+    return t(`import.formats.${format}`, { value: isInteger ? value.value : formatValue(value) });
   };
-  if (props.of.length === 0) return null;
+  if (props.questions.length === 0) return null;
   return (
     <Section title={t("import.questions")} id="import-questions">
-      {props.of.map(({ field, column, example, readings, chosen }) => (
+      {props.questions.map(({ field, column, example, readings, chosen }) => (
         <Radio.Group
           key={field}
           mb={12}

@@ -1,69 +1,70 @@
-// How far an import is: how many of how many, and a way to stop. It goes on when one leaves the page.
+// Shows the progress of a running import, with a cancel button. The import continues when the user leaves the page.
 
 import { Button, Progress } from "@mantine/core";
 import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
 import type { ImportProgress } from "../../api/generated";
-import { useAsk, useCall } from "../../api/hooks";
+import { useCall, useCallMutation } from "../../api/hooks";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
-import { to } from "../../shared/route";
-import { Problems } from "./Problems";
+import { ErrorBanner } from "../../shared/Problem";
+import { routeUrl } from "../../shared/route";
+import { ImportProblems } from "./Problems";
 
-/** Where what was imported is to be seen: events of others stand in the ledger, not in a table of goods. */
-const PLACES: Record<string, [words: string, path: string[]]> = {
+/** The list that shows each import type. Other companies' events appear in the ledger, not in a goods table. */
+const RESULT_LISTS: Record<string, [words: string, path: string[]]> = {
   epcis: ["ledger", ["ledger"]],
   shipments: ["shipments", ["shipments"]],
   products: ["goods", ["goods", "products"]],
 };
 
-/** The label and path of the list that shows what was imported. */
-export const listOf = (as: string) => PLACES[as] ?? (["ledger", ["ledger"]] as [string, string[]]);
+/** The i18n key prefix and path of the list that shows the imported records. */
+export const resultListFor = (importType: string) =>
+  RESULT_LISTS[importType] ?? (["ledger", ["ledger"]] as [string, string[]]);
 
-export function Running(props: {
+export function ImportProgressPanel(props: {
   import: string;
-  first: ImportProgress;
-  /** What was imported: `epcis`, `shipments`, `products`. */
-  as: string;
-  onOther(): void;
+  initialProgress: ImportProgress;
+  /** The import type: `epcis`, `shipments` or `products`. */
+  importType: string;
+  onChooseAnotherFile(): void;
   onDone(last: ImportProgress): void;
 }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const ended = (state: string) => state !== "running";
-  const asked = useCall(
+  const hasEnded = (state: string) => state !== "running";
+  const progressQuery = useCall(
     { call: "import-progress", import: props.import },
-    { every: 500, until: (progress) => ended(progress.state), enabled: !ended(props.first.state) },
+    { every: 500, until: (progress) => hasEnded(progress.state), enabled: !hasEnded(props.initialProgress.state) },
   );
-  const now = asked.data ?? props.first;
-  const cancel = useAsk<{ call: "import-cancel"; import: string }>(() => asked.refetch());
+  const current = progressQuery.data ?? props.initialProgress;
+  const cancel = useCallMutation<{ call: "import-cancel"; import: string }>(() => progressQuery.refetch());
   const { onDone } = props;
-  const over = ended(now.state);
-  const [words, place] = listOf(props.as);
-  const done = useRef(onDone);
-  done.current = onDone;
+  const finished = hasEnded(current.state);
+  const [keyPrefix, listPath] = resultListFor(props.importType);
+  const onDoneRef = useRef(onDone);
+  onDoneRef.current = onDone;
   useEffect(() => {
-    if (over) done.current(now);
-  }, [over, now]);
+    if (finished) onDoneRef.current(current);
+  }, [finished, current]);
   return (
-    <div className="sr-running" data-testid={`import-${now.state}`}>
+    <div className="sr-running" data-testid={`import-${current.state}`}>
       <p role="status">
-        {t(`import.${props.as === "epcis" ? "events-states" : "states"}.${now.state}`, {
-          done: f.number(now.done),
-          of: f.number(now.of),
-          accepted: f.number(now.report.accepted),
+        {t(`import.${props.importType === "epcis" ? "events-states" : "states"}.${current.state}`, {
+          done: f.number(current.done),
+          of: f.number(current.of),
+          accepted: f.number(current.report.accepted),
         })}
       </p>
-      <Progress value={now.of ? (now.done / now.of) * 100 : 0} aria-label={t("import.title")} />
-      {now.error && <Problem error={now.error} />}
-      {asked.isError && <Problem error={asked.error} />}
+      <Progress value={current.of ? (current.done / current.of) * 100 : 0} aria-label={t("import.title")} />
+      {current.error && <ErrorBanner error={current.error} />}
+      {progressQuery.isError && <ErrorBanner error={progressQuery.error} />}
       <div className="sr-actions">
-        {asked.isError && (
-          <Button variant="default" onClick={props.onOther}>
+        {progressQuery.isError && (
+          <Button variant="default" onClick={props.onChooseAnotherFile}>
             {t("import.other")}
           </Button>
         )}
-        {!over && !asked.isError && (
+        {!finished && !progressQuery.isError && (
           <Button
             variant="default"
             onClick={() => cancel.mutate({ call: "import-cancel", import: props.import })}
@@ -73,31 +74,31 @@ export function Running(props: {
             {t("import.cancel")}
           </Button>
         )}
-        {over && (
-          <Button component="a" href={to(place)} data-testid="import-see">
-            {t(`${words}.title`)}
+        {finished && (
+          <Button component="a" href={routeUrl(listPath)} data-testid="import-see">
+            {t(`${keyPrefix}.title`)}
           </Button>
         )}
       </div>
-      {over && now.report.refused.length > 0 && (
-        <Problems
+      {finished && current.report.refused.length > 0 && (
+        <ImportProblems
           title={t("import.left")}
-          of={now.report.refused}
-          as={props.as}
+          problems={current.report.refused}
+          importType={props.importType}
           fields={[]}
-          mended={[]}
-          onMend={null}
+          corrections={[]}
+          onCorrect={null}
         />
       )}
-      {over && now.report.doubtful.length > 0 && (
-        <Problems
+      {finished && current.report.doubtful.length > 0 && (
+        <ImportProblems
           title={t("import.to-look")}
-          of={now.report.doubtful}
+          problems={current.report.doubtful}
           warnings
-          as={props.as}
+          importType={props.importType}
           fields={[]}
-          mended={[]}
-          onMend={null}
+          corrections={[]}
+          onCorrect={null}
         />
       )}
     </div>

@@ -1,4 +1,4 @@
-// What will be signed: conflicts to decide, changes as old → new, new rows field by field, and the rows that stay.
+// Tables of the values an import will sign: conflicts to resolve, changes as old → new, new rows, and unchanged rows.
 
 import { Button, Radio } from "@mantine/core";
 import type { ReactNode } from "react";
@@ -6,20 +6,20 @@ import { useTranslation } from "react-i18next";
 import type { ImportChange, ImportOptions, ImportPreview, ImportRow, ImportValues } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { useValue } from "./useValue";
+import { useFormatValue } from "./useValue";
 
 const EMPTY = "—";
-const PARTNERS_SHOWN = 500;
+const MAX_PARTNERS_SHOWN = 500;
 
-/** How many rows of a group are not listed. */
-function More(props: { count: number }) {
+/** Shows how many rows of a group are not listed. */
+function OmittedCount(props: { count: number }) {
   const { t } = useTranslation();
   const f = useFormats();
   if (props.count <= 0) return null;
   return <p className="sr-soft">{t("import.and-more", { count: props.count, total: f.number(props.count) })}</p>;
 }
 
-function Grid(props: {
+function ValuesGrid(props: {
   title: string;
   id: string;
   heads: string[];
@@ -44,23 +44,23 @@ function Grid(props: {
           <tbody>{props.children}</tbody>
         </table>
       </div>
-      <More count={props.more} />
+      <OmittedCount count={props.more} />
     </Section>
   );
 }
 
 export function Conflicts(props: { values: ImportValues; onChoose(choices: ImportOptions): void }) {
   const { t } = useTranslation();
-  const text = useValue();
+  const formatValue = useFormatValue();
   const rows = props.values.rows.filter((row) => row.changes.some((change) => change.conflict));
   const all = rows.flatMap((row) => row.changes.filter((one) => one.conflict).map((change) => ({ row, change })));
   if (all.length === 0) return null;
   const choose = (chosen: ImportChange, applied: boolean) => {
-    const taken = all.filter(({ change }) => (change === chosen ? applied : change.applied));
-    props.onChoose({ overwrite_all: false, overwrite: taken.map(({ row, change }) => [row.row, change.field]) });
+    const overwritten = all.filter(({ change }) => (change === chosen ? applied : change.applied));
+    props.onChoose({ overwrite_all: false, overwrite: overwritten.map(({ row, change }) => [row.row, change.field]) });
   };
   return (
-    <Grid
+    <ValuesGrid
       title={t("import.conflicts-title")}
       id="import-conflicts"
       heads={["id", "field", "stored", "file"].map((name) => t(`import.head.${name}`))}
@@ -80,7 +80,7 @@ export function Conflicts(props: { values: ImportValues; onChoose(choices: Impor
               <Radio
                 size="xs"
                 name={`conflict-${row.row}-${change.field}`}
-                label={text(value) || EMPTY}
+                label={formatValue(value) || EMPTY}
                 checked={change.applied === (side === 1)}
                 onChange={() => choose(change, side === 1)}
               />
@@ -88,18 +88,21 @@ export function Conflicts(props: { values: ImportValues; onChoose(choices: Impor
           ))}
         </tr>
       ))}
-    </Grid>
+    </ValuesGrid>
   );
 }
 
-function Changed(props: { rows: ImportRow[]; count: number }) {
+function ChangedRows(props: { rows: ImportRow[]; count: number }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const text = useValue();
+  const formatValue = useFormatValue();
   const line = (change: ImportChange) =>
-    f.pair(t(`import.fields.${change.field}`), `${text(change.old) || EMPTY} → ${text(change.new) || EMPTY}`);
+    f.pair(
+      t(`import.fields.${change.field}`),
+      `${formatValue(change.old) || EMPTY} → ${formatValue(change.new) || EMPTY}`,
+    );
   return (
-    <Grid
+    <ValuesGrid
       title={t("import.changed-title")}
       id="import-changed"
       heads={["row", "id", "changes"].map((name) => t(`import.head.${name}`))}
@@ -112,17 +115,17 @@ function Changed(props: { rows: ImportRow[]; count: number }) {
           <td>{row.changes.map((change) => change.applied && <div key={change.field}>{line(change)}</div>)}</td>
         </tr>
       ))}
-    </Grid>
+    </ValuesGrid>
   );
 }
 
-function New(props: { rows: ImportRow[]; count: number; fields: ImportPreview["fields"] }) {
+function NewRows(props: { rows: ImportRow[]; count: number; fields: ImportPreview["fields"] }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const text = useValue();
+  const formatValue = useFormatValue();
   const fields = props.fields.map(([field]) => field).filter((field) => props.rows.some((row) => row.values[field]));
   return (
-    <Grid
+    <ValuesGrid
       title={t("import.new-title")}
       id="import-new"
       heads={[t("import.head.row"), ...fields.map((field) => t(`import.fields.${field}`))]}
@@ -132,48 +135,48 @@ function New(props: { rows: ImportRow[]; count: number; fields: ImportPreview["f
         <tr key={row.row}>
           <td>{f.number(row.row)}</td>
           {fields.map((field) => (
-            <td key={field}>{text(row.values[field])}</td>
+            <td key={field}>{formatValue(row.values[field])}</td>
           ))}
         </tr>
       ))}
-    </Grid>
+    </ValuesGrid>
   );
 }
 
-function NewPartners(props: { of: NonNullable<ImportValues["partners"]> }) {
+function NewPartners(props: { partners: NonNullable<ImportValues["partners"]> }) {
   const { t } = useTranslation();
-  const text = useValue();
-  const shown = props.of.slice(0, PARTNERS_SHOWN);
-  const names = shown.map(([name, country]) => text({ type: "firm", value: { subject: "", name, country } }));
+  const formatValue = useFormatValue();
+  const shown = props.partners.slice(0, MAX_PARTNERS_SHOWN);
+  const names = shown.map(([name, country]) => formatValue({ type: "firm", value: { subject: "", name, country } }));
   return (
     <Section title={t("import.partners-title")} id="import-partners">
       <p className="sr-tight">{names.join(" · ")}</p>
-      <More count={props.of.length - shown.length} />
+      <OmittedCount count={props.partners.length - shown.length} />
     </Section>
   );
 }
 
-/** Rows that equal what is stored; one that stays because of a conflict does not. */
+/** Rows equal to the stored data. A row left unchanged because of a conflict is not counted. */
 export function equalRows(values: ImportValues): { shown: string[]; count: number } {
   const unchanged = values.rows.filter((row) => row.state === "unchanged");
   const shown = unchanged.filter((row) => !row.changes?.length).map((row) => row.id);
   return { shown, count: values.unchanged - (unchanged.length - shown.length) };
 }
 
-export function Values(props: { values: ImportValues; fields: ImportPreview["fields"] }) {
+export function ImportValueTables(props: { values: ImportValues; fields: ImportPreview["fields"] }) {
   const { t } = useTranslation();
   const { values } = props;
   const rows = (state: string) => values.rows.filter((row) => row.state === state);
   const unchanged = equalRows(values);
   return (
     <>
-      {values.partners?.length ? <NewPartners of={values.partners} /> : null}
-      {values.changed > 0 && <Changed rows={rows("changed")} count={values.changed} />}
-      {values.new > 0 && <New rows={rows("new")} count={values.new} fields={props.fields} />}
+      {values.partners?.length ? <NewPartners partners={values.partners} /> : null}
+      {values.changed > 0 && <ChangedRows rows={rows("changed")} count={values.changed} />}
+      {values.new > 0 && <NewRows rows={rows("new")} count={values.new} fields={props.fields} />}
       {unchanged.count > 0 && (
         <Section title={t("import.unchanged-title")} id="import-unchanged">
           <p className="sr-soft">{unchanged.shown.join(", ")}</p>
-          <More count={unchanged.count - unchanged.shown.length} />
+          <OmittedCount count={unchanged.count - unchanged.shown.length} />
         </Section>
       )}
     </>

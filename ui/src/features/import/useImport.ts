@@ -1,85 +1,85 @@
-// Reads files and starts to sign; what comes of it is kept also when the page has been left meanwhile.
+// Hook that previews an import file and starts the import. Its state survives leaving the page.
 
 import { useEffect, useRef } from "react";
 import { useTranslation } from "react-i18next";
 import { asUserError } from "../../api/errors";
-import type { Call, ImportOptions, Mapping, MendedCell } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import type { Call, CorrectedCell, ImportOptions, Mapping } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
 import { base64Of } from "../../components/FileDrop";
-import { forgetImport, type ImportStand, useImportStand } from "../../shared/imports";
+import { clearImport, type ImportState, useImportState } from "../../shared/imports";
 
-/** Counts the requests for a preview: only the reply to the newest is used. */
-let newest = 0;
+/** Sequence number of the latest preview request. Replies to older ones are ignored. */
+let latestRequest = 0;
 
-function useReading() {
+function usePreview() {
   const { language } = useTranslation().i18n;
-  const [stand, change] = useImportStand();
-  const look = useAsk<Call & { call: "import-preview" }>();
+  const [state, change] = useImportState();
+  const previewMutation = useCallMutation<Call & { call: "import-preview" }>();
   // A correction refreshes the values without disabling the button, so that the click which ends the edit counts.
-  const refresh = useAsk<Call & { call: "import-preview" }>();
-  const read = async (next: Partial<ImportStand>, mapping: Mapping | null, ask = look) => {
-    const { file, as, choices, mended, preview } = { ...stand, ...next };
+  const refresh = useCallMutation<Call & { call: "import-preview" }>();
+  const read = async (next: Partial<ImportState>, mapping: Mapping | null, mutation = previewMutation) => {
+    const { file, as, choices, corrections, preview } = { ...state, ...next };
     if (!file) return;
     change({ ...next, choices: { ...choices, language } });
-    // A mapping names the columns of this sheet and this header, whatever else it might fit.
+    // A mapping refers to the columns of the current sheet and header row, so both are sent with it.
     const table = mapping && { sheet: preview?.sheet, header_row: preview?.header_row };
-    const request = ++newest;
+    const request = ++latestRequest;
     try {
-      const seen = await ask.mutateAsync({
+      const result = await mutation.mutateAsync({
         call: "import-preview",
         name: file.name,
         file: file.content,
         as: mapping && preview ? preview.as : as,
         mapping,
-        options: { ...choices, ...table, corrections: mended, language, eta_only: true },
+        options: { ...choices, ...table, corrections: corrections, language, eta_only: true },
       });
-      if (request === newest) change({ preview: seen, sheets: seen.sheets ?? [], failed: null });
-    } catch (problem) {
-      if (request === newest) change({ preview: null, failed: asUserError(problem) });
+      if (request === latestRequest) change({ preview: result, sheets: result.sheets ?? [], failed: null });
+    } catch (error) {
+      if (request === latestRequest) change({ preview: null, failed: asUserError(error) });
     }
   };
-  const mapping = stand.preview?.columns.length ? stand.preview.mapping : null;
-  const isForeign = stand.preview !== null && !stand.started && stand.choices.language !== language;
-  const again = useRef(() => read({}, mapping));
-  again.current = () => read({}, mapping);
+  const mapping = state.preview?.columns.length ? state.preview.mapping : null;
+  const languageChanged = state.preview !== null && !state.started && state.choices.language !== language;
+  const reloadRef = useRef(() => read({}, mapping));
+  reloadRef.current = () => read({}, mapping);
   useEffect(() => {
-    if (isForeign) again.current();
-  }, [isForeign]);
-  return { stand, change, read, mapping, refresh, reading: look.isPending };
+    if (languageChanged) reloadRef.current();
+  }, [languageChanged]);
+  return { stand: state, change, read, mapping, refresh, reading: previewMutation.isPending };
 }
 
 export function useImport(as: string | null) {
-  const { stand, change, read, mapping, refresh, reading } = useReading();
-  const start = useAsk<Call & { call: "import-start" }>();
-  const other = () => {
-    newest++;
-    forgetImport();
+  const { stand: state, change, read, mapping, refresh, reading } = usePreview();
+  const start = useCallMutation<Call & { call: "import-start" }>();
+  const reset = () => {
+    latestRequest++;
+    clearImport();
     start.reset();
   };
   return {
-    stand,
+    stand: state,
     change,
     reading,
     start,
-    other,
+    other: reset,
     async take(chosen: File) {
       const file = { name: chosen.name, content: await base64Of(chosen) };
-      other();
-      await read({ file, as, choices: {}, preview: null, mended: [] }, null);
+      reset();
+      await read({ file, as, choices: {}, preview: null, corrections: [] }, null);
     },
     map: (next: Mapping) => read({}, next),
-    /** Another sheet, encoding or header row: what was decided about the rows no longer applies. */
+    /** Re-reads with another sheet, encoding or header row, which discards all per-row choices. */
     reread: ({ sheet, encoding, header_row }: ImportOptions) =>
-      read({ choices: { sheet, encoding, header_row }, mended: [] }, null),
-    choose: (choices: ImportOptions) => read({ choices: { ...stand.choices, ...choices } }, mapping),
-    mend: (mended: MendedCell[]) => read({ mended }, mapping, refresh),
+      read({ choices: { sheet, encoding, header_row }, corrections: [] }, null),
+    choose: (choices: ImportOptions) => read({ choices: { ...state.choices, ...choices } }, mapping),
+    mend: (corrections: CorrectedCell[]) => read({ corrections }, mapping, refresh),
     automatic: () => read({ as: null }, null),
     async begin(expected: number) {
-      if (!stand.preview) return;
-      newest++;
-      const id = stand.preview.import;
-      const { mapping } = stand.preview;
-      const first = await start.mutateAsync({ call: "import-start", import: id, mapping, mended: stand.mended });
+      if (!state.preview) return;
+      latestRequest++;
+      const id = state.preview.import;
+      const { mapping } = state.preview;
+      const first = await start.mutateAsync({ call: "import-start", import: id, mapping, mended: state.corrections });
       change({ started: { import: id, first, expected } });
     },
   };

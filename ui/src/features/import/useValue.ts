@@ -1,40 +1,40 @@
-// A value of the import preview in the user's formats.
+// Hook that formats a value of the import preview in the user's locale.
 
 import { useTranslation } from "react-i18next";
 import type { ImportValue } from "../../api/generated";
 import { useFormats } from "../../shared/format";
 
-export function useValue(): (value: ImportValue | null | undefined) => string {
+export function useFormatValue(): (value: ImportValue | null | undefined) => string {
   const { t } = useTranslation();
   const f = useFormats();
   const decimal = (text: string) => {
-    const [whole = "", part = ""] = text.split(".");
-    return f.digits({ value: Number(whole + part), scale: part.length });
+    const [whole = "", fraction = ""] = text.split(".");
+    return f.digits({ value: Number(whole + fraction), scale: fraction.length });
   };
-  return (shown) => {
-    switch (shown?.type) {
+  return (cell) => {
+    switch (cell?.type) {
       case undefined:
         return "";
       case "text":
-        return shown.value;
+        return cell.value;
       case "number":
-        return decimal(shown.value);
+        return decimal(cell.value);
       case "mass":
-        return `${decimal(shown.value)} kg`;
+        return `${decimal(cell.value)} kg`;
       case "day":
-        return f.date(shown.value);
+        return f.date(cell.value);
       case "time":
-        return f.when(shown.value);
+        return f.when(cell.value);
       case "place":
-        return f.place(shown.value);
+        return f.place(cell.value);
       case "unit":
-        return t(`units.${shown.value}`, { count: 2 });
+        return t(`units.${cell.value}`, { count: 2 });
       case "mode":
-        return t(`values.mode.${shown.value}`);
+        return t(`values.mode.${cell.value}`);
       case "modes":
-        return shown.value.map((mode) => t(`values.mode.${mode}`)).join(" + ");
+        return cell.value.map((mode) => t(`values.mode.${mode}`)).join(" + ");
       case "firm":
-        return f.local(shown.value.name) + (shown.value.country && ` (${f.country(shown.value.country)})`);
+        return f.local(cell.value.name) + (cell.value.country && ` (${f.country(cell.value.country)})`);
     }
   };
 }

@@ -1,37 +1,37 @@
-// The printed recovery kit: made, tried, named, and its page deleted. Each step says which comes next.
+// Guides the user through the printed recovery kit: create it, test it, register it on the ledger and delete its file.
 
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { KeysPage, KitLine, UserError } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { Banner, Facts, Section } from "../../components/Blocks";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { StateChip } from "../../shared/State";
-import { WordsInput } from "./WordsInput";
+import { RecoveryPhraseInput } from "./WordsInput";
 
-function useFresh() {
+function useInvalidateKeys() {
   const client = useQueryClient();
   return () => {
     for (const name of ["keys", "home"]) client.invalidateQueries({ queryKey: [name] });
   };
 }
 
-function Make(props: { folder: string; again: boolean; onMade(): void }) {
+function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreated(): void }) {
   const { t, i18n } = useTranslation();
-  const fresh = useFresh();
+  const invalidate = useInvalidateKeys();
   const [folder, setFolder] = useState(props.folder);
-  const ask = useAsk<{ call: "kit-make"; to: string | null; language: string }>(() => {
-    fresh();
-    props.onMade();
+  const mutation = useCallMutation<{ call: "kit-make"; to: string | null; language: string }>(() => {
+    invalidate();
+    props.onCreated();
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    ask.mutate({ call: "kit-make", to: folder.trim() || null, language: i18n.language });
+    mutation.mutate({ call: "kit-make", to: folder.trim() || null, language: i18n.language });
   };
   return (
     <form onSubmit={submit} className="sr-kit-make" data-testid="kit-make-form">
@@ -39,33 +39,33 @@ function Make(props: { folder: string; again: boolean; onMade(): void }) {
         label={t("keyring.kit-folder")}
         description={t("keyring.kit-folder-why")}
         value={folder}
-        error={ask.isError ? wordError(t, ask.error) : null}
+        error={mutation.isError ? errorMessage(t, mutation.error) : null}
         onChange={(e) => setFolder(e.currentTarget.value)}
         data-testid="kit-folder"
       />
-      <Button type="submit" size="sm" mt={10} loading={ask.isPending} data-testid="kit-make">
-        {t(props.again ? "keyring.kit-make-new" : "keyring.kit-make")}
+      <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-make">
+        {t(props.isReplacement ? "keyring.kit-make-new" : "keyring.kit-make")}
       </Button>
     </form>
   );
 }
 
-/** The words typed back from the paper. They stay until they are right. */
-function Try(props: { kit: KitLine }) {
+/** Tests a kit by having its recovery phrase typed back. The input is cleared only once it is correct. */
+function TestKitForm(props: { kit: KitLine }) {
   const { t } = useTranslation();
-  const fresh = useFresh();
-  const [words, setWords] = useState("");
-  const [good, setGood] = useState(false);
-  const ask = useAsk<{ call: "kit-try"; words: string }>(() => {
-    setWords("");
-    setGood(true);
-    fresh();
+  const invalidate = useInvalidateKeys();
+  const [phrase, setPhrase] = useState("");
+  const [passed, setPassed] = useState(false);
+  const mutation = useCallMutation<{ call: "kit-try"; words: string }>(() => {
+    setPhrase("");
+    setPassed(true);
+    invalidate();
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (words.trim()) ask.mutate({ call: "kit-try", words });
+    if (phrase.trim()) mutation.mutate({ call: "kit-try", words: phrase });
   };
-  if (good) {
+  if (passed) {
     return (
       <p role="status" data-testid="kit-good">
         {t("keyring.kit-good", { fingerprint: props.kit.fingerprint })}
@@ -74,26 +74,26 @@ function Try(props: { kit: KitLine }) {
   }
   return (
     <form onSubmit={submit} data-testid="kit-try-form">
-      <WordsInput
-        value={words}
-        error={ask.isError ? ask.error : null}
+      <RecoveryPhraseInput
+        value={phrase}
+        error={mutation.isError ? mutation.error : null}
         onChange={(next) => {
-          setWords(next);
-          ask.reset();
+          setPhrase(next);
+          mutation.reset();
         }}
       />
-      <Button type="submit" size="sm" mt={10} loading={ask.isPending} data-testid="kit-try">
+      <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-try">
         {t("keyring.kit-try")}
       </Button>
     </form>
   );
 }
 
-/** The page still lies on the disk: whoever copies it can take the firm over. */
-function Lying(props: { kit: KitLine }) {
+/** Warns that the kit's file is still on disk: anyone who copies it can take over the company's identity. */
+function KitFileWarning(props: { kit: KitLine }) {
   const { t } = useTranslation();
-  const fresh = useFresh();
-  const ask = useAsk<{ call: "kit-forget" }>(fresh);
+  const invalidate = useInvalidateKeys();
+  const mutation = useCallMutation<{ call: "kit-forget" }>(invalidate);
   const { file, tried } = props.kit;
   if (!file) return null;
   return (
@@ -102,27 +102,27 @@ function Lying(props: { kit: KitLine }) {
       <Button
         size="compact-sm"
         variant="default"
-        loading={ask.isPending}
-        onClick={() => ask.mutate({ call: "kit-forget" })}
+        loading={mutation.isPending}
+        onClick={() => mutation.mutate({ call: "kit-forget" })}
         data-testid="kit-forget"
       >
         {t("keyring.kit-forget")}
       </Button>
-      {ask.isError && <Problem error={ask.error as UserError} />}
+      {mutation.isError && <ErrorBanner error={mutation.error as UserError} />}
     </Banner>
   );
 }
 
-/** The kit that stands on the ledger. */
-function Standing(props: { kit: KitLine; may: boolean }) {
+/** The kit registered on the ledger. */
+function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { kit } = props;
-  const [trying, setTrying] = useState(!kit.tried);
+  const [testing, setTesting] = useState(!kit.tried);
   return (
     <div data-testid="kit-standing">
       <Facts
-        of={[
+        items={[
           [
             t("keyring.fingerprint"),
             <span key="f">
@@ -140,11 +140,11 @@ function Standing(props: { kit: KitLine; may: boolean }) {
         </p>
       )}
       {!kit.tried && <p>{t("keyring.kit-untried-why")}</p>}
-      <Lying kit={kit} />
-      {trying ? (
-        <Try kit={kit} />
+      <KitFileWarning kit={kit} />
+      {testing ? (
+        <TestKitForm kit={kit} />
       ) : (
-        <Button size="compact-sm" variant="subtle" onClick={() => setTrying(true)} data-testid="kit-try-again">
+        <Button size="compact-sm" variant="subtle" onClick={() => setTesting(true)} data-testid="kit-try-again">
           {t("keyring.kit-try-again")}
         </Button>
       )}
@@ -152,8 +152,8 @@ function Standing(props: { kit: KitLine; may: boolean }) {
   );
 }
 
-/** A kit that was made and is not named yet: print, try, name. */
-function Fresh(props: { kit: KitLine; waits: boolean }) {
+/** A kit that is created but not yet registered: print, test, register. */
+function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
   const { t } = useTranslation();
   const { kit } = props;
   return (
@@ -161,18 +161,18 @@ function Fresh(props: { kit: KitLine; waits: boolean }) {
       <h3>
         {t("keyring.kit-new")} <span className="sr-mono">{kit.fingerprint}</span>
       </h3>
-      <Lying kit={kit} />
+      <KitFileWarning kit={kit} />
       {!kit.tried && <p>{t("keyring.kit-type-back")}</p>}
-      {!kit.tried && <Try kit={kit} />}
+      {!kit.tried && <TestKitForm kit={kit} />}
       {kit.tried && (
         <>
           <p role="status" data-testid="kit-to-name">
-            {t(props.waits ? "keyring.kit-waits" : "keyring.kit-good-name")}
+            {t(props.isPending ? "keyring.kit-waits" : "keyring.kit-good-name")}
           </p>
-          {!props.waits && (
+          {!props.isPending && (
             <Button
               size="sm"
-              onClick={() => openPrepared("parties.recovery-named", { key: kit.key })}
+              onClick={() => openPrefilled("parties.recovery-named", { key: kit.key })}
               data-testid="kit-name"
             >
               {t("actions.parties.recovery-named")}
@@ -184,12 +184,12 @@ function Fresh(props: { kit: KitLine; waits: boolean }) {
   );
 }
 
-export function Kit(props: { page: KeysPage; may: boolean }) {
+export function RecoveryKit(props: { page: KeysPage; canManage: boolean }) {
   const { t } = useTranslation();
-  const { page, may } = props;
-  const [making, setMaking] = useState(false);
-  const waits = page.pending.some((one) => one.key === page.new_kit?.key);
-  const offer = may && !page.new_kit && (making || !page.kit);
+  const { page, canManage } = props;
+  const [creating, setCreating] = useState(false);
+  const isPending = page.pending.some((one) => one.key === page.new_kit?.key);
+  const showCreateForm = canManage && !page.new_kit && (creating || !page.kit);
   return (
     <Section title={t("keyring.kit")} id="kit">
       <p className="sr-soft sr-key-why">{t("keyring.kit-why")}</p>
@@ -198,17 +198,21 @@ export function Kit(props: { page: KeysPage; may: boolean }) {
           {t("keyring.kit-none-why")}
         </Banner>
       )}
-      {page.kit && <Standing key={page.kit.key} kit={page.kit} may={may} />}
-      {page.new_kit && may && <Fresh key={page.new_kit.key} kit={page.new_kit} waits={waits} />}
-      {offer && <Make folder={page.folder} again={page.kit !== null} onMade={() => setMaking(false)} />}
-      {may && !offer && !waits && !making && (
+      {page.kit && <RegisteredKit key={page.kit.key} kit={page.kit} canManage={canManage} />}
+      {page.new_kit && canManage && <UnregisteredKit key={page.new_kit.key} kit={page.new_kit} isPending={isPending} />}
+      {showCreateForm && (
+        <CreateKitForm folder={page.folder} isReplacement={page.kit !== null} onCreated={() => setCreating(false)} />
+      )}
+      {canManage && !showCreateForm && !isPending && !creating && (
         <div className="sr-kit-foot">
-          <Button size="compact-sm" variant="subtle" onClick={() => setMaking(true)} data-testid="kit-another">
+          <Button size="compact-sm" variant="subtle" onClick={() => setCreating(true)} data-testid="kit-another">
             {t("keyring.kit-make-new")}
           </Button>
         </div>
       )}
-      {may && making && page.new_kit && !waits && <Make folder={page.folder} again onMade={() => setMaking(false)} />}
+      {canManage && creating && page.new_kit && !isPending && (
+        <CreateKitForm folder={page.folder} isReplacement onCreated={() => setCreating(false)} />
+      )}
     </Section>
   );
 }

@@ -1,4 +1,5 @@
-// What the key of this installation is to the firm; when it cannot speak, the two ways on.
+// Warns when this installation's key may not sign for the company, and offers two remedies: have it authorised, or
+// recover.
 
 import { Button, CopyButton } from "@mantine/core";
 import { IconCheck, IconCopy } from "@tabler/icons-react";
@@ -6,26 +7,26 @@ import { useTranslation } from "react-i18next";
 import type { KeysPage } from "../../api/generated";
 import { Banner } from "../../components/Blocks";
 import { QrCode } from "../../components/QrCode";
-import { go } from "../../shared/route";
+import { navigate } from "../../shared/route";
 
-export function Own(props: { page: KeysPage }) {
+export function OwnKeyBanner(props: { page: KeysPage }) {
   const { t } = useTranslation();
-  const { ours } = props.page;
-  if (!ours || ours.standing === "root" || ours.standing === "granted") return null;
+  const { ours: ownKey } = props.page;
+  if (!ownKey || ownKey.standing === "root" || ownKey.standing === "granted") return null;
   return (
-    <Banner tone="late" title={t(`keyring.own-${ours.standing}`)} id="own-key">
+    <Banner tone="late" title={t(`keyring.own-${ownKey.standing}`)} id="own-key">
       <p className="sr-tight">{t("keyring.own-ways")}</p>
       <div className="sr-own-key">
-        <QrCode text={ours.key} label={t("keyring.own-qr")} otherwise={ours.key} />
+        <QrCode text={ownKey.key} label={t("keyring.own-qr")} fallback={ownKey.key} />
         <div>
           <p className="sr-tight">
-            {t("keyring.fingerprint")}: <strong className="sr-mono">{ours.fingerprint}</strong>
+            {t("keyring.fingerprint")}: <strong className="sr-mono">{ownKey.fingerprint}</strong>
           </p>
           <p className="sr-mono sr-key-text" data-testid="own-key-text">
-            {ours.key}
+            {ownKey.key}
           </p>
           <div className="sr-actions">
-            <CopyButton value={ours.key}>
+            <CopyButton value={ownKey.key}>
               {({ copied, copy }) => (
                 <Button
                   size="compact-sm"
@@ -37,7 +38,7 @@ export function Own(props: { page: KeysPage }) {
                 </Button>
               )}
             </CopyButton>
-            <Button size="compact-sm" onClick={() => go(["keys", "recover"])} data-testid="own-recover">
+            <Button size="compact-sm" onClick={() => navigate(["keys", "recover"])} data-testid="own-recover">
               {t("keyring.recover")}
             </Button>
           </div>

@@ -1,39 +1,40 @@
-// The firm's keys: which may speak and until when, the printed recovery kit, and what this installation's key is.
+// The keys page: the company's authorised keys and their expiry, the recovery kit, and the status of this
+// installation's key.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { KeyLine, KeysPage as Keys } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, PageHead, Section, Shape } from "../../components/Blocks";
-import { openForm, openPrepared } from "../../shared/form/open";
+import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { openForm, openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
-import { go, recordPage, to, useRoute } from "../../shared/route";
+import { ErrorBanner } from "../../shared/Problem";
+import { navigate, recordUrl, routeUrl, useRoute } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
-import { Kit } from "./Kit";
-import { Own } from "./Own";
-import { Recover } from "./Recover";
-import { Renew } from "./Renew";
-import { Root } from "./Root";
+import { RecoveryKit } from "./Kit";
+import { OwnKeyBanner } from "./Own";
+import { RecoverPage } from "./Recover";
+import { RenewPage } from "./Renew";
+import { RootKeySection } from "./Root";
 
-/** What this page asks again while something is on its way, in milliseconds. */
-const EVERY = 2_000;
+/** Polling interval while a key record is pending, in milliseconds. */
+const POLL_INTERVAL_MS = 2_000;
 
-function useKinds() {
+function useFormatKinds() {
   const { t, i18n } = useTranslation();
   return (kinds: string[]) =>
     kinds.map((k) => (i18n.exists(`mandates.${k}`) ? t(`mandates.${k}`) : t(`kinds.${k}`, k))).join(", ");
 }
 
-function LineActions(props: { of: KeyLine }) {
+function KeyActions(props: { line: KeyLine }) {
   const { t } = useTranslation();
-  const { key, label, holder, kinds, standing } = props.of;
-  const again = () => openPrepared("parties.mandate-granted", { key, label, holder: holder ?? "clerk", kinds });
+  const { key, label, holder, kinds, standing } = props.line;
+  const grantAgain = () => openPrefilled("parties.mandate-granted", { key, label, holder: holder ?? "clerk", kinds });
   return (
     <div className="sr-actions">
       {standing === "expiring" && (
-        <Button size="compact-sm" onClick={() => go(["keys", "renew"], { key })} data-testid="key-renew">
+        <Button size="compact-sm" onClick={() => navigate(["keys", "renew"], { key })} data-testid="key-renew">
           {t("keyring.renew")}
         </Button>
       )}
@@ -41,14 +42,14 @@ function LineActions(props: { of: KeyLine }) {
         <Button
           size="compact-sm"
           variant="default"
-          onClick={() => openPrepared("parties.mandate-revoked", { key })}
+          onClick={() => openPrefilled("parties.mandate-revoked", { key })}
           data-testid="key-revoke"
         >
           {t("keyring.revoke")}
         </Button>
       )}
       {(standing === "expired" || standing === "revoked") && (
-        <Button size="compact-sm" variant="default" onClick={again} data-testid="key-again">
+        <Button size="compact-sm" variant="default" onClick={grantAgain} data-testid="key-again">
           {t("keyring.grant-again")}
         </Button>
       )}
@@ -56,12 +57,12 @@ function LineActions(props: { of: KeyLine }) {
   );
 }
 
-function Line(props: { of: KeyLine; inUse: boolean; mayGrant: boolean }) {
+function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const kinds = useKinds();
-  const key = props.of;
-  const ends = key.until && key.standing !== "revoked" ? f.time(key.until) : null;
+  const kinds = useFormatKinds();
+  const key = props.line;
+  const expiry = key.until && key.standing !== "revoked" ? f.time(key.until) : null;
   return (
     <li className="sr-key" data-testid={`key-${key.fingerprint.replaceAll(" ", "-")}-${key.height}`}>
       <div className="sr-key-head">
@@ -73,9 +74,9 @@ function Line(props: { of: KeyLine; inUse: boolean; mayGrant: boolean }) {
       <p className="sr-key-says">
         {key.holder && <span>{kinds(key.kinds)}</span>}
         {key.since && <span className="sr-soft">{t("keyring.since", { time: f.day(key.since) })}</span>}
-        {ends && (
+        {expiry && (
           <span className="sr-soft">
-            {t(key.standing === "expired" ? "keyring.ended" : "keyring.until", { time: ends })}
+            {t(key.standing === "expired" ? "keyring.ended" : "keyring.until", { time: expiry })}
           </span>
         )}
         {key.revoked_height !== null && (
@@ -98,12 +99,12 @@ function Line(props: { of: KeyLine; inUse: boolean; mayGrant: boolean }) {
       <p className="sr-mono sr-soft sr-key-text">
         {key.fingerprint} · {key.key}
       </p>
-      {props.mayGrant && key.holder && <LineActions of={key} />}
+      {props.mayGrant && key.holder && <KeyActions line={key} />}
     </li>
   );
 }
 
-function Lines(props: { page: Keys; mayGrant: boolean }) {
+function KeyList(props: { page: Keys; mayGrant: boolean }) {
   const { t } = useTranslation();
   const { page } = props;
   return (
@@ -121,20 +122,20 @@ function Lines(props: { page: Keys; mayGrant: boolean }) {
       {page.keys.length === 0 && <p data-testid="keys-none">{t("keyring.none")}</p>}
       <ul className="sr-plain sr-keys" data-testid="keys-list">
         {page.keys.map((key) => (
-          <Line key={key.key + key.height} of={key} inUse={key.key === page.ours?.key} mayGrant={props.mayGrant} />
+          <KeyItem key={key.key + key.height} line={key} inUse={key.key === page.ours?.key} mayGrant={props.mayGrant} />
         ))}
       </ul>
     </Section>
   );
 }
 
-function Ending(props: { of: KeyLine[] }) {
+function ExpiryWarnings(props: { keys: KeyLine[] }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const ending = props.of.filter((key) => key.standing === "expiring");
+  const expiring = props.keys.filter((key) => key.standing === "expiring");
   return (
     <>
-      {ending.map((key) => (
+      {expiring.map((key) => (
         <Banner
           key={key.key + key.height}
           tone="late"
@@ -148,7 +149,7 @@ function Ending(props: { of: KeyLine[] }) {
   );
 }
 
-function Pending(props: { page: Keys }) {
+function PendingKeyRecords(props: { page: Keys }) {
   const { t } = useTranslation();
   if (props.page.pending.length === 0) return null;
   return (
@@ -156,7 +157,7 @@ function Pending(props: { page: Keys }) {
       <ul className="sr-plain">
         {props.page.pending.map((one) => (
           <li key={one.record}>
-            <a className="sr-link" href={recordPage(one.record)}>
+            <a className="sr-link" href={recordUrl(one.record)}>
               {t(`kinds.${one.kind}`, one.kind)}
             </a>{" "}
             <StateChip state="signed" />
@@ -167,29 +168,32 @@ function Pending(props: { page: Keys }) {
   );
 }
 
-function Overview() {
+function KeysOverview() {
   const { t } = useTranslation();
   const f = useFormats();
   const session = useSession();
-  const keys = useCall({ call: "keys" }, { every: EVERY, until: (page) => page.root !== null && !page.pending.length });
+  const keys = useCall(
+    { call: "keys" },
+    { every: POLL_INTERVAL_MS, until: (page) => page.root !== null && !page.pending.length },
+  );
   const page = keys.data;
-  const root = page?.ours?.standing === "root" && !session.locked;
+  const isRoot = page?.ours?.standing === "root" && !session.locked;
   return (
     <div className="sr-page sr-page-narrow" data-testid="keys-page">
       <PageHead title={t("keyring.title")} under={f.local(session.party_view?.profile.name)} />
-      {keys.isError && <Problem error={keys.error} again={() => keys.refetch()} />}
-      {keys.isPending && <Shape label={t("common.loading")} />}
+      {keys.isError && <ErrorBanner error={keys.error} onRetry={() => keys.refetch()} />}
+      {keys.isPending && <LoadingSkeleton label={t("common.loading")} />}
       {page && (
         <>
-          <Ending of={page.keys} />
-          <Own page={page} />
-          <Root page={page} may={root} />
-          <Kit page={page} may={root} />
-          <Lines page={page} mayGrant={root} />
-          <Pending page={page} />
+          <ExpiryWarnings keys={page.keys} />
+          <OwnKeyBanner page={page} />
+          <RootKeySection page={page} canManage={isRoot} />
+          <RecoveryKit page={page} canManage={isRoot} />
+          <KeyList page={page} mayGrant={isRoot} />
+          <PendingKeyRecords page={page} />
           <Section title={t("keyring.firm")}>
             <Facts
-              of={[
+              items={[
                 [
                   t("keyring.party"),
                   <span key="p" className="sr-mono">
@@ -199,8 +203,8 @@ function Overview() {
               ]}
             />
             <p className="sr-soft">{t("keyring.party-why")}</p>
-            {!session.sample && !root && (
-              <a className="sr-link" href={to(["keys", "recover"])} data-testid="recover-open">
+            {!session.sample && !isRoot && (
+              <a className="sr-link" href={routeUrl(["keys", "recover"])} data-testid="recover-open">
                 {t("keyring.recover")}
               </a>
             )}
@@ -213,7 +217,7 @@ function Overview() {
 
 export function KeysPage(props: { tab: string }) {
   const { query } = useRoute();
-  if (props.tab === "recover") return <Recover />;
-  if (props.tab === "renew") return <Renew of={query.get("key") ?? ""} />;
-  return <Overview />;
+  if (props.tab === "recover") return <RecoverPage />;
+  if (props.tab === "renew") return <RenewPage publicKey={query.get("key") ?? ""} />;
+  return <KeysOverview />;
 }

@@ -1,90 +1,103 @@
-// Coming back with the printed kit: its words, why, and then a record to review and sign like any other.
+// Recovers the company's identity with the recovery kit: takes the phrase and a reason, then opens the usual review and
+// signing screen.
 
 import { Button, PasswordInput, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { Banner, PageHead } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
-import type { Field, Values } from "../../shared/form/spec";
-import { Problem } from "../../shared/Problem";
+import type { Field, FormValues } from "../../shared/form/spec";
+import { ErrorBanner } from "../../shared/Problem";
 import { ReviewScreen } from "../../shared/ReviewScreen";
-import { go } from "../../shared/route";
+import { navigate } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { WordsInput } from "./WordsInput";
+import { RecoveryPhraseInput } from "./WordsInput";
 
-const SINCE: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
-const LEAST = 8;
+const SUSPECTED_SINCE_FIELDS: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
+const MIN_PASSPHRASE_LENGTH = 8;
 
-interface Typed {
-  words: string;
+interface RecoveryInput {
+  phrase: string;
   reason: string;
   passphrase: string;
-  since: Values;
+  since: FormValues;
 }
 
-/** Problems that belong to none of the fields here. */
-const isLoose = (error: UserError) => !["words", "reason", "passphrase"].includes(error.field ?? "");
+/** Whether an error belongs to none of this form's fields. */
+const isFormLevelError = (error: UserError) => !["words", "reason", "passphrase"].includes(error.field ?? "");
 
-/** What is typed, what is wrong with it, and the review that comes of it. */
+/** Holds the form's input, its validation errors and the resulting review. */
 function useRecovery() {
   const { t } = useTranslation();
   const client = useQueryClient();
   const { locked } = useSession();
-  const [typed, setTyped] = useState<Typed>({ words: "", reason: t("keyring.lost"), passphrase: "", since: {} });
-  const [tried, setTried] = useState(false);
-  const ask = useAsk<{
+  const [formInput, setFormInput] = useState<RecoveryInput>({
+    phrase: "",
+    reason: t("keyring.lost"),
+    passphrase: "",
+    since: {},
+  });
+  const [submitted, setSubmitted] = useState(false);
+  const mutation = useCallMutation<{
     call: "recover";
     words: string;
     reason: string;
     suspected_since: string | null;
     passphrase: string | null;
   }>(() => client.invalidateQueries({ queryKey: ["session"] }));
-  const made = assemble(SINCE, typed.since);
-  const change = (next: Partial<Typed>) => {
-    setTyped({ ...typed, ...next });
-    ask.reset();
+  const assembled = assemble(SUSPECTED_SINCE_FIELDS, formInput.since);
+  const change = (next: Partial<RecoveryInput>) => {
+    setFormInput({ ...formInput, ...next });
+    mutation.reset();
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    setTried(true);
-    if (made.problems.length || !typed.words.trim() || !typed.reason.trim()) return;
-    if (locked && typed.passphrase.length < LEAST) return;
-    const since = (made.body.suspected_since as string | undefined) ?? null;
-    const passphrase = locked ? typed.passphrase : null;
-    ask.mutate({
+    setSubmitted(true);
+    if (assembled.problems.length || !formInput.phrase.trim() || !formInput.reason.trim()) return;
+    if (locked && formInput.passphrase.length < MIN_PASSPHRASE_LENGTH) return;
+    const since = (assembled.body.suspected_since as string | undefined) ?? null;
+    const passphrase = locked ? formInput.passphrase : null;
+    mutation.mutate({
       call: "recover",
-      words: typed.words,
-      reason: typed.reason.trim(),
+      words: formInput.phrase,
+      reason: formInput.reason.trim(),
       suspected_since: since,
       passphrase,
     });
   };
-  return { typed, tried, ask, problems: tried ? made.problems : [], change, submit };
+  return {
+    typed: formInput,
+    tried: submitted,
+    ask: mutation,
+    problems: submitted ? assembled.problems : [],
+    change,
+    submit,
+  };
 }
 
 type Recovery = ReturnType<typeof useRecovery>;
 
-/** What protects the new key file, where one is made. */
-function NewPassphrase(props: { of: Recovery }) {
+/** Input for the passphrase of the new key file, shown when one will be created. */
+function NewPassphrase(props: { recovery: Recovery }) {
   const { t } = useTranslation();
-  const { typed, tried, ask, change } = props.of;
-  const short = tried && typed.passphrase.length < LEAST;
+  const { typed: formInput, tried: submitted, ask: mutation, change } = props.recovery;
+  const tooShort = submitted && formInput.passphrase.length < MIN_PASSPHRASE_LENGTH;
   return (
     <PasswordInput
       visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
       label={t("keyring.new-passphrase")}
-      description={t("first.passphrase-why", { least: LEAST })}
+      description={t("first.passphrase-why", { least: MIN_PASSPHRASE_LENGTH })}
       withAsterisk
-      value={typed.passphrase}
+      value={formInput.passphrase}
       error={
-        ask.error?.field === "passphrase"
-          ? wordError(t, ask.error)
-          : short && t("errors.passphrase-short", { least: LEAST })
+        mutation.error?.field === "passphrase"
+          ? errorMessage(t, mutation.error)
+          : tooShort && t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
       }
       onChange={(e) => change({ passphrase: e.currentTarget.value })}
       data-testid="field-passphrase"
@@ -93,42 +106,42 @@ function NewPassphrase(props: { of: Recovery }) {
   );
 }
 
-function RecoverForm(props: { of: Recovery }) {
+function RecoverForm(props: { recovery: Recovery }) {
   const { t } = useTranslation();
   const { locked } = useSession();
-  const { typed, tried, ask, problems, change, submit } = props.of;
-  const noReason = tried && !typed.reason.trim() && t("errors.required");
+  const { typed: formInput, tried: submitted, ask: mutation, problems, change, submit } = props.recovery;
+  const noReason = submitted && !formInput.reason.trim() && t("errors.required");
   return (
     <form onSubmit={submit} className="sr-recover">
-      <WordsInput
-        value={typed.words}
-        error={ask.error?.field === "words" ? ask.error : null}
-        onChange={(words) => change({ words })}
+      <RecoveryPhraseInput
+        value={formInput.phrase}
+        error={mutation.error?.field === "words" ? mutation.error : null}
+        onChange={(words) => change({ phrase: words })}
       />
       <TextInput
         label={t("fields.reason")}
         description={t("keyring.reason-why")}
         withAsterisk
-        value={typed.reason}
-        error={ask.error?.field === "reason" ? wordError(t, ask.error) : noReason}
+        value={formInput.reason}
+        error={mutation.error?.field === "reason" ? errorMessage(t, mutation.error) : noReason}
         onChange={(e) => change({ reason: e.currentTarget.value })}
         data-testid="field-reason"
       />
       <Fields
         kind="recover"
-        fields={SINCE}
-        values={typed.since}
+        fields={SUSPECTED_SINCE_FIELDS}
+        values={formInput.since}
         problems={problems}
         detail={null}
         me=""
         set={(since) => change({ since })}
       />
-      {locked && <NewPassphrase of={props.of} />}
+      {locked && <NewPassphrase recovery={props.recovery} />}
       <div className="sr-form-foot">
-        <Button type="submit" loading={ask.isPending} data-testid="recover-review">
+        <Button type="submit" loading={mutation.isPending} data-testid="recover-review">
           {t("forms.review")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={() => go(["keys"])}>
+        <Button variant="subtle" color="gray" onClick={() => navigate(["keys"])}>
           {t("common.back")}
         </Button>
       </div>
@@ -136,21 +149,21 @@ function RecoverForm(props: { of: Recovery }) {
   );
 }
 
-export function Recover() {
+export function RecoverPage() {
   const { t } = useTranslation();
   const session = useSession();
   const recovery = useRecovery();
-  const { ask } = recovery;
-  if (ask.data) {
+  const { ask: mutation } = recovery;
+  if (mutation.data) {
     return (
       <div className="sr-page sr-page-narrow">
         <ReviewScreen
-          review={ask.data}
+          review={mutation.data}
           names={{}}
           kind="parties.root-replaced"
           draft={null}
           after={["keys"]}
-          onBack={() => ask.reset()}
+          onBack={() => mutation.reset()}
         />
       </div>
     );
@@ -158,11 +171,11 @@ export function Recover() {
   return (
     <div className="sr-page sr-page-narrow" data-testid="recover">
       <PageHead title={t("keyring.recover")} under={t("keyring.recover-lead")} />
-      {ask.isError && isLoose(ask.error) && <Problem error={ask.error} />}
+      {mutation.isError && isFormLevelError(mutation.error) && <ErrorBanner error={mutation.error} />}
       <Banner tone="signed" title={t("keyring.recover-first")} id="recover-says">
         {t(session.locked ? "keyring.recover-locked" : "keyring.recover-open")}
       </Banner>
-      <RecoverForm of={recovery} />
+      <RecoverForm recovery={recovery} />
     </div>
   );
 }

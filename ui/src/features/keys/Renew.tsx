@@ -1,67 +1,67 @@
-// A mandate that ends soon goes on: granted again with all it says but its end, it is the same one, which ends later.
+// Renews an expiring mandate. Granting it again with only a later expiry extends the same mandate.
 
 import { Button } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { KeyLine, Payload } from "../../api/generated";
-import { useAsk, useCall } from "../../api/hooks";
-import { PageHead, Shape } from "../../components/Blocks";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { LoadingSkeleton, PageHead } from "../../components/Blocks";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
-import type { Field, Values } from "../../shared/form/spec";
-import { Problem } from "../../shared/Problem";
+import type { Field, FormValues } from "../../shared/form/spec";
+import { ErrorBanner } from "../../shared/Problem";
 import { payload } from "../../shared/payload";
 import { ReviewScreen } from "../../shared/ReviewScreen";
-import { go } from "../../shared/route";
+import { navigate } from "../../shared/route";
 
-const UNTIL: Field[] = [{ path: "until", type: "time", optional: true, latest: true }];
+const EXPIRY_FIELDS: Field[] = [{ path: "until", type: "time", optional: true, endOfDay: true }];
 
-function RenewForm(props: { of: KeyLine }) {
+function RenewForm(props: { line: KeyLine }) {
   const { t } = useTranslation();
-  const { key, label, holder, kinds } = props.of;
-  const [values, setValues] = useState<Values>({});
-  const [tried, setTried] = useState(false);
-  const ask = useAsk<{ call: "review"; payloads: Payload[] }>();
-  const made = assemble(UNTIL, values);
+  const { key, label, holder, kinds } = props.line;
+  const [values, setValues] = useState<FormValues>({});
+  const [submitted, setSubmitted] = useState(false);
+  const mutation = useCallMutation<{ call: "review"; payloads: Payload[] }>();
+  const assembled = assemble(EXPIRY_FIELDS, values);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    setTried(true);
-    if (made.problems.length) return;
-    const granted = { key, label, holder, kinds, until: made.body.until };
-    ask.mutate({ call: "review", payloads: [payload("parties.mandate-granted", granted)] });
+    setSubmitted(true);
+    if (assembled.problems.length) return;
+    const granted = { key, label, holder, kinds, until: assembled.body.until };
+    mutation.mutate({ call: "review", payloads: [payload("parties.mandate-granted", granted)] });
   };
-  if (ask.data) {
+  if (mutation.data) {
     return (
       <ReviewScreen
-        review={ask.data}
+        review={mutation.data}
         names={{}}
         kind="parties.mandate-granted"
         draft={null}
         after={["keys"]}
-        onBack={() => ask.reset()}
+        onBack={() => mutation.reset()}
       />
     );
   }
   return (
     <form onSubmit={submit} data-testid="renew">
       <PageHead title={t("keyring.renew-title", { label })} under={t("keyring.renew-why")} />
-      {ask.isError && <Problem error={ask.error} />}
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-recover">
         <Fields
           kind="parties.mandate-granted"
-          fields={UNTIL}
+          fields={EXPIRY_FIELDS}
           values={values}
-          problems={tried ? made.problems : []}
+          problems={submitted ? assembled.problems : []}
           detail={null}
           me=""
           set={setValues}
         />
       </div>
       <div className="sr-form-foot">
-        <Button type="submit" loading={ask.isPending} data-testid="renew-review">
+        <Button type="submit" loading={mutation.isPending} data-testid="renew-review">
           {t("forms.review")}
         </Button>
-        <Button variant="subtle" color="gray" onClick={() => go(["keys"])}>
+        <Button variant="subtle" color="gray" onClick={() => navigate(["keys"])}>
           {t("common.back")}
         </Button>
       </div>
@@ -69,15 +69,15 @@ function RenewForm(props: { of: KeyLine }) {
   );
 }
 
-export function Renew(props: { of: string }) {
+export function RenewPage(props: { publicKey: string }) {
   const { t } = useTranslation();
   const keys = useCall({ call: "keys" });
-  const found = keys.data?.keys.find((key) => key.key === props.of && key.holder !== null);
+  const found = keys.data?.keys.find((key) => key.key === props.publicKey && key.holder !== null);
   return (
     <div className="sr-page sr-page-narrow">
-      {keys.isError && <Problem error={keys.error} again={() => keys.refetch()} />}
-      {keys.isPending && <Shape label={t("common.loading")} />}
-      {found && <RenewForm of={found} />}
+      {keys.isError && <ErrorBanner error={keys.error} onRetry={() => keys.refetch()} />}
+      {keys.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      {found && <RenewForm line={found} />}
       {keys.data && !found && <p>{t("keyring.none")}</p>}
     </div>
   );

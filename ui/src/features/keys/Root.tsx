@@ -1,27 +1,29 @@
-// The root key that stands, and putting a new one in its place while we have it.
+// Shows the current root key and, while this installation holds it, offers to rotate it.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { KeysPage } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { Facts, Section } from "../../components/Blocks";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { useSession } from "../../shared/session";
 
-export function Root(props: { page: KeysPage; may: boolean }) {
+export function RootKeySection(props: { page: KeysPage; canManage: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   const session = useSession();
-  const next = useAsk<{ call: "next-root" }>((made) => openPrepared("parties.root-replaced", { key: made.key }));
+  const generateKey = useCallMutation<{ call: "next-root" }>((generated) =>
+    openPrefilled("parties.root-replaced", { key: generated.key }),
+  );
   const { root } = props.page;
   return (
     <Section title={t("parties.root-key")} id="root-key">
       {!root && <p>{t("keyring.unseen")}</p>}
       {root && (
         <Facts
-          of={[
+          items={[
             [
               t("keyring.fingerprint"),
               <span key="f" className="sr-mono">
@@ -39,13 +41,13 @@ export function Root(props: { page: KeysPage; may: boolean }) {
           ]}
         />
       )}
-      {props.may && !session.sample && (
+      {props.canManage && !session.sample && (
         <div className="sr-actions sr-above">
           <Button
             size="sm"
             variant="default"
-            loading={next.isPending}
-            onClick={() => next.mutate({ call: "next-root" })}
+            loading={generateKey.isPending}
+            onClick={() => generateKey.mutate({ call: "next-root" })}
             data-testid="replace-root"
           >
             {t("actions.parties.root-replaced")}
@@ -53,7 +55,7 @@ export function Root(props: { page: KeysPage; may: boolean }) {
           <span className="sr-soft">{t("keyring.replace-why")}</span>
         </div>
       )}
-      {next.isError && <Problem error={next.error} />}
+      {generateKey.isError && <ErrorBanner error={generateKey.error} />}
     </Section>
   );
 }

@@ -1,18 +1,18 @@
-// Where the words of a kit are typed: how many there are, and what is wrong with them in words.
+// Input for a recovery kit's phrase, with a word count and an error message.
 
 import { Textarea } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 
-const COUNT = 24;
+const PHRASE_WORD_COUNT = 24;
 
-/** Words so far; numbers before them, as printed, are none. */
-export function wordsIn(text: string): number {
+/** Counts the words typed so far, ignoring the numbering printed before them. */
+export function countWords(text: string): number {
   return text.split(/[\s,]+/).filter((word) => /[^\d.):]/.test(word)).length;
 }
 
-export function WordsInput(props: { value: string; error: UserError | null; onChange(value: string): void }) {
+export function RecoveryPhraseInput(props: { value: string; error: UserError | null; onChange(value: string): void }) {
   const { t } = useTranslation();
   const scanned = props.value.trimStart().startsWith("sealroad-kit");
   return (
@@ -22,7 +22,7 @@ export function WordsInput(props: { value: string; error: UserError | null; onCh
       autosize
       minRows={3}
       value={props.value}
-      error={props.error ? wordError(t, props.error) : null}
+      error={props.error ? errorMessage(t, props.error) : null}
       onChange={(e) => props.onChange(e.currentTarget.value)}
       inputContainer={(input) => (
         <>
@@ -30,7 +30,7 @@ export function WordsInput(props: { value: string; error: UserError | null; onCh
           <span className="sr-soft sr-words-count" role="status" data-testid="words-count">
             {scanned
               ? t("keyring.words-scanned")
-              : t("keyring.words-count", { value: wordsIn(props.value), of: COUNT })}
+              : t("keyring.words-count", { value: countWords(props.value), of: PHRASE_WORD_COUNT })}
           </span>
         </>
       )}

@@ -1,20 +1,20 @@
-// The ledger itself: blocks, the records in them by time, and what a block is.
+// The ledger explorer: lists blocks and their records, with a time filter and an explanation of blocks.
 
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { BlockRow, LocalText, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Empty, PageHead, Section, Shape } from "../../components/Blocks";
+import { Empty, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { type Column, Table } from "../../components/Table";
-import { instant } from "../../shared/form/assemble";
+import { parseInstant } from "../../shared/form/assemble";
 import { type Formats, shortId, useFormats, zoneOf } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
-import { go, recordPage, replace, useRoute } from "../../shared/route";
-import { RecordState } from "../../shared/State";
+import { navigate, recordUrl, replaceRoute, useRoute } from "../../shared/route";
+import { RecordStateChip } from "../../shared/State";
 
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
 function useBlockColumns(): Column<BlockRow>[] {
   const { t } = useTranslation();
@@ -55,13 +55,13 @@ function useBlockColumns(): Column<BlockRow>[] {
   ];
 }
 
-function Blocks(props: { selected: number | null; onSelect(height: number): void }) {
+function BlockTable(props: { selected: number | null; onSelect(height: number): void }) {
   const { t } = useTranslation();
   const columns = useBlockColumns();
   const [below, setBelow] = useState<number | null>(null);
   const blocks = useCall({ call: "blocks", below, limit: 200 }, { keep: true });
-  if (blocks.isError) return <Problem error={blocks.error} again={() => blocks.refetch()} />;
-  if (!blocks.data) return <Shape label={t("common.loading")} />;
+  if (blocks.isError) return <ErrorBanner error={blocks.error} onRetry={() => blocks.refetch()} />;
+  if (!blocks.data) return <LoadingSkeleton label={t("common.loading")} />;
   const rows = blocks.data.blocks;
   if (!rows.length) return <Empty>{t("ledger.no-blocks")}</Empty>;
   const lowest = rows[rows.length - 1]?.height ?? 1;
@@ -95,22 +95,26 @@ function Blocks(props: { selected: number | null; onSelect(height: number): void
   );
 }
 
-/** Numbers of things that one record is about, named before the rest is only counted. */
-const NAMED = 3;
+/** Identifiers listed per record; the rest are only counted. */
+const MAX_LISTED_IDS = 3;
 
 const isSubject = (value: unknown) => typeof value === "string" && /^[a-z]+:did:key:/.test(value);
 
-/** The numbers of what a record is about: its own, those of what it makes, or the ends of the subjects that it names. */
-function aboutOf(entry: TimelineEntry, f: Formats): string {
+/**
+ * Summarises what a record concerns: its own number, those of its outputs, or the short ids of the subjects it
+ * references.
+ */
+function summariseReferences(entry: TimelineEntry, f: Formats): string {
   const body = bodyOf(entry.payload);
-  const made = Array.isArray(body.outputs) ? body.outputs.map((output) => (output as Body).number) : undefined;
-  const named = body.number ?? body.serial ?? body.shipment ?? body.about ?? body.partner ?? made ?? body.label;
-  if (named === undefined && body.profile) return f.local((body.profile as { name?: LocalText }).name);
-  const list = (Array.isArray(named) ? named : [named ?? Object.values(body).find(isSubject)]).filter(
+  const outputNumbers = Array.isArray(body.outputs) ? body.outputs.map((output) => (output as Body).number) : undefined;
+  const identifiers =
+    body.number ?? body.serial ?? body.shipment ?? body.about ?? body.partner ?? outputNumbers ?? body.label;
+  if (identifiers === undefined && body.profile) return f.local((body.profile as { name?: LocalText }).name);
+  const list = (Array.isArray(identifiers) ? identifiers : [identifiers ?? Object.values(body).find(isSubject)]).filter(
     (one): one is string => typeof one === "string",
   );
-  const more = list.length > NAMED ? ` +${f.number(list.length - NAMED)}` : "";
-  return list.slice(0, NAMED).map(shortId).join(", ") + more;
+  const more = list.length > MAX_LISTED_IDS ? ` +${f.number(list.length - MAX_LISTED_IDS)}` : "";
+  return list.slice(0, MAX_LISTED_IDS).map(shortId).join(", ") + more;
 }
 
 function RecordLine(props: { entry: TimelineEntry }) {
@@ -120,57 +124,57 @@ function RecordLine(props: { entry: TimelineEntry }) {
   return (
     <li className="sr-record-line" data-testid={`record-${entry.id}`}>
       <span>
-        <a className="sr-link" href={recordPage(entry.id)}>
+        <a className="sr-link" href={recordUrl(entry.id)}>
           {t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)}
         </a>{" "}
-        <span className="sr-soft sr-whole">{aboutOf(entry, f)}</span>
+        <span className="sr-soft sr-whole">{summariseReferences(entry, f)}</span>
       </span>
       <span>{f.local(entry.party_name)}</span>
       <time className="sr-soft" title={f.stamp(entry.witnessed ?? entry.claimed)}>
         {f.time(entry.witnessed ?? entry.claimed)}
       </time>
-      <RecordState entry={entry} />
+      <RecordStateChip entry={entry} />
     </li>
   );
 }
 
-/** `2026-11-03` or `2026-11-03 14:02` in the machine's zone, as the ledger writes time; null while it is not one. */
-const moment = (text: string): string | null => (text.trim() ? instant(text, zoneOf(new Date())) : null);
+/** Parses `2026-11-03` or `2026-11-03 14:02` in the local time zone into a ledger timestamp; null if invalid. */
+const parseLocalTime = (text: string): string | null => (text.trim() ? parseInstant(text, zoneOf(new Date())) : null);
 
-function Turn(props: { offset: number; total: number; set(offset: number): void }) {
+function Pager(props: { offset: number; total: number; set(offset: number): void }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { offset, total, set } = props;
-  const last = Math.min(total, offset + PAGE);
+  const last = Math.min(total, offset + PAGE_SIZE);
   return (
     <div className="sr-line">
-      <Button size="xs" variant="default" disabled={offset === 0} onClick={() => set(Math.max(0, offset - PAGE))}>
+      <Button size="xs" variant="default" disabled={offset === 0} onClick={() => set(Math.max(0, offset - PAGE_SIZE))}>
         {t("ledger.newer-page")}
       </Button>
       <span className="sr-soft">
         {t("ledger.range", { first: f.number(offset + 1), last: f.number(last), total: f.number(total) })}
       </span>
-      <Button size="xs" variant="default" disabled={last >= total} onClick={() => set(offset + PAGE)}>
+      <Button size="xs" variant="default" disabled={last >= total} onClick={() => set(offset + PAGE_SIZE)}>
         {t("ledger.older")}
       </Button>
     </div>
   );
 }
 
-interface Range {
+interface TimeRange {
   from: string;
   to: string;
 }
-const ALWAYS: Range = { from: "", to: "" };
+const UNBOUNDED_RANGE: TimeRange = { from: "", to: "" };
 
-/** From when and before when, in the machine's zone. */
-function RangeFields(props: { range: Range; set(range: Range): void }) {
+/** Inputs for the start (inclusive) and end (exclusive) of the time filter, in the local time zone. */
+function RangeFields(props: { range: TimeRange; set(range: TimeRange): void }) {
   const { t } = useTranslation();
   const { range, set } = props;
-  const [from, to] = [moment(range.from), moment(range.to)];
+  const [from, to] = [parseLocalTime(range.from), parseLocalTime(range.to)];
   const reversed = from !== null && to !== null && to <= from;
-  const bad = (end: "from" | "to") => {
-    if (range[end].trim() && !moment(range[end])) return t("errors.not-a-time");
+  const errorFor = (end: "from" | "to") => {
+    if (range[end].trim() && !parseLocalTime(range[end])) return t("errors.not-a-time");
     return end === "to" && reversed ? t("errors.end-before-start") : null;
   };
   return (
@@ -183,7 +187,7 @@ function RangeFields(props: { range: Range; set(range: Range): void }) {
           placeholder={t("forms.time-hint")}
           w={190}
           value={range[end]}
-          error={bad(end)}
+          error={errorFor(end)}
           data-testid={`records-${end}`}
           onChange={(e) => set({ ...range, [end]: e.currentTarget.value })}
         />
@@ -193,7 +197,7 @@ function RangeFields(props: { range: Range; set(range: Range): void }) {
           size="xs"
           variant="subtle"
           className="sr-range-clear"
-          onClick={() => set(ALWAYS)}
+          onClick={() => set(UNBOUNDED_RANGE)}
           data-testid="records-clear"
         >
           {t("ledger.clear")}
@@ -204,22 +208,22 @@ function RangeFields(props: { range: Range; set(range: Range): void }) {
   );
 }
 
-function Records(props: { height: number | null; onAll(): void }) {
+function RecordList(props: { height: number | null; onShowAll(): void }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const [range, setRange] = useState(ALWAYS);
+  const [range, setRange] = useState(UNBOUNDED_RANGE);
   const [offset, setOffset] = useState(0);
-  const ask = {
+  const request = {
     call: "records",
-    from: moment(range.from),
-    to: moment(range.to),
+    from: parseLocalTime(range.from),
+    to: parseLocalTime(range.to),
     height: props.height,
     offset,
-    limit: PAGE,
+    limit: PAGE_SIZE,
   } as const;
-  const records = useCall(ask, { keep: true });
+  const records = useCall(request, { keep: true });
   const total = records.data?.total ?? 0;
-  const change = (next: Range) => {
+  const change = (next: TimeRange) => {
     setRange(next);
     setOffset(0);
   };
@@ -232,22 +236,22 @@ function Records(props: { height: number | null; onAll(): void }) {
       title={title}
       aside={
         props.height !== null && (
-          <Button size="compact-xs" variant="subtle" onClick={props.onAll}>
+          <Button size="compact-xs" variant="subtle" onClick={props.onShowAll}>
             {t("ledger.show-all")}
           </Button>
         )
       }
     >
       <RangeFields range={range} set={change} />
-      {records.isError && <Problem error={records.error} />}
-      {records.isPending && <Shape label={t("common.loading")} />}
+      {records.isError && <ErrorBanner error={records.error} />}
+      {records.isPending && <LoadingSkeleton label={t("common.loading")} />}
       {records.data && total === 0 && <Empty>{t("ledger.no-records")}</Empty>}
       <ul className="sr-plain" data-testid="records">
         {records.data?.records.map((entry) => (
           <RecordLine key={entry.id} entry={entry} />
         ))}
       </ul>
-      {total > PAGE && <Turn offset={offset} total={total} set={setOffset} />}
+      {total > PAGE_SIZE && <Pager offset={offset} total={total} set={setOffset} />}
     </Section>
   );
 }
@@ -269,17 +273,17 @@ export function LedgerPage() {
         >
           {t("ledger.what")}
         </Button>
-        <Button variant="default" size="sm" onClick={() => go(["verify"])}>
+        <Button variant="default" size="sm" onClick={() => navigate(["verify"])}>
           {t("check.title")}
         </Button>
       </PageHead>
       {explain && <p className="sr-explain">{t("ledger.explained")}</p>}
       <div className="sr-ledger">
         <div className="sr-ledger-blocks">
-          <Blocks selected={height} onSelect={(h) => replace(["ledger"], { block: String(h) })} />
+          <BlockTable selected={height} onSelect={(h) => replaceRoute(["ledger"], { block: String(h) })} />
         </div>
         <div className="sr-ledger-records">
-          <Records key={height ?? "all"} height={height} onAll={() => replace(["ledger"])} />
+          <RecordList key={height ?? "all"} height={height} onShowAll={() => replaceRoute(["ledger"])} />
         </div>
       </div>
     </div>

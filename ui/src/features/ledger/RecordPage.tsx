@@ -1,31 +1,31 @@
-// One record: what it says, and its proof in plain words, each step opening to the raw values.
+// The page of one record: its details and its proof, with each step expandable to the raw values.
 
 import { IconCheck, IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { ProofStep, RecordDetail, Row, TimelineEntry } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, PageHead, Section, Shape } from "../../components/Blocks";
+import { Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { ExportMenu } from "../../shared/Actions";
-import { Confided } from "../../shared/Confided";
-import { Documents } from "../../shared/Documents";
+import { PrivateFields } from "../../shared/Confided";
+import { DocumentList } from "../../shared/Documents";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { bodyOf, kindOf } from "../../shared/payload";
-import { recordPage, to } from "../../shared/route";
-import { type Names, Said, SubjectLink } from "../../shared/Said";
-import { RecordState, Sources, StateChip } from "../../shared/State";
+import { recordUrl, routeUrl } from "../../shared/route";
+import { RecordBody, SubjectLink, type SubjectNames } from "../../shared/Said";
+import { RecordStateChip, SourceCount, StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
-import { awaitsWord, ClockGap } from "../../shared/Timeline";
-import { WhatItMoved } from "./Moved";
+import { awaitsConfirmation, ClockGap } from "../../shared/Timeline";
+import { RecordEffectsSection } from "./Moved";
 
-function Step(props: { step: ProofStep }) {
+function ProofStepItem(props: { step: ProofStep }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [open, setOpen] = useState(false);
   const { step } = props;
   const values = f.values(step);
-  // Counted by: of a block's signatures how many there could be, else how many records.
+  // The plural count: the possible number of block signatures, otherwise the number of records.
   const count = Number(values.of ?? values.count ?? 0);
   const Mark = step.passed ? IconCheck : IconX;
   return (
@@ -39,13 +39,13 @@ function Step(props: { step: ProofStep }) {
   );
 }
 
-function Where(props: { entry: TimelineEntry; subjects: Row[]; names: Names }) {
+function RecordFacts(props: { entry: TimelineEntry; subjects: Row[]; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { entry, subjects, names } = props;
   return (
     <Facts
-      of={[
+      items={[
         [
           t("records.claimed-time"),
           <time key="c" title={entry.claimed}>
@@ -64,14 +64,14 @@ function Where(props: { entry: TimelineEntry; subjects: Row[]; names: Names }) {
         [
           t("ledger.block"),
           entry.height !== null && (
-            <a className="sr-link" href={to(["ledger"], { block: String(entry.height) })}>
+            <a className="sr-link" href={routeUrl(["ledger"], { block: String(entry.height) })}>
               {f.number(entry.height)}
             </a>
           ),
         ],
         [
           t("review.writes"),
-          // Once it is witnessed, what it moved tells more of them.
+          // Once the record is in a block, the effects section covers these subjects.
           entry.height === null &&
             subjects.map((row) => (
               <div key={row.subject}>
@@ -84,53 +84,57 @@ function Where(props: { entry: TimelineEntry; subjects: Row[]; names: Names }) {
   );
 }
 
-/** The documents that it names; of those that are not opened to us only that there are some. */
-function Papers(props: { of: RecordDetail }) {
+/** The documents the record references. For undisclosed ones, shows only that they exist. */
+function RecordDocuments(props: { record: RecordDetail }) {
   const { t } = useTranslation();
-  const { documents, text } = props.of;
+  const { documents, text } = props.record;
   if (!documents.length && !text.includes('"name":"document.')) return null;
   return (
     <Section title={t("documents.title")} id="record-documents">
-      {documents.length > 0 ? <Documents of={documents} /> : <p className="sr-soft">{t("documents.names")}</p>}
+      {documents.length > 0 ? (
+        <DocumentList documents={documents} />
+      ) : (
+        <p className="sr-soft">{t("documents.names")}</p>
+      )}
     </Section>
   );
 }
 
-function Shown(props: { record: RecordDetail }) {
+function RecordContent(props: { record: RecordDetail }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [raw, setRaw] = useState(false);
   const { entry, subjects, proof, text } = props.record;
   const names = Object.fromEntries(subjects.map((row) => [row.subject, row]));
-  const ours = useSession().party === entry.party;
+  const isOwn = useSession().party === entry.party;
   return (
     <>
       <PageHead title={t(`kinds.${kindOf(entry.payload)}`, entry.payload.kind)} under={f.local(entry.party_name)}>
-        <ExportMenu record={entry.id} type="record" brought={ours && "brought" in bodyOf(entry.payload)} />
+        <ExportMenu record={entry.id} type="record" brought={isOwn && "brought" in bodyOf(entry.payload)} />
       </PageHead>
       <div className="sr-line sr-detail-states">
-        <RecordState entry={entry} />
+        <RecordStateChip entry={entry} />
         {entry.suspected && <StateChip state="suspected" title={t("records.suspected")} />}
-        {entry.sources > 1 && <Sources count={entry.sources} />}
-        {awaitsWord(entry) && <StateChip state="single-sourced" title={t("records.sources-one")} />}
+        {entry.sources > 1 && <SourceCount count={entry.sources} />}
+        {awaitsConfirmation(entry) && <StateChip state="single-sourced" title={t("records.sources-one")} />}
         {entry.corrected_by && (
-          <a className="sr-link" href={recordPage(entry.corrected_by)}>
+          <a className="sr-link" href={recordUrl(entry.corrected_by)}>
             {t("records.corrected")}
           </a>
         )}
       </div>
-      <Where entry={entry} subjects={subjects} names={names} />
+      <RecordFacts entry={entry} subjects={subjects} names={names} />
       <Section title={t("records.says")}>
-        <Said payload={entry.payload} names={names} />
-        <Confided entry={entry} names={names} />
+        <RecordBody payload={entry.payload} names={names} />
+        <PrivateFields entry={entry} names={names} />
       </Section>
-      <Papers of={props.record} />
-      <WhatItMoved entry={entry} />
+      <RecordDocuments record={props.record} />
+      <RecordEffectsSection entry={entry} />
       <Section title={t("proof.title")} id="proof">
         {proof.length === 0 && <p className="sr-soft">{t("proof.none")}</p>}
         <ul className="sr-checks">
           {proof.map((step) => (
-            <Step key={step.code} step={step} />
+            <ProofStepItem key={step.code} step={step} />
           ))}
         </ul>
         {entry.sources < 2 && <p className="sr-soft sr-note">{t("proof.not-true")}</p>}
@@ -151,9 +155,9 @@ export function RecordPage(props: { id: string }) {
   const record = useCall({ call: "record", id: props.id });
   return (
     <div className="sr-page sr-page-narrow" data-testid="record-page">
-      {record.isError && <Problem error={record.error} again={() => record.refetch()} />}
-      {record.isPending && <Shape label={t("common.loading")} />}
-      {record.data && <Shown record={record.data} />}
+      {record.isError && <ErrorBanner error={record.error} onRetry={() => record.refetch()} />}
+      {record.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      {record.data && <RecordContent record={record.data} />}
     </div>
   );
 }

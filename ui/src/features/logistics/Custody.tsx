@@ -1,19 +1,20 @@
-// Who held the goods: each hand-over with its two seals. A seal that is missing shows whom it waits for.
+// Shows a shipment's chain of custody: each handover with both parties' seals. A missing seal names the party that has
+// yet to sign.
 
 import { IconChevronRight } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import type { ShipmentView, Who } from "../../api/generated";
+import type { PartyRef, ShipmentView } from "../../api/generated";
 import { Seal } from "../../components/Chip";
 import { idOf, nameOf, useFormats } from "../../shared/format";
-import { recordPage } from "../../shared/route";
-import type { Names } from "../../shared/Said";
-import { Sources } from "../../shared/State";
+import { recordUrl } from "../../shared/route";
+import type { SubjectNames } from "../../shared/Said";
+import { SourceCount } from "../../shared/State";
 
-export function Custody(props: { view: ShipmentView; names: Names }) {
+export function CustodyChain(props: { view: ShipmentView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view, names } = props;
-  const name = (who: Who) => nameOf(idOf(who), names, f.language);
+  const name = (who: PartyRef) => nameOf(idOf(who), names, f.language);
   return (
     <ol className="sr-custody" data-testid="custody-chain">
       {view.custody.map((link) => (
@@ -33,13 +34,13 @@ export function Custody(props: { view: ShipmentView; names: Names }) {
           )}
           <span className="sr-soft sr-custody-under">
             <span>
-              {/* It begins with the plan, whose time is the ledger's and no place's. */}
+              {/* The first link is the plan, which has a ledger time and no local time zone. */}
               {link.from ? f.when(link.at) : f.zoned(link.at.time)}
               {link.packages > 0 && ` · ${t("shipments.count", { count: link.packages })}`}
               {link.remark && ` · ${link.remark}`}
             </span>
-            {link.from && <Sources count={link.single_sourced ? 1 : 2} />}
-            <a className="sr-link" href={recordPage(link.record)}>
+            {link.from && <SourceCount count={link.single_sourced ? 1 : 2} />}
+            <a className="sr-link" href={recordUrl(link.record)}>
               {t("records.see-proof")}
             </a>
           </span>

@@ -1,23 +1,23 @@
-// What was declared about a shipment at a border, and the way to declare it.
+// Lists a shipment's customs declarations, with a button to file one.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ShipmentView } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { idOf, useFormats } from "../../shared/format";
-import { go } from "../../shared/route";
-import { type Names, SubjectLink } from "../../shared/Said";
+import { navigate } from "../../shared/route";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { RowStates } from "../../shared/State";
 import { useSession } from "../../shared/session";
 
-export function Declared(props: { view: ShipmentView; names: Names }) {
+export function ShipmentDeclarations(props: { view: ShipmentView; names: SubjectNames }) {
   const { t } = useTranslation();
   const { party, locked } = useSession();
   const f = useFormats();
   const { view, names } = props;
-  // Who sends, receives, holds the goods or planned their way can present them.
-  const may = [view.owner, ...[view.consignor, view.consignee, view.holder].map(idOf)].includes(party ?? "");
-  if (!view.filings.length && !may) return null;
+  // The planner, shipper, consignee and current holder may declare the goods.
+  const canDeclare = [view.owner, ...[view.consignor, view.consignee, view.holder].map(idOf)].includes(party ?? "");
+  if (!view.filings.length && !canDeclare) return null;
   return (
     <Section title={t("nav.customs")} id="declared">
       <ul className="sr-plain">
@@ -32,12 +32,12 @@ export function Declared(props: { view: ShipmentView; names: Names }) {
           );
         })}
       </ul>
-      {may && !locked && (
+      {canDeclare && !locked && (
         <Button
           size="sm"
           variant="default"
           mt={8}
-          onClick={() => go(["customs", "declare"], { shipment: view.subject })}
+          onClick={() => navigate(["customs", "declare"], { shipment: view.subject })}
           data-testid="declare-shipment"
         >
           {t("actions.customs.filed")}

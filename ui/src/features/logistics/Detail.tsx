@@ -1,4 +1,4 @@
-// A shipment: its route planned and real, the map, who held it, what is in it, what went wrong.
+// The detail view of a shipment: planned and actual route, map, custody, contents and exceptions.
 
 import { useTranslation } from "react-i18next";
 import type { ExceptionView, MovementView, Place, Row, ShipmentView, TimelineEntry } from "../../api/generated";
@@ -8,20 +8,20 @@ import { idOf, useFormats } from "../../shared/format";
 import { useZone } from "../../shared/LocalTime";
 import type { DetailProps } from "../../shared/Opened";
 import { bodyOf } from "../../shared/payload";
-import { Recalls } from "../../shared/Recalls";
-import { recordPage, to } from "../../shared/route";
-import { type Names, WhoName } from "../../shared/Said";
+import { RecallBanners } from "../../shared/Recalls";
+import { recordUrl, routeUrl } from "../../shared/route";
+import { PartyLink, type SubjectNames } from "../../shared/Said";
 import { RowStates, StateChip } from "../../shared/State";
 import { shipmentField } from "../../shared/shipmentFields";
 import { samePlace } from "../../shared/stops";
 import { Timeline } from "../../shared/Timeline";
-import { wholeDay } from "../../shared/zones";
-import { Custody } from "./Custody";
-import { Declared } from "./Declared";
-import { Packages } from "./Packages";
+import { asDateOnly } from "../../shared/zones";
+import { CustodyChain } from "./Custody";
+import { ShipmentDeclarations } from "./Declared";
+import { PackageList } from "./Packages";
 import { RouteMap, RouteStrip } from "./Route";
 
-function Exception({ of, place }: { of: ExceptionView; place: Place | undefined }) {
+function ExceptionBanner({ of, place }: { of: ExceptionView; place: Place | undefined }) {
   const { t } = useTranslation();
   const f = useFormats();
   const zone = useZone(place);
@@ -31,7 +31,7 @@ function Exception({ of, place }: { of: ExceptionView; place: Place | undefined 
       {of.note}
       <div>
         {[marks, place && f.town(place), f.when(of.at, zone)].filter(Boolean).join(" · ")}{" "}
-        <a className="sr-link" href={recordPage(of.record)}>
+        <a className="sr-link" href={recordUrl(of.record)}>
           {t("records.see-proof")}
         </a>
       </div>
@@ -39,38 +39,38 @@ function Exception({ of, place }: { of: ExceptionView; place: Place | undefined 
   );
 }
 
-/** The promise is compared in whole days, within a day in whole hours. */
-const HOUR = 3_600_000;
+/** One hour in milliseconds. Deviation from the agreed date is shown in whole days, or whole hours below one day. */
+const HOUR_MS = 3_600_000;
 
-function Delivered(props: { move: MovementView; due: string | null }) {
+function DeliverySummary(props: { move: MovementView; due: string | null }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { move, due } = props;
-  const hours = due === null ? null : (new Date(due).getTime() - new Date(move.at.time).getTime()) / HOUR;
+  const hours = due === null ? null : (new Date(due).getTime() - new Date(move.at.time).getTime()) / HOUR_MS;
   const zone = useZone(move.place);
-  const onTheDay = due !== null && wholeDay(due) !== null && hours !== null && hours >= 0 && hours < 24;
-  const apart = onTheDay ? 0 : Math.floor(Math.abs(hours ?? 0));
-  const side = (hours ?? 0) < 0 ? "late" : "early";
-  const [unit, count] = apart < 24 ? ["hours", apart] : ["days", Math.floor(apart / 24)];
-  const beside = apart === 0 ? t("shipments.on-time") : t(`shipments.${side}-${unit}`, { count });
+  const onTheDay = due !== null && asDateOnly(due) !== null && hours !== null && hours >= 0 && hours < 24;
+  const hoursOff = onTheDay ? 0 : Math.floor(Math.abs(hours ?? 0));
+  const direction = (hours ?? 0) < 0 ? "late" : "early";
+  const [unit, count] = hoursOff < 24 ? ["hours", hoursOff] : ["days", Math.floor(hoursOff / 24)];
+  const punctuality = hoursOff === 0 ? t("shipments.on-time") : t(`shipments.${direction}-${unit}`, { count });
   return (
     <p className="sr-tight" data-testid="delivered-line">
       <strong>{t("shipments.delivered", { when: f.when(move.at, zone), place: f.town(move.place) })}</strong>
-      {hours !== null && ` · ${beside}`}
+      {hours !== null && ` · ${punctuality}`}
     </p>
   );
 }
 
-/** What nobody resolved before the goods came: told, but no alarm. */
-function Unresolved(props: { of: ExceptionView[] }) {
+/** Exceptions still unresolved at delivery, shown as notes rather than warnings. */
+function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   return (
     <>
-      {props.of.map((one) => (
+      {props.exceptions.map((one) => (
         <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
           {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
-          <a className="sr-link" href={recordPage(one.record)}>
+          <a className="sr-link" href={recordUrl(one.record)}>
             {t("records.see-proof")}
           </a>
         </p>
@@ -79,12 +79,15 @@ function Unresolved(props: { of: ExceptionView[] }) {
   );
 }
 
-/** A delay or a hold ends with the delivery; what concerns the goods stays until it is resolved. */
-function Problems(props: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
+/**
+ * Shows shortages and exceptions. A delay or hold ends with delivery; problems with the goods remain until resolved.
+ */
+function ShipmentProblems(props: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view, row } = props;
-  const over = (one: ExceptionView) => view.stage === "delivered" && (one.code === "delay" || one.code === "held");
+  const endedByDelivery = (one: ExceptionView) =>
+    view.stage === "delivered" && (one.code === "delay" || one.code === "held");
   const placeOf = (one: ExceptionView) => {
     const entry = props.timeline.find(({ id }) => id === one.record);
     return entry && (bodyOf(entry.payload).place as Place | undefined);
@@ -98,13 +101,15 @@ function Problems(props: { view: ShipmentView; row: Row; timeline: TimelineEntry
           {t("shipments.short", { counted: f.number(sent - missing), sent: f.number(sent) })}
         </Banner>
       )}
-      {view.exceptions.map((one) => !over(one) && <Exception key={one.record} of={one} place={placeOf(one)} />)}
-      <Unresolved of={view.exceptions.filter(over)} />
+      {view.exceptions.map(
+        (one) => !endedByDelivery(one) && <ExceptionBanner key={one.record} of={one} place={placeOf(one)} />,
+      )}
+      <UnresolvedExceptions exceptions={view.exceptions.filter(endedByDelivery)} />
     </>
   );
 }
 
-function ShipmentFacts(props: { view: ShipmentView; names: Names; timeline: TimelineEntry[] }) {
+function ShipmentFacts(props: { view: ShipmentView; names: SubjectNames; timeline: TimelineEntry[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view, names } = props;
@@ -114,12 +119,12 @@ function ShipmentFacts(props: { view: ShipmentView; names: Names; timeline: Time
   const imported = (name: string) => shipmentField(props.timeline, name);
   return (
     <Facts
-      of={[
-        [t("shipments.holder"), <WhoName key="h" who={view.holder} names={names} />],
+      items={[
+        [t("shipments.holder"), <PartyLink key="h" who={view.holder} names={names} />],
         [t("fields.due"), f.zoned(view.due, zone)],
         [t("fields.expected"), f.zoned(view.expected, zone)],
-        [t("fields.consignor"), <WhoName key="c" who={view.consignor} names={names} />],
-        [t("fields.consignee"), <WhoName key="e" who={view.consignee} names={names} />],
+        [t("fields.consignor"), <PartyLink key="c" who={view.consignor} names={names} />],
+        [t("fields.consignee"), <PartyLink key="e" who={view.consignee} names={names} />],
         [t("fields.container"), [view.container, ...(plan?.more_containers ?? [])].filter(Boolean).join(", ")],
         [t("fields.container_type"), imported("container_type")],
         [t("fields.seal"), imported("seal")],
@@ -146,17 +151,20 @@ function isAtDestination(view: ShipmentView): boolean {
   return last !== undefined && move?.event === "arrived" && samePlace(last, move.place);
 }
 
-/** At its last stop the goods change hands. A consignee without the app cannot accept a handover. */
-function nextOf(view: ShipmentView): string | null {
+/**
+ * The suggested next record kind. At the last stop it is a handover, or a delivery if the consignee has no app to
+ * accept one.
+ */
+function suggestedAction(view: ShipmentView): string | null {
   if (view.stage === "packed" && view.plan?.cargo) return "logistics.departed";
   if (!isAtDestination(view)) return null;
   const delivers = "partner" in view.consignee || idOf(view.holder) === idOf(view.consignee);
   return delivers ? "logistics.delivered" : "logistics.handover-offered";
 }
 
-/** Steps that are allowed but seldom meant now. */
-function seldom(view: ShipmentView): string[] {
-  // Who can sign takes over by a hand-over of two sides; one side's word is for those who cannot.
+/** Actions that are allowed but unlikely at this stage. */
+function secondaryActions(view: ShipmentView): string[] {
+  // A party with a key uses a two-sided handover; a one-sided custody statement is for those without.
   const stated = "party" in view.holder ? ["logistics.custody-stated"] : [];
   const offered = "partner" in view.consignee ? ["logistics.handover-offered"] : [];
   if (isAtDestination(view)) return [...stated, ...offered, "logistics.departed"];
@@ -173,28 +181,28 @@ export function ShipmentDetail(props: DetailProps) {
   const last = view.legs[view.legs.length - 1];
   const delivered = view.movements.find((move) => move.event === "delivered");
   const newest = view.movements[view.movements.length - 1];
-  const standsAt = view.stage === "at-place" && newest ? f.town(newest.place) : undefined;
+  const currentPlace = view.stage === "at-place" && newest ? f.town(newest.place) : undefined;
   const recalled = row.recalled || detail.inherited_recalls.length > 0;
-  const open = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
-  const awaited = view.offer ? [...open, view.offer.record] : open;
+  const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
+  const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
   const title = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead title={title} under={`${t("types.shipment")} ${row.number}`} />
       <div className="sr-line sr-detail-states">
-        <RowStates row={{ ...row, status: view.stage, recalled }} place={standsAt} />
+        <RowStates row={{ ...row, status: view.stage, recalled }} place={currentPlace} />
         {view.filings.some((filing) => filing.held) && <StateChip state="held" of="shipment" />}
       </div>
       <Actions
         detail={detail}
-        next={nextOf(view)}
-        later={seldom(view)}
-        papers={view.packages.length > 0 ? ["packing-list"] : []}
+        next={suggestedAction(view)}
+        later={secondaryActions(view)}
+        pdfs={view.packages.length > 0 ? ["packing-list"] : []}
       />
       <div className="sr-detail-top">
-        <Recalls own={[]} inherited={detail.inherited_recalls} names={names} />
-        {delivered && <Delivered move={delivered} due={view.due} />}
-        <Problems view={view} row={row} timeline={detail.timeline} />
+        <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        {delivered && <DeliverySummary move={delivered} due={view.due} />}
+        <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
       </div>
       <Section title={t("shipments.route")} id="route">
@@ -202,7 +210,7 @@ export function ShipmentDetail(props: DetailProps) {
         <RouteMap view={view} />
       </Section>
       <Section title={t("shipments.custody")} id="custody">
-        <Custody view={view} names={names} />
+        <CustodyChain view={view} names={names} />
       </Section>
       {(view.packages.length > 0 || !view.plan?.cargo) && (
         <Section
@@ -210,16 +218,16 @@ export function ShipmentDetail(props: DetailProps) {
           id="packages"
           aside={
             view.packages.length > 0 && (
-              <a className="sr-link" href={to(["scan"], { shipment: view.subject })} data-testid="count-packages">
+              <a className="sr-link" href={routeUrl(["scan"], { shipment: view.subject })} data-testid="count-packages">
                 {t("shipments.scan")}
               </a>
             )
           }
         >
-          <Packages of={view.packages} names={names} />
+          <PackageList packages={view.packages} names={names} />
         </Section>
       )}
-      <Declared view={view} names={names} />
+      <ShipmentDeclarations view={view} names={names} />
       <Section title={t("records.timeline")}>
         <Timeline entries={detail.timeline} names={names} awaited={awaited} />
       </Section>

@@ -1,22 +1,22 @@
-// What is in each package: goods of one name under that name once, their numbers behind it.
+// Lists the contents of each package, grouped by product name, with lot and serial numbers.
 
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Content, Package } from "../../api/generated";
 import { nameOf, shortId, useFormats } from "../../shared/format";
-import { subjectPage } from "../../shared/route";
-import type { Names } from "../../shared/Said";
+import { subjectUrl } from "../../shared/route";
+import type { SubjectNames } from "../../shared/Said";
 
-/** Pieces that are named before the rest is folded away. */
-const SHOWN = 4;
+/** Serialised items listed before the rest are collapsed. */
+const MAX_ITEMS_SHOWN = 4;
 
-interface Group {
+interface ContentGroup {
   name: string;
   contents: Content[];
 }
 
-/** Contents by the name of the goods, in the order in which they were packed. */
-export function grouped(contents: Content[], nameFor: (subject: string) => string): Group[] {
+/** Groups contents by product name, in packing order. */
+export function groupContents(contents: Content[], nameFor: (subject: string) => string): ContentGroup[] {
   const groups = new Map<string, Content[]>();
   for (const content of contents) {
     const name = nameFor(content.subject);
@@ -25,18 +25,18 @@ export function grouped(contents: Content[], nameFor: (subject: string) => strin
   return [...groups].map(([name, list]) => ({ name, contents: list }));
 }
 
-function Goods(props: { group: Group; names: Names }) {
+function ContentGroupView(props: { group: ContentGroup; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const [all, setAll] = useState(false);
+  const [expanded, setExpanded] = useState(false);
   const { name, contents } = props.group;
   const lots = contents.filter((c) => !c.subject.startsWith("item:"));
   const pieces = contents.filter((c) => c.subject.startsWith("item:"));
   const number = (c: Content) => props.names[c.subject]?.number ?? shortId(c.subject);
-  // A fold of one would take as much room as what it hides.
-  const shown = all || pieces.length <= SHOWN + 1 ? pieces : pieces.slice(0, SHOWN);
+  // Collapsing a single item would save no space.
+  const shown = expanded || pieces.length <= MAX_ITEMS_SHOWN + 1 ? pieces : pieces.slice(0, MAX_ITEMS_SHOWN);
   const link = (c: Content) => (
-    <a key={c.subject} className="sr-link sr-whole" href={subjectPage(c.subject)} title={c.subject}>
+    <a key={c.subject} className="sr-link sr-whole" href={subjectUrl(c.subject)} title={c.subject}>
       {number(c)}
     </a>
   );
@@ -57,7 +57,7 @@ function Goods(props: { group: Group; names: Names }) {
           <span className="sr-goods-pieces">
             {shown.map(link)}
             {shown.length < pieces.length && (
-              <button type="button" className="sr-unfold" aria-expanded={false} onClick={() => setAll(true)}>
+              <button type="button" className="sr-unfold" aria-expanded={false} onClick={() => setExpanded(true)}>
                 {t("shipments.more-pieces", { count: pieces.length - shown.length })}
               </button>
             )}
@@ -68,13 +68,13 @@ function Goods(props: { group: Group; names: Names }) {
   );
 }
 
-export function Packages(props: { of: Package[]; names: Names }) {
+export function PackageList(props: { packages: Package[]; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  if (!props.of.length) return <p className="sr-soft">{t("shipments.no-packages")}</p>;
+  if (!props.packages.length) return <p className="sr-soft">{t("shipments.no-packages")}</p>;
   return (
     <ul className="sr-plain" data-testid="package-list">
-      {props.of.map((one) => (
+      {props.packages.map((one) => (
         <li key={one.mark} className="sr-package">
           <div>
             <strong className="sr-num">{one.mark}</strong>
@@ -84,8 +84,8 @@ export function Packages(props: { of: Package[]; names: Names }) {
             </div>
           </div>
           <div>
-            {grouped(one.contents, (subject) => nameOf(subject, props.names, f.language)).map((group) => (
-              <Goods key={group.name} group={group} names={props.names} />
+            {groupContents(one.contents, (subject) => nameOf(subject, props.names, f.language)).map((group) => (
+              <ContentGroupView key={group.name} group={group} names={props.names} />
             ))}
           </div>
         </li>

@@ -1,14 +1,14 @@
-// Shipments: what is planned, on its way, late, in trouble, delivered.
+// The shipments page: a list filtered by stage, lateness or exception, with a detail panel.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
-import { replace } from "../../shared/route";
-import { ToSign } from "../../shared/Unlock";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
+import { replaceRoute } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
 import { ShipmentDetail } from "./Detail";
 
 const STAGES = ["planned", "packed", "under-way", "at-place", "delivered"];
@@ -28,35 +28,37 @@ const COLUMNS: readonly ColumnName[] = [
   "at",
   "owner",
 ];
-const PLAN = "logistics.shipment-planned";
+const PLAN_KIND = "logistics.shipment-planned";
 
 export function ShipmentsPage() {
   const { t } = useTranslation();
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("shipments.title")}>
-        <ToSign>
-          <ImportButton words={t("shipments.import")} />
-          <Button size="sm" onClick={() => openForm(PLAN)} data-testid="new">
-            {t(`actions.${PLAN}`)}
+        <WhenUnlocked>
+          <ImportButton label={t("shipments.import")} />
+          <Button size="sm" onClick={() => openForm(PLAN_KIND)} data-testid="new">
+            {t(`actions.${PLAN_KIND}`)}
           </Button>
-        </ToSign>
+        </WhenUnlocked>
       </PageHead>
-      <List
+      <SubjectList
         table="shipments"
         path={["shipments"]}
         chips={CHIPS}
         columns={COLUMNS}
         empty={t("shipments.empty")}
         emptyAction={
-          <ToSign>
-            <Button onClick={() => openForm(PLAN)}>{t(`actions.${PLAN}`)}</Button>
-          </ToSign>
+          <WhenUnlocked>
+            <Button onClick={() => openForm(PLAN_KIND)}>{t(`actions.${PLAN_KIND}`)}</Button>
+          </WhenUnlocked>
         }
-        beside={(subject) => (
+        renderDetail={(subject) => (
           <>
-            <PanelCorner subject={subject} onClose={() => replace(["shipments"])} />
-            <Opened subject={subject}>{(detail) => <ShipmentDetail detail={detail} full={false} />}</Opened>
+            <PanelControls subject={subject} onClose={() => replaceRoute(["shipments"])} />
+            <SubjectLoader subject={subject}>
+              {(detail) => <ShipmentDetail detail={detail} full={false} />}
+            </SubjectLoader>
           </>
         )}
       />

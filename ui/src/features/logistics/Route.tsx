@@ -1,4 +1,4 @@
-// The route as a strip (planned above the line, actual below) and on a map.
+// Draws a shipment's route as a strip (planned times above the line, actual times below) and on a map.
 
 import { type Icon, IconAnchor, IconPlane, IconTrain, IconTruck } from "@tabler/icons-react";
 import { useMemo } from "react";
@@ -7,9 +7,9 @@ import type { Mode, MovementView, ShipmentView } from "../../api/generated";
 import { type MapLine, type MapPoint, WorldMap } from "../../components/WorldMap";
 import { type Formats, useFormats } from "../../shared/format";
 import { useLocate, useZone } from "../../shared/LocalTime";
-import { farthest, pointOf, type Stop, stopsOf } from "../../shared/stops";
+import { lastReachedIndex, pointOf, type Stop, shipmentStops } from "../../shared/stops";
 
-const ICONS: Record<Mode, Icon> = {
+const MODE_ICONS: Record<Mode, Icon> = {
   rail: IconTrain,
   truck: IconTruck,
   vessel: IconAnchor,
@@ -17,12 +17,13 @@ const ICONS: Record<Mode, Icon> = {
   air: IconPlane,
 };
 
-function Times(props: { f: Formats; stop: Stop; actual: boolean }) {
+function StopTimes(props: { f: Formats; stop: Stop; actual: boolean }) {
   const { t } = useTranslation();
   const { f, stop, actual } = props;
   const { arrived, departed, delivered } = stop;
   const late = arrived && stop.arrives && new Date(arrived.at.time) > new Date(stop.arrives);
-  // Plan and fact by one clock, so that they can be compared: the place's, else the one that the fact was stated by.
+  // Planned and actual times use one time zone so they can be compared: the place's, otherwise that of the reported
+  // movement.
   const local = useZone(stop.place);
   const zone = local ? undefined : (arrived ?? departed ?? delivered)?.at.zone;
   const planned = (time: string | null | undefined) => (time && zone ? f.when({ time, zone }) : f.zoned(time, local));
@@ -59,27 +60,27 @@ function Times(props: { f: Formats; stop: Stop; actual: boolean }) {
 export function RouteStrip(props: { view: ShipmentView }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const stops = stopsOf(props.view);
+  const stops = shipmentStops(props.view);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
     <div className="sr-route" tabIndex={0} role="group" aria-label={t("shipments.route")} data-testid="route-strip">
       <span className="sr-route-label">{t("shipments.legend")}</span>
       <ol>
         {stops.map((stop, n) => {
-          const Way = stop.mode ? ICONS[stop.mode] : null;
+          const ModeIcon = stop.mode ? MODE_ICONS[stop.mode] : null;
           return (
             <li key={n} className={stop.reached ? "sr-reached" : undefined}>
-              <Times f={f} stop={stop} actual={false} />
+              <StopTimes f={f} stop={stop} actual={false} />
               <span className="sr-route-line">
-                {Way && (
+                {ModeIcon && (
                   <span className="sr-route-way" title={t(`values.mode.${stop.mode}`)}>
-                    <Way size={15} aria-hidden="true" />
+                    <ModeIcon size={15} aria-hidden="true" />
                   </span>
                 )}
                 <i />
               </span>
               <strong title={f.place(stop.place)}>{f.town(stop.place)}</strong>
-              <Times f={f} stop={stop} actual />
+              <StopTimes f={f} stop={stop} actual />
             </li>
           );
         })}
@@ -91,17 +92,19 @@ export function RouteStrip(props: { view: ShipmentView }) {
 export function RouteMap(props: { view: ShipmentView }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const locate = useLocate(stopsOf(props.view).map((stop) => stop.place));
+  const locate = useLocate(shipmentStops(props.view).map((stop) => stop.place));
   const { points, lines } = useMemo(() => {
-    const stops = stopsOf(props.view);
-    const far = farthest(stops);
-    const drawn = stops.flatMap((stop, n): Array<MapPoint & { n: number }> => {
+    const stops = shipmentStops(props.view);
+    const farthestIndex = lastReachedIndex(stops);
+    const mapPoints = stops.flatMap((stop, n): Array<MapPoint & { n: number }> => {
       const at = pointOf(locate(stop.place));
-      const tone = n === far ? "now" : stop.reached ? "done" : "planned";
+      const tone = n === farthestIndex ? "now" : stop.reached ? "done" : "planned";
       return at ? [{ ...at, name: f.town(stop.place), tone, n }] : [];
     });
-    const between = drawn.slice(1).map((to, n): MapLine => ({ from: drawn[n] as MapPoint, to, done: to.n <= far }));
-    return { points: drawn, lines: between };
+    const segments = mapPoints
+      .slice(1)
+      .map((to, n): MapLine => ({ from: mapPoints[n] as MapPoint, to, done: to.n <= farthestIndex }));
+    return { points: mapPoints, lines: segments };
   }, [props.view, f, locate]);
   if (points.length < 2) return <p className="sr-soft">{t("shipments.no-map")}</p>;
   return (

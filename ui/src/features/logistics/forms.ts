@@ -1,13 +1,13 @@
-// What can be said about goods on their way, as forms. The fields follow the records of the logistics room.
+// Form definitions for logistics records. The fields mirror the record bodies of the logistics system.
 
 import type { Detail, Place, ShipmentView } from "../../api/generated";
-import { amendmentOf } from "../../shared/form/amendment";
-import { nowHere, typed, typedTime } from "../../shared/form/assemble";
-import { less, plain } from "../../shared/form/numbers";
-import type { Field, Form, Start, Values } from "../../shared/form/spec";
+import { amendmentForm } from "../../shared/form/amendment";
+import { formatTimeInput, nowInput, toTimeInput } from "../../shared/form/assemble";
+import { decimalToInput, subtractQuantity } from "../../shared/form/numbers";
+import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { idOf } from "../../shared/format";
 import { bodyOf, kindOf } from "../../shared/payload";
-import type { Target } from "../../shared/route";
+import type { RouteTarget } from "../../shared/route";
 import { shipmentField } from "../../shared/shipmentFields";
 
 const HOME = ["shipments"];
@@ -16,112 +16,115 @@ const AT: Field = { path: "at", type: "when" };
 const MODE: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
 const PACKAGES: Field = { path: "packages", type: "count" };
 
-const shipmentOf = (from: Start): ShipmentView | null =>
+const shipmentOf = (from: FormContext): ShipmentView | null =>
   from.detail?.view.type === "shipment" ? from.detail.view : null;
-const about = (from: Start) => ({ shipment: shipmentOf(from)?.subject });
-function counted(from: Start): string {
+const shipmentRef = (from: FormContext) => ({ shipment: shipmentOf(from)?.subject });
+function packageCountText(from: FormContext): string {
   const view = shipmentOf(from);
   return view ? String(view.packages.length + (view.plan?.cargo?.packages ?? 0)) : "";
 }
 
-/** Where the shipment is now, by its last movement; before that, where it begins. */
+/** The place of the shipment's last movement, or its origin if it has not moved. */
 function lastPlace(view: ShipmentView | null): Place | undefined {
   const moves = view?.movements ?? [];
   return moves[moves.length - 1]?.place ?? view?.legs[0]?.from;
 }
 
-/** The leg that comes next: the one that begins where the goods are, else the first. */
+/** The leg that starts at the shipment's current place, otherwise the first leg. */
 function nextLeg(view: ShipmentView | null) {
   const at = lastPlace(view)?.name;
   return view?.legs.find((leg) => leg.from.name === at) ?? view?.legs[0];
 }
 
-function stamp(iso: string): string {
-  return typed(iso, nowHere().zone);
+function formatLocalTime(iso: string): string {
+  return formatTimeInput(iso, nowInput().zone);
 }
 
-function mine(detail: Detail, me: string) {
+function correctableRecords(detail: Detail, me: string) {
   return detail.timeline
     .filter((e) => e.party === me && !e.corrected_by && /packed|departed|arrived|delivered/.test(e.payload.kind))
-    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: stamp(e.claimed) }));
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatLocalTime(e.claimed) }));
 }
 
-/** Statements of custody and deliveries that wait for the other side's word. */
-function stated(detail: Detail, me: string) {
+/** Custody statements and deliveries that await the counterparty's confirmation. */
+function unconfirmedRecords(detail: Detail, me: string) {
   const custody = detail.view.type === "shipment" ? detail.view.custody : [];
   const open = custody.filter((link) => link.single_sourced).map((link) => link.record);
   return detail.timeline
     .filter((e) => open.includes(e.id) && e.party !== me)
-    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: stamp(e.claimed) }));
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatLocalTime(e.claimed) }));
 }
 
-function open(detail: Detail) {
+function openExceptions(detail: Detail) {
   const exceptions = detail.view.type === "shipment" ? detail.view.exceptions : [];
   return exceptions.map((e) => ({ id: e.record, kind: "logistics.exception-raised", note: e.note }));
 }
 
-const placeOfLot = (from: Start) => (from.detail?.view.type === "lot" ? from.detail.view.place : undefined);
+const placeOfLot = (from: FormContext) => (from.detail?.view.type === "lot" ? from.detail.view.place : undefined);
 
-/** A shipment that was started from a lot goes on to its packing, with all that is left of the lot. */
-function packingOfLot({ detail }: Start, shipment: string): Target | undefined {
+/** A shipment created from a lot continues to the packing form, prefilled with the lot's remaining quantity. */
+function packingFormForLot({ detail }: FormContext, shipment: string): RouteTarget | undefined {
   if (detail?.view.type !== "lot") return undefined;
   const packages = [{ kind: "CT", contents: [{ subject: detail.view.subject, quantity: detail.view.left }] }];
   return { parts: ["form", "logistics.packed"], query: { about: shipment, said: JSON.stringify({ packages }) } };
 }
 
-/** What an order says of its shipment. While goods go back, the buyer sends and the seller receives. */
-function ordered(from: Start): Values {
+/** Prefills a shipment from an order. For a return, the buyer ships and the seller receives. */
+function valuesFromOrder(from: FormContext): FormValues {
   const view = from.detail?.view;
   if (view?.type !== "order") return {};
   const [buyer, seller] = [idOf(view.buyer), idOf(view.seller)];
-  const back = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
-  const there = view.delivery?.place;
+  const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
+  const deliveryPlace = view.delivery?.place;
   return {
     orders: [view.subject],
-    consignor: back ? buyer : seller,
-    consignee: back ? seller : buyer,
-    legs: back ? [{ place: there }, { mode: "rail" }] : [{}, { mode: "rail", place: there }],
-    due: back ? undefined : typedTime(view.by),
+    consignor: isReturn ? buyer : seller,
+    consignee: isReturn ? seller : buyer,
+    legs: isReturn ? [{ place: deliveryPlace }, { mode: "rail" }] : [{}, { mode: "rail", place: deliveryPlace }],
+    due: isReturn ? undefined : toTimeInput(view.by),
   };
 }
 
-/** The order that a shipment is for; of several nobody has said which is packed first. */
+/** The shipment's order if it has exactly one; with several, it is unknown which is packed first. */
 function onlyOrder(detail: Detail): string | undefined {
   const plan = detail.timeline.find((e) => kindOf(e.payload) === "logistics.shipment-planned");
   const orders = (plan && (bodyOf(plan.payload).orders as string[] | undefined)) ?? [];
   return orders.length === 1 ? orders[0] : undefined;
 }
 
-/** What the seller has not sent yet of the order. It names products; whoever packs chooses from which lots they are. */
-function unsent(from: Start): Values[] {
+/** The order quantities not yet shipped. They name products; the packer chooses the lots. */
+function unshippedContents(from: FormContext): FormValues[] {
   const view = from.beside?.view;
   const sender = shipmentOf(from)?.consignor;
   if (view?.type !== "order" || !sender || idOf(sender) !== idOf(view.seller)) return [{}];
   const open = view.shipments.filter((one) => !one.counted);
   const contents = view.lines.flatMap(({ product, ordered, received }, at) => {
-    const { value, scale, unit } = [received, ...open.flatMap((one) => one.holds[at] ?? [])].reduce(less, ordered);
+    const { value, scale, unit } = [received, ...open.flatMap((one) => one.holds[at] ?? [])].reduce(
+      subtractQuantity,
+      ordered,
+    );
     const name = from.beside?.names[product]?.name;
-    return value > 0 ? [{ product: name, quantity: { text: plain(value, scale), unit } }] : [];
+    return value > 0 ? [{ product: name, quantity: { text: decimalToInput(value, scale), unit } }] : [];
   });
   return contents.length ? contents : [{}];
 }
 
-const planned: Form = {
+const planForm: Form = {
   kind: "logistics.shipment-planned",
   home: HOME,
   routine: true,
   creates: "shipment",
-  onward: packingOfLot,
+  nextPage: packingFormForLot,
   fields: [
     { path: "number", type: "text" },
     { path: "orders", type: "subjects", from: ["orders"], optional: true },
-    { path: "due", type: "time", optional: true, latest: true },
+    { path: "due", type: "time", optional: true, endOfDay: true },
     { path: "consignor", type: "who" },
     { path: "consignee", type: "who" },
     { path: "container", type: "text", optional: true },
     { path: "tracking", type: "text", optional: true },
     { path: "legs", type: "flow" },
-    { path: "eta", type: "time", optional: true, latest: true },
+    { path: "eta", type: "time", optional: true, endOfDay: true },
     { path: "bill_of_lading", type: "text", optional: true },
     { path: "reference", type: "text", optional: true },
     { path: "carrier", type: "text", optional: true },
@@ -134,17 +137,21 @@ const planned: Form = {
       of: [{ path: "description", type: "text" }, PACKAGES, { path: "gross_grams", type: "grams", optional: true }],
     },
   ],
-  start: (from) => ({ consignor: from.me, legs: [{ place: placeOfLot(from) }, { mode: "rail" }], ...ordered(from) }),
+  start: (from) => ({
+    consignor: from.me,
+    legs: [{ place: placeOfLot(from) }, { mode: "rail" }],
+    ...valuesFromOrder(from),
+  }),
 };
 
-const packed: Form = {
+const packForm: Form = {
   kind: "logistics.packed",
   home: HOME,
   fields: [
     {
       path: "packages",
       type: "list",
-      least: 1,
+      minEntries: 1,
       of: [
         { path: "mark", type: "text" },
         { path: "kind", type: "select", options: ["CT", "PX", "CR", "BX", "BG", "RO"], words: "values.package" },
@@ -152,7 +159,7 @@ const packed: Form = {
         {
           path: "contents",
           type: "list",
-          least: 1,
+          minEntries: 1,
           of: [
             { path: "subject", type: "subject", from: ["lots", "items"], units: true, wanted: "product" },
             { path: "quantity", type: "quantity" },
@@ -166,14 +173,14 @@ const packed: Form = {
   ],
   beside: onlyOrder,
   start: (from) => ({
-    packages: [{ kind: "CT", contents: unsent(from) }],
+    packages: [{ kind: "CT", contents: unshippedContents(from) }],
     place: lastPlace(shipmentOf(from)),
-    at: nowHere(),
+    at: nowInput(),
   }),
-  fixed: about,
+  fixed: shipmentRef,
 };
 
-const departed: Form = {
+const departureForm: Form = {
   kind: "logistics.departed",
   home: HOME,
   routine: true,
@@ -186,35 +193,35 @@ const departed: Form = {
   ],
   start: (from) => ({
     place: lastPlace(shipmentOf(from)),
-    at: nowHere(),
+    at: nowInput(),
     mode: nextLeg(shipmentOf(from))?.mode ?? "rail",
     conveyance: shipmentOf(from)?.plan?.conveyance,
     seals: shipmentField(from.detail?.timeline ?? [], "seal"),
   }),
-  fixed: about,
+  fixed: shipmentRef,
 };
 
-const arrived: Form = {
+const arrivalForm: Form = {
   kind: "logistics.arrived",
   home: HOME,
   routine: true,
   fields: [PLACE, AT, MODE],
   start: (from) => {
     const leg = nextLeg(shipmentOf(from));
-    return { place: leg?.to, at: nowHere(), mode: leg?.mode ?? "rail" };
+    return { place: leg?.to, at: nowInput(), mode: leg?.mode ?? "rail" };
   },
-  fixed: about,
+  fixed: shipmentRef,
 };
 
-const delivered: Form = {
+const deliveryForm: Form = {
   kind: "logistics.delivered",
   home: HOME,
   fields: [PLACE, AT, PACKAGES],
-  start: (from) => ({ place: shipmentOf(from)?.legs.at(-1)?.to, at: nowHere(), packages: counted(from) }),
-  fixed: about,
+  start: (from) => ({ place: shipmentOf(from)?.legs.at(-1)?.to, at: nowInput(), packages: packageCountText(from) }),
+  fixed: shipmentRef,
 };
 
-const offered: Form = {
+const handoverOfferForm: Form = {
   kind: "logistics.handover-offered",
   home: HOME,
   documents: true,
@@ -225,40 +232,40 @@ const offered: Form = {
     AT,
     { path: "condition", type: "text", optional: true, wide: true },
   ],
-  start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowHere(), packages: counted(from) }),
-  fixed: about,
+  start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowInput(), packages: packageCountText(from) }),
+  fixed: shipmentRef,
 };
 
-const accepted: Form = {
+const handoverAcceptForm: Form = {
   kind: "logistics.handover-accepted",
   home: HOME,
   documents: true,
   fields: [PACKAGES, AT, { path: "remark", type: "text", optional: true, wide: true }],
-  start: (from) => ({ at: nowHere(), packages: String(shipmentOf(from)?.offer?.packages ?? "") }),
-  fixed: (from) => ({ ...about(from), offer: shipmentOf(from)?.offer?.record }),
+  start: (from) => ({ at: nowInput(), packages: String(shipmentOf(from)?.offer?.packages ?? "") }),
+  fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
 };
 
-const ended: Form = {
+const handoverEndForm: Form = {
   kind: "logistics.handover-ended",
   home: HOME,
   documents: true,
   fields: [{ path: "reason", type: "long" }],
-  fixed: (from) => ({ ...about(from), offer: shipmentOf(from)?.offer?.record }),
+  fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
 };
 
-const custody: Form = {
+const custodyForm: Form = {
   kind: "logistics.custody-stated",
   home: HOME,
   fields: [{ path: "from", type: "who" }, { path: "to", type: "who" }, PLACE, AT, PACKAGES],
   start: (from) => {
     const holder = shipmentOf(from)?.holder;
     const id = holder && ("party" in holder ? holder.party : holder.partner);
-    return { from: id, place: lastPlace(shipmentOf(from)), at: nowHere(), packages: counted(from) };
+    return { from: id, place: lastPlace(shipmentOf(from)), at: nowInput(), packages: packageCountText(from) };
   },
-  fixed: about,
+  fixed: shipmentRef,
 };
 
-const raised: Form = {
+const raiseExceptionForm: Form = {
   kind: "logistics.exception-raised",
   home: HOME,
   fields: [
@@ -266,59 +273,59 @@ const raised: Form = {
     { path: "packages", type: "words", optional: true },
     PLACE,
     AT,
-    { path: "expected", type: "time", optional: true, latest: true },
+    { path: "expected", type: "time", optional: true, endOfDay: true },
     { path: "note", type: "long" },
   ],
-  start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowHere() }),
-  fixed: about,
+  start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowInput() }),
+  fixed: shipmentRef,
 };
 
-const resolved: Form = {
+const resolveExceptionForm: Form = {
   kind: "logistics.exception-resolved",
   home: HOME,
   fields: [
-    { path: "exception", type: "record", among: open },
+    { path: "exception", type: "record", candidates: openExceptions },
     { path: "note", type: "long" },
   ],
-  start: (from) => ({ exception: from.detail ? open(from.detail)[0]?.id : undefined }),
-  fixed: about,
+  start: (from) => ({ exception: from.detail ? openExceptions(from.detail)[0]?.id : undefined }),
+  fixed: shipmentRef,
 };
 
-const corrected: Form = {
+const correctionForm: Form = {
   kind: "logistics.corrected",
   home: HOME,
   fields: [
-    { path: "record", type: "record", among: mine },
+    { path: "record", type: "record", candidates: correctableRecords },
     { path: "reason", type: "select", options: ["incorrect-entry", "did-not-occur", "remeasured"] },
     { ...PLACE, optional: true },
     { ...AT, optional: true },
     { path: "note", type: "long" },
   ],
-  start: (from) => ({ record: from.detail ? mine(from.detail, from.me).at(-1)?.id : undefined }),
-  fixed: about,
+  start: (from) => ({ record: from.detail ? correctableRecords(from.detail, from.me).at(-1)?.id : undefined }),
+  fixed: shipmentRef,
 };
 
-const confirmed: Form = {
+const confirmationForm: Form = {
   kind: "logistics.confirmed",
   home: HOME,
-  fields: [{ path: "record", type: "record", among: stated }],
-  start: (from) => ({ record: from.detail ? stated(from.detail, from.me)[0]?.id : undefined }),
-  fixed: about,
+  fields: [{ path: "record", type: "record", candidates: unconfirmedRecords }],
+  start: (from) => ({ record: from.detail ? unconfirmedRecords(from.detail, from.me)[0]?.id : undefined }),
+  fixed: shipmentRef,
 };
 
 export const forms: Form[] = [
-  planned,
-  amendmentOf(planned, "logistics.shipment-amended"),
-  packed,
-  departed,
-  arrived,
-  delivered,
-  offered,
-  accepted,
-  ended,
-  custody,
-  raised,
-  resolved,
-  corrected,
-  confirmed,
+  planForm,
+  amendmentForm(planForm, "logistics.shipment-amended"),
+  packForm,
+  departureForm,
+  arrivalForm,
+  deliveryForm,
+  handoverOfferForm,
+  handoverAcceptForm,
+  handoverEndForm,
+  custodyForm,
+  raiseExceptionForm,
+  resolveExceptionForm,
+  correctionForm,
+  confirmationForm,
 ];

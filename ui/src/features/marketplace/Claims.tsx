@@ -1,4 +1,4 @@
-// What a seller claims of its goods, each claim with what it is worth now and on whose word that rests.
+// Lists a seller's claims about a listing, each with its current status and the evidence for or against it.
 
 import {
   type Icon,
@@ -10,13 +10,13 @@ import {
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
-import type { Claim, ClaimStanding, ClaimView } from "../../api/generated";
+import type { Claim, ClaimStatus, ClaimView } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
 import { useFormats } from "../../shared/format";
-import { type Names, SubjectLink, SubjectLinks } from "../../shared/Said";
+import { SubjectLink, SubjectLinks, type SubjectNames } from "../../shared/Said";
 
-const LOOKS: Record<ClaimStanding, [Tone, Icon]> = {
+const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
   backed: ["confirmed", IconRosetteDiscountCheck],
   "own-word": ["unverified", IconCircleDashed],
   unbacked: ["unverified", IconCircleDashed],
@@ -27,7 +27,7 @@ const LOOKS: Record<ClaimStanding, [Tone, Icon]> = {
   contradicted: ["refused", IconAlertTriangle],
 };
 
-function Under(props: { claim: Claim; view: ClaimView; names: Names }) {
+function ClaimEvidence(props: { claim: Claim; view: ClaimView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { claim, view, names } = props;
@@ -35,7 +35,7 @@ function Under(props: { claim: Claim; view: ClaimView; names: Names }) {
     ["market.claim-by", view.by.length > 0 && <SubjectLinks ids={view.by} names={names} />],
     ["market.claim-against", view.against.length > 0 && <SubjectLinks ids={view.against} names={names} />],
     ["market.claim-evidence", claim.evidence && <SubjectLink id={claim.evidence} names={names} />],
-    // What was revoked holds no longer, whatever it said itself.
+    // A revoked certificate's expiry date no longer applies.
     [
       "market.claim-until",
       view.until && view.standing !== "revoked" && <time dateTime={view.until}>{f.date(view.until)}</time>,
@@ -58,17 +58,17 @@ function Under(props: { claim: Claim; view: ClaimView; names: Names }) {
   );
 }
 
-export function Claims(props: { of: Claim[]; worth: ClaimView[]; names: Names }) {
+export function ClaimList(props: { claims: Claim[]; assessments: ClaimView[]; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  if (!props.of.length) return null;
+  if (!props.claims.length) return null;
   return (
     <Section title={t("fields.claims")} id="claims">
       <ul className="sr-plain">
-        {props.of.map((claim, n) => {
-          const view = props.worth[n];
+        {props.claims.map((claim, n) => {
+          const view = props.assessments[n];
           if (!view) return null;
-          const [tone, icon] = LOOKS[view.standing];
+          const [tone, icon] = CLAIM_STYLES[view.standing];
           return (
             <li key={n} className="sr-borne" data-testid={`claim-${view.standing}`}>
               <Chip tone={tone} icon={icon}>
@@ -77,7 +77,7 @@ export function Claims(props: { of: Claim[]; worth: ClaimView[]; names: Names })
               <div>
                 <span className="sr-soft">{t(`values.about.${claim.about}`) + t("market.colon")}</span>{" "}
                 <strong>{f.local(claim.text)}</strong>
-                <Under claim={claim} view={view} names={props.names} />
+                <ClaimEvidence claim={claim} view={view} names={props.names} />
               </div>
             </li>
           );

@@ -1,4 +1,4 @@
-// Goods on offer, a certificate or a review.
+// Detail views of the marketplace: a listing, a certificate or a review.
 
 import { IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
@@ -10,11 +10,11 @@ import { useFormats } from "../../shared/format";
 import type { DetailProps } from "../../shared/Opened";
 import { SubjectLink } from "../../shared/Said";
 import { Timeline } from "../../shared/Timeline";
-import { Compare } from "./Document";
+import { CompareDocument } from "./Document";
 import { ListingDetail } from "./Listing";
-import { Review } from "./Reviews";
+import { ReviewCard } from "./Reviews";
 
-const TONES: Record<Validity, [Tone, typeof IconClock]> = {
+const VALIDITY_STYLES: Record<Validity, [Tone, typeof IconClock]> = {
   early: ["signed", IconClock],
   valid: ["confirmed", IconCircleCheck],
   expired: ["late", IconClock],
@@ -26,7 +26,7 @@ function CertificateDetail(props: DetailProps & { view: CertificateView }) {
   const f = useFormats();
   const { detail, view } = props;
   const { names } = detail;
-  const [tone, icon] = TONES[view.validity];
+  const [tone, icon] = VALIDITY_STYLES[view.validity];
   return (
     <div className="sr-detail" data-testid={`detail-${view.subject}`}>
       <PageHead title={view.standard} under={`${t("types.certificate")} ${view.number}`} />
@@ -39,7 +39,7 @@ function CertificateDetail(props: DetailProps & { view: CertificateView }) {
       <div className="sr-detail-top">
         {view.revoked && <Banner tone="refused" title={t("market.revoked", { reason: view.revoked })} id="revoked" />}
         <Facts
-          of={[
+          items={[
             [t("fields.issuer"), <SubjectLink key="i" id={view.issuer} names={names} />],
             [t("fields.marketplace.certified.holder"), <SubjectLink key="h" id={view.holder} names={names} />],
             [
@@ -58,7 +58,7 @@ function CertificateDetail(props: DetailProps & { view: CertificateView }) {
             ],
             [t("fields.valid_from"), f.date(view.valid_from)],
             [t("fields.valid_until"), f.date(view.valid_until)],
-            [t("market.document"), view.document && <Compare key="d" hash={view.document} />],
+            [t("market.document"), view.document && <CompareDocument key="d" hash={view.document} />],
           ]}
         />
       </div>
@@ -86,7 +86,7 @@ function ReviewDetail(props: DetailProps & { view: ReviewView }) {
       />
       <Actions detail={detail} />
       <div className="sr-detail-top">
-        <Review of={view} names={names} />
+        <ReviewCard review={view} names={names} />
       </div>
       <Section title={t("records.timeline")}>
         <Timeline entries={detail.timeline} names={names} />

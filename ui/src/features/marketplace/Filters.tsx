@@ -1,4 +1,4 @@
-// What goods on offer are chosen by, beside words.
+// Filters for the listings table: origin, tariff chapter, seller's country, backed claims and rating.
 
 import { Button, Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -8,10 +8,10 @@ import type { ClaimAbout, OfferFilter } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { countryChoices } from "../../shared/form/countries";
 import { useFormats } from "../../shared/format";
-import { MATTERS } from "./forms";
-import { useStars } from "./Stars";
+import { CLAIM_TOPICS } from "./forms";
+import { useStarOptions } from "./Stars";
 
-interface PickProps {
+interface FilterSelectProps {
   label: string;
   id: string;
   data: Array<{ value: string; label: string }>;
@@ -20,7 +20,7 @@ interface PickProps {
   onSearch?(text: string): void;
 }
 
-function Pick(props: PickProps) {
+function FilterSelect(props: FilterSelectProps) {
   return (
     <Select
       size="xs"
@@ -39,60 +39,66 @@ function Pick(props: PickProps) {
   );
 }
 
-/** A chapter of the goods list, found by what stands in it: people know their goods and not its number. */
-function Chapter(props: Pick<PickProps, "value" | "set">) {
+/** Selects a tariff chapter by searching its contents, since users know their goods rather than the chapter number. */
+function ChapterFilter(props: Pick<FilterSelectProps, "value" | "set">) {
   const { t } = useTranslation();
   const f = useFormats();
   const [text, setText] = useState("");
-  const [slow] = useDebouncedValue(text, 150);
-  const search = (of: string) => ({ call: "tariff", text: of, limit: 100 }) as const;
-  const found = useCall(search(slow), { enabled: slow.trim() !== "", keep: true });
+  const [debounced] = useDebouncedValue(text, 150);
+  const search = (query: string) => ({ call: "tariff", text: query, limit: 100 }) as const;
+  const found = useCall(search(debounced), { enabled: debounced.trim() !== "", keep: true });
   const chosen = useCall(search(props.value ?? ""), { enabled: props.value !== undefined });
   const lines = [...(chosen.data ?? []).slice(0, 1), ...(found.data ?? [])];
   const chapters = new Map(lines.map((line) => [line.code.slice(0, 2), f.local(line.chapter)]));
   const data = [...chapters].map(([value, name]) => ({ value, label: `${name} (${value})` }));
-  return <Pick {...props} id="chapter" label={t("market.chapter")} data={data} onSearch={setText} />;
+  return <FilterSelect {...props} id="chapter" label={t("market.chapter")} data={data} onSearch={setText} />;
 }
 
-export function Filters(props: { of: OfferFilter; set(next: OfferFilter): void }) {
+export function ListingFilters(props: { filter: OfferFilter; set(next: OfferFilter): void }) {
   const { t } = useTranslation();
   const f = useFormats();
   const countries = useMemo(() => countryChoices(f), [f]);
-  const stars = useStars().slice(1);
-  const { of: filter } = props;
-  // What is not asked for is left out.
-  const put = (more: OfferFilter) => {
+  const stars = useStarOptions().slice(1);
+  const { filter } = props;
+  // Drop unset filters.
+  const update = (more: OfferFilter) => {
     const all = Object.entries({ ...filter, ...more }).filter(([, value]) => value !== undefined);
     props.set(Object.fromEntries(all));
   };
-  const matters = MATTERS.map((about) => ({
+  const topics = CLAIM_TOPICS.map((about) => ({
     value: about,
     label: t("market.backed", { what: t(`values.about.${about}`) }),
   }));
   return (
     <fieldset className="sr-filters" aria-label={t("market.filters")}>
-      <Pick
+      <FilterSelect
         id="origin"
         label={t("market.origin")}
         data={countries}
         value={filter.origin}
-        set={(origin) => put({ origin })}
+        set={(origin) => update({ origin })}
       />
-      <Chapter value={filter.chapter} set={(chapter) => put({ chapter })} />
-      <Pick id="seat" label={t("market.seat")} data={countries} value={filter.seat} set={(seat) => put({ seat })} />
-      <Pick
+      <ChapterFilter value={filter.chapter} set={(chapter) => update({ chapter })} />
+      <FilterSelect
+        id="seat"
+        label={t("market.seat")}
+        data={countries}
+        value={filter.seat}
+        set={(sellerCountry) => update({ seat: sellerCountry })}
+      />
+      <FilterSelect
         id="backed"
         label={t("market.backed-any")}
-        data={matters}
+        data={topics}
         value={filter.backed}
-        set={(backed) => put({ backed: backed as ClaimAbout | undefined })}
+        set={(backed) => update({ backed: backed as ClaimAbout | undefined })}
       />
-      <Pick
+      <FilterSelect
         id="stars"
         label={t("market.stars")}
         data={stars.map(({ value, label }) => ({ value, label: t("market.stars-least", { stars: label }) }))}
         value={filter.stars?.toString()}
-        set={(least) => put({ stars: least ? Number(least) : undefined })}
+        set={(least) => update({ stars: least ? Number(least) : undefined })}
       />
       {Object.keys(filter).length > 0 && (
         <Button size="compact-xs" variant="subtle" onClick={() => props.set({})} data-testid="filter-none">

@@ -1,4 +1,4 @@
-// The page of goods on offer: what they are, what is claimed of them and what that is worth, and what buyers say.
+// The detail view of a listing: product data, claims with their status, and reviews.
 
 import { useTranslation } from "react-i18next";
 import type { ListingView, Material, Operator } from "../../api/generated";
@@ -7,41 +7,41 @@ import { Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { useFormats } from "../../shared/format";
 import type { DetailProps } from "../../shared/Opened";
-import { Recalls } from "../../shared/Recalls";
-import { type Names, SubjectLink } from "../../shared/Said";
+import { RecallBanners } from "../../shared/Recalls";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { RowStates } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { TariffCode } from "../../shared/Tariff";
 import { Timeline } from "../../shared/Timeline";
-import { Claims } from "./Claims";
-import { Shown } from "./Pictures";
+import { ClaimList } from "./Claims";
+import { ListingPicture } from "./Pictures";
 import { Reviews } from "./Reviews";
-import { Rating } from "./Stars";
+import { AverageRating } from "./Stars";
 
-/** What is recalled is said by the record about the product. */
-function Recalled(props: { product: string }) {
+/** Shows the recalls, which are stored on the product rather than the listing. */
+function ProductRecalls(props: { product: string }) {
   const product = useCall({ call: "open", subject: props.product });
   const view = product.data?.view;
   if (view?.type !== "product") return null;
-  return <Recalls own={view.recalls} inherited={[]} names={product.data?.names ?? {}} />;
+  return <RecallBanners own={view.recalls} inherited={[]} names={product.data?.names ?? {}} />;
 }
 
-function Pictures(props: { view: ListingView }) {
+function ListingPictures(props: { view: ListingView }) {
   const f = useFormats();
   const { page, seller } = props.view;
   if (!page.pictures.length) return null;
   return (
     <div className="sr-pictures">
       {page.pictures.map((picture) => (
-        <Shown key={picture.hash} hash={picture.hash} seller={seller} shows={f.local(picture.shows)} />
+        <ListingPicture key={picture.hash} hash={picture.hash} seller={seller} alt={f.local(picture.shows)} />
       ))}
     </div>
   );
 }
 
-function OperatorText(props: { of: Operator }) {
+function OperatorText(props: { operator: Operator }) {
   const f = useFormats();
-  const { name, address, country, contact } = props.of;
+  const { name, address, country, contact } = props.operator;
   return (
     <>
       {name}
@@ -51,7 +51,7 @@ function OperatorText(props: { of: Operator }) {
   );
 }
 
-function ListingFacts(props: { view: ListingView; names: Names }) {
+function ListingFacts(props: { view: ListingView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const material = (one: Material) => `${f.local(one.name)} ${f.share(one.percent * 100)}`;
@@ -59,7 +59,7 @@ function ListingFacts(props: { view: ListingView; names: Names }) {
   const { page, identifiers } = view;
   return (
     <Facts
-      of={[
+      items={[
         [t("fields.seller"), <SubjectLink key="s" id={view.seller} names={names} />],
         [t("fields.origin"), f.country(page.origin)],
         [t("fields.brand"), page.brand],
@@ -68,8 +68,8 @@ function ListingFacts(props: { view: ListingView; names: Names }) {
         [t("fields.net_grams"), view.net_grams === null ? null : f.mass(view.net_grams)],
         [t("fields.page.gross_grams"), page.gross_grams === undefined ? null : f.mass(page.gross_grams)],
         [t("fields.hs"), view.hs && <TariffCode key="h" code={view.hs} />],
-        [t("fields.manufacturer"), page.manufacturer && <OperatorText key="m" of={page.manufacturer} />],
-        [t("fields.responsible"), page.responsible && <OperatorText key="r" of={page.responsible} />],
+        [t("fields.manufacturer"), page.manufacturer && <OperatorText key="m" operator={page.manufacturer} />],
+        [t("fields.responsible"), page.responsible && <OperatorText key="r" operator={page.responsible} />],
         [t("fields.merchant"), identifiers.merchant],
         [t("fields.page.identifiers.manufacturer"), identifiers.manufacturer],
         [t("fields.page.identifiers.standard"), identifiers.standard],
@@ -79,8 +79,8 @@ function ListingFacts(props: { view: ListingView; names: Names }) {
   );
 }
 
-/** What the law wants on a page for people in the EU: shown to who can mend it, and to who may buy. */
-function Missing(props: { view: ListingView }) {
+/** Lists missing information that the law requires for EU customers. Shown to both the seller and buyers. */
+function MissingInformation(props: { view: ListingView }) {
   const { t } = useTranslation();
   const { missing } = props.view;
   if (!missing.length) return null;
@@ -113,13 +113,13 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
       />
       <div className="sr-line sr-detail-states">
         <RowStates row={row} />
-        <Rating of={view.stars} />
+        <AverageRating histogram={view.stars} />
       </div>
       <Actions detail={detail} />
       <div className="sr-detail-top">
-        {view.recalled && <Recalled product={view.product} />}
-        <Recalls own={[]} inherited={detail.inherited_recalls} names={names} />
-        <Pictures view={view} />
+        {view.recalled && <ProductRecalls product={view.product} />}
+        <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        <ListingPictures view={view} />
         {page.text && <p className="sr-market-text">{f.local(page.text)}</p>}
         {page.warnings && (
           <p className="sr-warn" data-testid="warnings">
@@ -127,12 +127,12 @@ export function ListingDetail(props: DetailProps & { view: ListingView }) {
           </p>
         )}
       </div>
-      <Claims of={page.claims} worth={view.claims} names={names} />
+      <ClaimList claims={page.claims} assessments={view.claims} names={names} />
       <Section title={t("market.facts")}>
         <ListingFacts view={view} names={names} />
       </Section>
-      <Missing view={view} />
-      <Reviews of={view.reviews} ours={view.seller === session.party && !session.locked} names={names} />
+      <MissingInformation view={view} />
+      <Reviews reviews={view.reviews} canReply={view.seller === session.party && !session.locked} names={names} />
       <Section title={t("records.timeline")}>
         <Timeline entries={detail.timeline} names={names} />
       </Section>

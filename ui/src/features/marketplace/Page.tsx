@@ -1,4 +1,4 @@
-// The marketplace: goods on offer, and certificates.
+// The marketplace page, with tabs for listings and certificates.
 
 import { Button, Switch } from "@mantine/core";
 import { useSessionStorage } from "@mantine/hooks";
@@ -7,14 +7,14 @@ import { useTranslation } from "react-i18next";
 import type { OfferFilter } from "../../api/generated";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { PageTabs } from "../../shared/PageTabs";
-import { go, replace } from "../../shared/route";
+import { navigate, replaceRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { ToSign } from "../../shared/Unlock";
+import { WhenUnlocked } from "../../shared/Unlock";
 import { MarketDetail } from "./Detail";
-import { Filters } from "./Filters";
+import { ListingFilters } from "./Filters";
 
 const TABS = ["listings", "certificates"] as const;
 type Tab = (typeof TABS)[number];
@@ -26,9 +26,9 @@ const COLUMNS: Record<Tab, readonly ColumnName[]> = {
   listings: ["name", "owner", "status", "country", "number", "at", "code"],
   certificates: ["name", "number", "status", "due", "other", "owner", "at"],
 };
-const NEW: Record<Tab, string> = { listings: "marketplace.listed", certificates: "marketplace.certified" };
+const CREATE_KINDS: Record<Tab, string> = { listings: "marketplace.listed", certificates: "marketplace.certified" };
 
-function Ours(props: { tab: Tab; on: boolean; set(on: boolean): void }) {
+function OwnOnlySwitch(props: { tab: Tab; on: boolean; set(on: boolean): void }) {
   const { t } = useTranslation();
   return (
     <Switch
@@ -45,22 +45,22 @@ function MarketList(props: { tab: Tab }) {
   const { t } = useTranslation();
   const { tab } = props;
   const { party } = useSession();
-  const [ours, setOurs] = useState(false);
-  // Who looks at an offer and comes back finds the same goods again.
+  const [ownOnly, setOwnOnly] = useState(false);
+  // Stored per session so that the filters survive opening a listing and going back.
   const [offers, setOffers] = useSessionStorage<OfferFilter>({
     key: "sealroad-offers",
     defaultValue: {},
     getInitialValueInEffect: false,
   });
-  const only = { ...(ours && party && { by: party }), ...(tab === "listings" && { offers }) };
+  const only = { ...(ownOnly && party && { by: party }), ...(tab === "listings" && { offers }) };
   const tools: ReactNode = (
     <div className="sr-market-tools">
-      {tab === "listings" && <Filters of={offers} set={setOffers} />}
-      <Ours tab={tab} on={ours} set={setOurs} />
+      {tab === "listings" && <ListingFilters filter={offers} set={setOffers} />}
+      <OwnOnlySwitch tab={tab} on={ownOnly} set={setOwnOnly} />
     </div>
   );
   return (
-    <List
+    <SubjectList
       table={tab}
       path={["market", tab]}
       chips={CHIPS[tab]}
@@ -69,14 +69,14 @@ function MarketList(props: { tab: Tab }) {
       columns={COLUMNS[tab]}
       empty={t(`market.empty-${tab}`)}
       emptyAction={
-        <ToSign>
-          <Button onClick={() => openForm(NEW[tab])}>{t(`actions.${NEW[tab]}`)}</Button>
-        </ToSign>
+        <WhenUnlocked>
+          <Button onClick={() => openForm(CREATE_KINDS[tab])}>{t(`actions.${CREATE_KINDS[tab]}`)}</Button>
+        </WhenUnlocked>
       }
-      beside={(subject) => (
+      renderDetail={(subject) => (
         <>
-          <PanelCorner subject={subject} onClose={() => replace(["market", tab])} />
-          <Opened subject={subject}>{(detail) => <MarketDetail detail={detail} full={false} />}</Opened>
+          <PanelControls subject={subject} onClose={() => replaceRoute(["market", tab])} />
+          <SubjectLoader subject={subject}>{(detail) => <MarketDetail detail={detail} full={false} />}</SubjectLoader>
         </>
       )}
     />
@@ -89,13 +89,13 @@ export function MarketPage(props: { tab: string }) {
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("nav.market")}>
-        <ToSign>
-          <Button size="sm" onClick={() => openForm(NEW[tab])} data-testid="new">
-            {t(`actions.${NEW[tab]}`)}
+        <WhenUnlocked>
+          <Button size="sm" onClick={() => openForm(CREATE_KINDS[tab])} data-testid="new">
+            {t(`actions.${CREATE_KINDS[tab]}`)}
           </Button>
-        </ToSign>
+        </WhenUnlocked>
       </PageHead>
-      <PageTabs tabs={TABS} tab={tab} words="tables" open={(next) => go(["market", next])} />
+      <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["market", next])} />
       <MarketList key={tab} tab={tab} />
     </div>
   );

@@ -1,40 +1,40 @@
-// Pictures of goods: on a page, and chosen for one. A page names them by their hash; nobody types that.
+// Displays listing pictures and provides the form field that uploads them. A listing references pictures by hash.
 
 import { ActionIcon, Button, FileButton } from "@mantine/core";
 import { IconPhoto, IconPhotoPlus, IconTrash } from "@tabler/icons-react";
 import { useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { asUserError, wordError } from "../../api/errors";
+import { asUserError, errorMessage } from "../../api/errors";
 import type { JsonValue, Picture, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { base64Of } from "../../components/FileDrop";
 import { assemble } from "../../shared/form/assemble";
 import { problemAt } from "../../shared/form/Fields";
-import { LocalField } from "../../shared/form/pickers";
-import type { Field, Own, OwnProps } from "../../shared/form/spec";
+import { LocalTextField } from "../../shared/form/pickers";
+import type { CustomField, CustomFieldProps, Field } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
 import { useSession } from "../../shared/session";
 import { shrunk } from "./shrink";
 
-/** A seller's desktop that was not in reach is asked again after so many milliseconds. */
-const AGAIN = 30_000;
-/** Pictures of one page, at most. */
-const MOST = 8;
+/** Retry interval for fetching a picture from an unreachable seller, in milliseconds. */
+const RETRY_INTERVAL_MS = 30_000;
+/** Maximum number of pictures per listing. */
+const MAX_PICTURES = 8;
 
-interface ShownProps {
+interface ListingPictureProps {
   hash: string;
   seller: string;
-  /** What it shows, for those who do not see it. */
-  shows: string;
+  /** The alternative text. */
+  alt: string;
 }
 
-export function Shown(props: ShownProps) {
+export function ListingPicture(props: ListingPictureProps) {
   const { t } = useTranslation();
-  const { hash, seller, shows } = props;
+  const { hash, seller, alt: shows } = props;
   const found = useCall(
     { call: "picture", hash, seller },
-    { every: AGAIN, until: (answer) => answer.address !== null },
+    { every: RETRY_INTERVAL_MS, until: (answer) => answer.address !== null },
   );
   const address = found.data?.address;
   if (address) return <img className="sr-picture" src={address} alt={shows} />;
@@ -47,32 +47,32 @@ export function Shown(props: ShownProps) {
   );
 }
 
-const SHOWS: Field[] = [{ path: "shows", type: "local" }];
+const CAPTION_FIELDS: Field[] = [{ path: "shows", type: "local" }];
 
-function Draw(props: OwnProps) {
+function PicturesInput(props: CustomFieldProps) {
   const { t } = useTranslation();
   const session = useSession();
   const pictures = (props.value ?? []) as Picture[];
-  // Other fields may be typed into while pictures are taken in.
-  const now = useRef(props);
-  now.current = props;
+  // Tracks the latest props, since other fields may be edited during the upload.
+  const latestProps = useRef(props);
+  latestProps.current = props;
   const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState<UserError | null>(null);
-  const take = async (files: File[]) => {
+  const [uploadError, setUploadError] = useState<UserError | null>(null);
+  const upload = async (files: File[]) => {
     setBusy(true);
-    setFailed(null);
-    const taken = new Map<string, Picture>();
+    setUploadError(null);
+    const uploaded = new Map<string, Picture>();
     try {
-      for (const file of files.slice(0, MOST - pictures.length)) {
-        // Where it cannot be drawn the core says that it is no picture.
+      for (const file of files.slice(0, MAX_PICTURES - pictures.length)) {
+        // A file that cannot be decoded is sent as it is, and the core rejects it as not a picture.
         const content = await base64Of((await shrunk(file)) ?? file);
         const { hash } = await call({ call: "picture-keep", file: content });
-        taken.set(hash, { hash, shows: {} });
-        const others = ((now.current.value ?? []) as Picture[]).filter((one) => !taken.has(one.hash));
-        now.current.set([...others, ...taken.values()]);
+        uploaded.set(hash, { hash, shows: {} });
+        const others = ((latestProps.current.value ?? []) as Picture[]).filter((one) => !uploaded.has(one.hash));
+        latestProps.current.set([...others, ...uploaded.values()]);
       }
     } catch (problem) {
-      setFailed(asUserError(problem));
+      setUploadError(asUserError(problem));
     } finally {
       setBusy(false);
     }
@@ -81,7 +81,7 @@ function Draw(props: OwnProps) {
     <fieldset className="sr-list-field" data-testid={`field-${props.path}`}>
       <legend>{props.label}</legend>
       {pictures.map((picture, n) => (
-        <OnePicture
+        <PictureEntry
           key={picture.hash}
           {...props}
           n={n}
@@ -90,16 +90,16 @@ function Draw(props: OwnProps) {
           set={(next) => props.set(pictures.flatMap((one, m) => (m === n ? next : one)))}
         />
       ))}
-      {failed && (
+      {uploadError && (
         <p className="sr-field-error" role="alert">
-          {wordError(t, failed)}
+          {errorMessage(t, uploadError)}
         </p>
       )}
-      {pictures.length < MOST && (
+      {pictures.length < MAX_PICTURES && (
         <FileButton
           multiple
           accept="image/*"
-          onChange={take}
+          onChange={upload}
           inputProps={{ "aria-label": t("market.picture-add"), "data-testid": "picture-file" } as object}
         >
           {(button) => (
@@ -113,15 +113,15 @@ function Draw(props: OwnProps) {
   );
 }
 
-interface OneProps extends Omit<OwnProps, "set"> {
+interface PictureEntryProps extends Omit<CustomFieldProps, "set"> {
   n: number;
   picture: Picture;
   seller: string;
-  /** None: it is taken away. */
+  /** Replaces the picture; an empty list removes it. */
   set(next: Picture[]): void;
 }
 
-function OnePicture(props: OneProps) {
+function PictureEntry(props: PictureEntryProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { picture, n } = props;
@@ -129,12 +129,12 @@ function OnePicture(props: OneProps) {
   const problem = problemAt(props.problems, path, true);
   return (
     <div className="sr-list-entry sr-picture-entry">
-      <Shown hash={picture.hash} seller={props.seller} shows={f.local(picture.shows)} />
-      <LocalField
+      <ListingPicture hash={picture.hash} seller={props.seller} alt={f.local(picture.shows)} />
+      <LocalTextField
         label={t("fields.shows")}
         path={path}
         required
-        error={problem && wordError(t, problem)}
+        error={problem && errorMessage(t, problem)}
         value={picture.shows}
         set={(shows) => props.set([{ ...picture, shows: shows as Picture["shows"] }])}
       />
@@ -151,14 +151,14 @@ function OnePicture(props: OneProps) {
   );
 }
 
-export const pictures: Own = {
-  Draw,
-  make(value, path) {
-    const given = (value ?? []) as Picture[];
-    const made = given.map((picture, n) => assemble(SHOWS, { ...picture }, `${path}.${n}.`));
+export const picturesField: CustomField = {
+  Input: PicturesInput,
+  parse(value, path) {
+    const entries = (value ?? []) as Picture[];
+    const assembled = entries.map((picture, n) => assemble(CAPTION_FIELDS, { ...picture }, `${path}.${n}.`));
     return {
-      value: made.map((one, n) => ({ hash: given[n]?.hash, ...one.body })) as unknown as JsonValue,
-      inner: made.flatMap((one) => one.problems),
+      value: assembled.map((one, n) => ({ hash: entries[n]?.hash, ...one.body })) as unknown as JsonValue,
+      inner: assembled.flatMap((one) => one.problems),
     };
   },
   fill: (value) => value,

@@ -1,33 +1,33 @@
-// What buyers say of goods that they have signed for, and what the seller replies.
+// Shows reviews by buyers who signed for the goods, with the seller's replies.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ReviewView } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
-import type { AroundProps } from "../../shared/form/spec";
+import type { FormLayoutProps } from "../../shared/form/spec";
 import { shortId, useFormats } from "../../shared/format";
-import { subjectPage } from "../../shared/route";
-import { type Names, SubjectLink } from "../../shared/Said";
+import { subjectUrl } from "../../shared/route";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { Stars } from "../../shared/State";
 
-const REPLY = "marketplace.review-answered";
+const REPLY_KIND = "marketplace.review-answered";
 
-export function Review(props: { of: ReviewView; names: Names }) {
+export function ReviewCard(props: { review: ReviewView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { of: review, names } = props;
+  const { review, names } = props;
   return (
     <div className="sr-review">
       <div className="sr-line">
         <Stars count={review.stars} />
         <SubjectLink id={review.author} names={names} />
-        <a className="sr-soft" href={subjectPage(review.subject)}>
+        <a className="sr-soft" href={subjectUrl(review.subject)}>
           <time dateTime={review.at}>{f.day(review.at)}</time>
         </a>
         <span className="sr-soft">
           {t("market.review-of")}{" "}
-          <a className="sr-link" href={subjectPage(review.order)}>
+          <a className="sr-link" href={subjectUrl(review.order)}>
             {names[review.order]?.number ?? shortId(review.order)}
           </a>
         </span>
@@ -43,13 +43,13 @@ export function Review(props: { of: ReviewView; names: Names }) {
   );
 }
 
-/** The review, above what is replied to it. */
-export function Replying({ from: { detail }, children }: AroundProps) {
+/** Shows the review above the reply form. */
+export function ReplyFormLayout({ from: { detail }, children }: FormLayoutProps) {
   return (
     <>
       {detail?.view.type === "review" && (
         <section className="sr-card">
-          <Review of={detail.view} names={detail.names} />
+          <ReviewCard review={detail.view} names={detail.names} />
         </section>
       )}
       {children}
@@ -58,29 +58,29 @@ export function Replying({ from: { detail }, children }: AroundProps) {
 }
 
 interface ReviewsProps {
-  of: ReviewView[];
-  /** The goods are ours, and we can sign. */
-  ours: boolean;
-  names: Names;
+  reviews: ReviewView[];
+  /** The listing is ours and the session can sign. */
+  canReply: boolean;
+  names: SubjectNames;
 }
 
 export function Reviews(props: ReviewsProps) {
   const { t } = useTranslation();
   return (
     <Section title={t("market.reviews")} id="reviews">
-      {props.of.length === 0 && <p className="sr-soft">{t("market.no-reviews")}</p>}
+      {props.reviews.length === 0 && <p className="sr-soft">{t("market.no-reviews")}</p>}
       <ul className="sr-plain">
-        {props.of.map((review) => (
+        {props.reviews.map((review) => (
           <li key={review.subject}>
-            <Review of={review} names={props.names} />
-            {props.ours && !review.reply && (
+            <ReviewCard review={review} names={props.names} />
+            {props.canReply && !review.reply && (
               <Button
                 data-testid="reply"
                 size="compact-sm"
                 variant="default"
-                onClick={() => openForm(REPLY, review.subject)}
+                onClick={() => openForm(REPLY_KIND, review.subject)}
               >
-                {t(`actions.${REPLY}`)}
+                {t(`actions.${REPLY_KIND}`)}
               </Button>
             )}
           </li>

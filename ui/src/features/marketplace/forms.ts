@@ -1,38 +1,38 @@
-// What can be said about goods on offer, certificates and reviews, as forms.
+// Form definitions for listings, certificates and reviews.
 
 import type { Certified, ClaimAbout, JsonValue, LocalText } from "../../api/generated";
-import { nowHere } from "../../shared/form/assemble";
+import { nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
-import type { Field, Form, Start, Values } from "../../shared/form/spec";
+import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
-import { document } from "./Document";
-import { pictures } from "./Pictures";
-import { Replying } from "./Reviews";
-import { stars } from "./Stars";
+import { documentField } from "./Document";
+import { picturesField } from "./Pictures";
+import { ReplyFormLayout } from "./Reviews";
+import { starsField } from "./Stars";
 
 const HOME = ["market"];
-export const MATTERS = ["origin", "quality", "safety", "material", "environment"] as const satisfies ClaimAbout[];
+export const CLAIM_TOPICS = ["origin", "quality", "safety", "material", "environment"] as const satisfies ClaimAbout[];
 
-const OPERATOR: Field[] = [
+const OPERATOR_FIELDS: Field[] = [
   { path: "name", type: "text" },
   { path: "country", type: "country" },
   { path: "address", type: "text" },
   { path: "contact", type: "text" },
 ];
 
-const PAGE: Field = {
+const PAGE_FIELD: Field = {
   path: "page",
   type: "group",
   of: [
     { path: "origin", type: "country" },
     { path: "brand", type: "text", optional: true },
     { path: "text", type: "local", optional: true, wide: true },
-    { path: "pictures", type: "own", own: pictures },
+    { path: "pictures", type: "own", own: picturesField },
     {
       path: "claims",
       type: "list",
       of: [
-        { path: "about", type: "select", options: MATTERS },
+        { path: "about", type: "select", options: CLAIM_TOPICS },
         { path: "evidence", type: "subject", from: ["certificates", "lots"], optional: true, wide: true },
         { path: "text", type: "local", wide: true },
       ],
@@ -46,8 +46,8 @@ const PAGE: Field = {
       ],
     },
     { path: "warnings", type: "local", optional: true, wide: true },
-    { path: "manufacturer", type: "group", optional: true, of: OPERATOR },
-    { path: "responsible", type: "group", optional: true, of: OPERATOR },
+    { path: "manufacturer", type: "group", optional: true, of: OPERATOR_FIELDS },
+    { path: "responsible", type: "group", optional: true, of: OPERATOR_FIELDS },
     { path: "gross_grams", type: "grams", optional: true },
     { path: "brand_owner", type: "text", optional: true },
     {
@@ -62,58 +62,60 @@ const PAGE: Field = {
   ],
 };
 
-const subjectOf = (from: Start, type: string): string | undefined =>
+const subjectOf = (from: FormContext, type: string): string | undefined =>
   from.detail?.view.type === type ? from.detail.row.subject : undefined;
 
-/** `certificate:did:key:…:7`: what a subject cannot hold is written as in an address. */
-const certificateOf = (issuer: string, number: string): string =>
+/** Builds a subject id such as `certificate:did:key:…:7`, percent-encoding the characters an id cannot contain. */
+const certificateSubject = (issuer: string, number: string): string =>
   `certificate:${issuer}:${encodeURIComponent(number).replace(/[!'()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`)}`;
 
-/** What others certified of a product and have not taken back: claims that are borne out at once. */
-function certified(from: Start): Values[] {
+/** Prefills claims from the product's unrevoked certificates, so they are backed from the start. */
+function certifiedClaims(from: FormContext): FormValues[] {
   const entries = from.detail?.timeline ?? [];
-  const said = (kind: string) => entries.filter((entry) => kindOf(entry.payload) === `marketplace.${kind}`);
-  const revoked = said("certificate-revoked").map((entry) => bodyOf(entry.payload).certificate);
-  return said("certified").flatMap((entry) => {
+  const entriesOfKind = (kind: string) => entries.filter((entry) => kindOf(entry.payload) === `marketplace.${kind}`);
+  const revoked = entriesOfKind("certificate-revoked").map((entry) => bodyOf(entry.payload).certificate);
+  return entriesOfKind("certified").flatMap((entry) => {
     const { about = [], number, standard } = entry.payload.body as Certified;
-    const evidence = certificateOf(entry.party, number);
+    const evidence = certificateSubject(entry.party, number);
     if (revoked.includes(evidence)) return [];
     const text: LocalText = { en: standard, zh: standard, de: standard };
-    return about.map((matter) => ({ about: matter, evidence, text }));
+    return about.map((topic) => ({ about: topic, evidence, text }));
   });
 }
 
-const listed: Form = {
+const listingForm: Form = {
   kind: "marketplace.listed",
   home: HOME,
-  fields: [{ path: "product", type: "subject", from: ["products"] }, PAGE],
-  start: (from) => ({ product: subjectOf(from, "product"), page: { claims: certified(from) } }),
+  fields: [{ path: "product", type: "subject", from: ["products"] }, PAGE_FIELD],
+  start: (from) => ({ product: subjectOf(from, "product"), page: { claims: certifiedClaims(from) } }),
 };
 
-const listingChanged: Form = {
+const changeListingForm: Form = {
   kind: "marketplace.listing-changed",
   home: HOME,
-  fields: [PAGE],
+  fields: [PAGE_FIELD],
   start: (from) =>
-    from.detail?.view.type === "listing" ? fill([PAGE], { page: from.detail.view.page as unknown as JsonValue }) : {},
+    from.detail?.view.type === "listing"
+      ? fill([PAGE_FIELD], { page: from.detail.view.page as unknown as JsonValue })
+      : {},
   fixed: (from) => ({ listing: subjectOf(from, "listing") }),
 };
 
-const listingEnded: Form = {
+const endListingForm: Form = {
   kind: "marketplace.listing-ended",
   home: HOME,
   fields: [],
   fixed: (from) => ({ listing: subjectOf(from, "listing") }),
 };
 
-/** Goods that a certificate is to cover, from the page that is looked at. */
-function covered(from: Start): string[] {
+/** The default scope of a new certificate: the product or lot being viewed. */
+function defaultScope(from: FormContext): string[] {
   const view = from.detail?.view;
   if (view?.type === "listing") return [view.product];
   return view?.type === "product" || view?.type === "lot" ? [view.subject] : [];
 }
 
-const certificate: Form = {
+const certificateForm: Form = {
   kind: "marketplace.certified",
   home: ["market", "certificates"],
   fields: [
@@ -122,50 +124,58 @@ const certificate: Form = {
     { path: "number", type: "text" },
     { path: "valid_from", type: "day" },
     { path: "valid_until", type: "day" },
-    { path: "about", type: "many", options: MATTERS, optional: true, wide: true },
-    { path: "document", type: "own", own: document, optional: true },
+    { path: "about", type: "many", options: CLAIM_TOPICS, optional: true, wide: true },
+    { path: "document", type: "own", own: documentField, optional: true },
   ],
-  start: (from) => ({ scope: covered(from), valid_from: nowHere().text.slice(0, 10) }),
-  // Whose goods they are stands in their subjects.
+  start: (from) => ({ scope: defaultScope(from), valid_from: nowInput().text.slice(0, 10) }),
+  // The holder is the owner's key in the scope's subject ids.
   fixed: (_, values) => ({ holder: /did:key:[^:]+/.exec((values.scope as string[] | undefined)?.[0] ?? "")?.[0] }),
 };
 
-const revoked: Form = {
+const revokeCertificateForm: Form = {
   kind: "marketplace.certificate-revoked",
   home: ["market", "certificates"],
   fields: [{ path: "reason", type: "long" }],
   fixed: (from) => ({ certificate: subjectOf(from, "certificate") }),
 };
 
-/** Page of the first product of an order that has come: it is under the product's number. */
-function bought(from: Start): string | undefined {
+/** The listing of the first product received on the order. It has the same number as the product. */
+function purchasedListing(from: FormContext): string | undefined {
   const lines = from.detail?.view.type === "order" ? from.detail.view.lines : [];
-  const came = lines.find((line) => line.received.value > 0);
-  return came?.product.replace(/^product:/, "listing:");
+  const receivedLine = lines.find((line) => line.received.value > 0);
+  return receivedLine?.product.replace(/^product:/, "listing:");
 }
 
-const reviewed: Form = {
+const reviewForm: Form = {
   kind: "marketplace.reviewed",
   home: HOME,
   fields: [
     { path: "listing", type: "subject", from: ["listings"], when: (from) => !subjectOf(from, "listing") },
     { path: "order", type: "subject", from: ["orders"], when: (from) => !subjectOf(from, "order") },
-    { path: "stars", type: "own", own: stars },
+    { path: "stars", type: "own", own: starsField },
     { path: "text", type: "local", wide: true },
   ],
-  start: (from) => ({ listing: bought(from) }),
+  start: (from) => ({ listing: purchasedListing(from) }),
   fixed: (from): Body => ({
     ...(subjectOf(from, "listing") && { listing: subjectOf(from, "listing") }),
     ...(subjectOf(from, "order") && { order: subjectOf(from, "order") }),
   }),
 };
 
-const replied: Form = {
+const replyForm: Form = {
   kind: "marketplace.review-answered",
   home: HOME,
   fields: [{ path: "text", type: "local", wide: true }],
-  Around: Replying,
+  Layout: ReplyFormLayout,
   fixed: (from) => ({ review: subjectOf(from, "review") }),
 };
 
-export const forms: Form[] = [listed, listingChanged, listingEnded, certificate, revoked, reviewed, replied];
+export const forms: Form[] = [
+  listingForm,
+  changeListingForm,
+  endListingForm,
+  certificateForm,
+  revokeCertificateForm,
+  reviewForm,
+  replyForm,
+];

@@ -1,32 +1,32 @@
-// Pictures for a page: small enough to travel in one piece, and drawn anew, so that nothing a camera wrote beside them goes out with them:
-// where it was, when, whose it is.
+// Shrinks listing pictures so that they can be sent in one piece. Re-encoding also strips camera metadata such as
+// place, time and owner.
 
-/** Longest side in pixels, and greatest number of bytes. */
-const SIDE = 1_600;
-const MOST = 1_048_576;
+/** Limits of a picture: the longest side in pixels, and the size in bytes. */
+const MAX_SIDE_PIXELS = 1_600;
+const MAX_BYTES = 1_048_576;
 
-function drawn(picture: ImageBitmap, scale: number): Promise<Blob | null> {
+function renderJpeg(picture: ImageBitmap, scale: number): Promise<Blob | null> {
   const canvas = document.createElement("canvas");
   canvas.width = Math.max(1, Math.round(picture.width * scale));
   canvas.height = Math.max(1, Math.round(picture.height * scale));
-  const pen = canvas.getContext("2d");
-  if (!pen) return Promise.resolve(null);
-  // What is see-through would be black.
-  pen.fillStyle = "#fff";
-  pen.fillRect(0, 0, canvas.width, canvas.height);
-  pen.drawImage(picture, 0, 0, canvas.width, canvas.height);
-  return new Promise((done) => canvas.toBlob(done, "image/jpeg", 0.85));
+  const context = canvas.getContext("2d");
+  if (!context) return Promise.resolve(null);
+  // JPEG would render transparent pixels black.
+  context.fillStyle = "#fff";
+  context.fillRect(0, 0, canvas.width, canvas.height);
+  context.drawImage(picture, 0, 0, canvas.width, canvas.height);
+  return new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", 0.85));
 }
 
-/** The picture in a file as it can stand on a page; null: there is none in it. */
+/** Re-encodes an image within the limits; null if the file is not an image. */
 export async function shrunk(file: Blob): Promise<Blob | null> {
   const picture = await createImageBitmap(file).catch(() => null);
   if (!picture) return null;
-  let scale = Math.min(1, SIDE / Math.max(picture.width, picture.height));
-  let made = await drawn(picture, scale);
-  while (made && made.size > MOST) {
+  let scale = Math.min(1, MAX_SIDE_PIXELS / Math.max(picture.width, picture.height));
+  let jpeg = await renderJpeg(picture, scale);
+  while (jpeg && jpeg.size > MAX_BYTES) {
     scale *= 0.7;
-    made = await drawn(picture, scale);
+    jpeg = await renderJpeg(picture, scale);
   }
-  return made;
+  return jpeg;
 }

@@ -1,24 +1,25 @@
-// Coming to an alliance with what the firm had on a ledger of its own: which folder, which goods, and what became of it.
+// Migrates products and lots from a company's solo ledger to an alliance: choose the folder, select the goods, see the
+// result.
 
 import { Button, Checkbox, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
-import type { BringDone, BringLine, BringPage as Page } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { errorMessage } from "../../api/errors";
+import type { MigrationLine, MigrationResult, MigrationPreview as Page } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
 import { Banner, Empty, PageHead, Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
-import { to } from "../../shared/route";
-import { ToSign } from "../../shared/Unlock";
+import { ErrorBanner } from "../../shared/Problem";
+import { routeUrl } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
 
-interface LineProps {
-  line: BringLine;
+interface MigrationRowProps {
+  line: MigrationLine;
   chosen: boolean;
   choose(chosen: boolean): void;
 }
 
-function Line(props: LineProps) {
+function MigrationRow(props: MigrationRowProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { line, chosen } = props;
@@ -50,16 +51,16 @@ function Line(props: LineProps) {
   );
 }
 
-function Goods(props: { page: Page; busy: boolean; bring(subjects: string[]): void }) {
+function GoodsSelection(props: { page: Page; busy: boolean; onMigrate(subjects: string[]): void }) {
   const { t } = useTranslation();
   const { page } = props;
   const ready = page.lines.filter((line) => line.state === "ready").map((line) => line.row.subject);
-  const [left, setLeft] = useState<ReadonlySet<string>>(new Set());
-  const chosen = ready.filter((subject) => !left.has(subject));
-  const choose = (subjects: string[], take: boolean) => {
-    const next = new Set(left);
-    for (const subject of subjects) take ? next.delete(subject) : next.add(subject);
-    setLeft(next);
+  const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
+  const chosen = ready.filter((subject) => !excluded.has(subject));
+  const choose = (subjects: string[], include: boolean) => {
+    const next = new Set(excluded);
+    for (const subject of subjects) include ? next.delete(subject) : next.add(subject);
+    setExcluded(next);
   };
   if (!page.lines.length) return <Empty>{t("bring.nothing")}</Empty>;
   return (
@@ -87,11 +88,11 @@ function Goods(props: { page: Page; busy: boolean; bring(subjects: string[]): vo
           </thead>
           <tbody>
             {page.lines.map((line) => (
-              <Line
+              <MigrationRow
                 key={line.row.subject}
                 line={line}
-                chosen={!left.has(line.row.subject)}
-                choose={(take) => choose([line.row.subject], take)}
+                chosen={!excluded.has(line.row.subject)}
+                choose={(include) => choose([line.row.subject], include)}
               />
             ))}
           </tbody>
@@ -101,7 +102,7 @@ function Goods(props: { page: Page; busy: boolean; bring(subjects: string[]): vo
         <Button
           loading={props.busy}
           disabled={!chosen.length}
-          onClick={() => props.bring(chosen)}
+          onClick={() => props.onMigrate(chosen)}
           data-testid="bring-do"
         >
           {t("bring.do", { count: chosen.length })}
@@ -111,10 +112,10 @@ function Goods(props: { page: Page; busy: boolean; bring(subjects: string[]): vo
   );
 }
 
-/** What was signed, and what the rules here did not let in. */
-function Done(props: { done: BringDone }) {
+/** Reports how many records were signed and which goods the alliance's rules rejected. */
+function MigrationSummary(props: { result: MigrationResult }) {
   const { t } = useTranslation();
-  const { records, refused } = props.done;
+  const { records, refused } = props.result;
   return (
     <>
       <p className="sr-net-well" role="status" data-testid="brought">
@@ -125,7 +126,7 @@ function Done(props: { done: BringDone }) {
           <ul className="sr-plain">
             {refused.map((one) => (
               <li key={one.number}>
-                {one.number}: {wordError(t, one.why)}
+                {one.number}: {errorMessage(t, one.why)}
               </li>
             ))}
           </ul>
@@ -135,18 +136,18 @@ function Done(props: { done: BringDone }) {
   );
 }
 
-function Steps() {
+function MigrationSteps() {
   const { t } = useTranslation();
   const [folder, setFolder] = useState("");
   const [page, setPage] = useState<Page | null>(null);
-  const look = useAsk<{ call: "bring-look"; folder: string }>(setPage);
-  const bring = useAsk<{ call: "bring"; folder: string; subjects: string[] }>((done) => setPage(done.page));
+  const preview = useCallMutation<{ call: "bring-look"; folder: string }>(setPage);
+  const migrate = useCallMutation<{ call: "bring"; folder: string; subjects: string[] }>((done) => setPage(done.page));
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    bring.reset();
-    look.mutate({ call: "bring-look", folder: folder.trim() });
+    migrate.reset();
+    preview.mutate({ call: "bring-look", folder: folder.trim() });
   };
-  const refused = look.error?.field === "folder" ? wordError(t, look.error) : null;
+  const refused = preview.error?.field === "folder" ? errorMessage(t, preview.error) : null;
   return (
     <>
       <form onSubmit={submit} className="sr-bring-from" data-testid="bring-from">
@@ -158,40 +159,45 @@ function Steps() {
           onChange={(e) => {
             setFolder(e.currentTarget.value);
             setPage(null);
-            look.reset();
+            preview.reset();
           }}
           data-testid="field-folder"
         />
-        <Button type="submit" variant={page ? "default" : "filled"} loading={look.isPending} disabled={!folder.trim()}>
+        <Button
+          type="submit"
+          variant={page ? "default" : "filled"}
+          loading={preview.isPending}
+          disabled={!folder.trim()}
+        >
           {t("bring.look")}
         </Button>
       </form>
-      {look.isError && !refused && <Problem error={look.error} />}
-      {bring.isError && <Problem error={bring.error} />}
-      {bring.data && <Done done={bring.data} />}
+      {preview.isError && !refused && <ErrorBanner error={preview.error} />}
+      {migrate.isError && <ErrorBanner error={migrate.error} />}
+      {migrate.data && <MigrationSummary result={migrate.data} />}
       {page && (
-        <Goods
+        <GoodsSelection
           page={page}
-          busy={bring.isPending}
-          bring={(subjects) => bring.mutate({ call: "bring", folder: folder.trim(), subjects })}
+          busy={migrate.isPending}
+          onMigrate={(subjects) => migrate.mutate({ call: "bring", folder: folder.trim(), subjects })}
         />
       )}
     </>
   );
 }
 
-export function BringPage() {
+export function MigratePage() {
   const { t } = useTranslation();
   return (
     <div className="sr-page sr-page-wide" data-testid="bring-page">
-      <a className="sr-link sr-desk-up" href={to(["network"])}>
+      <a className="sr-link sr-desk-up" href={routeUrl(["network"])}>
         {t("network.title")}
       </a>
       <PageHead title={t("bring.title")} />
       <p className="sr-soft sr-bring-lead">{t("bring.lead")}</p>
-      <ToSign>
-        <Steps />
-      </ToSign>
+      <WhenUnlocked>
+        <MigrationSteps />
+      </WhenUnlocked>
     </div>
   );
 }

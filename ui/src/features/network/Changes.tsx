@@ -1,42 +1,43 @@
-// The lines of a proposal: whom to add, to take out, to weigh otherwise, or whose key to replace.
+// Form field for the lines of a validator-set proposal: add or remove a validator, change its weight or replace its
+// key.
 
 import { ActionIcon, Autocomplete, Button, FileButton, Select, TextInput } from "@mantine/core";
 import { IconFileImport, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
-import type { NetworkPage, NewSeat, UserError } from "../../api/generated";
+import { errorMessage } from "../../api/errors";
+import type { NetworkPage, UserError, ValidatorEndpoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { useEntries } from "../../components/focus";
-import type { OwnProps } from "../../shared/form/spec";
+import { useListEntryFocus } from "../../components/focus";
+import type { CustomFieldProps } from "../../shared/form/spec";
 import { shortId, useFormats } from "../../shared/format";
-import { type Entry, ofLine, WHAT, type What } from "./changes";
-import { useNames } from "./names";
+import { CHANGE_ACTIONS, type ChangeAction, type ChangeEntry, mapErrorToLine } from "./changes";
+import { usePartyName } from "./names";
 
-/** What a form finds itself; every other code is a rule's, which counts the changes and not the lines. */
-const OWN = new Set(["required", "not-a-key", "not-a-weight"]);
+/** Error codes of the form's own validation. All others come from a rule, which indexes changes rather than lines. */
+const FORM_ERROR_CODES = new Set(["required", "not-a-key", "not-a-weight"]);
 
-interface LineProps {
-  entry: Entry;
+interface ChangeLineProps {
+  entry: ChangeEntry;
   path: string;
   problems: UserError[];
   page: NetworkPage | undefined;
-  set(entry: Entry): void;
+  set(entry: ChangeEntry): void;
   remove(): void;
 }
 
-function useFault(props: LineProps) {
+function useFieldError(props: ChangeLineProps) {
   const { t } = useTranslation();
-  return (field: keyof Entry) => {
+  return (field: keyof ChangeEntry) => {
     const found = props.problems.find((p) => p.field === `${props.path}.${field}`);
-    return found && wordError(t, found);
+    return found && errorMessage(t, found);
   };
 }
 
-/** A validator of the set, with the party and weight it has there. */
-function Known(props: LineProps) {
+/** Selects a current validator and fills in its party and weight. */
+function ValidatorSelect(props: ChangeLineProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const fault = useFault(props);
+  const fieldError = useFieldError(props);
   const { entry, page } = props;
   const data = (page?.validators ?? []).map((v) => ({
     value: v.key,
@@ -53,27 +54,32 @@ function Known(props: LineProps) {
       data={data}
       value={entry.key || null}
       onChange={choose}
-      error={fault("key") ?? fault("party")}
+      error={fieldError("key") ?? fieldError("party")}
       data-testid={`field-${props.path}.key`}
     />
   );
 }
 
-/** Key and party from the file that the new validator's operator has handed over. */
-function SeatFile(props: LineProps) {
+/** Reads the key and party from the validator file supplied by the new validator's operator. */
+function ValidatorFileButton(props: ChangeLineProps) {
   const { t } = useTranslation();
   const read = async (file: File | null) => {
     if (!file) return;
     try {
-      const seat = JSON.parse(new TextDecoder().decode(await file.arrayBuffer())) as {
+      const descriptor = JSON.parse(new TextDecoder().decode(await file.arrayBuffer())) as {
         vote?: unknown;
         party?: unknown;
-      } & NewSeat;
-      const { addresses, name, node } = seat;
-      const sits = node ? { addresses, name, node } : undefined;
-      props.set({ ...props.entry, key: String(seat.vote ?? ""), party: String(seat.party ?? ""), seat: sits });
+      } & ValidatorEndpoint;
+      const { addresses, name, node } = descriptor;
+      const endpoint = node ? { addresses, name, node } : undefined;
+      props.set({
+        ...props.entry,
+        key: String(descriptor.vote ?? ""),
+        party: String(descriptor.party ?? ""),
+        seat: endpoint,
+      });
     } catch {
-      // Not JSON: the fields stay empty and say what is missing.
+      // Not JSON: clear the fields so that they report what is missing.
       props.set({ ...props.entry, key: "", party: "", seat: undefined });
     }
   };
@@ -98,10 +104,10 @@ function SeatFile(props: LineProps) {
   );
 }
 
-function Newcomer(props: LineProps) {
+function NewValidatorInputs(props: ChangeLineProps) {
   const { t } = useTranslation();
-  const fault = useFault(props);
-  const names = useNames();
+  const fieldError = useFieldError(props);
+  const names = usePartyName();
   const { entry, set } = props;
   return (
     <>
@@ -110,7 +116,7 @@ function Newcomer(props: LineProps) {
         withAsterisk
         placeholder="did:key:z6Mk…"
         value={entry.key ?? ""}
-        error={fault("key")}
+        error={fieldError("key")}
         data-testid={`field-${props.path}.key`}
         onChange={(e) => set({ ...entry, key: e.currentTarget.value, seat: undefined })}
       />
@@ -125,7 +131,7 @@ function Newcomer(props: LineProps) {
           </span>
         )}
         value={entry.party ?? ""}
-        error={fault("party")}
+        error={fieldError("party")}
         data-testid={`field-${props.path}.party`}
         onChange={(party) => set({ ...entry, party })}
       />
@@ -133,25 +139,25 @@ function Newcomer(props: LineProps) {
   );
 }
 
-function Weight(props: LineProps) {
+function WeightInput(props: ChangeLineProps) {
   const { t } = useTranslation();
-  const fault = useFault(props);
+  const fieldError = useFieldError(props);
   return (
     <TextInput
       label={t("fields.weight")}
       withAsterisk
       inputMode="numeric"
       value={props.entry.weight ?? ""}
-      error={fault("weight")}
+      error={fieldError("weight")}
       data-testid={`field-${props.path}.weight`}
       onChange={(e) => props.set({ ...props.entry, weight: e.currentTarget.value })}
     />
   );
 }
 
-function Line(props: LineProps) {
+function ChangeLine(props: ChangeLineProps) {
   const { t } = useTranslation();
-  const fault = useFault(props);
+  const fieldError = useFieldError(props);
   const { entry, path, set } = props;
   const { what } = entry;
   return (
@@ -159,22 +165,22 @@ function Line(props: LineProps) {
       <div className="sr-fields">
         <Select
           label={t("network.what")}
-          data={WHAT.map((value) => ({ value, label: t(`network.change.${value}`) }))}
+          data={CHANGE_ACTIONS.map((value) => ({ value, label: t(`network.change.${value}`) }))}
           value={what}
           allowDeselect={false}
           data-testid={`field-${path}.what`}
-          onChange={(v) => set({ what: (v ?? "add") as What, weight: v === "add" ? "1" : "" })}
+          onChange={(v) => set({ what: (v ?? "add") as ChangeAction, weight: v === "add" ? "1" : "" })}
         />
-        {what === "add" ? <Newcomer {...props} /> : <Known {...props} />}
-        {(what === "add" || what === "weight") && <Weight {...props} />}
-        {what === "add" && <SeatFile {...props} />}
+        {what === "add" ? <NewValidatorInputs {...props} /> : <ValidatorSelect {...props} />}
+        {(what === "add" || what === "weight") && <WeightInput {...props} />}
+        {what === "add" && <ValidatorFileButton {...props} />}
         {what === "replace" && (
           <TextInput
             label={t("network.new-key")}
             withAsterisk
             placeholder="did:key:z6Mk…"
             value={entry.next ?? ""}
-            error={fault("next")}
+            error={fieldError("next")}
             data-testid={`field-${path}.next`}
             onChange={(e) => set({ ...entry, next: e.currentTarget.value })}
           />
@@ -193,18 +199,18 @@ function Line(props: LineProps) {
   );
 }
 
-export function Changes(props: OwnProps) {
+export function ValidatorChangesField(props: CustomFieldProps) {
   const { t } = useTranslation();
   const page = useCall({ call: "network" });
-  const entries = (props.value as Entry[] | undefined) ?? [];
-  const problems = props.problems.map((p) => ofLine(p, props.path, entries, OWN.has(p.code)));
-  const whole = problems.find((p) => p.field === props.path);
-  const box = useEntries(entries.length);
+  const entries = (props.value as ChangeEntry[] | undefined) ?? [];
+  const problems = props.problems.map((p) => mapErrorToLine(p, props.path, entries, FORM_ERROR_CODES.has(p.code)));
+  const listError = problems.find((p) => p.field === props.path);
+  const fieldsetRef = useListEntryFocus(entries.length);
   return (
-    <fieldset className="sr-list-field" ref={box}>
+    <fieldset className="sr-list-field" ref={fieldsetRef}>
       <legend>{props.label}</legend>
       {entries.map((entry, n) => (
-        <Line
+        <ChangeLine
           key={n}
           entry={entry}
           path={`${props.path}.${n}`}
@@ -214,7 +220,7 @@ export function Changes(props: OwnProps) {
           remove={() => props.set(entries.filter((_, m) => m !== n))}
         />
       ))}
-      {whole && <p className="sr-field-error">{wordError(t, whole)}</p>}
+      {listError && <p className="sr-field-error">{errorMessage(t, listError)}</p>}
       <Button
         variant="default"
         size="xs"

@@ -1,31 +1,32 @@
-// What was signed here and can never be confirmed: why, what stands instead, and whether it is said again.
+// Lists records signed here that can never be confirmed, with the reason, the record that prevailed and a way to
+// resubmit.
 
 import { Button } from "@mantine/core";
 import { useContext, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
-import type { AsideLine } from "../../api/generated";
+import { errorMessage } from "../../api/errors";
+import type { RejectedRecordLine } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
-import { recordPage } from "../../shared/route";
-import { FormsContext, Said, SubjectLink } from "../../shared/Said";
-import { BACK, isKnown, useDeskAsk, useTitles } from "./desk";
+import { recordUrl } from "../../shared/route";
+import { FormsContext, RecordBody, SubjectLink } from "../../shared/Said";
+import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useExchangeMutation, useRecordTitles } from "./desk";
 
-/** Asks once before it is shown no more. */
-function LetGo(props: { line: AsideLine; title: string }) {
+/** Dismisses a rejected record after one confirmation. */
+function DismissButton(props: { line: RejectedRecordLine; title: string }) {
   const { t } = useTranslation();
   const { line, title } = props;
-  const [sure, setSure] = useState(false);
-  const ask = useDeskAsk<"aside-done">();
-  if (!sure) {
+  const [confirming, setConfirming] = useState(false);
+  const mutation = useExchangeMutation<"aside-done">();
+  if (!confirming) {
     return (
       <Button
         size="sm"
         variant="default"
-        onClick={() => setSure(true)}
+        onClick={() => setConfirming(true)}
         aria-label={`${t("desks.let-go")}: ${title}`}
         data-testid={`let-go-${line.id}`}
       >
@@ -36,20 +37,20 @@ function LetGo(props: { line: AsideLine; title: string }) {
   return (
     <fieldset className="sr-desk-sure" aria-label={t("desks.let-go")}>
       <p className="sr-tight">{t("desks.let-go-why", { what: title })}</p>
-      {ask.isError && <Problem error={ask.error} />}
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-actions">
         <Button
           size="sm"
           variant="light"
           color="red"
           autoFocus
-          loading={ask.isPending}
-          onClick={() => ask.mutate({ call: "aside-done", id: line.id })}
+          loading={mutation.isPending}
+          onClick={() => mutation.mutate({ call: "aside-done", id: line.id })}
           data-testid={`let-go-sure-${line.id}`}
         >
           {t("desks.let-go-sure")}
         </Button>
-        <Button size="sm" variant="subtle" color="gray" onClick={() => setSure(false)}>
+        <Button size="sm" variant="subtle" color="gray" onClick={() => setConfirming(false)}>
           {t("desks.let-go-not")}
         </Button>
       </div>
@@ -57,19 +58,24 @@ function LetGo(props: { line: AsideLine; title: string }) {
   );
 }
 
-function Line(props: { line: AsideLine }) {
+function RejectedRecordCard(props: { line: RejectedRecordLine }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const titles = useTitles();
+  const titles = useRecordTitles();
   const { line } = props;
   const [open, setOpen] = useState(false);
   const kind = kindOf(line.payload);
-  const typed = useContext(FormsContext).some((form) => form.kind === kind);
+  const hasForm = useContext(FormsContext).some((form) => form.kind === kind);
   const names = { [line.subject.subject]: line.subject };
   const title = `${titles.kind(line.payload)}, ${titles.subject(line.subject)}`;
-  const again = () => {
-    const confided = line.private as Body | undefined;
-    openPrepared(kind, bodyOf(line.payload), { about: line.subject.subject, again: line.id, back: BACK, confided });
+  const resubmit = () => {
+    const privateValues = line.private as Body | undefined;
+    openPrefilled(kind, bodyOf(line.payload), {
+      about: line.subject.subject,
+      again: line.id,
+      back: DIRECT_EXCHANGE_ROUTE,
+      confided: privateValues,
+    });
   };
   return (
     <article className="sr-card sr-desk-card" aria-label={title} data-testid={`aside-${line.id}`}>
@@ -77,7 +83,7 @@ function Line(props: { line: AsideLine }) {
         <div className="sr-desk-words">
           <strong>{titles.kind(line.payload)}</strong>
           <span>
-            {isKnown(line.subject) ? (
+            {isOnLedger(line.subject) ? (
               <SubjectLink id={line.subject.subject} names={names} />
             ) : (
               titles.subject(line.subject)
@@ -88,10 +94,10 @@ function Line(props: { line: AsideLine }) {
           {f.ago(line.at)}
         </time>
       </div>
-      <p className="sr-warn">{wordError(t, line.why)}</p>
+      <p className="sr-warn">{errorMessage(t, line.why)}</p>
       <div className="sr-desk-foot">
         {line.instead && (
-          <a className="sr-link" href={recordPage(line.instead)} data-testid={`instead-${line.id}`}>
+          <a className="sr-link" href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
             {t("desks.instead")}
           </a>
         )}
@@ -99,33 +105,33 @@ function Line(props: { line: AsideLine }) {
           {t("desks.said")}
         </button>
       </div>
-      {open && <Said payload={line.payload} names={names} above={line.subject.subject} />}
+      {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
       <div className="sr-actions">
-        {typed && (
+        {hasForm && (
           <Button
             size="sm"
-            onClick={again}
+            onClick={resubmit}
             aria-label={`${t("desks.again")}: ${title}`}
             data-testid={`again-${line.id}`}
           >
             {t("desks.again")}
           </Button>
         )}
-        <LetGo line={line} title={title} />
+        <DismissButton line={line} title={title} />
       </div>
     </article>
   );
 }
 
-export function Aside(props: { of: AsideLine[] }) {
+export function RejectedRecords(props: { lines: RejectedRecordLine[] }) {
   const { t } = useTranslation();
-  if (!props.of.length) return null;
+  if (!props.lines.length) return null;
   return (
     <Section title={t("desks.aside")} id="desk-aside">
       <p className="sr-soft sr-tight">{t("desks.aside-why")}</p>
       <div className="sr-stack">
-        {props.of.map((line) => (
-          <Line key={line.id} line={line} />
+        {props.lines.map((line) => (
+          <RejectedRecordCard key={line.id} line={line} />
         ))}
       </div>
     </Section>

@@ -1,48 +1,48 @@
-// Two records that cannot both stand, side by side, what differs marked: a person chooses, and nothing is thrown away.
+// Compares two conflicting records side by side so that the user can choose one. Neither is deleted.
 
 import { Button } from "@mantine/core";
 import { IconArrowsDiff } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { ChoiceLine, WaitingLine } from "../../api/generated";
+import type { ConflictLine, PendingRecordLine } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { bodyOf } from "../../shared/payload";
-import { SaidMember, useMembers } from "../../shared/Said";
-import { useDeskAsk, useTitles } from "./desk";
+import { RecordMember, useRecordMembers } from "../../shared/Said";
+import { useExchangeMutation, useRecordTitles } from "./desk";
 
-interface Pair {
+interface ComparisonRow {
   key: string;
-  word: string;
+  label: string;
   ours: ReactNode;
   theirs: ReactNode;
   differs: boolean;
 }
 
-/** The two line by line: what they are, who said so when, and every member that either has. */
-function usePairs(choice: ChoiceLine): Pair[] {
+/** Builds the comparison rows: kind, subject, claimed time and every field of either record. */
+function useComparisonRows(choice: ConflictLine): ComparisonRow[] {
   const { t } = useTranslation();
   const f = useFormats();
-  const titles = useTitles();
-  const members = useMembers();
+  const titles = useRecordTitles();
+  const members = useRecordMembers();
   const { ours, theirs } = choice;
-  const both = (of: (line: WaitingLine) => string) => ({ ours: of(ours), theirs: of(theirs) });
+  const both = (read: (line: PendingRecordLine) => string) => ({ ours: read(ours), theirs: read(theirs) });
   const kinds = both((line) => titles.kind(line.payload));
   const about = both((line) => titles.subject(line.subject));
-  const here = members.of(ours.payload);
-  const there = members.of(theirs.payload);
-  const said = [...here, ...there.filter((name) => !here.includes(name))].map((name) => {
-    const cell = (line: WaitingLine) =>
+  const ourFields = members.of(ours.payload);
+  const theirFields = members.of(theirs.payload);
+  const fieldRows = [...ourFields, ...theirFields.filter((name) => !ourFields.includes(name))].map((name) => {
+    const cell = (line: PendingRecordLine) =>
       name in bodyOf(line.payload) ? (
-        <SaidMember payload={line.payload} name={name} names={{ [line.subject.subject]: line.subject }} />
+        <RecordMember payload={line.payload} name={name} names={{ [line.subject.subject]: line.subject }} />
       ) : (
         <span className="sr-soft">{t("desks.not-said")}</span>
       );
     const texts = both((line) => JSON.stringify(bodyOf(line.payload)[name] ?? null));
     return {
       key: name,
-      word: members.word((here.includes(name) ? ours : theirs).payload, name),
+      label: members.word((ourFields.includes(name) ? ours : theirs).payload, name),
       ours: cell(ours),
       theirs: cell(theirs),
       differs: texts.ours !== texts.theirs,
@@ -50,20 +50,20 @@ function usePairs(choice: ChoiceLine): Pair[] {
   });
   const claimed = both((line) => f.stamp(line.claimed));
   const pairs = [
-    { key: "kind", word: t("desks.record"), ...kinds, differs: kinds.ours !== kinds.theirs },
-    { key: "about", word: t("desks.about"), ...about, differs: about.ours !== about.theirs },
-    // Each has its own time; that is no contradiction.
-    { key: "claimed", word: t("records.claimed-time"), ...claimed, differs: false },
-    ...said,
+    { key: "kind", label: t("desks.record"), ...kinds, differs: kinds.ours !== kinds.theirs },
+    { key: "about", label: t("desks.about"), ...about, differs: about.ours !== about.theirs },
+    // Different times are expected and are not a conflict.
+    { key: "claimed", label: t("records.claimed-time"), ...claimed, differs: false },
+    ...fieldRows,
   ];
-  // What both are about stands above them.
+  // A shared subject is already in the heading.
   return pairs.filter((pair) => pair.differs || !["about", "shipment"].includes(pair.key));
 }
 
-function Compared(props: { choice: ChoiceLine }) {
+function ComparisonTable(props: { choice: ConflictLine }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const pairs = usePairs(props.choice);
+  const pairs = useComparisonRows(props.choice);
   return (
     <div className="sr-net-scroll">
       <table className="sr-net-table sr-desk-pairs">
@@ -82,7 +82,7 @@ function Compared(props: { choice: ChoiceLine }) {
               data-testid={`pair-${pair.key}`}
             >
               <th scope="row">
-                {pair.word}
+                {pair.label}
                 {pair.differs && (
                   <span className="sr-desk-mark">
                     <IconArrowsDiff size={13} aria-hidden="true" /> {t("desks.differs")}
@@ -99,41 +99,41 @@ function Compared(props: { choice: ChoiceLine }) {
   );
 }
 
-interface ChoiceProps {
-  choice: ChoiceLine;
+interface ConflictCardProps {
+  choice: ConflictLine;
   onChosen(theirs: boolean): void;
 }
 
-function Choice(props: ChoiceProps) {
+function ConflictCard(props: ConflictCardProps) {
   const { t } = useTranslation();
-  const titles = useTitles();
+  const titles = useRecordTitles();
   const { choice } = props;
-  const [way, setWay] = useState<boolean | null>(null);
-  const ask = useDeskAsk<"desk-choose">();
+  const [pendingChoice, setPendingChoice] = useState<boolean | null>(null);
+  const mutation = useExchangeMutation<"desk-choose">();
   const choose = (theirs: boolean) => {
-    setWay(theirs);
-    const told = { onSuccess: () => props.onChosen(theirs) };
-    ask.mutate({ call: "desk-choose", rival: choice.theirs.id, theirs }, told);
+    setPendingChoice(theirs);
+    const callbacks = { onSuccess: () => props.onChosen(theirs) };
+    mutation.mutate({ call: "desk-choose", rival: choice.theirs.id, theirs }, callbacks);
   };
   const about = titles.subject(choice.ours.subject);
-  const ways = [
+  const options = [
     { key: "take-theirs", theirs: true },
     { key: "keep-ours", theirs: false },
   ];
   return (
     <article className="sr-card sr-desk-card" aria-label={about} data-testid={`choice-${choice.theirs.id}`}>
       <strong>{about}</strong>
-      <Compared choice={choice} />
-      {ask.isError && <Problem error={ask.error} />}
+      <ComparisonTable choice={choice} />
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-desk-ways">
-        {ways.map(({ key, theirs }) => (
+        {options.map(({ key, theirs }) => (
           <div key={key}>
             <Button
               size="sm"
               variant="default"
               onClick={() => choose(theirs)}
-              loading={ask.isPending && way === theirs}
-              disabled={ask.isPending}
+              loading={mutation.isPending && pendingChoice === theirs}
+              disabled={mutation.isPending}
               aria-label={`${t(`desks.${key}`)}: ${about}`}
               data-testid={`${key}-${choice.theirs.id}`}
             >
@@ -147,10 +147,10 @@ function Choice(props: ChoiceProps) {
   );
 }
 
-export function Choices(props: { of: ChoiceLine[] }) {
+export function RecordConflicts(props: { conflicts: ConflictLine[] }) {
   const { t } = useTranslation();
   const [chosen, setChosen] = useState<boolean | null>(null);
-  if (!props.of.length && chosen === null) return null;
+  if (!props.conflicts.length && chosen === null) return null;
   return (
     <Section title={t("desks.choices")} id="desk-choices">
       {chosen !== null && (
@@ -158,10 +158,10 @@ export function Choices(props: { of: ChoiceLine[] }) {
           {t(chosen ? "desks.took-theirs" : "desks.kept-ours")}
         </p>
       )}
-      {props.of.length > 0 && <p className="sr-soft sr-tight">{t("desks.choices-why")}</p>}
+      {props.conflicts.length > 0 && <p className="sr-soft sr-tight">{t("desks.choices-why")}</p>}
       <div className="sr-stack">
-        {props.of.map((choice) => (
-          <Choice key={choice.theirs.id} choice={choice} onChosen={setChosen} />
+        {props.conflicts.map((choice) => (
+          <ConflictCard key={choice.theirs.id} choice={choice} onChosen={setChosen} />
         ))}
       </div>
     </Section>

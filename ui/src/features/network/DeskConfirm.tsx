@@ -1,27 +1,27 @@
-// What another firm entered on our behalf: we confirm it, or report what was not as it says.
+// Buttons to confirm a record that another company entered on our behalf, or to report a discrepancy.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import type { Payload, WaitingLine } from "../../api/generated";
-import { openPrepared } from "../../shared/form/open";
+import type { Payload, PendingRecordLine } from "../../api/generated";
+import { openPrefilled } from "../../shared/form/open";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
-import { BACK, useTitles } from "./desk";
+import { DIRECT_EXCHANGE_ROUTE, useRecordTitles } from "./desk";
 
-const REPORT = "logistics.exception-raised";
+const EXCEPTION_KIND = "logistics.exception-raised";
 
-export function Confirm(props: { line: WaitingLine; by: Payload }) {
+export function ConfirmActions(props: { line: PendingRecordLine; confirmation: Payload }) {
   const { t } = useTranslation();
-  const titles = useTitles();
-  const { line, by } = props;
-  const { shipment } = bodyOf(by);
-  const open = (kind: string, said: Body) => () =>
-    openPrepared(kind, said, { about: line.subject.subject, back: BACK });
+  const titles = useRecordTitles();
+  const { line, confirmation } = props;
+  const { shipment } = bodyOf(confirmation);
+  const open = (kind: string, body: Body) => () =>
+    openPrefilled(kind, body, { about: line.subject.subject, back: DIRECT_EXCHANGE_ROUTE });
   const name = titles.subject(line.subject);
   return (
     <div className="sr-actions">
       <Button
         size="sm"
-        onClick={open(kindOf(by), bodyOf(by))}
+        onClick={open(kindOf(confirmation), bodyOf(confirmation))}
         aria-label={t("desks.confirm-name", { name })}
         data-testid={`desk-confirm-${line.id}`}
       >
@@ -31,11 +31,11 @@ export function Confirm(props: { line: WaitingLine; by: Payload }) {
         <Button
           size="sm"
           variant="default"
-          onClick={open(REPORT, { shipment })}
-          aria-label={`${t(`actions.${REPORT}`)}: ${name}`}
+          onClick={open(EXCEPTION_KIND, { shipment })}
+          aria-label={`${t(`actions.${EXCEPTION_KIND}`)}: ${name}`}
           data-testid={`desk-report-${line.id}`}
         >
-          {t(`actions.${REPORT}`)}
+          {t(`actions.${EXCEPTION_KIND}`)}
         </Button>
       )}
     </div>

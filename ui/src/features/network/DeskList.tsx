@@ -1,21 +1,21 @@
-// Desktops of other firms that we know, and how ours is known to them.
+// Manages contacts for direct exchange: lists known peers, adds and removes them, and shows our own contact card.
 
 import { Button, CopyButton, TextInput } from "@mantine/core";
 import { IconCheck, IconCopy, IconQrcode } from "@tabler/icons-react";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
-import type { DeskLine, DesksPage } from "../../api/generated";
+import { errorMessage } from "../../api/errors";
+import type { ContactLine, DirectExchangeOverview } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { QrCode } from "../../components/QrCode";
 import { shortId, useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { StateChip } from "../../shared/State";
-import { useDeskAsk } from "./desk";
-import { useSpan } from "./span";
+import { useExchangeMutation } from "./desk";
+import { useDurationFormat } from "./span";
 
-/** What introduces our desktop: to copy, and to be read from the screen. */
-function OwnCard(props: { page: DesksPage; card: string }) {
+/** Our contact card, as text to copy and as a QR code. */
+function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
   const { t } = useTranslation();
   const [shown, setShown] = useState(false);
   const { page, card } = props;
@@ -53,27 +53,27 @@ function OwnCard(props: { page: DesksPage; card: string }) {
           {t(shown ? "desks.qr-hide" : "desks.qr-show")}
         </Button>
       </div>
-      {shown && <QrCode text={card} label={t("desks.qr")} otherwise={t("desks.qr-too-long")} />}
+      {shown && <QrCode text={card} label={t("desks.qr")} fallback={t("desks.qr-too-long")} />}
     </section>
   );
 }
 
-/** Whether other desktops reach this one, and where. */
-function Listening(props: { page: DesksPage }) {
+/** Shows and changes whether this installation accepts connections, and on which port. */
+function ListenerSettings(props: { page: DirectExchangeOverview }) {
   const { t } = useTranslation();
   const [port, setPort] = useState("");
-  const [wrong, setWrong] = useState(false);
-  const ask = useDeskAsk<"desk-listen">();
+  const [invalid, setInvalid] = useState(false);
+  const mutation = useExchangeMutation<"desk-listen">();
   const { listening } = props.page;
   const start = (event: FormEvent) => {
     event.preventDefault();
     const text = port.trim();
-    const asked = Number(text || "0");
-    const fits = /^\d{0,5}$/.test(text) && asked <= 65_535;
-    setWrong(!fits);
-    if (fits) ask.mutate({ call: "desk-listen", port: asked });
+    const portNumber = Number(text || "0");
+    const isValid = /^\d{0,5}$/.test(text) && portNumber <= 65_535;
+    setInvalid(!isValid);
+    if (isValid) mutation.mutate({ call: "desk-listen", port: portNumber });
   };
-  const refused = ask.isError ? wordError(t, ask.error) : undefined;
+  const errorText = mutation.isError ? errorMessage(t, mutation.error) : undefined;
   return (
     <section className="sr-card sr-desk-card" aria-label={t("desks.listen")}>
       <strong>{t("desks.listen")}</strong>
@@ -82,13 +82,13 @@ function Listening(props: { page: DesksPage }) {
       </p>
       {listening ? (
         <>
-          {refused && <Problem error={ask.error} />}
+          {errorText && <ErrorBanner error={mutation.error} />}
           <div className="sr-actions">
             <Button
               size="sm"
               variant="default"
-              loading={ask.isPending}
-              onClick={() => ask.mutate({ call: "desk-listen", port: null })}
+              loading={mutation.isPending}
+              onClick={() => mutation.mutate({ call: "desk-listen", port: null })}
               data-testid="listen-stop"
             >
               {t("desks.listen-stop")}
@@ -102,11 +102,11 @@ function Listening(props: { page: DesksPage }) {
             description={t("desks.port-hint")}
             inputMode="numeric"
             value={port}
-            error={wrong ? wordError(t, { code: "not-a-port" }) : refused}
+            error={invalid ? errorMessage(t, { code: "not-a-port" }) : errorText}
             onChange={(event) => setPort(event.currentTarget.value)}
             data-testid="listen-port"
           />
-          <Button type="submit" size="sm" variant="default" loading={ask.isPending} data-testid="listen-start">
+          <Button type="submit" size="sm" variant="default" loading={mutation.isPending} data-testid="listen-start">
             {t("desks.listen-start")}
           </Button>
         </form>
@@ -115,21 +115,21 @@ function Listening(props: { page: DesksPage }) {
   );
 }
 
-/** Takes the card of another desktop: pasted, or typed by a scanner that ends with Enter. */
-function Introduce(props: { page: DesksPage }) {
+/** Adds a peer from its contact card, pasted or entered by a scanner that ends with Enter. */
+function AddContactForm(props: { page: DirectExchangeOverview }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [card, setCard] = useState("");
-  const [met, setMet] = useState<string | null>(null);
-  const before = props.page.desks.map((desk) => desk.node);
-  const ask = useDeskAsk<"desk-meet">((page) => {
-    const found = page.desks.find((desk) => !before.includes(desk.node));
-    setMet(found ? f.local(found.name) : "");
+  const [addedName, setAddedName] = useState<string | null>(null);
+  const knownNodes = props.page.desks.map((contact) => contact.node);
+  const mutation = useExchangeMutation<"desk-meet">((page) => {
+    const found = page.desks.find((contact) => !knownNodes.includes(contact.node));
+    setAddedName(found ? f.local(found.name) : "");
     setCard("");
   });
   const send = (event: FormEvent) => {
     event.preventDefault();
-    if (card.trim()) ask.mutate({ call: "desk-meet", card: card.trim() });
+    if (card.trim()) mutation.mutate({ call: "desk-meet", card: card.trim() });
   };
   return (
     <section className="sr-card sr-desk-card" aria-label={t("desks.meet")}>
@@ -143,40 +143,40 @@ function Introduce(props: { page: DesksPage }) {
           spellCheck={false}
           className="sr-desk-wide"
           value={card}
-          error={ask.isError ? wordError(t, ask.error) : undefined}
+          error={mutation.isError ? errorMessage(t, mutation.error) : undefined}
           onChange={(event) => {
             setCard(event.currentTarget.value);
-            setMet(null);
-            ask.reset();
+            setAddedName(null);
+            mutation.reset();
           }}
           data-testid="meet-card"
         />
-        <Button type="submit" size="sm" disabled={!card.trim()} loading={ask.isPending} data-testid="meet">
+        <Button type="submit" size="sm" disabled={!card.trim()} loading={mutation.isPending} data-testid="meet">
           {t("desks.meet-do")}
         </Button>
       </form>
-      {met !== null && (
+      {addedName !== null && (
         <p className="sr-net-well" role="status" data-testid="met">
-          {met ? t("desks.met", { name: met }) : t("desks.met-again")}
+          {addedName ? t("desks.met", { name: addedName }) : t("desks.met-again")}
         </p>
       )}
     </section>
   );
 }
 
-function Forget(props: { desk: DeskLine; name: string }) {
+function RemoveContactButton(props: { contact: ContactLine; name: string }) {
   const { t } = useTranslation();
-  const { desk, name } = props;
-  const [sure, setSure] = useState(false);
-  const ask = useDeskAsk<"desk-forget">();
-  if (!sure) {
+  const { contact, name } = props;
+  const [confirming, setConfirming] = useState(false);
+  const mutation = useExchangeMutation<"desk-forget">();
+  if (!confirming) {
     return (
       <Button
         size="compact-sm"
         variant="default"
-        onClick={() => setSure(true)}
+        onClick={() => setConfirming(true)}
         aria-label={t("desks.forget-name", { name })}
-        data-testid={`forget-${desk.node}`}
+        data-testid={`forget-${contact.node}`}
       >
         {t("desks.forget")}
       </Button>
@@ -185,20 +185,20 @@ function Forget(props: { desk: DeskLine; name: string }) {
   return (
     <div className="sr-desk-sure">
       <p className="sr-tight">{t("desks.forget-why")}</p>
-      {ask.isError && <Problem error={ask.error} />}
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
       <div className="sr-actions">
         <Button
           size="compact-sm"
           variant="light"
           color="red"
           autoFocus
-          loading={ask.isPending}
-          onClick={() => ask.mutate({ call: "desk-forget", node: desk.node })}
-          data-testid={`forget-sure-${desk.node}`}
+          loading={mutation.isPending}
+          onClick={() => mutation.mutate({ call: "desk-forget", node: contact.node })}
+          data-testid={`forget-sure-${contact.node}`}
         >
           {t("desks.forget-sure", { name })}
         </Button>
-        <Button size="compact-sm" variant="subtle" color="gray" onClick={() => setSure(false)}>
+        <Button size="compact-sm" variant="subtle" color="gray" onClick={() => setConfirming(false)}>
           {t("desks.forget-not")}
         </Button>
       </div>
@@ -206,41 +206,43 @@ function Forget(props: { desk: DeskLine; name: string }) {
   );
 }
 
-function Row(props: { desk: DeskLine }) {
+function ContactRow(props: { contact: ContactLine }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const span = useSpan();
-  const { desk } = props;
-  const name = f.local(desk.name) || shortId(desk.party);
-  const state = desk.failed !== null ? "unreached" : desk.heard === null ? "not-heard" : "heard";
+  const duration = useDurationFormat();
+  const { contact } = props;
+  const name = f.local(contact.name) || shortId(contact.party);
+  const state = contact.failed !== null ? "unreached" : contact.heard === null ? "not-heard" : "heard";
   return (
-    <tr data-testid={`desk-${desk.node}`}>
+    <tr data-testid={`desk-${contact.node}`}>
       <th scope="row">
         {name}
-        <small className={`sr-soft sr-block${desk.addresses.length ? " sr-mono" : ""}`} title={desk.node}>
-          {desk.addresses.join(", ") || t("desks.no-address")}
+        <small className={`sr-soft sr-block${contact.addresses.length ? " sr-mono" : ""}`} title={contact.node}>
+          {contact.addresses.join(", ") || t("desks.no-address")}
         </small>
       </th>
-      <td>{desk.heard === null ? <span className="sr-soft">{t("network.never")}</span> : span.ago(desk.heard)}</td>
+      <td>
+        {contact.heard === null ? <span className="sr-soft">{t("network.never")}</span> : duration.ago(contact.heard)}
+      </td>
       <td>
         <StateChip state={state} />
-        {!desk.reads && <small className="sr-soft sr-block">{t("documents.reads-not")}</small>}
-        {desk.failed !== null && (
+        {!contact.reads && <small className="sr-soft sr-block">{t("documents.reads-not")}</small>}
+        {contact.failed !== null && (
           <small className="sr-soft sr-block">
-            {t("desks.failed", { why: t([`refusals.${desk.failed}`, `errors.${desk.failed}`], desk.failed) })}
+            {t("desks.failed", { why: t([`refusals.${contact.failed}`, `errors.${contact.failed}`], contact.failed) })}
           </small>
         )}
       </td>
       <td className="sr-right">
-        <Forget desk={desk} name={name} />
+        <RemoveContactButton contact={contact} name={name} />
       </td>
     </tr>
   );
 }
 
-function List(props: { desks: DeskLine[] }) {
+function ContactTable(props: { contacts: ContactLine[] }) {
   const { t } = useTranslation();
-  if (!props.desks.length) return <p className="sr-soft">{t("desks.none")}</p>;
+  if (!props.contacts.length) return <p className="sr-soft">{t("desks.none")}</p>;
   return (
     <div className="sr-net-scroll">
       <table className="sr-net-table">
@@ -253,8 +255,8 @@ function List(props: { desks: DeskLine[] }) {
           </tr>
         </thead>
         <tbody>
-          {props.desks.map((desk) => (
-            <Row key={desk.node} desk={desk} />
+          {props.contacts.map((contact) => (
+            <ContactRow key={contact.node} contact={contact} />
           ))}
         </tbody>
       </table>
@@ -262,20 +264,20 @@ function List(props: { desks: DeskLine[] }) {
   );
 }
 
-export function Desktops(props: { page: DesksPage }) {
+export function ContactsSection(props: { page: DirectExchangeOverview }) {
   const { t } = useTranslation();
   const { page } = props;
   return (
     <div data-part="desktops" tabIndex={-1}>
       <Section title={t("desks.desktops")} id="desktops">
-        <List desks={page.desks} />
+        <ContactTable contacts={page.desks} />
       </Section>
       <div className="sr-desk-own">
         <div className="sr-stack">
-          <Introduce page={page} />
-          <Listening page={page} />
+          <AddContactForm page={page} />
+          <ListenerSettings page={page} />
         </div>
-        {page.card !== null && <OwnCard page={page} card={page.card} />}
+        {page.card !== null && <OwnContactCard page={page} card={page.card} />}
       </div>
     </div>
   );

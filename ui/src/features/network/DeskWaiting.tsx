@@ -1,52 +1,53 @@
-// What was signed and waits for the validators, ours and theirs: how far it has come, and what is asked of us.
+// Lists our own and peers' signed records that await the validators, with their progress and any action required of us.
 
 import { Button } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
-import type { WaitingLine } from "../../api/generated";
-import { Documents } from "../../shared/Documents";
-import { openPrepared } from "../../shared/form/open";
+import { errorMessage } from "../../api/errors";
+import type { PendingRecordLine } from "../../api/generated";
+import { DocumentList } from "../../shared/Documents";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
-import { recordPage, subjectPage } from "../../shared/route";
-import { Said, SubjectLink } from "../../shared/Said";
+import { recordUrl, subjectUrl } from "../../shared/route";
+import { RecordBody, SubjectLink } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
-import { Confirm } from "./DeskConfirm";
-import { BACK, isKnown, useTitles } from "./desk";
+import { ConfirmActions } from "./DeskConfirm";
+import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useRecordTitles } from "./desk";
 
-/** How far it has come, seen from here: what another firm handed over has been received. */
-const stateOf = (line: WaitingLine): string => (line.progress === "shared" && !line.mine ? "received" : line.progress);
+/** The record's progress from our side: one that a peer shared with us counts as received. */
+const progressState = (line: PendingRecordLine): string =>
+  line.progress === "shared" && !line.mine ? "received" : line.progress;
 
-function useProgress(): (line: WaitingLine) => string {
+function useProgressText(): (line: PendingRecordLine) => string {
   const { t } = useTranslation();
   const f = useFormats();
   return (line) => {
     const others = line.held_by.map((name) => f.local(name)).filter(Boolean);
     const names = new Intl.ListFormat(f.language, { type: "conjunction" }).format(others);
-    const state = stateOf(line);
+    const state = progressState(line);
     if (state === "shared" && names) return t("desks.progress.shared-with", { names });
     return t(`desks.progress.${state}`, { name: f.local(line.name) });
   };
 }
 
-/** Accept or decline an offer, by the forms for it: its shipment may not be on the ledger yet. */
-function Answers(props: { line: WaitingLine }) {
+/** Accepts or declines an offer by opening its form directly, since the shipment may not be on the ledger yet. */
+function OfferActions(props: { line: PendingRecordLine }) {
   const { t } = useTranslation();
-  const titles = useTitles();
+  const titles = useRecordTitles();
   const { line } = props;
   const { shipment, packages } = bodyOf(line.payload);
   if (kindOf(line.payload) !== "logistics.handover-offered")
     return (
       <div className="sr-actions">
-        <Button size="sm" component="a" href={subjectPage(line.subject.subject)} data-testid={`desk-answer-${line.id}`}>
+        <Button size="sm" component="a" href={subjectUrl(line.subject.subject)} data-testid={`desk-answer-${line.id}`}>
           {t("desks.answer")}
         </Button>
       </div>
     );
   const answer = (kind: string, more: Body) => () => {
     const about = typeof shipment === "string" ? shipment : line.subject.subject;
-    openPrepared(kind, { shipment: about, offer: line.id, ...more }, { about, back: BACK });
+    openPrefilled(kind, { shipment: about, offer: line.id, ...more }, { about, back: DIRECT_EXCHANGE_ROUTE });
   };
   const about = titles.subject(line.subject);
   return (
@@ -72,11 +73,11 @@ function Answers(props: { line: WaitingLine }) {
   );
 }
 
-function Line(props: { line: WaitingLine }) {
+function PendingRecordCard(props: { line: PendingRecordLine }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const titles = useTitles();
-  const progress = useProgress();
+  const titles = useRecordTitles();
+  const progress = useProgressText();
   const { line } = props;
   const [open, setOpen] = useState(line.to_answer);
   const names = { [line.subject.subject]: line.subject };
@@ -88,14 +89,14 @@ function Line(props: { line: WaitingLine }) {
         <div className="sr-desk-words">
           <strong>{kind}</strong>
           <span>
-            {isKnown(line.subject) ? (
+            {isOnLedger(line.subject) ? (
               <SubjectLink id={line.subject.subject} names={names} />
             ) : (
               titles.subject(line.subject)
             )}
           </span>
         </div>
-        <StateChip state={stateOf(line)} />
+        <StateChip state={progressState(line)} />
       </div>
       <p className="sr-soft sr-tight">
         {signer}
@@ -108,30 +109,30 @@ function Line(props: { line: WaitingLine }) {
       </p>
       {line.not_kept && (
         <p className="sr-warn" data-testid="not-kept">
-          {t("desks.not-kept", { why: wordError(t, line.not_kept) })}
+          {t("desks.not-kept", { why: errorMessage(t, line.not_kept) })}
         </p>
       )}
       <div className="sr-desk-foot">
         <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
           {t("records.says")}
         </button>
-        <a className="sr-link" href={recordPage(line.id)}>
+        <a className="sr-link" href={recordUrl(line.id)}>
           {t("network.see-record")}
         </a>
       </div>
-      {open && <Said payload={line.payload} names={names} above={line.subject.subject} />}
-      {line.documents.length > 0 && <Documents of={line.documents} />}
-      {line.to_confirm && <Confirm line={line} by={line.to_confirm} />}
-      {line.to_answer && !line.to_confirm && <Answers line={line} />}
+      {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
+      {line.documents.length > 0 && <DocumentList documents={line.documents} />}
+      {line.to_confirm && <ConfirmActions line={line} confirmation={line.to_confirm} />}
+      {line.to_answer && !line.to_confirm && <OfferActions line={line} />}
     </article>
   );
 }
 
-export function Waiting(props: { of: WaitingLine[] }) {
+export function PendingRecords(props: { lines: PendingRecordLine[] }) {
   return (
     <div className="sr-stack">
-      {props.of.map((line) => (
-        <Line key={line.id} line={line} />
+      {props.lines.map((line) => (
+        <PendingRecordCard key={line.id} line={line} />
       ))}
     </div>
   );

@@ -1,40 +1,40 @@
-// An invitation for a newcomer: a file to hand over, and the same as a QR code.
+// Dialog that creates an invitation for a new member, as a file and as a QR code.
 
 import { Button, Modal } from "@mantine/core";
 import { useEffect, useMemo, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { useAsk } from "../../api/hooks";
-import { PLAIN_HEAD } from "../../components/Blocks";
+import { useCallMutation } from "../../api/hooks";
+import { DIALOG_HEADER_ATTRIBUTES } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { QrCode } from "../../components/QrCode";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 
-/** The file's text without line breaks, and without its checkpoint, which does not fit: what the QR code holds. */
-function compact(content: string): string {
+/** The QR code's content: the invitation minified and without its checkpoint, which would not fit. */
+function toQrText(content: string): string {
   const bytes = Uint8Array.from(atob(content), (c) => c.charCodeAt(0));
   const text = new TextDecoder().decode(bytes);
   try {
-    const { checkpoint: _, ...paper } = JSON.parse(text) as Record<string, unknown>;
-    return JSON.stringify(paper);
+    const { checkpoint: _, ...invitation } = JSON.parse(text) as Record<string, unknown>;
+    return JSON.stringify(invitation);
   } catch {
     return text;
   }
 }
 
-export function Invite(props: { open: boolean; onClose(): void }) {
+export function InviteDialog(props: { open: boolean; onClose(): void }) {
   const { t } = useTranslation();
   const f = useFormats();
   const [saved, setSaved] = useState<string | null>(null);
-  const { mutate, ...ask } = useAsk<{ call: "invite" }>();
+  const { mutate, ...mutation } = useCallMutation<{ call: "invite" }>();
   const { open } = props;
   useEffect(() => {
     setSaved(null);
     if (open) mutate({ call: "invite" });
   }, [open, mutate]);
-  const invited = ask.data;
+  const invited = mutation.data;
   const file = invited?.file;
-  const text = useMemo(() => (file?.content ? compact(file.content) : ""), [file]);
+  const text = useMemo(() => (file?.content ? toQrText(file.content) : ""), [file]);
   const save = () => {
     if (!file) return;
     saveFile(file.name, file.content);
@@ -47,14 +47,14 @@ export function Invite(props: { open: boolean; onClose(): void }) {
       title={t("network.invite")}
       size="lg"
       closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={PLAIN_HEAD}
+      attributes={DIALOG_HEADER_ATTRIBUTES}
     >
       <div className="sr-stack sr-net-invite" data-testid="invite">
         <p className="sr-tight">{t("network.invite-why")}</p>
-        {ask.isError && <Problem error={ask.error} />}
+        {mutation.isError && <ErrorBanner error={mutation.error} />}
         {invited?.qr && (
           <>
-            <QrCode text={text} label={t("network.qr")} otherwise={t("network.qr-too-long")} />
+            <QrCode text={text} label={t("network.qr")} fallback={t("network.qr-too-long")} />
             <p className="sr-soft sr-tight">{t("network.qr-until", { day: f.day(invited.qr_until) })}</p>
           </>
         )}

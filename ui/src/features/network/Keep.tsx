@@ -1,26 +1,26 @@
-// Keeping a ledger with others: our own is opened to them, or theirs is kept here too.
+// Sections for sharing a ledger: open a solo ledger to other companies, or run a validator in an alliance.
 
 import { Button, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { Banner, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 import { useSession } from "../../shared/session";
 
-/** What follows from opening a ledger. */
-const MEANS = ["listens", "reads", "kit", "stays"];
+/** Message keys for the consequences of opening a ledger. */
+const OPENING_CONSEQUENCES = ["listens", "reads", "kit", "stays"];
 
-/** Where others reach this computer, and what was wrong with the address that was given. */
-function Reached(props: { address: string; error: UserError | null; set(address: string): void }) {
+/** Input for the address at which peers reach this computer, with its error. */
+function AddressInput(props: { address: string; error: UserError | null; set(address: string): void }) {
   const { t } = useTranslation();
   const { error } = props;
-  const wrong = error?.field === "address";
+  const isAddressError = error?.field === "address";
   return (
     <>
       <TextInput
@@ -29,35 +29,35 @@ function Reached(props: { address: string; error: UserError | null; set(address:
         autoComplete="off"
         spellCheck={false}
         value={props.address}
-        error={wrong ? wordError(t, error) : undefined}
+        error={isAddressError ? errorMessage(t, error) : undefined}
         onChange={(event) => props.set(event.currentTarget.value)}
         data-testid="field-address"
       />
-      {error && !wrong && <Problem error={error} />}
+      {error && !isAddressError && <ErrorBanner error={error} />}
     </>
   );
 }
 
-function Opening() {
+function OpenLedgerForm() {
   const { t } = useTranslation();
   const client = useQueryClient();
   const [address, setAddress] = useState("");
-  const ask = useAsk<{ call: "open-to-others"; address: string }>(() => client.invalidateQueries());
+  const mutation = useCallMutation<{ call: "open-to-others"; address: string }>(() => client.invalidateQueries());
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (address.trim()) ask.mutate({ call: "open-to-others", address: address.trim() });
+    if (address.trim()) mutation.mutate({ call: "open-to-others", address: address.trim() });
   };
   return (
     <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
       <p className="sr-tight">{t("network.open-lead")}</p>
       <ul className="sr-means">
-        {MEANS.map((what) => (
+        {OPENING_CONSEQUENCES.map((what) => (
           <li key={what}>{t(`network.open-means.${what}`)}</li>
         ))}
       </ul>
-      <Reached address={address} error={ask.error} set={setAddress} />
+      <AddressInput address={address} error={mutation.error} set={setAddress} />
       <div className="sr-actions">
-        <Button type="submit" size="sm" disabled={!address.trim()} loading={ask.isPending} data-testid="open-do">
+        <Button type="submit" size="sm" disabled={!address.trim()} loading={mutation.isPending} data-testid="open-do">
           {t("network.open-do")}
         </Button>
       </div>
@@ -65,8 +65,8 @@ function Opening() {
   );
 }
 
-/** What one firm alone means, what others would change, and how they are let in. */
-export function Alone() {
+/** Explains what a solo ledger is and what an alliance would change, and offers to open the ledger. */
+export function SoloLedgerSection() {
   const { t } = useTranslation();
   const { locked, sample } = useSession();
   const [shown, setShown] = useState(false);
@@ -87,26 +87,26 @@ export function Alone() {
             {t("network.make")}
           </Button>
         )}
-        {shown && <Opening />}
+        {shown && <OpenLedgerForm />}
         {!sample && <p className="sr-soft sr-note">{t("network.join-another")}</p>}
       </div>
     </Section>
   );
 }
 
-/** What it is made for: a validator to come, or one that others look for elsewhere. */
-function Seat(props: { why: "keep" | "moved" }) {
+/** Creates a validator file, either for a new validator (`keep`) or for one whose address changed (`moved`). */
+function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { party_view } = useSession();
   const [name, setName] = useState(f.local(party_view?.profile.name));
   const [address, setAddress] = useState("");
-  const ask = useAsk<{ call: "seat-make"; name: string; address: string }>();
+  const mutation = useCallMutation<{ call: "seat-make"; name: string; address: string }>();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    ask.mutate({ call: "seat-make", name: name.trim(), address: address.trim() });
+    mutation.mutate({ call: "seat-make", name: name.trim(), address: address.trim() });
   };
-  const file = ask.data;
+  const file = mutation.data;
   return (
     <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="keep-form">
       <TextInput
@@ -116,15 +116,15 @@ function Seat(props: { why: "keep" | "moved" }) {
         onChange={(event) => setName(event.currentTarget.value)}
         data-testid="field-name"
       />
-      <Reached address={address} error={ask.error} set={setAddress} />
-      {file && <p role="status">{t(`network.${props.why}-next`)}</p>}
+      <AddressInput address={address} error={mutation.error} set={setAddress} />
+      {file && <p role="status">{t(`network.${props.purpose}-next`)}</p>}
       <div className="sr-actions">
         <Button
           type="submit"
           size="sm"
           variant={file ? "default" : "filled"}
           disabled={!name.trim() || !address.trim()}
-          loading={ask.isPending}
+          loading={mutation.isPending}
           data-testid="keep-make"
         >
           {t("network.keep-make")}
@@ -139,15 +139,18 @@ function Seat(props: { why: "keep" | "moved" }) {
   );
 }
 
-/** How a member comes to validate: its seat is made here, and once it is in force the others must reach it, here or where it has moved. */
-export function Keep(props: { page: NetworkPage }) {
+/**
+ * Lets a member become a validator by creating a validator file. An active validator must be reachable, so it can
+ * announce a new address here.
+ */
+export function RunValidatorSection(props: { page: NetworkPage }) {
   const { t } = useTranslation();
   const { locked } = useSession();
   const [shown, setShown] = useState(false);
   const { halted, listen, operator, seated } = props.page;
-  // What stopped it is settled first; and a firm that validates elsewhere needs no second validator.
+  // A halt must be resolved first, and a company that validates elsewhere needs no second validator.
   if (locked || halted !== null || (operator && !seated)) return null;
-  const why = seated ? "moved" : "keep";
+  const purpose = seated ? "moved" : "keep";
   return (
     <>
       {seated && listen === null && (
@@ -155,9 +158,9 @@ export function Keep(props: { page: NetworkPage }) {
           {t("network.unreached-why")}
         </Banner>
       )}
-      <Section title={t(`network.${why}`)} id={why}>
+      <Section title={t(`network.${purpose}`)} id={purpose}>
         <div className="sr-card">
-          <p className="sr-tight">{t(`network.${why}-why`)}</p>
+          <p className="sr-tight">{t(`network.${purpose}-why`)}</p>
           <Button
             size="sm"
             variant="default"
@@ -165,9 +168,9 @@ export function Keep(props: { page: NetworkPage }) {
             onClick={() => setShown(!shown)}
             data-testid="keep-open"
           >
-            {t(`network.${why}`)}
+            {t(`network.${purpose}`)}
           </Button>
-          {shown && <Seat why={why} />}
+          {shown && <ValidatorFileForm purpose={purpose} />}
         </div>
       </Section>
     </>

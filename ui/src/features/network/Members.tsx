@@ -1,19 +1,19 @@
-// Who belongs, and who is voted on.
+// Lists the alliance's members and candidates, with the votes to admit or suspend them.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { MemberLine, NetworkPage } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { openForm, openPrepared } from "../../shared/form/open";
+import { openForm, openPrefilled } from "../../shared/form/open";
 import { shortId, useFormats } from "../../shared/format";
-import { subjectPage } from "../../shared/route";
+import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
-import { useNames } from "./names";
+import { usePartyName } from "./names";
 
-function Votes(props: { member: MemberLine }) {
+function MemberVotes(props: { member: MemberLine }) {
   const { t } = useTranslation();
-  const names = useNames();
+  const names = usePartyName();
   const { votes } = props.member;
   if (!votes.length) return <span className="sr-soft">{t("common.none")}</span>;
   return (
@@ -28,15 +28,15 @@ function Votes(props: { member: MemberLine }) {
   );
 }
 
-function Steps(props: { member: MemberLine; party: string; name: string }) {
+function MemberActions(props: { member: MemberLine; party: string; name: string }) {
   const { t } = useTranslation();
   const { member } = props;
-  const mine = member.votes.find((vote) => vote.party === props.party)?.standing ?? member.standing;
+  const ownVote = member.votes.find((vote) => vote.party === props.party)?.standing ?? member.standing;
   const vote = (standing: "admitted" | "suspended") =>
-    openPrepared("alliance.member-voted", { party: member.party, standing });
+    openPrefilled("alliance.member-voted", { party: member.party, standing });
   return (
     <div className="sr-actions sr-net-steps">
-      {mine !== "admitted" && (
+      {ownVote !== "admitted" && (
         <Button
           size="compact-sm"
           onClick={() => vote("admitted")}
@@ -46,7 +46,7 @@ function Steps(props: { member: MemberLine; party: string; name: string }) {
           {t("network.admit")}
         </Button>
       )}
-      {mine !== "suspended" && (
+      {ownVote !== "suspended" && (
         <Button
           size="compact-sm"
           variant="default"
@@ -61,17 +61,17 @@ function Steps(props: { member: MemberLine; party: string; name: string }) {
   );
 }
 
-function Row(props: { member: MemberLine; page: NetworkPage; steps: boolean }) {
+function MemberRow(props: { member: MemberLine; page: NetworkPage; showActions: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { member, page } = props;
-  const known = f.local(member.name);
-  const name = known || t("network.not-registered");
+  const registeredName = f.local(member.name);
+  const name = registeredName || t("network.not-registered");
   return (
     <tr data-testid={`member-${member.party}`}>
       <th scope="row">
-        {known ? (
-          <a className="sr-link" href={subjectPage(`party:${member.party}:self`)}>
+        {registeredName ? (
+          <a className="sr-link" href={subjectUrl(`party:${member.party}:self`)}>
             {name}
           </a>
         ) : (
@@ -86,23 +86,23 @@ function Row(props: { member: MemberLine; page: NetworkPage; steps: boolean }) {
         <StateChip state={member.standing} />
       </td>
       <td>
-        <Votes member={member} />
+        <MemberVotes member={member} />
       </td>
-      {props.steps && (
+      {props.showActions && (
         <td>
-          <Steps member={member} party={page.party} name={known || shortId(member.party)} />
+          <MemberActions member={member} party={page.party} name={registeredName || shortId(member.party)} />
         </td>
       )}
     </tr>
   );
 }
 
-export function Members(props: { page: NetworkPage }) {
+export function MembersSection(props: { page: NetworkPage }) {
   const { t } = useTranslation();
   const { locked } = useSession();
   const { page } = props;
-  const steps = page.operator && !locked;
-  // Whoever waits stands first.
+  const showActions = page.operator && !locked;
+  // Candidates awaiting a vote come first.
   const order = { proposed: 0, suspended: 1, authority: 2, admitted: 3 };
   const members = [...page.members].sort((a, b) => order[a.standing] - order[b.standing]);
   return (
@@ -110,7 +110,7 @@ export function Members(props: { page: NetworkPage }) {
       title={t("network.members")}
       id="members"
       aside={
-        steps && (
+        showActions && (
           <Button
             size="compact-sm"
             variant="default"
@@ -131,7 +131,7 @@ export function Members(props: { page: NetworkPage }) {
                 <th scope="col">{t("network.member")}</th>
                 <th scope="col">{t("network.stands")}</th>
                 <th scope="col">{t("network.votes")}</th>
-                {steps && (
+                {showActions && (
                   <th scope="col">
                     <span className="sr-unseen">{t("network.steps")}</span>
                   </th>
@@ -140,7 +140,7 @@ export function Members(props: { page: NetworkPage }) {
             </thead>
             <tbody>
               {members.map((member) => (
-                <Row key={member.party} member={member} page={page} steps={steps} />
+                <MemberRow key={member.party} member={member} page={page} showActions={showActions} />
               ))}
             </tbody>
           </table>

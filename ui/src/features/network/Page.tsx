@@ -1,93 +1,96 @@
-// The network: who validates and agrees, how far and how old our knowledge is, what is unsent, and what was refused by whom.
+// The network page: validators and their health, sync status, unsent records, members and peers.
 
 import { Button } from "@mantine/core";
 import { IconArrowsExchange, IconMailForward } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { NetworkPage as Page } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Banner, Facts, PageHead, Shape } from "../../components/Blocks";
-import { useKeys } from "../../components/keys";
+import { Banner, Facts, LoadingSkeleton, PageHead } from "../../components/Blocks";
+import { useShortcuts } from "../../components/keys";
 import { openForm } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { marginOf, STALE, standingOf } from "../../shared/network";
-import { Problem } from "../../shared/Problem";
-import { go, replace, to, useRoute } from "../../shared/route";
+import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../shared/network";
+import { ErrorBanner } from "../../shared/Problem";
+import { navigate, replaceRoute, routeUrl, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { Invite } from "./Invite";
-import { Alone, Keep } from "./Keep";
-import { Members } from "./Members";
-import { Peers } from "./Peers";
-import { Proposals } from "./Proposals";
-import { useSpan } from "./span";
-import { Trust } from "./Trust";
-import { Upgrade } from "./Upgrade";
-import { Validators } from "./Validators";
+import { InviteDialog } from "./Invite";
+import { RunValidatorSection, SoloLedgerSection } from "./Keep";
+import { MembersSection } from "./Members";
+import { PeersSection } from "./Peers";
+import { ProposalsSection } from "./Proposals";
+import { useDurationFormat } from "./span";
+import { RestoreTrustBanner } from "./Trust";
+import { RulesUpgradeBanner } from "./Upgrade";
+import { ValidatorsSection } from "./Validators";
 
-/** How often an open page asks again, in milliseconds. */
-const EVERY = 3_000;
-const DESKS = ["network", "desks"];
-const PROPOSE = "alliance.validators-proposed";
+/** Polling interval in milliseconds. */
+const POLL_INTERVAL_MS = 3_000;
+const DIRECT_EXCHANGE_PATH = ["network", "desks"];
+const PROPOSE_KIND = "alliance.validators-proposed";
 
-/** How many more may fail. Who signed the newest block does not tell: when too many have gone there is none after it. */
-function Margin(props: { page: Page }) {
+/**
+ * Shows how many more validators may fail. The latest block's signers cannot answer this, because no block follows once
+ * quorum is lost.
+ */
+function FaultMargin(props: { page: Page }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const span = useSpan();
+  const duration = useDurationFormat();
   const { page } = props;
-  const margin = marginOf(page);
+  const margin = quorumMargin(page);
   const values = { agree: f.number(margin.agree), all: f.number(margin.all), needed: f.number(margin.needed) };
-  const how = margin.weighed ? "weighed" : "counted";
+  const measure = margin.weighed ? "weighed" : "counted";
   if (page.height === 0) return <Banner tone="signed" title={t("network.margin.no-block")} id="margin" />;
   if (margin.spare < 0)
     return (
-      <Banner tone="refused" title={t(`network.margin.lost-${how}`, values)} id="margin">
+      <Banner tone="refused" title={t(`network.margin.lost-${measure}`, values)} id="margin">
         {t("network.margin.lost-why")}
       </Banner>
     );
-  const old = page.age !== null && page.age * 1000 > STALE;
-  const some = () =>
+  const isStale = page.age !== null && page.age * 1000 > STALE_AFTER_MS;
+  const marginText = () =>
     margin.spare === 0
-      ? t(`network.margin.none-${how}`, values)
-      : t(`network.margin.spare-${how}`, { ...values, count: margin.spare });
-  const said = page.validators.length === 1 ? t("network.margin.alone") : some();
+      ? t(`network.margin.none-${measure}`, values)
+      : t(`network.margin.spare-${measure}`, { ...values, count: margin.spare });
+  const message = page.validators.length === 1 ? t("network.margin.alone") : marginText();
   return (
     <>
-      {old && (
-        <Banner tone="late" title={t("network.old", { span: span.long(page.age ?? 0) })} id="old">
+      {isStale && (
+        <Banner tone="late" title={t("network.old", { span: duration.long(page.age ?? 0) })} id="old">
           {t("network.old-why")}
         </Banner>
       )}
-      {!old && (
+      {!isStale && (
         <p className={`sr-net-well${margin.spare > 0 ? "" : " sr-late-text"}`} role="status" data-testid="margin">
-          {said}
+          {message}
         </p>
       )}
     </>
   );
 }
 
-function Known(props: { page: Page }) {
+function SyncFacts(props: { page: Page }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const span = useSpan();
+  const duration = useDurationFormat();
   const { page } = props;
   return (
     <Facts
-      of={[
+      items={[
         [
           t("network.newest-block"),
           page.height > 0 && (
-            <a className="sr-link" href={to(["ledger"], { block: String(page.height) })}>
+            <a className="sr-link" href={routeUrl(["ledger"], { block: String(page.height) })}>
               {f.number(page.height)}
             </a>
           ),
         ],
         [t("network.made"), page.time && <time title={page.time}>{f.stamp(page.time)}</time>],
-        [t("network.age"), page.age !== null && span.ago(page.age)],
+        [t("network.age"), page.age !== null && duration.ago(page.age)],
         [
           t("network.unsent"),
           page.unsent > 0 ? (
-            <a key="unsent" className="sr-link" href={to(["ledger"])} data-testid="network-unsent">
+            <a key="unsent" className="sr-link" href={routeUrl(["ledger"])} data-testid="network-unsent">
               {t("status.unsent", { count: page.unsent })}
             </a>
           ) : (
@@ -134,17 +137,17 @@ function Known(props: { page: Page }) {
   );
 }
 
-/** The way to what passes between desktops, with how much of it waits for a person. */
-function ToDesks() {
+/** Link to the direct exchange page, with the number of items that need the user's attention. */
+function DirectExchangeLink() {
   const { t } = useTranslation();
-  const desks = useCall({ call: "desks" }).data;
-  const count = desks
-    ? desks.waiting.filter((line) => line.to_answer).length + desks.choices.length + desks.aside.length
+  const exchange = useCall({ call: "desks" }).data;
+  const count = exchange
+    ? exchange.waiting.filter((line) => line.to_answer).length + exchange.choices.length + exchange.aside.length
     : 0;
   return (
     <Button
       component="a"
-      href={to(DESKS)}
+      href={routeUrl(DIRECT_EXCHANGE_PATH)}
       size="sm"
       variant="default"
       leftSection={<IconArrowsExchange size={16} />}
@@ -156,21 +159,21 @@ function ToDesks() {
   );
 }
 
-function Shown(props: { page: Page; onInvite(): void }) {
+function NetworkContent(props: { page: Page; onInvite(): void }) {
   const { t } = useTranslation();
   const { locked } = useSession();
   const { page } = props;
-  const shared = page.profile === "alliance" || page.validators.length > 1;
-  const operator = page.operator && shared && !locked;
-  useKeys({
-    i: () => shared && props.onInvite(),
-    d: () => shared && go(DESKS),
-    p: () => operator && openForm(PROPOSE),
+  const isAlliance = page.profile === "alliance" || page.validators.length > 1;
+  const operator = page.operator && isAlliance && !locked;
+  useShortcuts({
+    i: () => isAlliance && props.onInvite(),
+    d: () => isAlliance && navigate(DIRECT_EXCHANGE_PATH),
+    p: () => operator && openForm(PROPOSE_KIND),
   });
   return (
     <>
       <PageHead title={t("network.title")} under={page.name}>
-        {shared && (
+        {isAlliance && (
           <Button
             size="sm"
             leftSection={<IconMailForward size={16} />}
@@ -180,33 +183,39 @@ function Shown(props: { page: Page; onInvite(): void }) {
             {t("network.invite")}
           </Button>
         )}
-        {shared && <ToDesks />}
-        {shared && !locked && (
-          <Button component="a" href={to(["network", "bring"])} size="sm" variant="default" data-testid="bring-open">
+        {isAlliance && <DirectExchangeLink />}
+        {isAlliance && !locked && (
+          <Button
+            component="a"
+            href={routeUrl(["network", "bring"])}
+            size="sm"
+            variant="default"
+            data-testid="bring-open"
+          >
             {t("bring.open")}
           </Button>
         )}
         {operator && (
-          <Button size="sm" variant="default" onClick={() => openForm(PROPOSE)} data-testid="propose">
-            {t(`actions.${PROPOSE}`)}
+          <Button size="sm" variant="default" onClick={() => openForm(PROPOSE_KIND)} data-testid="propose">
+            {t(`actions.${PROPOSE_KIND}`)}
           </Button>
         )}
       </PageHead>
-      {(page.fork !== null || page.halted === "halt.trust-expired") && <Trust fork={page.fork} />}
-      {standingOf(page) === "suspended" && (
+      {(page.fork !== null || page.halted === "halt.trust-expired") && <RestoreTrustBanner fork={page.fork} />}
+      {membershipStatus(page) === "suspended" && (
         <Banner tone="refused" title={t("network.suspended")} id="suspended">
           {t("network.suspended-why")}
         </Banner>
       )}
-      {shared && <Margin page={page} />}
-      <Upgrade page={page} />
-      <Known page={page} />
-      {!shared && <Alone />}
-      <Validators page={page} steps={shared} />
-      {shared && <Keep page={page} />}
-      {shared && <Proposals page={page} />}
-      {shared && <Members page={page} />}
-      {shared && <Peers page={page} />}
+      {isAlliance && <FaultMargin page={page} />}
+      <RulesUpgradeBanner page={page} />
+      <SyncFacts page={page} />
+      {!isAlliance && <SoloLedgerSection />}
+      <ValidatorsSection page={page} showActions={isAlliance} />
+      {isAlliance && <RunValidatorSection page={page} />}
+      {isAlliance && <ProposalsSection page={page} />}
+      {isAlliance && <MembersSection page={page} />}
+      {isAlliance && <PeersSection page={page} />}
     </>
   );
 }
@@ -214,14 +223,14 @@ function Shown(props: { page: Page; onInvite(): void }) {
 export function NetworkPage() {
   const { t } = useTranslation();
   const { query } = useRoute();
-  const page = useCall({ call: "network" }, { every: EVERY });
+  const page = useCall({ call: "network" }, { every: POLL_INTERVAL_MS });
   const inviting = query.get("invite") !== null;
   return (
     <div className="sr-page sr-page-wide" data-testid="network-page">
-      {page.isError && <Problem error={page.error} again={() => page.refetch()} />}
-      {page.isPending && <Shape label={t("common.loading")} />}
-      {page.data && <Shown page={page.data} onInvite={() => go(["network"], { invite: "1" })} />}
-      <Invite open={inviting} onClose={() => replace(["network"])} />
+      {page.isError && <ErrorBanner error={page.error} onRetry={() => page.refetch()} />}
+      {page.isPending && <LoadingSkeleton label={t("common.loading")} />}
+      {page.data && <NetworkContent page={page.data} onInvite={() => navigate(["network"], { invite: "1" })} />}
+      <InviteDialog open={inviting} onClose={() => replaceRoute(["network"])} />
     </div>
   );
 }

@@ -1,15 +1,15 @@
-// The other nodes: when something last came from them, and what was refused on which side.
+// Lists peer nodes with their last contact, and the requests that either side refused.
 
 import { useTranslation } from "react-i18next";
 import type { NetworkPage, PeerLine } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { shortId, useFormats } from "../../shared/format";
 import { StateChip } from "../../shared/State";
-import { useSpan } from "./span";
+import { useDurationFormat } from "./span";
 
-function Row(props: { peer: PeerLine }) {
+function PeerRow(props: { peer: PeerLine }) {
   const { t } = useTranslation();
-  const span = useSpan();
+  const duration = useDurationFormat();
   const { peer } = props;
   return (
     <tr data-testid={`peer-${peer.key}`}>
@@ -19,27 +19,27 @@ function Row(props: { peer: PeerLine }) {
           {peer.addresses.join(", ") || t("network.no-address")}
         </small>
       </th>
-      <td>{peer.seen === null ? <span className="sr-soft">{t("network.never")}</span> : span.ago(peer.seen)}</td>
+      <td>{peer.seen === null ? <span className="sr-soft">{t("network.never")}</span> : duration.ago(peer.seen)}</td>
       <td>
         <StateChip state={peer.standing} title={t("network.points", { count: peer.points })} />
         {peer.wait > 0 && (
-          <small className="sr-soft sr-block">{t("network.wait", { span: span.long(peer.wait) })}</small>
+          <small className="sr-soft sr-block">{t("network.wait", { span: duration.long(peer.wait) })}</small>
         )}
       </td>
     </tr>
   );
 }
 
-type Counts = { [key in string]?: number };
+type RefusalCounts = { [key in string]?: number };
 
-/** One line for what was refused: on which side, to whom, why, how often. */
+/** One line per kind of refusal: which side refused, the peer, the reason and the count. */
 function useRefusals(page: NetworkPage): string[] {
   const { t } = useTranslation();
   const f = useFormats();
-  const lines = (counts: Counts, key: string, name: string) =>
+  const lines = (counts: RefusalCounts, key: string, name: string) =>
     Object.entries(counts).map(([code, times = 0]) => {
-      const why = t(`refusals.${code}`, { defaultValue: code });
-      return t(key, { name, why, count: times, times: f.number(times) });
+      const reason = t(`refusals.${code}`, { defaultValue: code });
+      return t(key, { name, why: reason, count: times, times: f.number(times) });
     });
   return [
     ...page.peers.flatMap((peer) => {
@@ -53,7 +53,7 @@ function useRefusals(page: NetworkPage): string[] {
   ];
 }
 
-export function Peers(props: { page: NetworkPage }) {
+export function PeersSection(props: { page: NetworkPage }) {
   const { t } = useTranslation();
   const { page } = props;
   const refusals = useRefusals(page);
@@ -74,7 +74,7 @@ export function Peers(props: { page: NetworkPage }) {
               </thead>
               <tbody>
                 {page.peers.map((peer) => (
-                  <Row key={peer.key} peer={peer} />
+                  <PeerRow key={peer.key} peer={peer} />
                 ))}
               </tbody>
             </table>

@@ -1,37 +1,37 @@
-// What this machine can no longer tell by itself, after a long absence or a fork: a new invitation tells it what to trust.
+// Re-establishes trust from a new invitation after the trust period has expired or a fork was detected.
 
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { Banner } from "../../components/Blocks";
 import { base64Of, FileDrop } from "../../components/FileDrop";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 
-/** Why it has stopped, and where to put the invitation. */
-export function Trust({ fork }: { fork: string | null }) {
+/** Explains why the node halted and accepts an invitation file. */
+export function RestoreTrustBanner({ fork }: { fork: string | null }) {
   const { t } = useTranslation();
-  const why = fork === null ? "expired" : "fork";
+  const cause = fork === null ? "expired" : "fork";
   return (
-    <Banner tone="refused" title={t(`network.${why}`)} id={why}>
-      <p className="sr-tight">{t(`network.${why}-why`)}</p>
+    <Banner tone="refused" title={t(`network.${cause}`)} id={cause}>
+      <p className="sr-tight">{t(`network.${cause}-why`)}</p>
       {fork !== null && <pre className="sr-raw">{fork}</pre>}
-      <Invitation />
+      <InvitationDrop />
     </Banner>
   );
 }
 
-function Invitation() {
+function InvitationDrop() {
   const { t } = useTranslation();
   const [name, setName] = useState("");
-  const ask = useAsk<{ call: "trust"; invitation: string }>();
+  const mutation = useCallMutation<{ call: "trust"; invitation: string }>();
   const read = async (file: File) => {
     setName(file.name);
-    ask.mutate({ call: "trust", invitation: await base64Of(file) });
+    mutation.mutate({ call: "trust", invitation: await base64Of(file) });
   };
   return (
     <>
-      {ask.isError && <Problem error={ask.error} />}
-      {ask.isSuccess && <p role="status">{t("network.trusted", { name })}</p>}
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      {mutation.isSuccess && <p role="status">{t("network.trusted", { name })}</p>}
       <FileDrop
         id="trust-drop"
         title={t("first.drop")}

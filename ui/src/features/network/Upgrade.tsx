@@ -1,17 +1,17 @@
-// A newer rule set than the one in force: how far the validators' approvals are, and the operator's own.
+// Announces a newer rule set, shows the validators' approvals so far and lets the operator approve it.
 
 import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
 import type { NetworkPage } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import { useCallMutation } from "../../api/hooks";
 import { Banner } from "../../components/Blocks";
-import { Problem } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/Problem";
 
-export function Upgrade(props: { page: NetworkPage }) {
+export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const approve = useAsk<{ call: "approve-rules" }>(() => client.invalidateQueries());
+  const approve = useCallMutation<{ call: "approve-rules" }>(() => client.invalidateQueries());
   const { rules, quorum, height } = props.page;
   if (height === 0 || rules.current >= rules.newest) return null;
   const sets = { current: rules.current, newest: rules.newest };
@@ -35,7 +35,7 @@ export function Upgrade(props: { page: NetworkPage }) {
           {t("network.upgrade-approve", sets)}
         </Button>
       )}
-      {approve.error && <Problem error={approve.error} />}
+      {approve.error && <ErrorBanner error={approve.error} />}
     </Banner>
   );
 }

@@ -1,26 +1,26 @@
-// Who validates, who can agree now, and who was caught voting twice, also of those who were voted out for it.
+// Lists validators with their status and double-vote offences, including those voted out for an offence.
 
 import { Button, Menu } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { NetworkPage, ValidatorLine } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { shortId, useFormats } from "../../shared/format";
-import { recordPage } from "../../shared/route";
+import { recordUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
-import type { What } from "./changes";
+import type { ChangeAction } from "./changes";
 
-/** What an operator may propose for a validator of the set. */
-const STEPS: What[] = ["weight", "replace", "remove"];
+/** The changes an operator may propose for a current validator. */
+const PROPOSAL_ACTIONS: ChangeAction[] = ["weight", "replace", "remove"];
 
-function Steps(props: { validator: ValidatorLine; name: string }) {
+function ValidatorActions(props: { validator: ValidatorLine; name: string }) {
   const { t } = useTranslation();
   const { key, party, weight } = props.validator;
-  const propose = (what: What) => {
-    const change = { key, party, weight: what === "remove" ? 0 : weight, what };
-    openPrepared("alliance.validators-proposed", { changes: [change] });
+  const propose = (action: ChangeAction) => {
+    const change = { key, party, weight: action === "remove" ? 0 : weight, what: action };
+    openPrefilled("alliance.validators-proposed", { changes: [change] });
   };
   return (
     <Menu position="bottom-end" shadow="md" width={280}>
@@ -36,9 +36,9 @@ function Steps(props: { validator: ValidatorLine; name: string }) {
         </Button>
       </Menu.Target>
       <Menu.Dropdown>
-        {STEPS.map((what) => (
-          <Menu.Item key={what} onClick={() => propose(what)} data-testid={`propose-${what}`}>
-            {t(`network.propose.${what}`)}
+        {PROPOSAL_ACTIONS.map((action) => (
+          <Menu.Item key={action} onClick={() => propose(action)} data-testid={`propose-${action}`}>
+            {t(`network.propose.${action}`)}
           </Menu.Item>
         ))}
       </Menu.Dropdown>
@@ -56,7 +56,7 @@ function Offences(props: { validator: ValidatorLine }) {
     <ul className="sr-plain">
       {offences.map((offence) => (
         <li key={offence.record}>
-          <a className="sr-link sr-net-offence" href={recordPage(offence.record)} data-testid="offence">
+          <a className="sr-link sr-net-offence" href={recordUrl(offence.record)} data-testid="offence">
             {t(`network.offence.${offence.kind}`, { height: f.number(offence.height), round: f.number(offence.round) })}
           </a>
         </li>
@@ -65,19 +65,19 @@ function Offences(props: { validator: ValidatorLine }) {
   );
 }
 
-/** How it stands: the newest block alone does not tell who has gone since. */
-function standing(validator: ValidatorLine): string {
+/** A validator's status. Reachability counts too, since the latest block does not show who has gone offline since. */
+function validatorStatus(validator: ValidatorLine): string {
   if (validator.weight === 0) return "voted-out";
   if (!validator.reached) return "unreached";
   return validator.agreed ? "agrees" : "silent";
 }
 
-export function Validators(props: { page: NetworkPage; steps: boolean }) {
+export function ValidatorsSection(props: { page: NetworkPage; showActions: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { locked } = useSession();
   const { page } = props;
-  const steps = props.steps && page.operator && !locked;
+  const showActions = props.showActions && page.operator && !locked;
   return (
     <Section title={t("network.validators")} id="validators">
       <div className="sr-net-scroll">
@@ -90,7 +90,7 @@ export function Validators(props: { page: NetworkPage; steps: boolean }) {
               </th>
               <th scope="col">{t("network.now")}</th>
               <th scope="col">{t("network.offences")}</th>
-              {steps && (
+              {showActions && (
                 <th scope="col">
                   <span className="sr-unseen">{t("network.steps")}</span>
                 </th>
@@ -110,12 +110,14 @@ export function Validators(props: { page: NetworkPage; steps: boolean }) {
                   </th>
                   <td className="sr-right">{f.number(v.weight)}</td>
                   <td>
-                    <StateChip state={standing(v)} />
+                    <StateChip state={validatorStatus(v)} />
                   </td>
                   <td>
                     <Offences validator={v} />
                   </td>
-                  {steps && <td className="sr-right">{v.weight > 0 && <Steps validator={v} name={name} />}</td>}
+                  {showActions && (
+                    <td className="sr-right">{v.weight > 0 && <ValidatorActions validator={v} name={name} />}</td>
+                  )}
                 </tr>
               );
             })}

@@ -1,30 +1,41 @@
+// Tests the conversion between proposal form lines and validator changes.
+
 import { describe, expect, it } from "vitest";
-import { NEWCOMER, OPERATORS, VOTES } from "../../api/mock-network";
-import { changesOf, type Entry, linesOf, ofLine } from "./changes";
+import { NEWCOMER, OPERATORS, VOTE_KEYS } from "../../api/mock-network";
+import { type ChangeEntry, changesToEntries, mapErrorToLine, parseChanges } from "./changes";
 
-const [FIRST, , , LAST] = VOTES;
-const weighed = (key: string, weight: string): Entry => ({ what: "weight", key, party: OPERATORS[0], weight });
+const [FIRST, , , LAST] = VOTE_KEYS;
+const weightEntry = (key: string, weight: string): ChangeEntry => ({
+  what: "weight",
+  key,
+  party: OPERATORS[0],
+  weight,
+});
 
-describe("changes of validators", () => {
-  it("are sorted by key, and a replacement is the old key out and the new one in with its weight", () => {
-    const made = changesOf(
-      [{ what: "replace", key: LAST, party: OPERATORS[3], weight: "7", next: NEWCOMER }, weighed(FIRST, "1,000")],
+describe("validator changes", () => {
+  it("sorts by key and expands a replacement into two changes", () => {
+    const result = parseChanges(
+      [{ what: "replace", key: LAST, party: OPERATORS[3], weight: "7", next: NEWCOMER }, weightEntry(FIRST, "1,000")],
       "changes",
     );
-    expect(made.inner).toEqual([]);
-    expect(made.value).toEqual([
+    expect(result.inner).toEqual([]);
+    expect(result.value).toEqual([
       { key: FIRST, party: OPERATORS[0], weight: 1000 },
       { key: LAST, party: OPERATORS[3], weight: 0 },
       { key: NEWCOMER, party: OPERATORS[3], weight: 7 },
     ]);
   });
 
-  it("say beside each field what cannot be read", () => {
-    const made = changesOf(
-      [{ what: "add", key: "did:key:z6MkO0", party: "", weight: "0" }, { what: "remove" }, weighed(FIRST, "1000001")],
+  it("reports invalid input per field", () => {
+    const result = parseChanges(
+      [
+        { what: "add", key: "did:key:z6MkO0", party: "", weight: "0" },
+        { what: "remove" },
+        weightEntry(FIRST, "1000001"),
+      ],
       "changes",
     );
-    expect(made.inner?.map((p) => [p.field, p.code])).toEqual([
+    expect(result.inner?.map((p) => [p.field, p.code])).toEqual([
       ["changes.0.key", "not-a-key"],
       ["changes.0.party", "required"],
       ["changes.0.weight", "not-a-weight"],
@@ -33,28 +44,32 @@ describe("changes of validators", () => {
     ]);
   });
 
-  it("are at least one, and none of a key twice", () => {
-    expect(changesOf([], "changes").problem).toBe("required");
-    expect(changesOf([weighed(FIRST, "2"), { what: "remove", key: FIRST }], "changes").problem).toBe("key-twice");
+  it("rejects an empty list and duplicate keys", () => {
+    expect(parseChanges([], "changes").problem).toBe("required");
+    expect(parseChanges([weightEntry(FIRST, "2"), { what: "remove", key: FIRST }], "changes").problem).toBe(
+      "key-twice",
+    );
   });
 
-  it("carry a rule's word back to the line it comes from", () => {
-    const entries: Entry[] = [
+  it("maps a rule's error back to its form line", () => {
+    const entries: ChangeEntry[] = [
       { what: "replace", key: LAST, party: OPERATORS[3], weight: "1", next: NEWCOMER },
-      weighed(FIRST, "1"),
+      weightEntry(FIRST, "1"),
     ];
-    const broken = (field: string) => ({ code: "alliance.change-nothing", field, values: {}, retry: false });
-    const at = (field: string) => ofLine(broken(field), "changes", entries, false).field;
+    const ruleError = (field: string) => ({ code: "alliance.change-nothing", field, values: {}, retry: false });
+    const at = (field: string) => mapErrorToLine(ruleError(field), "changes", entries, false).field;
     expect(at("changes.0.weight")).toBe("changes.1.weight");
     expect(at("changes.1.key")).toBe("changes.0.key");
     expect(at("changes.2.key")).toBe("changes.0.next");
     expect(at("changes")).toBe("changes");
-    expect(ofLine(broken("changes.1.key"), "changes", entries, true).field).toBe("changes.1.key");
+    expect(mapErrorToLine(ruleError("changes.1.key"), "changes", entries, true).field).toBe("changes.1.key");
   });
 
-  it("can be prepared by somebody", () => {
-    expect(linesOf([{ key: LAST, party: OPERATORS[3], weight: 0 }])).toMatchObject([{ what: "remove", key: LAST }]);
-    expect(linesOf([{ key: LAST, party: OPERATORS[3], weight: 4, what: "replace" }])).toMatchObject([
+  it("converts prefilled changes to form lines", () => {
+    expect(changesToEntries([{ key: LAST, party: OPERATORS[3], weight: 0 }])).toMatchObject([
+      { what: "remove", key: LAST },
+    ]);
+    expect(changesToEntries([{ key: LAST, party: OPERATORS[3], weight: 4, what: "replace" }])).toMatchObject([
       { what: "replace", weight: "4" },
     ]);
   });

@@ -1,32 +1,32 @@
-// What the parts of the page about desktops share: asking, and what records are called.
+// Helpers shared by the sections of the direct exchange page: its mutations and record titles.
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
-import type { Call, DesksPage, Payload, Row } from "../../api/generated";
-import { useAsk } from "../../api/hooks";
+import type { Call, DirectExchangeOverview, Payload, Row } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
 import { shortId, useFormats } from "../../shared/format";
 import { kindOf } from "../../shared/payload";
 
-/** Where the page is, for forms that lead back to it. */
-export const BACK = "network/desks";
+/** The page's path, for forms that return to it. */
+export const DIRECT_EXCHANGE_ROUTE = "network/desks";
 
-type Name = "desk-listen" | "desk-meet" | "desk-forget" | "desk-choose" | "aside-done";
-export type DeskCall<N extends Name> = Extract<Call, { call: N }>;
+type ExchangeCallName = "desk-listen" | "desk-meet" | "desk-forget" | "desk-choose" | "aside-done";
+export type ExchangeCall<N extends ExchangeCallName> = Extract<Call, { call: N }>;
 
-/** Does something on this page; the answer is the page as it then is. */
-export function useDeskAsk<N extends Name>(done?: (page: DesksPage) => void) {
+/** Runs one of the page's mutations. The reply is the updated page, which replaces the cached one. */
+export function useExchangeMutation<N extends ExchangeCallName>(onSuccess?: (page: DirectExchangeOverview) => void) {
   const client = useQueryClient();
-  return useAsk<DeskCall<N>>(async (page) => {
-    // A look that began before must not bring back what is over.
+  return useCallMutation<ExchangeCall<N>>(async (page) => {
+    // Cancel queries in flight so that a stale reply cannot overwrite the update.
     await client.cancelQueries({ queryKey: ["desks"] });
     client.setQueryData(["desks", { call: "desks" }], page);
     for (const name of ["home", "session"]) client.invalidateQueries({ queryKey: [name] });
-    done?.(page);
+    onSuccess?.(page);
   });
 }
 
-/** What kind of record it is, and what it is about, in words. */
-export function useTitles() {
+/** Formats the titles of a record's kind and subject. */
+export function useRecordTitles() {
   const { t } = useTranslation();
   const f = useFormats();
   const subject = (row: Row) => {
@@ -37,5 +37,5 @@ export function useTitles() {
   return { kind: (payload: Payload) => t(`kinds.${kindOf(payload)}`, payload.kind), subject };
 }
 
-/** Whether the ledger holds it: of anything else only the number is known. */
-export const isKnown = (row: Row): boolean => Object.values(row.name).some(Boolean);
+/** Whether the subject is on the ledger; otherwise only its number is known. */
+export const isOnLedger = (row: Row): boolean => Object.values(row.name).some(Boolean);

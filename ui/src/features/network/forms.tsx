@@ -1,19 +1,19 @@
-// What operators of validators can say: who belongs, who validates.
+// Form definitions for validator operators: votes on members, and proposals and votes on the validator set.
 
 import { Radio } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { useCall } from "../../api/hooks";
-import type { Field, Form, Own, OwnProps, Values } from "../../shared/form/spec";
-import { Changes } from "./Changes";
-import { changesOf, linesOf } from "./changes";
-import { useNames } from "./names";
+import type { CustomField, CustomFieldProps, Field, Form, FormValues } from "../../shared/form/spec";
+import { ValidatorChangesField } from "./Changes";
+import { changesToEntries, parseChanges } from "./changes";
+import { usePartyName } from "./names";
 import { ProposalBody } from "./Proposals";
 
-const changes: Own = { Draw: Changes, make: changesOf, fill: linesOf };
+const changesField: CustomField = { Input: ValidatorChangesField, parse: parseChanges, fill: changesToEntries };
 
-/** The proposal that is voted on, for reading. */
-function ChosenProposal(props: OwnProps) {
+/** Shows the proposal being voted on, read-only. */
+function ChosenProposal(props: CustomFieldProps) {
   const { t } = useTranslation();
   const page = useCall({ call: "network" });
   const proposal = page.data?.proposals.find((one) => one.id === props.value);
@@ -21,18 +21,18 @@ function ChosenProposal(props: OwnProps) {
   return (
     <section className="sr-card sr-net-chosen" aria-label={props.label} data-testid="field-proposal">
       {proposal ? <ProposalBody proposal={proposal} /> : page.data && <p>{t("network.proposal-gone")}</p>}
-      {problem && <p className="sr-field-error">{wordError(t, problem)}</p>}
+      {problem && <p className="sr-field-error">{errorMessage(t, problem)}</p>}
     </section>
   );
 }
 
-const proposal: Own = {
-  Draw: ChosenProposal,
-  make: (value) => (typeof value === "string" && value ? { value } : {}),
+const proposalField: CustomField = {
+  Input: ChosenProposal,
+  parse: (value) => (typeof value === "string" && value ? { value } : {}),
   fill: (value) => value,
 };
 
-function YesOrNo(props: OwnProps) {
+function ApproveInput(props: CustomFieldProps) {
   const { t } = useTranslation();
   const problem = props.problems[0];
   return (
@@ -41,7 +41,7 @@ function YesOrNo(props: OwnProps) {
       withAsterisk
       value={(props.value as string | undefined) ?? null}
       onChange={props.set}
-      error={problem && wordError(t, problem)}
+      error={problem && errorMessage(t, problem)}
       data-testid="field-approve"
     >
       <div className="sr-stack sr-net-choice">
@@ -53,16 +53,16 @@ function YesOrNo(props: OwnProps) {
   );
 }
 
-const approve: Own = {
-  Draw: YesOrNo,
-  make: (value) => (value === "yes" || value === "no" ? { value: value === "yes" } : {}),
+const approveField: CustomField = {
+  Input: ApproveInput,
+  parse: (value) => (value === "yes" || value === "no" ? { value: value === "yes" } : {}),
   fill: (value) => (value === true ? "yes" : value === false ? "no" : undefined),
 };
 
-/** Whose did:key was entered, and by which bound the vote is counted. */
-function Whom(props: { values: Values }) {
+/** Shows the name behind the entered did:key and the threshold that applies to the vote. */
+function MemberVoteHint(props: { values: FormValues }) {
   const { t } = useTranslation();
-  const names = useNames();
+  const names = usePartyName();
   const party = String(props.values.party ?? "").trim();
   const { standing } = props.values;
   return (
@@ -73,7 +73,7 @@ function Whom(props: { values: Values }) {
   );
 }
 
-const reason: Field = { path: "reason", type: "long" };
+const reasonField: Field = { path: "reason", type: "long" };
 
 export const forms: Form[] = [
   {
@@ -82,23 +82,23 @@ export const forms: Form[] = [
     fields: [
       { path: "party", type: "text", wide: true },
       { path: "standing", type: "select", options: ["admitted", "suspended", "authority"] },
-      reason,
+      reasonField,
     ],
     start: () => ({ standing: "admitted" }),
-    Extra: Whom,
+    Extra: MemberVoteHint,
   },
   {
     kind: "alliance.validators-proposed",
     home: ["network"],
-    fields: [{ path: "changes", type: "own", own: changes }, reason],
+    fields: [{ path: "changes", type: "own", own: changesField }, reasonField],
     start: () => ({ changes: [{ what: "add", weight: "1" }] }),
   },
   {
     kind: "alliance.validators-voted",
     home: ["network"],
     fields: [
-      { path: "proposal", type: "own", own: proposal },
-      { path: "approve", type: "own", own: approve },
+      { path: "proposal", type: "own", own: proposalField },
+      { path: "approve", type: "own", own: approveField },
     ],
   },
 ];

@@ -1,12 +1,12 @@
-// What firms and validators of the network are called.
+// Hooks that give display names for the network's parties and describe validator changes.
 
 import { useTranslation } from "react-i18next";
 import type { ValidatorChange } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { shortId, useFormats } from "../../shared/format";
 
-/** The name of a party by its did:key; the end of its key where it has none. */
-export function useNames(): (party: string) => string {
+/** Looks up a party's name by its did:key, falling back to the shortened key. */
+export function usePartyName(): (party: string) => string {
   const f = useFormats();
   const page = useCall({ call: "network" }).data;
   const parties = useCall({ call: "parties" }).data;
@@ -17,11 +17,11 @@ export function useNames(): (party: string) => string {
   };
 }
 
-/** What a change does, as a sentence. */
+/** Describes a validator change in one sentence. */
 export function useChangeText(): (change: ValidatorChange) => string {
   const { t } = useTranslation();
   const f = useFormats();
-  const names = useNames();
+  const names = usePartyName();
   const page = useCall({ call: "network" }).data;
   return (change) => {
     const before = page?.validators.find((v) => v.key === change.key);

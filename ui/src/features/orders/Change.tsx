@@ -1,53 +1,54 @@
-// A change of an order: typed by one side, compared and answered by the other.
+// Form fields for changing an order: one side proposes the change, the other compares it with the current terms and
+// answers.
 
 import { Radio, SegmentedControl } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Change, Detail, JsonValue, Line, Money, OrderView, Prices } from "../../api/generated";
-import { totalOf } from "../../shared/Confided";
+import { totalPrice } from "../../shared/Confided";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
-import type { Field, Made, Own, OwnProps, Values } from "../../shared/form/spec";
+import type { CustomField, CustomFieldProps, Field, FormValues, ParsedField } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
 import type { Body } from "../../shared/payload";
 import { SubjectLink } from "../../shared/Said";
 import { DELIVERY, LINES } from "./fields";
-import { confided, orderOf, pricesOf } from "./start";
-import { useTerms } from "./Terms";
+import { orderOf, pricesOf, privateField } from "./start";
+import { useFormatDelivery } from "./Terms";
 
-const KINDS = ["lines", "delivery", "cancel"] as const;
-const PARTS: Record<string, Field[]> = { lines: [LINES], delivery: [DELIVERY], cancel: [] };
+const CHANGE_KINDS = ["lines", "delivery", "cancel"] as const;
+const FIELDS_BY_KIND: Record<string, Field[]> = { lines: [LINES], delivery: [DELIVERY], cancel: [] };
 
-/** What stands in the field: which change it is, and what is typed for each. */
-interface Typed {
-  which: (typeof KINDS)[number];
-  values: Values;
+/** The change field's value: the selected kind of change and the input for each kind. */
+interface ChangeInput {
+  which: (typeof CHANGE_KINDS)[number];
+  values: FormValues;
 }
 
-/** What stands now, to be changed. */
-export function changeOf(view: OrderView): Typed {
+/** The change field's initial value: the order's current lines and delivery terms. */
+export function initialChange(view: OrderView): ChangeInput {
   const lines = view.lines.map((line) => ({ product: line.product, quantity: line.ordered, share: line.share }));
-  const said = { lines, delivery: view.delivery } as unknown as Body;
-  return { which: "lines", values: fill([LINES, DELIVERY], said) };
+  const current = { lines, delivery: view.delivery } as unknown as Body;
+  return { which: "lines", values: fill([LINES, DELIVERY], current) };
 }
 
-export const change: Own = {
-  Draw: function ChangeField(props) {
+export const changeField: CustomField = {
+  Input: function ChangeField(props) {
     const { t } = useTranslation();
-    const value = props.value as Typed;
+    const value = props.value as ChangeInput;
     return (
       <fieldset className="sr-list-field" data-testid={`field-${props.path}`}>
         <legend>{props.label}</legend>
         <SegmentedControl
           aria-label={props.label}
-          data={KINDS.map((which) => ({ value: which, label: t(`values.change.${which}`) }))}
+          data={CHANGE_KINDS.map((which) => ({ value: which, label: t(`values.change.${which}`) }))}
           value={value.which}
           onChange={(which) => props.set({ ...value, which })}
         />
         <Fields
           kind="marketplace.change-offered"
-          fields={PARTS[value.which] ?? []}
+          fields={FIELDS_BY_KIND[value.which] ?? []}
           values={value.values}
           prefix={`${props.path}.`}
           problems={props.problems}
@@ -58,59 +59,62 @@ export const change: Own = {
       </fieldset>
     );
   },
-  make(value, path): Made {
-    const typed = value as Typed | undefined;
-    if (!typed) return {};
-    const made = assemble(PARTS[typed.which] ?? [], typed.values, `${path}.`);
-    return { value: (typed.which === "cancel" ? { cancel: {} } : made.body) as JsonValue, inner: made.problems };
+  parse(value, path): ParsedField {
+    const input = value as ChangeInput | undefined;
+    if (!input) return {};
+    const assembled = assemble(FIELDS_BY_KIND[input.which] ?? [], input.values, `${path}.`);
+    return {
+      value: (input.which === "cancel" ? { cancel: {} } : assembled.body) as JsonValue,
+      inner: assembled.problems,
+    };
   },
-  fill(value): Typed {
-    const which = KINDS.find((one) => one in (value as object)) ?? "lines";
-    return { which, values: fill(PARTS[which] ?? [], value as Body) };
+  fill(value): ChangeInput {
+    const which = CHANGE_KINDS.find((one) => one in (value as object)) ?? "lines";
+    return { which, values: fill(FIELDS_BY_KIND[which] ?? [], value as Body) };
   },
 };
 
-interface Compared {
-  what: React.ReactNode;
-  now: React.ReactNode;
-  next: React.ReactNode;
+interface ComparisonRow {
+  label: React.ReactNode;
+  current: React.ReactNode;
+  proposed: React.ReactNode;
 }
 
-function useCompared(detail: Detail, view: OrderView, next: Change): Compared[] {
+function useComparisonRows(detail: Detail, view: OrderView, next: Change): ComparisonRow[] {
   const { t } = useTranslation();
   const f = useFormats();
-  const terms = useTerms();
+  const terms = useFormatDelivery();
   if ("delivery" in next)
     return [
-      { what: t("fields.incoterm"), now: view.delivery && terms(view.delivery), next: terms(next.delivery) },
-      { what: t("fields.by"), now: f.zoned(view.by), next: f.zoned(next.delivery.by) },
+      { label: t("fields.incoterm"), current: view.delivery && terms(view.delivery), proposed: terms(next.delivery) },
+      { label: t("fields.by"), current: f.zoned(view.by), proposed: f.zoned(next.delivery.by) },
     ];
   if ("cancel" in next) return [];
-  const [old, fresh] = [pricesOf(detail, view), confided<Prices>(detail, view.change?.record, "prices")];
+  const [oldPrices, newPrices] = [pricesOf(detail, view), privateField<Prices>(detail, view.change?.record, "prices")];
   const price = (prices: Prices | undefined, n: number): Money | undefined =>
     prices && n >= 0 ? { amount: prices.lines[n] ?? 0, currency: prices.currency } : undefined;
-  const told = (line: Pick<Line, "quantity"> | undefined, money: Money | undefined) =>
+  const describeLine = (line: Pick<Line, "quantity"> | undefined, money: Money | undefined) =>
     line ? [f.quantity(line.quantity), money && f.money(money)].filter(Boolean).join(" · ") : t("common.none");
   const lines = view.lines.map((line) => ({ product: line.product, quantity: line.ordered }));
   const products = new Set([...lines, ...next.lines].map((line) => line.product));
   const total = (prices: Prices | undefined) =>
-    prices && f.money({ amount: totalOf(prices), currency: prices.currency });
-  const sum = { what: t("forms.prices-sum"), now: total(old), next: total(fresh) };
+    prices && f.money({ amount: totalPrice(prices), currency: prices.currency });
+  const sum = { label: t("forms.prices-sum"), current: total(oldPrices), proposed: total(newPrices) };
   const rows = [...products].map((product) => {
-    const [was, will] = [lines, next.lines].map((list) => list.findIndex((line) => line.product === product));
+    const [oldIndex, newIndex] = [lines, next.lines].map((list) => list.findIndex((line) => line.product === product));
     return {
-      what: <SubjectLink id={product} names={detail.names} />,
-      now: told(lines[was ?? -1], price(old, was ?? -1)),
-      next: told(next.lines[will ?? -1], price(fresh, will ?? -1)),
+      label: <SubjectLink id={product} names={detail.names} />,
+      current: describeLine(lines[oldIndex ?? -1], price(oldPrices, oldIndex ?? -1)),
+      proposed: describeLine(next.lines[newIndex ?? -1], price(newPrices, newIndex ?? -1)),
     };
   });
-  return sum.now && sum.next ? [...rows, sum] : rows;
+  return sum.current && sum.proposed ? [...rows, sum] : rows;
 }
 
-/** What stands beside what is wanted; what differs is marked. */
-export function Compare(props: { detail: Detail; view: OrderView; next: Change }) {
+/** Shows current and proposed terms side by side and highlights the differences. */
+export function ChangeComparison(props: { detail: Detail; view: OrderView; next: Change }) {
   const { t } = useTranslation();
-  const rows = useCompared(props.detail, props.view, props.next);
+  const rows = useComparisonRows(props.detail, props.view, props.next);
   if (!rows.length) return <p className="sr-tight">{t("orders.to-cancel")}</p>;
   return (
     <table className="sr-trade" data-testid="change-compared">
@@ -124,9 +128,9 @@ export function Compare(props: { detail: Detail; view: OrderView; next: Change }
       <tbody>
         {rows.map((row, n) => (
           <tr key={n}>
-            <th scope="row">{row.what}</th>
-            <td>{row.now}</td>
-            <td>{row.now === row.next ? row.next : <mark>{row.next}</mark>}</td>
+            <th scope="row">{row.label}</th>
+            <td>{row.current}</td>
+            <td>{row.current === row.proposed ? row.proposed : <mark>{row.proposed}</mark>}</td>
           </tr>
         ))}
       </tbody>
@@ -134,23 +138,23 @@ export function Compare(props: { detail: Detail; view: OrderView; next: Change }
   );
 }
 
-/** What stands in the answer: the change itself, and whether we agree. */
-interface Answer {
+/** The answer field's value: the proposed change and whether we accept it. */
+interface ChangeAnswer {
   change: Change;
-  /** It is our own offer: it can only be taken back. */
+  /** The offer is our own, so it can only be withdrawn. */
   own: boolean;
   agreed?: boolean;
 }
 
-function AnswerField(props: OwnProps) {
+function AnswerField(props: CustomFieldProps) {
   const { t } = useTranslation();
-  const value = props.value as Answer | undefined;
+  const value = props.value as ChangeAnswer | undefined;
   const view = orderOf(props);
   const problem = props.problems[0];
   if (!value || !view || !props.detail) return null;
   return (
     <>
-      <Compare detail={props.detail} view={view} next={value.change} />
+      <ChangeComparison detail={props.detail} view={view} next={value.change} />
       {value.own ? (
         <p className="sr-soft sr-above">{t("orders.change-back")}</p>
       ) : (
@@ -160,7 +164,7 @@ function AnswerField(props: OwnProps) {
           withAsterisk
           value={value.agreed === undefined ? "" : String(value.agreed)}
           onChange={(agreed) => props.set({ ...value, agreed: agreed === "true" })}
-          error={problem && wordError(t, problem)}
+          error={problem && errorMessage(t, problem)}
           data-testid={`field-${props.path}`}
         >
           <div className="sr-stack sr-above">
@@ -173,17 +177,17 @@ function AnswerField(props: OwnProps) {
   );
 }
 
-export const answerOf = (view: OrderView, me: string): Answer | undefined =>
+export const initialAnswer = (view: OrderView, me: string): ChangeAnswer | undefined =>
   view.change ? { change: view.change.change, own: view.change.by === me } : undefined;
 
-/** Without a change nothing is changed: the offer ends. */
-export const answer: Own = {
-  Draw: AnswerField,
-  make(value): Made {
-    const given = value as Answer | undefined;
-    if (given?.own) return {};
-    if (given?.agreed === undefined) return { problem: "required" };
-    return given.agreed ? { value: given.change as unknown as JsonValue } : {};
+/** The answer field. An answer that carries no change ends the offer and leaves the order as it is. */
+export const answerField: CustomField = {
+  Input: AnswerField,
+  parse(value): ParsedField {
+    const input = value as ChangeAnswer | undefined;
+    if (input?.own) return {};
+    if (input?.agreed === undefined) return { problem: "required" };
+    return input.agreed ? { value: input.change as unknown as JsonValue } : {};
   },
-  fill: (value): Answer => ({ change: value as unknown as Change, own: false, agreed: true }),
+  fill: (value): ChangeAnswer => ({ change: value as unknown as Change, own: false, agreed: true }),
 };

@@ -1,64 +1,65 @@
-// Amounts of an order's lines, typed beside what is known of them: what came with a shipment, what goes back.
+// Form fields for quantities per order line, shown beside a reference quantity. Used for goods receipts and returns.
 
 import { TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { JsonValue, Quantity, Unit, UserError } from "../../api/generated";
-import { ambiguity, plain, typedNumber } from "../../shared/form/numbers";
-import type { Made, Own, OwnProps } from "../../shared/form/spec";
+import { ambiguousNumberError, decimalToInput, parseAmount } from "../../shared/form/numbers";
+import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
 import { nameOf, shortId, useFormats } from "../../shared/format";
 import type { Body } from "../../shared/payload";
 
-interface Row {
+interface QuantityRow {
   product: string;
   unit: Unit;
-  /** What the amounts are typed beside. */
+  /** The reference quantity shown beside the inputs. */
   known: Quantity | null;
-  /** One for each member of a line, as typed. */
+  /** The typed text for each quantity column. */
   amounts: string[];
 }
 
-/** What stands in the field; all of it is kept with a draft. */
-export interface Count {
+/** The field's value. All of it is saved with a draft. */
+export interface LineQuantities {
   /** The shipment that was counted. */
   shipment?: string;
-  /** It was counted before: what is typed takes the place of that. */
+  /** The shipment was counted before, and this count replaces that one. */
   again?: boolean;
-  rows: Row[];
+  rows: QuantityRow[];
 }
 
 export const amountText = (amount: Quantity | null | undefined): string =>
-  amount?.value ? plain(amount.value, amount.scale) : "";
+  amount?.value ? decimalToInput(amount.value, amount.scale) : "";
 
-const isSaid = (row: Row) => row.amounts.some((text) => text.trim());
+const hasQuantity = (row: QuantityRow) => row.amounts.some((text) => text.trim());
 
-/** Products of the lines that will be said, in their order. */
-export const countedProducts = (count: Count): string[] => count.rows.filter(isSaid).map((row) => row.product);
+/** The products of the lines that have a quantity, in order. */
+export const countedProducts = (count: LineQuantities): string[] =>
+  count.rows.filter(hasQuantity).map((row) => row.product);
 
-function make(members: readonly string[], value: unknown, path: string): Made {
-  const count = value as Count | undefined;
-  const inner: UserError[] = [];
-  const lines = (count?.rows ?? []).filter(isSaid).map((row, n) => {
+function parseQuantities(members: readonly string[], value: unknown, path: string): ParsedField {
+  const count = value as LineQuantities | undefined;
+  const errors: UserError[] = [];
+  const lines = (count?.rows ?? []).filter(hasQuantity).map((row, n) => {
     const line: Body = { product: row.product };
     members.forEach((member, m) => {
       const text = row.amounts[m]?.trim() || (m === 0 ? "0" : "");
-      const amount = typedNumber(text);
+      const amount = parseAmount(text);
       if (amount === "ambiguous" || (text && !amount)) {
-        const { problem, values } = amount ? ambiguity(text) : { problem: "not-a-number", values: {} };
-        inner.push({ code: problem, field: `${path}.${n}.${member}`, values, retry: false });
+        const { problem, values } = amount ? ambiguousNumberError(text) : { problem: "not-a-number", values: {} };
+        errors.push({ code: problem, field: `${path}.${n}.${member}`, values, retry: false });
         return;
       }
-      // Nothing not taken is not said at all.
+      // A rejected quantity of zero is omitted.
       if (amount && (m === 0 || amount.value > 0)) line[member] = { ...amount, unit: row.unit };
     });
     return line;
   });
-  return lines.length ? { value: lines as JsonValue, inner } : {};
+  return lines.length ? { value: lines as JsonValue, inner: errors } : {};
 }
 
-function fill(members: readonly string[], value: JsonValue): Count {
+function fillQuantities(members: readonly string[], value: JsonValue): LineQuantities {
   const lines = value as unknown as Array<{ [member: string]: Quantity } & { product: never }>;
-  const row = (line: (typeof lines)[number]): Row => ({
+  const row = (line: (typeof lines)[number]): QuantityRow => ({
     product: String(line.product),
     unit: (line[members[0] ?? ""] as Quantity).unit,
     known: null,
@@ -67,28 +68,28 @@ function fill(members: readonly string[], value: JsonValue): Count {
   return { rows: lines.map(row) };
 }
 
-/** What is known of every line stays beside the amounts that somebody has prepared. */
-function join(fresh: unknown, given: unknown): Count {
-  const [known, said] = [fresh as Count, given as Count];
-  if (!known.rows.length) return said;
-  const amounts = (row: Row) => said.rows.find((one) => one.product === row.product)?.amounts;
+/** Merges prefilled quantities into the default rows, keeping each row's reference quantity. */
+function mergeQuantities(defaults: unknown, prefill: unknown): LineQuantities {
+  const [known, prefilled] = [defaults as LineQuantities, prefill as LineQuantities];
+  if (!known.rows.length) return prefilled;
+  const amounts = (row: QuantityRow) => prefilled.rows.find((one) => one.product === row.product)?.amounts;
   return { ...known, rows: known.rows.map((row) => ({ ...row, amounts: amounts(row) ?? row.amounts.map(() => "") })) };
 }
 
-function Amounts(props: OwnProps & { members: readonly string[]; known: string }) {
+function QuantityTable(props: CustomFieldProps & { members: readonly string[]; referenceLabel: string }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { members, path, problems, detail } = props;
-  const count = (props.value ?? { rows: [] }) as Count;
+  const count = (props.value ?? { rows: [] }) as LineQuantities;
   const names = detail?.names ?? {};
-  const own = problems.find((problem) => problem.field === path);
-  const word = (member: string) => t(`fields.${member}`);
-  const put = (at: number, m: number, text: string) => {
-    const change = (row: Row, n: number) =>
+  const fieldError = problems.find((problem) => problem.field === path);
+  const columnLabel = (member: string) => t(`fields.${member}`);
+  const setAmount = (at: number, m: number, text: string) => {
+    const change = (row: QuantityRow, n: number) =>
       n === at ? { ...row, amounts: row.amounts.map((old, o) => (o === m ? text : old)) } : row;
     props.set({ ...count, rows: count.rows.map(change) });
   };
-  const lineOf = (at: number) => count.rows.slice(0, at).filter(isSaid).length;
+  const lineOf = (at: number) => count.rows.slice(0, at).filter(hasQuantity).length;
   return (
     <fieldset className="sr-list-field" data-testid={`field-${path}`}>
       <legend>{count.shipment ? t("orders.came-with", { number: shortId(count.shipment) }) : props.label}</legend>
@@ -97,10 +98,10 @@ function Amounts(props: OwnProps & { members: readonly string[]; known: string }
         <thead>
           <tr>
             <td />
-            <th scope="col">{count.again ? t("orders.counted-before") : props.known}</th>
+            <th scope="col">{count.again ? t("orders.counted-before") : props.referenceLabel}</th>
             {members.map((member) => (
               <th key={member} scope="col">
-                {word(member)}
+                {columnLabel(member)}
               </th>
             ))}
           </tr>
@@ -113,18 +114,19 @@ function Amounts(props: OwnProps & { members: readonly string[]; known: string }
                 <th scope="row">{name}</th>
                 <td className="sr-num">{row.known ? f.quantity(row.known) : ""}</td>
                 {members.map((member, m) => {
-                  const problem = isSaid(row) && problems.find((one) => one.field === `${path}.${lineOf(n)}.${member}`);
+                  const problem =
+                    hasQuantity(row) && problems.find((one) => one.field === `${path}.${lineOf(n)}.${member}`);
                   return (
                     <td key={member}>
                       <TextInput
                         inputMode="decimal"
                         className="sr-num"
-                        aria-label={`${word(member)}: ${name}`}
+                        aria-label={`${columnLabel(member)}: ${name}`}
                         value={row.amounts[m] ?? ""}
                         rightSection={<small className="sr-soft">{t(`units.${row.unit}`)}</small>}
                         rightSectionWidth={44}
-                        error={problem && wordError(t, problem)}
-                        onChange={(event) => put(n, m, event.currentTarget.value)}
+                        error={problem && errorMessage(t, problem)}
+                        onChange={(event) => setAmount(n, m, event.currentTarget.value)}
                         data-testid={`field-${path}.${n}.${member}`}
                       />
                     </td>
@@ -135,31 +137,31 @@ function Amounts(props: OwnProps & { members: readonly string[]; known: string }
           })}
         </tbody>
       </table>
-      {own && <p className="sr-field-error">{wordError(t, own)}</p>}
+      {fieldError && <p className="sr-field-error">{errorMessage(t, fieldError)}</p>}
     </fieldset>
   );
 }
 
-/** What came, and how much of it is not taken. */
-const CAME = ["received", "rejected"] as const;
-export const came: Own = {
-  Draw: function Came(props) {
+/** Columns of a goods receipt: the quantity received, and how much of it is rejected. */
+const RECEIPT_COLUMNS = ["received", "rejected"] as const;
+export const receiptField: CustomField = {
+  Input: function Came(props) {
     const { t } = useTranslation();
-    return <Amounts {...props} members={CAME} known={t("orders.in-shipment")} />;
+    return <QuantityTable {...props} members={RECEIPT_COLUMNS} referenceLabel={t("orders.in-shipment")} />;
   },
-  make: (value, path) => make(CAME, value, path),
-  fill: (value) => fill(CAME, value),
-  join,
+  parse: (value, path) => parseQuantities(RECEIPT_COLUMNS, value, path),
+  fill: (value) => fillQuantities(RECEIPT_COLUMNS, value),
+  merge: mergeQuantities,
 };
 
-/** What goes back. */
-const BACK = ["quantity"] as const;
-export const goesBack: Own = {
-  Draw: function GoesBack(props) {
+/** The column of a return. */
+const RETURN_COLUMNS = ["quantity"] as const;
+export const returnField: CustomField = {
+  Input: function GoesBack(props) {
     const { t } = useTranslation();
-    return <Amounts {...props} members={BACK} known={t("orders.there")} />;
+    return <QuantityTable {...props} members={RETURN_COLUMNS} referenceLabel={t("orders.there")} />;
   },
-  make: (value, path) => make(BACK, value, path),
-  fill: (value) => fill(BACK, value),
-  join,
+  parse: (value, path) => parseQuantities(RETURN_COLUMNS, value, path),
+  fill: (value) => fillQuantities(RETURN_COLUMNS, value),
+  merge: mergeQuantities,
 };

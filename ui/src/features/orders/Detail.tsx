@@ -1,4 +1,4 @@
-// An order or an invoice, by what it is.
+// Picks the detail view for an order or an invoice.
 
 import type { DetailProps } from "../../shared/Opened";
 import { InvoicePage } from "./Invoice";

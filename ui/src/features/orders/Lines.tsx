@@ -1,50 +1,52 @@
-// The goods of an order: how much of each was ordered, is on its way, came, was not taken and went back, and what it costs.
+// The table of an order's lines: quantities ordered, in transit, received, rejected and returned, with prices.
 
 import { useTranslation } from "react-i18next";
 import type { Detail, OrderView, Quantity } from "../../api/generated";
-import { totalOf } from "../../shared/Confided";
+import { totalPrice } from "../../shared/Confided";
 import { useFormats } from "../../shared/format";
 import { SubjectLink } from "../../shared/Said";
 import { pricesOf } from "./start";
 
 type LineView = OrderView["lines"][number];
 
-/** Packed in shipments that nobody has counted. */
-export function onTheWay(view: OrderView, at: number): Quantity | null {
-  const held = view.shipments.filter((one) => !one.counted).flatMap((one) => one.holds[at] ?? []);
-  const [first] = held;
+/** The quantity of a line that is packed in shipments not yet counted. */
+export function quantityInTransit(view: OrderView, index: number): Quantity | null {
+  const quantities = view.shipments.filter((one) => !one.counted).flatMap((one) => one.holds[index] ?? []);
+  const [first] = quantities;
   if (!first) return null;
-  const scale = Math.max(...held.map((amount) => amount.scale));
-  const value = held.reduce((sum, amount) => sum + amount.value * 10 ** (scale - amount.scale), 0);
+  const scale = Math.max(...quantities.map((amount) => amount.scale));
+  const value = quantities.reduce((sum, amount) => sum + amount.value * 10 ** (scale - amount.scale), 0);
   return { value, scale, unit: first.unit };
 }
 
-interface Column {
+interface QuantityColumn {
   name: string;
-  of(line: LineView, at: number): Quantity | null;
-  /** Left out while it has nothing to say. */
+  quantity(line: LineView, index: number): Quantity | null;
+  /** Show the column even when it is empty. */
   always?: boolean;
 }
 
-export function Lines(props: { detail: Detail; view: OrderView }) {
+export function OrderLines(props: { detail: Detail; view: OrderView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail, view } = props;
   const prices = pricesOf(detail, view);
-  const asked = view.stage === "enquired" || view.stage === "quoted";
-  const all: Column[] = [
-    { name: "ordered", of: (line) => line.ordered, always: true },
-    { name: "on-the-way", of: (_, at) => onTheWay(view, at) },
-    { name: "received", of: (line) => line.received, always: view.stage === "agreed" },
-    { name: "rejected", of: (line) => line.rejected },
-    { name: "returned", of: (line) => line.returned },
+  const isQuotation = view.stage === "enquired" || view.stage === "quoted";
+  const all: QuantityColumn[] = [
+    { name: "ordered", quantity: (line) => line.ordered, always: true },
+    { name: "on-the-way", quantity: (_, index) => quantityInTransit(view, index) },
+    { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
+    { name: "rejected", quantity: (line) => line.rejected },
+    { name: "returned", quantity: (line) => line.returned },
   ];
-  const columns = all.filter(({ always, of }) => always || view.lines.some((line, at) => of(line, at)?.value));
+  const columns = all.filter(
+    ({ always, quantity: quantityOf }) => always || view.lines.some((line, index) => quantityOf(line, index)?.value),
+  );
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
-  const sum = (word: string, amount: number) => (
+  const totalRow = (label: string, amount: number) => (
     <tr>
       <th scope="row" colSpan={columns.length + 1}>
-        {word}
+        {label}
       </th>
       <td>{money(amount)}</td>
     </tr>
@@ -57,30 +59,30 @@ export function Lines(props: { detail: Detail; view: OrderView }) {
             <th scope="col">{t("fields.lines")}</th>
             {columns.map(({ name }) => (
               <th key={name} scope="col">
-                {t(name === "ordered" && asked ? "fields.quantity" : `orders.amounts.${name}`)}
+                {t(name === "ordered" && isQuotation ? "fields.quantity" : `orders.amounts.${name}`)}
               </th>
             ))}
             {prices && <th scope="col">{t("forms.price-line")}</th>}
           </tr>
         </thead>
         <tbody>
-          {view.lines.map((line, at) => (
+          {view.lines.map((line, index) => (
             <tr key={line.product}>
               <th scope="row">
                 <SubjectLink id={line.product} names={detail.names} />
               </th>
-              {columns.map(({ name, of }) => {
-                const amount = of(line, at);
+              {columns.map(({ name, quantity: quantityOf }) => {
+                const amount = quantityOf(line, index);
                 return <td key={name}>{amount?.value ? f.quantity(amount) : "–"}</td>;
               })}
-              {prices && <td>{money(prices.lines[at] ?? 0)}</td>}
+              {prices && <td>{money(prices.lines[index] ?? 0)}</td>}
             </tr>
           ))}
         </tbody>
         {prices && (
           <tfoot>
-            {prices.freight > 0 && sum(t("fields.freight"), prices.freight)}
-            {sum(t("forms.prices-sum"), totalOf(prices))}
+            {prices.freight > 0 && totalRow(t("fields.freight"), prices.freight)}
+            {totalRow(t("forms.prices-sum"), totalPrice(prices))}
           </tfoot>
         )}
       </table>

@@ -1,15 +1,15 @@
-// Orders and invoices: what was asked, ordered, agreed and came; what is owed and paid.
+// The orders page, with tabs that list orders and invoices by status.
 
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { OrderTabs } from "../../shared/PageTabs";
-import { replace } from "../../shared/route";
-import { ToSign } from "../../shared/Unlock";
+import { replaceRoute } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
 import { OrdersDetail } from "./Detail";
 
 const CHIPS = {
@@ -20,8 +20,8 @@ const COLUMNS: Record<keyof typeof CHIPS, readonly ColumnName[]> = {
   orders: ["number", "name", "status", "other", "quantity", "place", "due", "at"],
   invoices: ["number", "other", "status", "due", "at", "owner"],
 };
-const FIRST = "marketplace.enquired";
-const MORE = ["marketplace.ordered", "marketplace.order-entered"];
+const PRIMARY_KIND = "marketplace.enquired";
+const SECONDARY_KINDS = ["marketplace.ordered", "marketplace.order-entered"];
 
 export function OrdersPage(props: { tab: string }) {
   const { t } = useTranslation();
@@ -30,9 +30,9 @@ export function OrdersPage(props: { tab: string }) {
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("nav.orders")}>
-        <ToSign>
-          <Button size="sm" onClick={() => openForm(FIRST)} data-testid="new">
-            {t(`actions.${FIRST}`)}
+        <WhenUnlocked>
+          <Button size="sm" onClick={() => openForm(PRIMARY_KIND)} data-testid="new">
+            {t(`actions.${PRIMARY_KIND}`)}
           </Button>
           <Menu position="bottom-end" shadow="md">
             <Menu.Target>
@@ -41,17 +41,17 @@ export function OrdersPage(props: { tab: string }) {
               </Button>
             </Menu.Target>
             <Menu.Dropdown>
-              {MORE.map((kind) => (
+              {SECONDARY_KINDS.map((kind) => (
                 <Menu.Item key={kind} onClick={() => openForm(kind)} data-testid={`new-${kind}`}>
                   {t(`actions.${kind}`)}
                 </Menu.Item>
               ))}
             </Menu.Dropdown>
           </Menu>
-        </ToSign>
+        </WhenUnlocked>
       </PageHead>
       <OrderTabs tab={tab} />
-      <List
+      <SubjectList
         key={tab}
         table={tab}
         path={path}
@@ -60,15 +60,15 @@ export function OrdersPage(props: { tab: string }) {
         empty={t(`orders.empty-${tab}`)}
         emptyAction={
           tab === "orders" && (
-            <ToSign>
-              <Button onClick={() => openForm(FIRST)}>{t(`actions.${FIRST}`)}</Button>
-            </ToSign>
+            <WhenUnlocked>
+              <Button onClick={() => openForm(PRIMARY_KIND)}>{t(`actions.${PRIMARY_KIND}`)}</Button>
+            </WhenUnlocked>
           )
         }
-        beside={(subject) => (
+        renderDetail={(subject) => (
           <>
-            <PanelCorner subject={subject} onClose={() => replace(path)} />
-            <Opened subject={subject}>{(detail) => <OrdersDetail detail={detail} full={false} />}</Opened>
+            <PanelControls subject={subject} onClose={() => replaceRoute(path)} />
+            <SubjectLoader subject={subject}>{(detail) => <OrdersDetail detail={detail} full={false} />}</SubjectLoader>
           </>
         )}
       />

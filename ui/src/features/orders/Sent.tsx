@@ -1,52 +1,58 @@
-// What came of an order: its shipments, its contract, its invoices, and what goes back.
+// The fulfilment sections of an order: its shipments, contract, invoices and returns.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { Detail, InvoiceView, Money, OrderShipmentView, OrderView, ReturnView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Section } from "../../components/Blocks";
-import { openPrepared } from "../../shared/form/open";
+import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { partOf } from "../../shared/money";
+import { applyBasisPoints } from "../../shared/money";
 import { SubjectLink } from "../../shared/Said";
 import { lateness, RowStates, StateChip } from "../../shared/State";
-import { ToSign } from "../../shared/Unlock";
-import { valueIn } from "../../shared/value";
-import { confided } from "./start";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { orderValue } from "../../shared/value";
+import { privateField } from "./start";
 
-const COUNT = "marketplace.received";
+const RECEIPT_KIND = "marketplace.received";
 
-function Shipment(props: { detail: Detail; of: OrderShipmentView }) {
+function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { detail, of } = props;
-  const row = detail.names[of.subject];
-  const coming = row?.expected ?? row?.due;
-  // To whom the count is refused it is not offered beside each shipment either.
-  const mayCount = detail.actions.some((action) => action.kind === COUNT && action.refused === null);
-  const count = () => openPrepared(COUNT, { shipment: of.subject }, { about: detail.row.subject });
+  const { detail, shipment } = props;
+  const row = detail.names[shipment.subject];
+  const eta = row?.expected ?? row?.due;
+  // Hide the button when the goods receipt action is refused for this user.
+  const mayCount = detail.actions.some((action) => action.kind === RECEIPT_KIND && action.refused === null);
+  const openReceiptForm = () =>
+    openPrefilled(RECEIPT_KIND, { shipment: shipment.subject }, { about: detail.row.subject });
   return (
-    <li data-testid={`sent-${row?.number ?? of.subject}`}>
-      <SubjectLink id={of.subject} names={detail.names} />
+    <li data-testid={`sent-${row?.number ?? shipment.subject}`}>
+      <SubjectLink id={shipment.subject} names={detail.names} />
       {row && <RowStates row={row} />}
-      {of.late && !(row && lateness(row) === "late") && <StateChip state="late" id="shipment-late" />}
+      {shipment.late && !(row && lateness(row) === "late") && <StateChip state="late" id="shipment-late" />}
       <span className="sr-soft">
-        {of.arrived
-          ? t("orders.there-since", { time: f.zoned(of.arrived) })
-          : coming && t("orders.expected", { time: f.zoned(coming) })}
+        {shipment.arrived
+          ? t("orders.there-since", { time: f.zoned(shipment.arrived) })
+          : eta && t("orders.expected", { time: f.zoned(eta) })}
       </span>
       {mayCount && (
-        <ToSign>
-          <Button size="compact-sm" variant={of.counted ? "subtle" : "default"} onClick={count} data-testid="count">
-            {t(of.counted ? "orders.count-anew" : `actions.${COUNT}`)}
+        <WhenUnlocked>
+          <Button
+            size="compact-sm"
+            variant={shipment.counted ? "subtle" : "default"}
+            onClick={openReceiptForm}
+            data-testid="count"
+          >
+            {t(shipment.counted ? "orders.count-anew" : `actions.${RECEIPT_KIND}`)}
           </Button>
-        </ToSign>
+        </WhenUnlocked>
       )}
     </li>
   );
 }
 
-export function Shipments(props: { detail: Detail; view: OrderView }) {
+export function OrderShipments(props: { detail: Detail; view: OrderView }) {
   const { t } = useTranslation();
   const { detail, view } = props;
   if (!view.shipments.length) return null;
@@ -54,24 +60,24 @@ export function Shipments(props: { detail: Detail; view: OrderView }) {
     <Section title={t("shipments.title")} id="order-shipments">
       <ul className="sr-plain sr-trade-list">
         {view.shipments.map((one) => (
-          <Shipment key={one.subject} detail={detail} of={one} />
+          <ShipmentItem key={one.subject} detail={detail} shipment={one} />
         ))}
       </ul>
     </Section>
   );
 }
 
-/** The contract, with what its clauses are running up to by now. */
+/** The order's contract, with the amounts its clauses have accrued so far. */
 export function OrderContract(props: { detail: Detail; view: OrderView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail, view } = props;
   const contract = useCall({ call: "open", subject: view.contract ?? "" }, { enabled: view.contract !== null });
   if (!view.contract) return null;
-  const opened = contract.data?.view;
-  const clauses = opened?.type === "contract" ? opened.clauses : [];
-  const running = clauses.filter((clause) => clause.met > 0 || clause.now.outcome.share > 0);
-  const value = valueIn(detail);
+  const contractView = contract.data?.view;
+  const clauses = contractView?.type === "contract" ? contractView.clauses : [];
+  const accruing = clauses.filter((clause) => clause.met > 0 || clause.now.outcome.share > 0);
+  const value = orderValue(detail);
   return (
     <Section title={t("types.contract")} id="order-contract">
       <ul className="sr-plain sr-trade-list">
@@ -79,13 +85,13 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
           <SubjectLink id={view.contract} names={detail.names} />
           {contract.data && <RowStates row={contract.data.row} />}
         </li>
-        {running.map((clause, n) => {
+        {accruing.map((clause, n) => {
           const share = clause.now.outcome.share || clause.met;
           return (
             <li key={n}>
               <span>{f.local(clause.title)}</span>
               <span className="sr-num">
-                {[f.share(share), value && f.money(partOf(value, share))].filter(Boolean).join(" · ")}
+                {[f.share(share), value && f.money(applyBasisPoints(value, share))].filter(Boolean).join(" · ")}
               </span>
             </li>
           );
@@ -95,61 +101,63 @@ export function OrderContract(props: { detail: Detail; view: OrderView }) {
   );
 }
 
-function Invoice(props: { detail: Detail; of: InvoiceView }) {
+function InvoiceItem(props: { detail: Detail; invoice: InvoiceView }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { detail, of } = props;
-  const amount = confided<Money>(detail, of.record, "amount");
+  const { detail, invoice } = props;
+  const amount = privateField<Money>(detail, invoice.record, "amount");
   return (
     <li>
-      <SubjectLink id={of.subject} names={detail.names} />
-      <StateChip state={of.standing} />
-      {of.overdue && <StateChip state="late" of="invoice" />}
-      {of.standing !== "settled" && <span className="sr-soft">{t("orders.due", { time: f.zoned(of.due) })}</span>}
+      <SubjectLink id={invoice.subject} names={detail.names} />
+      <StateChip state={invoice.standing} />
+      {invoice.overdue && <StateChip state="late" of="invoice" />}
+      {invoice.standing !== "settled" && (
+        <span className="sr-soft">{t("orders.due", { time: f.zoned(invoice.due) })}</span>
+      )}
       {amount && <span className="sr-num">{f.money(amount)}</span>}
     </li>
   );
 }
 
-export function Invoices(props: { detail: Detail; view: OrderView }) {
+export function OrderInvoices(props: { detail: Detail; view: OrderView }) {
   const { t } = useTranslation();
   if (!props.view.invoices.length) return null;
   return (
     <Section title={t("tables.invoices")} id="order-invoices">
       <ul className="sr-plain sr-trade-list">
         {props.view.invoices.map((one) => (
-          <Invoice key={one.subject} detail={props.detail} of={one} />
+          <InvoiceItem key={one.subject} detail={props.detail} invoice={one} />
         ))}
       </ul>
     </Section>
   );
 }
 
-function Return(props: { detail: Detail; of: ReturnView }) {
+function ReturnItem(props: { detail: Detail; goodsReturn: ReturnView }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { detail, of } = props;
+  const { detail, goodsReturn } = props;
   return (
     <li>
       <span>
-        {of.lines.map((line, n) => (
+        {goodsReturn.lines.map((line, n) => (
           <span key={line.product}>
             {n > 0 && ", "}
             {f.quantity(line.quantity)} <SubjectLink id={line.product} names={detail.names} />
           </span>
         ))}
       </span>
-      <StateChip state={`return-${of.standing}`} />
+      <StateChip state={`return-${goodsReturn.standing}`} />
       <span className="sr-soft">
-        {[t(`values.reason.${of.reason}`), f.zoned(of.asked)].join(" · ")}
-        {of.refund !== null && ` · ${t("orders.refunded", { share: f.share(of.refund) })}`}
+        {[t(`values.reason.${goodsReturn.reason}`), f.zoned(goodsReturn.asked)].join(" · ")}
+        {goodsReturn.refund !== null && ` · ${t("orders.refunded", { share: f.share(goodsReturn.refund) })}`}
       </span>
-      {of.shipment && <SubjectLink id={of.shipment} names={detail.names} />}
+      {goodsReturn.shipment && <SubjectLink id={goodsReturn.shipment} names={detail.names} />}
     </li>
   );
 }
 
-export function Returns(props: { detail: Detail; view: OrderView }) {
+export function OrderReturns(props: { detail: Detail; view: OrderView }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail, view } = props;
@@ -161,7 +169,7 @@ export function Returns(props: { detail: Detail; view: OrderView }) {
       )}
       <ul className="sr-plain sr-trade-list">
         {view.returns.map((one) => (
-          <Return key={one.record} detail={detail} of={one} />
+          <ReturnItem key={one.record} detail={detail} goodsReturn={one} />
         ))}
       </ul>
     </Section>

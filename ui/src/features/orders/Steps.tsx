@@ -1,40 +1,40 @@
-// How far an order is, at one glance: what is done, what is under way, what is still to come.
+// A step indicator for an order: which stages are done, current and still to come.
 
 import { VisuallyHidden } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import type { OrderView } from "../../api/generated";
 
-type Standing = "done" | "now" | "ahead";
+type StepStatus = "done" | "now" | "ahead";
 
-/** Each step with how far it is; the first that is not done is the one it stands at. */
-function stepsOf(view: OrderView): Array<[string, Standing]> {
+/** Each step with its status. The first unfinished step is the current one. */
+function orderSteps(view: OrderView): Array<[string, StepStatus]> {
   const { stage, shipments, invoices } = view;
-  const bound = stage === "agreed";
-  const asked = stage === "enquired" || stage === "quoted";
+  const isAgreed = stage === "agreed";
+  const isQuotation = stage === "enquired" || stage === "quoted";
   const done: Array<[string, boolean]> = [
-    ...(asked ? [["quoted", stage === "quoted"] as [string, boolean]] : []),
-    ["ordered", bound || stage === "ordered"],
-    ["agreed", bound],
-    ["sent", bound && (view.complete || shipments.some((one) => one.arrived))],
-    ["received", bound && view.complete],
-    ["paid", bound && invoices.length > 0 && invoices.every((one) => one.standing === "settled")],
+    ...(isQuotation ? [["quoted", stage === "quoted"] as [string, boolean]] : []),
+    ["ordered", isAgreed || stage === "ordered"],
+    ["agreed", isAgreed],
+    ["sent", isAgreed && (view.complete || shipments.some((one) => one.arrived))],
+    ["received", isAgreed && view.complete],
+    ["paid", isAgreed && invoices.length > 0 && invoices.every((one) => one.standing === "settled")],
   ];
-  const at = done.findIndex(([, is]) => !is);
-  return done.map(([name, is], n) => [name, is ? "done" : n === at ? "now" : "ahead"]);
+  const currentIndex = done.findIndex(([, isDone]) => !isDone);
+  return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
 }
 
-export function Steps(props: { view: OrderView }) {
+export function OrderStepper(props: { view: OrderView }) {
   const { t } = useTranslation();
   const { stage } = props.view;
   if (stage === "declined" || stage === "cancelled") return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
-      {stepsOf(props.view).map(([name, standing]) => (
-        <li key={name} className={`sr-step-${standing}`} aria-current={standing === "now" ? "step" : undefined}>
-          <i aria-hidden="true">{standing === "done" && <IconCheck size={12} stroke={3} />}</i>
+      {orderSteps(props.view).map(([name, status]) => (
+        <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
+          <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
           <span>{t(`orders.step.${name}`)}</span>
-          <VisuallyHidden>{t(`orders.standing.${standing}`)}</VisuallyHidden>
+          <VisuallyHidden>{t(`orders.standing.${status}`)}</VisuallyHidden>
         </li>
       ))}
     </ol>

@@ -1,25 +1,25 @@
-// What both sides are bound by, or are about to be: goods with their prices, delivery, and what comes after.
+// Displays the terms of an order, invoice or return, on its page and above the forms that answer it.
 
 import { useTranslation } from "react-i18next";
 import type { Delivery, Detail, JsonValue, Money, Periods } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, Section } from "../../components/Blocks";
 import { PriceTable } from "../../shared/Confided";
-import { pricedBy } from "../../shared/form/prices";
-import type { AroundProps } from "../../shared/form/spec";
+import { pricedLines } from "../../shared/form/prices";
+import type { FormLayoutProps } from "../../shared/form/spec";
 import { idOf, useFormats } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
-import { SubjectLink, WhoName } from "../../shared/Said";
-import { confided, invoiceOf, orderOf, pricesOf } from "./start";
+import { PartyLink, SubjectLink } from "../../shared/Said";
+import { invoiceOf, orderOf, pricesOf, privateField } from "./start";
 
-/** `DAP Duisburg (DEDUI)`. */
-export function useTerms(): (delivery: Delivery) => string {
+/** Formats delivery terms: `DAP Duisburg (DEDUI)`. */
+export function useFormatDelivery(): (delivery: Delivery) => string {
   const f = useFormats();
   return (delivery) => `${delivery.incoterm} ${f.place(delivery.place)}`;
 }
 
-/** Days to pay and to send back, for facts. */
-export function usePeriods(): (periods: Periods | null) => Array<[string, string | false]> {
+/** The payment and withdrawal periods, as rows for `Facts`. */
+export function usePeriodFacts(): (periods: Periods | null) => Array<[string, string | false]> {
   const { t } = useTranslation();
   return (periods) => [
     [t("orders.payment-term"), periods !== null && t("orders.days", { count: periods.payment })],
@@ -27,8 +27,10 @@ export function usePeriods(): (periods: Periods | null) => Array<[string, string
   ];
 }
 
-/** Says that the page shows more than is confirmed: what two desktops have agreed on stands here before any validator knows of it. */
-export function NotFinal(props: { detail: Detail }) {
+/**
+ * Notes that the page includes unconfirmed records: what two peers agreed is shown before any validator has seen it.
+ */
+export function UnconfirmedNotice(props: { detail: Detail }) {
   const { t } = useTranslation();
   if (props.detail.timeline.every((entry) => entry.height !== null)) return null;
   return (
@@ -38,8 +40,8 @@ export function NotFinal(props: { detail: Detail }) {
   );
 }
 
-/** Says plainly that prices cannot be read: nobody agrees to what it has not seen. */
-export function PricesClosed(props: { by: string }) {
+/** Warns that the prices are not disclosed to us, since no one should agree to prices unseen. */
+export function PricesHiddenBanner(props: { by: string }) {
   const { t } = useTranslation();
   return (
     <Banner tone="late" id="prices-closed" title={t("orders.prices-closed")}>
@@ -48,10 +50,10 @@ export function PricesClosed(props: { by: string }) {
   );
 }
 
-/** What an invoice asks for. Who lent money on it reads that in the request for the loan. */
-export function useBilled(detail: Detail | null): Money | undefined {
+/** An invoice's amount. A lender reads it from the financing request instead. */
+export function useInvoiceAmount(detail: Detail | null): Money | undefined {
   const view = invoiceOf({ detail });
-  const own = confided<Money>(detail, view?.record, "amount");
+  const own = privateField<Money>(detail, view?.record, "amount");
   const loan = useCall(
     { call: "open", subject: view?.pledged ?? "" },
     { enabled: !own && Boolean(view?.pledged) },
@@ -59,33 +61,33 @@ export function useBilled(detail: Detail | null): Money | undefined {
   return own ?? (loan?.timeline[0]?.private?.amount as Money | undefined);
 }
 
-/** What an invoice asks for, above what is answered to it. */
-export function Asked(props: AroundProps) {
+/** Shows the invoice above a form that answers it. */
+export function InvoiceFormLayout(props: FormLayoutProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail } = props.from;
   const view = invoiceOf(props.from);
-  const amount = useBilled(detail);
+  const amount = useInvoiceAmount(detail);
   if (!view || !detail) return props.children;
-  const paid = confided<Money>(detail, props.said.payment as string | undefined, "amount");
-  // Left out in silence, the invoice's amount would be taken for the one that was paid.
+  const paid = privateField<Money>(detail, props.body.payment as string | undefined, "amount");
+  // State that the paid amount is hidden, or the invoice amount would be mistaken for it.
   const reported = paid ? (
     <strong data-testid="invoice-reported">{f.money(paid)}</strong>
   ) : (
-    Boolean(props.said.payment) && t("orders.reported-closed")
+    Boolean(props.body.payment) && t("orders.reported-closed")
   );
   return (
     <>
       <section className="sr-card" data-testid="invoice-asked">
         <Facts
-          of={[
+          items={[
             [
               t("fields.amount"),
               amount ? <strong key="a">{f.money(amount)}</strong> : !paid && t("orders.amount-closed"),
             ],
             [t("orders.reported"), reported],
             [t("fields.marketplace.invoiced.due"), f.zoned(view.due)],
-            [t("orders.owes"), <WhoName key="b" who={view.buyer} names={detail.names} />],
+            [t("orders.owes"), <PartyLink key="b" who={view.buyer} names={detail.names} />],
             [t("orders.payee"), <SubjectLink key="p" id={view.lender ?? view.seller} names={detail.names} />],
             [t("types.order"), <SubjectLink key="o" id={view.order} names={detail.names} />],
           ]}
@@ -96,18 +98,18 @@ export function Asked(props: AroundProps) {
   );
 }
 
-/** What is to go back and why, above what is answered to it. */
-export function AskedBack(props: AroundProps) {
+/** Shows the return request and its reason above a form that answers it. */
+export function ReturnFormLayout(props: FormLayoutProps) {
   const { t } = useTranslation();
   const f = useFormats();
   const { detail } = props.from;
-  const back = orderOf(props.from)?.returns.find((one) => one.record === props.said.request);
-  if (!back || !detail) return props.children;
+  const goodsReturn = orderOf(props.from)?.returns.find((one) => one.record === props.body.request);
+  if (!goodsReturn || !detail) return props.children;
   const refund = detail.timeline.find(
-    ({ payload }) => payload.kind === "marketplace.return-closed.1" && payload.body.request === back.record,
+    ({ payload }) => payload.kind === "marketplace.return-closed.1" && payload.body.request === goodsReturn.record,
   );
-  const amount = confided<Money>(detail, refund?.id, "amount");
-  const goods = back.lines.map((line) => (
+  const amount = privateField<Money>(detail, refund?.id, "amount");
+  const goods = goodsReturn.lines.map((line) => (
     <div key={line.product}>
       {f.quantity(line.quantity)} <SubjectLink id={line.product} names={detail.names} />
     </div>
@@ -116,11 +118,14 @@ export function AskedBack(props: AroundProps) {
     <>
       <section className="sr-card" data-testid="return-asked">
         <Facts
-          of={[
+          items={[
             [t("fields.lines"), goods],
-            [t("fields.reason"), t(`values.reason.${back.reason}`)],
-            [t("fields.note"), confided<string>(detail, back.record, "note")],
-            [t("orders.refund"), back.refund !== null && (amount ? f.money(amount) : f.share(back.refund))],
+            [t("fields.reason"), t(`values.reason.${goodsReturn.reason}`)],
+            [t("fields.note"), privateField<string>(detail, goodsReturn.record, "note")],
+            [
+              t("orders.refund"),
+              goodsReturn.refund !== null && (amount ? f.money(amount) : f.share(goodsReturn.refund)),
+            ],
           ]}
         />
       </section>
@@ -129,25 +134,25 @@ export function AskedBack(props: AroundProps) {
   );
 }
 
-/** What an order says, above what is said where it is signed as it stands. */
-export function Terms(props: AroundProps) {
+/** Shows the order's terms above a form that signs them unchanged. */
+export function TermsFormLayout(props: FormLayoutProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const terms = useTerms();
-  const periods = usePeriods();
+  const terms = useFormatDelivery();
+  const periods = usePeriodFacts();
   const { detail, me } = props.from;
   const view = orderOf(props.from);
   if (!view || !detail) return props.children;
   const prices = pricesOf(detail, view);
   const lines = view.lines.map(({ product, ordered }) => ({ product, quantity: ordered }));
   const other = [view.buyer, view.seller].map(idOf).find((id) => id !== me) ?? "";
-  const said = (
+  const termsSection = (
     <Section title={t("orders.terms")} id="order-terms">
-      {view.prices && !prices && <PricesClosed by={f.local(detail.names[other]?.name)} />}
+      {view.prices && !prices && <PricesHiddenBanner by={f.local(detail.names[other]?.name)} />}
       {prices ? (
         <PriceTable
           prices={prices}
-          lines={pricedBy({ path: "prices", type: "prices" }, { lines: lines as unknown as JsonValue })}
+          lines={pricedLines({ path: "prices", type: "prices" }, { lines: lines as unknown as JsonValue })}
           names={detail.names}
         />
       ) : (
@@ -161,7 +166,7 @@ export function Terms(props: AroundProps) {
       )}
       <div className="sr-above">
         <Facts
-          of={[
+          items={[
             [t("fields.incoterm"), view.delivery && terms(view.delivery)],
             [t("fields.by"), <LocalTime key="by" time={view.by} place={view.delivery?.place} />],
             ...periods(view.periods),
@@ -172,7 +177,7 @@ export function Terms(props: AroundProps) {
   );
   return (
     <>
-      <div className="sr-trade-part">{said}</div>
+      <div className="sr-trade-part">{termsSection}</div>
       {props.children}
     </>
   );

@@ -1,4 +1,4 @@
-// Fields that several forms about a trade have.
+// Field definitions shared by the order, invoice and return forms.
 
 import type { Field } from "../../shared/form/spec";
 
@@ -7,7 +7,7 @@ const INCOTERMS = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP"
 export const LINES: Field = {
   path: "lines",
   type: "list",
-  least: 1,
+  minEntries: 1,
   of: [
     { path: "product", type: "subject", from: ["products"], units: true },
     { path: "quantity", type: "quantity" },
@@ -20,7 +20,7 @@ export const DELIVERY: Field = {
   of: [
     { path: "incoterm", type: "select", options: INCOTERMS },
     { path: "place", type: "place" },
-    { path: "by", type: "time", latest: true },
+    { path: "by", type: "time", endOfDay: true },
   ],
 };
 

@@ -1,40 +1,42 @@
-// What can be said about orders, from the first question to the goods receipt, as forms. Invoices, payments and returns: settling.ts.
+// Form definitions for orders, from enquiry to goods receipt. Invoices, payments and returns are in
+// `settlementForms.ts`.
 
 import type { Change, ListingView, Prices, Quantity } from "../../api/generated";
-import { assemblePrivate, inDays, nowHere } from "../../shared/form/assemble";
+import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
-import type { Field, Form, Start, Values } from "../../shared/form/spec";
+import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
-import { byValue, weighed } from "../../shared/value";
-import { answer, answerOf, change, changeOf } from "./Change";
-import { amountText, type Count, came, countedProducts } from "./Counted";
+import { isProportional, withValueShares } from "../../shared/value";
+import { answerField, changeField, initialAnswer, initialChange } from "./Change";
+import { amountText, countedProducts, type LineQuantities, receiptField } from "./Counted";
 import { AT, DELIVERY, LINES, PERIODS, PRICES } from "./fields";
 import { forms as settling } from "./settling";
-import { committed, count, freshNumber, keyOf, orderOf, pricesOf } from "./start";
-import { Terms } from "./Terms";
+import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./start";
+import { TermsFormLayout } from "./Terms";
 
 const HOME = ["orders"];
 const NUMBER: Field = { path: "number", type: "text" };
-const about = (from: Start): Body => ({ order: orderOf(from)?.subject });
+const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });
 
-/** Goods on offer, when the form is opened from their page. */
-const listingOf = (from: Start): ListingView | null => (from.detail?.view.type === "listing" ? from.detail.view : null);
+/** The listing from whose page the form was opened, if any. */
+const listingOf = (from: FormContext): ListingView | null =>
+  from.detail?.view.type === "listing" ? from.detail.view : null;
 
-/** A new order of what is looked at: the goods and who sells them. */
-function wanted(from: Start): Values {
+/** Initial values of a new order, taken from the listing or party being viewed. */
+function newOrderValues(from: FormContext): FormValues {
   const listing = listingOf(from);
   const party = from.detail?.view.type === "party" ? (from.detail.view.party ?? undefined) : undefined;
   return {
-    number: freshNumber("PO"),
+    number: generateNumber("PO"),
     seller: listing?.seller ?? (party === from.me ? undefined : party),
     lines: [{ product: listing?.product, quantity: { text: "", unit: listing?.unit ?? "H87" } }],
     periods: { payment: "30", withdrawal: "0" },
   };
 }
 
-/** What an order says by now, in the form of a record. */
-function standing(from: Start): Body {
+/** The order's current terms as a record body. */
+function currentTerms(from: FormContext): Body {
   const view = orderOf(from);
   if (!view) return {};
   const lines = view.lines.map(({ product, ordered, share }) => ({
@@ -45,80 +47,80 @@ function standing(from: Start): Body {
   return { lines, delivery: view.delivery, periods: view.periods ?? undefined } as unknown as Body;
 }
 
-const enquired: Form = {
+const enquiryForm: Form = {
   kind: "marketplace.enquired",
   home: HOME,
   fields: [{ path: "seller", type: "party" }, NUMBER, LINES, DELIVERY],
   private: [NOTE],
-  start: wanted,
+  start: newOrderValues,
 };
 
-const quoted: Form = {
+const quotationForm: Form = {
   kind: "marketplace.quoted",
   home: HOME,
-  fields: [LINES, DELIVERY, PERIODS, { path: "until", type: "time", latest: true }],
+  fields: [LINES, DELIVERY, PERIODS, { path: "until", type: "time", endOfDay: true }],
   private: [PRICES, NOTE],
   start(from) {
-    const said = standing(from);
+    const terms = currentTerms(from);
     const prices = pricesOf(from.detail, orderOf(from)) as unknown as Body | undefined;
     return {
       periods: { payment: "30", withdrawal: "0" },
-      ...fill([LINES, DELIVERY, PERIODS], said),
-      ...(prices && fill([PRICES], { prices } as Body, said)),
-      until: inDays(14),
+      ...fill([LINES, DELIVERY, PERIODS], terms),
+      ...(prices && fill([PRICES], { prices } as Body, terms)),
+      until: dateInputInDays(14),
     };
   },
-  fixed: about,
+  fixed: orderRef,
 };
 
-/** On a quotation all is the seller's, and nothing is typed. */
-const isQuoted = (from: Start): boolean => orderOf(from)?.stage === "quoted";
-const unquoted = (field: Field): Field => ({ ...field, when: (from) => !isQuoted(from) });
+/** An order on a quotation takes all terms from the seller, so those fields are hidden. */
+const isQuoted = (from: FormContext): boolean => orderOf(from)?.stage === "quoted";
+const hiddenIfQuoted = (field: Field): Field => ({ ...field, when: (from) => !isQuoted(from) });
 
-const ordered: Form = {
+const orderForm: Form = {
   kind: "marketplace.ordered",
   home: HOME,
   fields: [
-    ...[{ path: "seller", type: "party" } satisfies Field, NUMBER, LINES, DELIVERY, PERIODS].map(unquoted),
-    { path: "until", type: "time", optional: true, latest: true },
+    ...[{ path: "seller", type: "party" } satisfies Field, NUMBER, LINES, DELIVERY, PERIODS].map(hiddenIfQuoted),
+    { path: "until", type: "time", optional: true, endOfDay: true },
   ],
-  private: [unquoted(PRICES), NOTE],
-  start: (from) => (isQuoted(from) ? {} : wanted(from)),
+  private: [hiddenIfQuoted(PRICES), NOTE],
+  start: (from) => (isQuoted(from) ? {} : newOrderValues(from)),
   fixed(from) {
     const view = orderOf(from);
     if (!view || !isQuoted(from)) return {};
     const quotation = view.offer ?? undefined;
-    return { ...standing(from), number: view.number, seller: keyOf(view.seller), quotation };
+    return { ...currentTerms(from), number: view.number, seller: partyKeyOf(view.seller), quotation };
   },
-  Around: (props) => (isQuoted(props.from) ? Terms(props) : props.children),
+  Layout: (props) => (isQuoted(props.from) ? TermsFormLayout(props) : props.children),
 };
 
-const accepted: Form = {
+const acceptForm: Form = {
   kind: "marketplace.accepted",
   home: HOME,
   fields: [],
   fixed: (from) => ({
-    ...about(from),
+    ...orderRef(from),
     offer: orderOf(from)?.offer ?? undefined,
-    prices: committed(from, orderOf(from)?.prices, "prices"),
+    prices: fieldCommitment(from, orderOf(from)?.prices, "prices"),
   }),
-  Around: Terms,
+  Layout: TermsFormLayout,
 };
 
-const declined: Form = { kind: "marketplace.declined", home: HOME, fields: [], private: [NOTE], fixed: about };
+const declineForm: Form = { kind: "marketplace.declined", home: HOME, fields: [], private: [NOTE], fixed: orderRef };
 
-const entered: Form = {
+const enterOrderForm: Form = {
   kind: "marketplace.order-entered",
   home: HOME,
   fields: [{ path: "buyer", type: "who" }, { path: "seller", type: "who" }, NUMBER, LINES, DELIVERY, PERIODS],
   private: [{ ...PRICES, optional: true }, PRINTED_NOTE],
   start(from) {
     const partner = from.detail?.view.type === "partner" ? from.detail.view.subject : undefined;
-    return { ...wanted(from), buyer: partner, seller: from.me };
+    return { ...newOrderValues(from), buyer: partner, seller: from.me };
   },
 };
 
-const confirmed: Form = {
+const confirmOrderForm: Form = {
   kind: "marketplace.confirmed",
   home: HOME,
   fields: [],
@@ -127,18 +129,18 @@ const confirmed: Form = {
     const sides = view ? [view.buyer, view.seller] : [];
     const record = from.detail?.timeline.find((entry) => entry.payload.kind === "marketplace.order-entered.1");
     return {
-      ...about(from),
+      ...orderRef(from),
       record: record?.id,
       partner: sides.flatMap((who) => ("partner" in who ? [who.partner] : []))[0],
     };
   },
-  Around: Terms,
+  Layout: TermsFormLayout,
 };
 
-const changed: Form = {
+const offerChangeForm: Form = {
   kind: "marketplace.change-offered",
   home: HOME,
-  fields: [{ path: "change", type: "own", own: change }],
+  fields: [{ path: "change", type: "own", own: changeField }],
   private: [{ ...PRICES, priced: (body) => (body.change as Body | undefined)?.lines }, NOTE],
   beside: (detail) => orderOf({ detail })?.contract,
   start(from) {
@@ -146,41 +148,45 @@ const changed: Form = {
     const prices = pricesOf(from.detail, view) as unknown as Body | undefined;
     if (!view) return {};
     const contract = from.beside?.view;
-    const weighs = contract?.type === "contract" && contract.clauses.some(({ clause }) => byValue(clause));
-    return { change: changeOf(view), weighs, ...(prices && fill([PRICES], { prices } as Body, standing(from))) };
+    const weighs = contract?.type === "contract" && contract.clauses.some(({ clause }) => isProportional(clause));
+    return {
+      change: initialChange(view),
+      weighs,
+      ...(prices && fill([PRICES], { prices } as Body, currentTerms(from))),
+    };
   },
-  // Where the contract reckons by the value of goods, new lines say theirs.
+  // If the contract calculates by the value of goods, the new lines must carry their share of it.
   fixed(from, values) {
-    const next = change.make(values.change, "change").value as unknown as Change | undefined;
-    if (!values.weighs || !next || !("lines" in next)) return about(from);
+    const next = changeField.parse(values.change, "change").value as unknown as Change | undefined;
+    if (!values.weighs || !next || !("lines" in next)) return orderRef(from);
     const prices = assemblePrivate([PRICES], values, next as unknown as Body).body.prices as unknown as Prices;
-    return { ...about(from), change: { lines: weighed(next.lines, prices) } } as unknown as Body;
+    return { ...orderRef(from), change: { lines: withValueShares(next.lines, prices) } } as unknown as Body;
   },
 };
 
-const answered: Form = {
+const answerChangeForm: Form = {
   kind: "marketplace.change-answered",
   home: HOME,
-  fields: [{ path: "agreed", type: "own", own: answer, optional: true }],
+  fields: [{ path: "agreed", type: "own", own: answerField, optional: true }],
   start(from) {
     const view = orderOf(from);
-    return { agreed: view ? answerOf(view, from.me) : undefined };
+    return { agreed: view ? initialAnswer(view, from.me) : undefined };
   },
-  fixed: (from) => ({ ...about(from), offer: orderOf(from)?.change?.record }),
+  fixed: (from) => ({ ...orderRef(from), offer: orderOf(from)?.change?.record }),
 };
 
-/** The shipment that is to be counted: the one that was chosen, else one that is there, else one on its way, else the last. */
-function counted(from: Start) {
+/** The shipment to count: the chosen one, else an arrived one, else one in transit, else the last. */
+function shipmentToCount(from: FormContext) {
   const shipments = orderOf(from)?.shipments ?? [];
   const chosen = shipments.find((one) => one.subject === from.said?.shipment);
   const open = shipments.filter((one) => !one.counted);
   return chosen ?? open.find((one) => one.arrived) ?? open[0] ?? shipments.at(-1);
 }
 
-/** What came begins as what the shipment holds; what was counted before as what was counted. */
-function receipt(from: Start): Count {
+/** Prefills a goods receipt with the shipment's contents, or with the previous count on a recount. */
+function initialReceipt(from: FormContext): LineQuantities {
   const view = orderOf(from);
-  const shipment = counted(from);
+  const shipment = shipmentToCount(from);
   const packed = shipment?.holds.some((amount) => amount.value > 0);
   const rows = (view?.lines ?? []).map((line, n) => {
     const held: Quantity | null = (packed && shipment?.holds[n]) || null;
@@ -191,38 +197,38 @@ function receipt(from: Start): Count {
   return { shipment: shipment?.subject, again: shipment?.counted, rows };
 }
 
-/** What had been counted until now of the products that are counted again. */
-function before(from: Start, typed: Count): Body[] | undefined {
-  if (!typed.again) return undefined;
-  return countedProducts(typed).map((product) => {
+/** On a recount, the previous quantities of the products being counted. */
+function previousCounts(from: FormContext, quantities: LineQuantities): Body[] | undefined {
+  if (!quantities.again) return undefined;
+  return countedProducts(quantities).map((product) => {
     const line = orderOf(from)?.lines.find((one) => one.product === product);
-    const rejected = line && count(line.rejected) > 0 ? line.rejected : undefined;
+    const rejected = line && quantityToNumber(line.rejected) > 0 ? line.rejected : undefined;
     return { product, received: line?.received, rejected } as unknown as Body;
   });
 }
 
-const received: Form = {
+const receiptForm: Form = {
   kind: "marketplace.received",
   home: HOME,
-  fields: [{ path: "lines", type: "own", own: came }, AT],
+  fields: [{ path: "lines", type: "own", own: receiptField }, AT],
   private: [NOTE],
-  start: (from) => ({ lines: receipt(from), at: nowHere() }),
+  start: (from) => ({ lines: initialReceipt(from), at: nowInput() }),
   fixed(from, values) {
-    const typed = values.lines as Count;
-    return { ...about(from), shipment: typed.shipment, instead: before(from, typed) as never };
+    const quantities = values.lines as LineQuantities;
+    return { ...orderRef(from), shipment: quantities.shipment, instead: previousCounts(from, quantities) as never };
   },
 };
 
 export const forms: Form[] = [
-  enquired,
-  quoted,
-  ordered,
-  accepted,
-  declined,
-  entered,
-  confirmed,
-  changed,
-  answered,
-  received,
+  enquiryForm,
+  quotationForm,
+  orderForm,
+  acceptForm,
+  declineForm,
+  enterOrderForm,
+  confirmOrderForm,
+  offerChangeForm,
+  answerChangeForm,
+  receiptForm,
   ...settling,
 ];

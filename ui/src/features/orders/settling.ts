@@ -1,196 +1,231 @@
-// Invoices, payments and returns, as forms.
+// Form definitions for invoices, payments and returns.
 
 import type { Detail, Money, OrderView, ReturnView } from "../../api/generated";
-import { present } from "../../shared/clock";
-import { assemble, inDays, nowHere, typed } from "../../shared/form/assemble";
+import { currentTime } from "../../shared/clock";
+import { assemble, dateInputInDays, formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
-import { less } from "../../shared/form/numbers";
-import type { Field, Form, Start, Values } from "../../shared/form/spec";
-import { partOf, typedMoney } from "../../shared/money";
+import { subtractQuantity } from "../../shared/form/numbers";
+import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { applyBasisPoints, toMoneyInput } from "../../shared/money";
 import type { Body } from "../../shared/payload";
-import { amountText, type Count, goesBack } from "./Counted";
+import { amountText, type LineQuantities, returnField } from "./Counted";
 import { AT } from "./fields";
-import { committed, count, freshNumber, invoiceOf, keyOf, orderOf, pricesOf, toInvoice, toPay, worth } from "./start";
-import { Asked, AskedBack } from "./Terms";
+import {
+  amountOutstanding,
+  amountToInvoice,
+  fieldCommitment,
+  generateNumber,
+  invoiceOf,
+  orderOf,
+  partyKeyOf,
+  pricesOf,
+  proRataPrice,
+  quantityToNumber,
+} from "./start";
+import { InvoiceFormLayout, ReturnFormLayout } from "./Terms";
 
-const ORDERS = ["orders"];
-const INVOICES = ["orders", "invoices"];
+const ORDERS_PATH = ["orders"];
+const INVOICES_PATH = ["orders", "invoices"];
 const AMOUNT: Field = { path: "amount", type: "money" };
 const YES_NO = { type: "yes-no", options: ["yes", "no"] } as const;
-const order = (from: Start): Body => ({ order: orderOf(from)?.subject });
-const invoice = (from: Start): Body => ({ invoice: invoiceOf(from)?.subject });
-const money = (amount: Money | undefined) => (amount ? typedMoney(amount) : undefined);
-const day = (iso: string) => typed(iso, nowHere().zone).slice(0, 10);
+const orderRef = (from: FormContext): Body => ({ order: orderOf(from)?.subject });
+const invoiceRef = (from: FormContext): Body => ({ invoice: invoiceOf(from)?.subject });
+const moneyInput = (amount: Money | undefined) => (amount ? toMoneyInput(amount) : undefined);
+const formatLocalDay = (iso: string) => formatTimeInput(iso, nowInput().zone).slice(0, 10);
 
-const invoiced: Form = {
+const invoiceForm: Form = {
   kind: "marketplace.invoiced",
-  home: INVOICES,
+  home: INVOICES_PATH,
   fields: [
     { path: "number", type: "text" },
-    { path: "due", type: "time", latest: true },
+    { path: "due", type: "time", endOfDay: true },
   ],
   private: [AMOUNT, PRINTED_NOTE],
   beside: (detail) => orderOf({ detail })?.contract,
   start(from) {
     const view = orderOf(from);
     return {
-      number: freshNumber("INV"),
-      due: inDays(view?.periods?.payment ?? 0),
-      amount: money(view ? toInvoice(from, view) : undefined),
+      number: generateNumber("INV"),
+      due: dateInputInDays(view?.periods?.payment ?? 0),
+      amount: moneyInput(view ? amountToInvoice(from, view) : undefined),
     };
   },
   fixed(from) {
     const view = orderOf(from);
-    // Without a word it goes to who founded the order.
-    const founder = view && keyOf(view.buyer) === view.owner;
-    return { ...order(from), buyer: founder ? undefined : (view?.buyer as unknown as Body) } as Body;
+    // If omitted, the buyer defaults to the party that created the order.
+    const buyerIsCreator = view && partyKeyOf(view.buyer) === view.owner;
+    return { ...orderRef(from), buyer: buyerIsCreator ? undefined : (view?.buyer as unknown as Body) } as Body;
   },
 };
 
-const answered: Form = {
+const answerInvoiceForm: Form = {
   kind: "marketplace.invoice-answered",
-  home: INVOICES,
+  home: INVOICES_PATH,
   fields: [{ path: "owed", ...YES_NO }],
   private: [NOTE],
-  fixed: (from) => ({ ...invoice(from), amount: committed(from, invoiceOf(from)?.record, "amount") }),
-  Around: Asked,
+  fixed: (from) => ({ ...invoiceRef(from), amount: fieldCommitment(from, invoiceOf(from)?.record, "amount") }),
+  Layout: InvoiceFormLayout,
 };
 
-const paid: Form = {
+const paymentForm: Form = {
   kind: "marketplace.paid",
-  home: INVOICES,
+  home: INVOICES_PATH,
   fields: [AT],
   private: [AMOUNT],
   start(from) {
     const view = invoiceOf(from);
-    return { at: nowHere(), amount: money(view ? toPay(from.detail, view) : undefined) };
+    return { at: nowInput(), amount: moneyInput(view ? amountOutstanding(from.detail, view) : undefined) };
   },
-  fixed: invoice,
-  Around: Asked,
+  fixed: invoiceRef,
+  Layout: InvoiceFormLayout,
 };
 
-/** Payments that the buyer has reported and nobody has confirmed. */
-function reported(detail: Detail) {
+/** Payments that the buyer has reported and the payee has not confirmed. */
+function unconfirmedPayments(detail: Detail) {
   const payments = detail.view.type === "invoice" ? detail.view.payments : [];
   const open = payments.filter((payment) => payment.record !== null && payment.came === null);
   return open.map((payment) => ({
     id: payment.record as string,
     kind: "marketplace.paid",
-    note: payment.paid ? day(payment.paid.time) : "",
+    note: payment.paid ? formatLocalDay(payment.paid.time) : "",
   }));
 }
 
-const confirmed: Form = {
+const confirmPaymentForm: Form = {
   kind: "marketplace.payment-confirmed",
-  home: INVOICES,
-  fields: [{ path: "payment", type: "record", among: reported, optional: true }, AT, { path: "whole", ...YES_NO }],
-  start: (from) => ({ payment: from.detail ? reported(from.detail)[0]?.id : undefined, at: nowHere() }),
-  fixed: invoice,
-  Around: Asked,
+  home: INVOICES_PATH,
+  fields: [
+    { path: "payment", type: "record", candidates: unconfirmedPayments, optional: true },
+    AT,
+    { path: "whole", ...YES_NO },
+  ],
+  start: (from) => ({ payment: from.detail ? unconfirmedPayments(from.detail)[0]?.id : undefined, at: nowInput() }),
+  fixed: invoiceRef,
+  Layout: InvoiceFormLayout,
 };
 
-/** Until when the buyer need not say why. */
-const inTime = (view: OrderView | null): boolean =>
-  !!view?.withdrawal_until && Date.parse(view.withdrawal_until) > present().getTime();
+/** Whether the withdrawal period, in which the buyer needs no reason, is still running. */
+const withinWithdrawalPeriod = (view: OrderView | null): boolean =>
+  !!view?.withdrawal_until && Date.parse(view.withdrawal_until) > currentTime().getTime();
 
-const asked: Form = {
+const requestReturnForm: Form = {
   kind: "marketplace.return-asked",
-  home: ORDERS,
+  home: ORDERS_PATH,
   fields: [
     { path: "reason", type: "select", options: ["withdrawal", "defect", "wrong", "description", "recall"] },
-    { path: "lines", type: "own", own: goesBack },
+    { path: "lines", type: "own", own: returnField },
   ],
   private: [NOTE],
   start(from) {
     const view = orderOf(from);
-    // What was not taken goes back; of the rest people say how much.
+    // Prefill the rejected quantities; the user enters any others.
     const rows = (view?.lines ?? []).map((line) => {
-      const there = less(line.received, line.returned);
-      const rejected = less(line.rejected, line.returned);
-      return { product: line.product, unit: line.ordered.unit, known: there, amounts: [amountText(rejected)] };
+      const onHand = subtractQuantity(line.received, line.returned);
+      const rejected = subtractQuantity(line.rejected, line.returned);
+      return { product: line.product, unit: line.ordered.unit, known: onHand, amounts: [amountText(rejected)] };
     });
-    const refused = rows.some((row) => row.amounts[0]);
-    const lines: Count = { rows: rows.filter((row) => count(row.known) > 0) };
-    return { reason: refused ? "defect" : inTime(view) ? "withdrawal" : undefined, lines };
+    const hasRejected = rows.some((row) => row.amounts[0]);
+    const lines: LineQuantities = { rows: rows.filter((row) => quantityToNumber(row.known) > 0) };
+    return { reason: hasRejected ? "defect" : withinWithdrawalPeriod(view) ? "withdrawal" : undefined, lines };
   },
-  fixed: order,
+  fixed: orderRef,
 };
 
-const isOpen = (back: ReturnView): boolean => ["asked", "agreed"].includes(back.standing);
-const isRefund = (back: ReturnView): boolean => ["reported", "unpaid"].includes(back.standing);
+const isOpen = (goodsReturn: ReturnView): boolean => ["asked", "agreed"].includes(goodsReturn.standing);
+const isRefund = (goodsReturn: ReturnView): boolean => ["reported", "unpaid"].includes(goodsReturn.standing);
 
-function requests(detail: Detail, which = isOpen) {
+function returnOptions(detail: Detail, predicate = isOpen) {
   const returns = detail.view.type === "order" ? detail.view.returns : [];
   return returns
-    .filter(which)
-    .map((back) => ({ id: back.record, kind: "marketplace.return-asked", note: day(back.asked) }));
+    .filter(predicate)
+    .map((goodsReturn) => ({
+      id: goodsReturn.record,
+      kind: "marketplace.return-asked",
+      note: formatLocalDay(goodsReturn.asked),
+    }));
 }
-/** Which return is meant: asked only where there are several. */
-const requested = (which = isOpen): Field => ({
+/** The field that selects the return. It is hidden when there is exactly one. */
+const returnRequestField = (predicate = isOpen): Field => ({
   path: "request",
   type: "record",
-  among: (detail) => requests(detail, which),
-  when: ({ detail }) => !detail || requests(detail, which).length !== 1,
+  candidates: (detail) => returnOptions(detail, predicate),
+  when: ({ detail }) => !detail || returnOptions(detail, predicate).length !== 1,
 });
-const request = (from: Start, which = isOpen) => (from.detail ? requests(from.detail, which)[0]?.id : undefined);
-const about = (from: Start, values: Values): Body => ({
-  ...order(from),
+const firstReturnId = (from: FormContext, predicate = isOpen) =>
+  from.detail ? returnOptions(from.detail, predicate)[0]?.id : undefined;
+const returnRef = (from: FormContext, values: FormValues): Body => ({
+  ...orderRef(from),
   request: values.request as string | undefined,
 });
-/** Who buys can only keep the goods after all. */
-const buys = (from: Start): boolean => {
+/** Whether we are the buyer, whose only possible answer is to keep the goods after all. */
+const isBuyer = (from: FormContext): boolean => {
   const buyer = orderOf(from)?.buyer;
-  return !!buyer && keyOf(buyer) === from.me;
+  return !!buyer && partyKeyOf(buyer) === from.me;
 };
 
-const agreed: Form = {
+const answerReturnForm: Form = {
   kind: "marketplace.return-answered",
-  home: ORDERS,
-  fields: [requested(), { path: "agreed", ...YES_NO, words: "values.may-return", when: (from) => !buys(from) }],
+  home: ORDERS_PATH,
+  fields: [
+    returnRequestField(),
+    { path: "agreed", ...YES_NO, words: "values.may-return", when: (from) => !isBuyer(from) },
+  ],
   private: [NOTE],
-  start: (from) => ({ request: request(from) }),
-  fixed: (from, values) => ({ ...about(from, values), ...(buys(from) && { agreed: false }) }),
-  Around: AskedBack,
+  start: (from) => ({ request: firstReturnId(from) }),
+  fixed: (from, values) => ({ ...returnRef(from, values), ...(isBuyer(from) && { agreed: false }) }),
+  Layout: ReturnFormLayout,
 };
 
 const REFUND: Field = { path: "refund", type: "share" };
 
-/** The chosen part of what the goods of the chosen return cost. */
-function refund(from: Start, values: Values): Money | undefined {
+/** The refund amount: the chosen share of the price of the returned goods. */
+function refundAmount(from: FormContext, values: FormValues): Money | undefined {
   const view = orderOf(from);
-  const back = view?.returns.find((one) => one.record === values.request);
+  const goodsReturn = view?.returns.find((one) => one.record === values.request);
   const share = assemble([REFUND], values).body.refund;
   const prices = pricesOf(from.detail, view);
-  if (!view || !back || !prices || typeof share !== "number") return undefined;
+  if (!view || !goodsReturn || !prices || typeof share !== "number") return undefined;
   const part = (line: OrderView["lines"][number]) => {
-    const one = back.lines.find((given) => given.product === line.product);
-    return one ? count(one.quantity) : 0;
+    const one = goodsReturn.lines.find((returned) => returned.product === line.product);
+    return one ? quantityToNumber(one.quantity) : 0;
   };
-  return partOf({ amount: worth(view, prices, part), currency: prices.currency }, share);
+  return applyBasisPoints({ amount: proRataPrice(view, prices, part), currency: prices.currency }, share);
 }
 
-const withRefund = (from: Start, values: Values): Values => ({ ...values, amount: money(refund(from, values)) });
+const withRefund = (from: FormContext, values: FormValues): FormValues => ({
+  ...values,
+  amount: moneyInput(refundAmount(from, values)),
+});
 
-const refunded: Form = {
+const closeReturnForm: Form = {
   kind: "marketplace.return-closed",
-  home: ORDERS,
-  fields: [requested(), REFUND, { path: "shipment", type: "subject", from: ["shipments"], optional: true }],
+  home: ORDERS_PATH,
+  fields: [returnRequestField(), REFUND, { path: "shipment", type: "subject", from: ["shipments"], optional: true }],
   private: [{ ...AMOUNT, optional: true }],
-  start: (from) => withRefund(from, { request: request(from), refund: "100" }),
-  follow: (from, before, next) =>
+  start: (from) => withRefund(from, { request: firstReturnId(from), refund: "100" }),
+  deriveValues: (from, before, next) =>
     before.request === next.request && before.refund === next.refund ? next : withRefund(from, next),
-  fixed: about,
-  Around: AskedBack,
+  fixed: returnRef,
+  Layout: ReturnFormLayout,
 };
 
-const refundSaid: Form = {
+const answerRefundForm: Form = {
   kind: "marketplace.refund-answered",
-  home: ORDERS,
-  fields: [requested(isRefund), { path: "came", ...YES_NO }],
+  home: ORDERS_PATH,
+  fields: [returnRequestField(isRefund), { path: "came", ...YES_NO }],
   private: [NOTE],
-  start: (from) => ({ request: request(from, isRefund) }),
-  fixed: about,
-  Around: AskedBack,
+  start: (from) => ({ request: firstReturnId(from, isRefund) }),
+  fixed: returnRef,
+  Layout: ReturnFormLayout,
 };
 
-export const forms: Form[] = [invoiced, answered, paid, confirmed, asked, agreed, refunded, refundSaid];
+export const forms: Form[] = [
+  invoiceForm,
+  answerInvoiceForm,
+  paymentForm,
+  confirmPaymentForm,
+  requestReturnForm,
+  answerReturnForm,
+  closeReturnForm,
+  answerRefundForm,
+];

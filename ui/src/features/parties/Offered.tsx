@@ -1,18 +1,18 @@
-// What a firm has on offer, the certificates that it issued or that cover its goods, its trade as far as we know it, and its credit file.
+// Summarises a party's activity: listings, certificates issued or held, the trade known to us, and its credit file.
 
 import { useTranslation } from "react-i18next";
 import type { Row } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Facts, Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { subjectPage } from "../../shared/route";
+import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 
-/** The newest are shown; how many there are stands above. */
-const SHOWN = 10;
-const NEWEST = { sort: "at", descending: true, offset: 0, limit: SHOWN } as const;
+/** Only the newest rows are shown; the heading gives the total. */
+const MAX_ROWS = 10;
+const NEWEST_FIRST = { sort: "at", descending: true, offset: 0, limit: MAX_ROWS } as const;
 
-function Short(props: { title: string; rows: Row[]; total: number; id: string }) {
+function ShortList(props: { title: string; rows: Row[]; total: number; id: string }) {
   const f = useFormats();
   if (!props.total) return null;
   const count = <span className="sr-count">{f.number(props.total)}</span>;
@@ -21,7 +21,7 @@ function Short(props: { title: string; rows: Row[]; total: number; id: string })
       <ul className="sr-plain">
         {props.rows.map((row) => (
           <li key={row.subject} className="sr-line">
-            <a className="sr-link" href={subjectPage(row.subject)}>
+            <a className="sr-link" href={subjectUrl(row.subject)}>
               {f.local(row.name)} <span className="sr-whole">{row.number}</span>
             </a>
             <RowStates row={row} brief />
@@ -32,18 +32,18 @@ function Short(props: { title: string; rows: Row[]; total: number; id: string })
   );
 }
 
-/** What a firm has begun itself. */
-const BEGUN = ["orders", "contracts", "invoices", "shipments"] as const;
+/** The tables whose subjects a party creates itself. */
+const CREATED_TABLES = ["orders", "contracts", "invoices", "shipments"] as const;
 
-function Begun(props: { table: (typeof BEGUN)[number]; party: string }) {
+function CreatedSubjects(props: { table: (typeof CREATED_TABLES)[number]; party: string }) {
   const { t } = useTranslation();
   const { table, party } = props;
-  const found = useCall({ call: "list", table, text: "", by: party, chip: "all", ...NEWEST });
-  return <Short id={table} title={t(`tables.${table}`)} rows={[]} total={0} {...found.data} />;
+  const found = useCall({ call: "list", table, text: "", by: party, chip: "all", ...NEWEST_FIRST });
+  return <ShortList id={table} title={t(`tables.${table}`)} rows={[]} total={0} {...found.data} />;
 }
 
-/** Before its first trade a firm has no credit file. */
-function Credit(props: { party: string }) {
+/** Summary of the party's credit file, which exists only after its first trade. */
+function CreditSummary(props: { party: string }) {
   const { t } = useTranslation();
   const f = useFormats();
   const file = useCall({ call: "open", subject: `credit:${props.party}:self` });
@@ -52,12 +52,12 @@ function Credit(props: { party: string }) {
   return (
     <Section title={t("types.credit")} id="credit">
       <Facts
-        of={[
+        items={[
           [t("credit.since"), f.day(view.since)],
           [t("credit.settled"), f.number(view.settled)],
           [
             t("credit.asked-after"),
-            <a key="c" className="sr-link" href={subjectPage(view.subject)}>
+            <a key="c" className="sr-link" href={subjectUrl(view.subject)}>
               {f.number(view.inquiries.length)}
             </a>,
           ],
@@ -67,20 +67,20 @@ function Credit(props: { party: string }) {
   );
 }
 
-export function Offered(props: { party: string }) {
+export function PartyActivity(props: { party: string }) {
   const { t } = useTranslation();
   const { party } = props;
-  const listings = useCall({ call: "list", table: "listings", text: "", by: party, chip: "on-offer", ...NEWEST });
-  // A certificate is found by the key of its issuer and of whose goods it covers.
-  const certificates = useCall({ call: "list", table: "certificates", text: party, chip: "all", ...NEWEST });
+  const listings = useCall({ call: "list", table: "listings", text: "", by: party, chip: "on-offer", ...NEWEST_FIRST });
+  // Searching by key finds certificates that the party issued and those that cover its goods.
+  const certificates = useCall({ call: "list", table: "certificates", text: party, chip: "all", ...NEWEST_FIRST });
   return (
     <>
-      <Short id="offered" title={t("tables.listings")} rows={[]} total={0} {...listings.data} />
-      <Short id="certificates" title={t("tables.certificates")} rows={[]} total={0} {...certificates.data} />
-      {BEGUN.map((table) => (
-        <Begun key={table} table={table} party={party} />
+      <ShortList id="offered" title={t("tables.listings")} rows={[]} total={0} {...listings.data} />
+      <ShortList id="certificates" title={t("tables.certificates")} rows={[]} total={0} {...certificates.data} />
+      {CREATED_TABLES.map((table) => (
+        <CreatedSubjects key={table} table={table} party={party} />
       ))}
-      <Credit party={party} />
+      <CreditSummary party={party} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-// Firms and partners we trade with.
+// The parties page: lists companies and trading partners and shows their details.
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
@@ -6,40 +6,40 @@ import { Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { openForm } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { type ColumnName, List } from "../../shared/List";
-import { Mandates } from "../../shared/Mandates";
-import { type DetailProps, Opened, PanelCorner } from "../../shared/Opened";
-import { replace } from "../../shared/route";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { MandateList } from "../../shared/Mandates";
+import { type DetailProps, PanelControls, SubjectLoader } from "../../shared/Opened";
+import { replaceRoute } from "../../shared/route";
 import { RowStates } from "../../shared/State";
 import { Timeline } from "../../shared/Timeline";
-import { ToSign } from "../../shared/Unlock";
-import { Offered } from "./Offered";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { PartyActivity } from "./Offered";
 
 const COLUMNS: readonly ColumnName[] = ["name", "number", "status", "country", "at", "owner"];
-const NAME = "parties.partner-named";
+const ADD_PARTNER_KIND = "parties.partner-named";
 
 export function PartiesPage() {
   const { t } = useTranslation();
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("parties.title")} under={t("parties.lead")}>
-        <ToSign>
-          <Button size="sm" onClick={() => openForm(NAME)} data-testid="new">
-            {t(`actions.${NAME}`)}
+        <WhenUnlocked>
+          <Button size="sm" onClick={() => openForm(ADD_PARTNER_KIND)} data-testid="new">
+            {t(`actions.${ADD_PARTNER_KIND}`)}
           </Button>
-        </ToSign>
+        </WhenUnlocked>
       </PageHead>
-      <List
+      <SubjectList
         table="parties"
         path={["parties"]}
         chips={["active", "archived"]}
         sort="name"
         columns={COLUMNS}
         empty={t("parties.empty")}
-        beside={(subject) => (
+        renderDetail={(subject) => (
           <>
-            <PanelCorner subject={subject} onClose={() => replace(["parties"])} />
-            <Opened subject={subject}>{(detail) => <PartyDetail detail={detail} full={false} />}</Opened>
+            <PanelControls subject={subject} onClose={() => replaceRoute(["parties"])} />
+            <SubjectLoader subject={subject}>{(detail) => <PartyDetail detail={detail} full={false} />}</SubjectLoader>
           </>
         )}
       />
@@ -66,7 +66,7 @@ export function PartyDetail(props: DetailProps) {
       <Actions detail={detail} />
       <div className="sr-detail-top">
         <Facts
-          of={[
+          items={[
             [t("fields.country"), profile.country && `${f.country(profile.country)} (${profile.country})`],
             [t("fields.address"), profile.address],
             [t("fields.roles"), f.list(profile.roles.map((role) => t(`values.roles.${role}`)))],
@@ -76,10 +76,10 @@ export function PartyDetail(props: DetailProps) {
         />
         {!view.party && <p className="sr-soft sr-note">{t("parties.no-key")}</p>}
       </div>
-      {view.party && <Offered party={view.party} />}
+      {view.party && <PartyActivity party={view.party} />}
       {view.mandates.length > 0 && (
         <Section title={t("parties.mandates")}>
-          <Mandates of={view.mandates} />
+          <MandateList mandates={view.mandates} />
         </Section>
       )}
       <Section title={t("records.timeline")}>

@@ -1,8 +1,8 @@
-// What can be said about who is who, as forms.
+// Form definitions for party profiles, partners, mandates and keys.
 
 import type { Profile } from "../../api/generated";
-import { amendmentOf } from "../../shared/form/amendment";
-import type { Field, Form, Start } from "../../shared/form/spec";
+import { amendmentForm } from "../../shared/form/amendment";
+import type { Field, Form, FormContext } from "../../shared/form/spec";
 
 const SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
 const ROLES = ("manufacturer exporter buyer carrier forwarder warehouse inspector authority lender" as const).split(
@@ -24,12 +24,12 @@ export const PROFILE: Field[] = [
   },
 ];
 
-function profileOf(from: Start): Profile | undefined {
+function profileOf(from: FormContext): Profile | undefined {
   const view = from.detail?.view;
   return view && "profile" in view ? view.profile : undefined;
 }
 
-const updated: Form = {
+const updateProfileForm: Form = {
   kind: "parties.updated",
   home: ["parties"],
   routine: true,
@@ -37,7 +37,7 @@ const updated: Form = {
   start: (from) => ({ profile: profileOf(from) }),
 };
 
-const partner: Form = {
+const partnerForm: Form = {
   kind: "parties.partner-named",
   home: ["parties"],
   routine: true,
@@ -49,16 +49,16 @@ const partner: Form = {
   start: () => ({ profile: { identifiers: [] } }),
 };
 
-const partnerAmended = amendmentOf(partner, "parties.partner-amended");
+const amendPartnerForm = amendmentForm(partnerForm, "parties.partner-amended");
 
-const linked: Form = {
+const linkPartnerForm: Form = {
   kind: "parties.partner-linked",
   home: ["parties"],
   fields: [{ path: "party", type: "text" }],
   fixed: (from) => ({ partner: from.detail?.row.subject }),
 };
 
-const granted: Form = {
+const grantMandateForm: Form = {
   kind: "parties.mandate-granted",
   home: ["keys"],
   fields: [
@@ -71,12 +71,12 @@ const granted: Form = {
       words: "mandates",
       options: ["*", "logistics.*", "logistics.arrived", "logistics.departed", "logistics.packed", "supply-chain.*"],
     },
-    { path: "until", type: "time", optional: true, latest: true },
+    { path: "until", type: "time", optional: true, endOfDay: true },
   ],
   start: () => ({ holder: "clerk", kinds: ["logistics.*"] }),
 };
 
-const revoked: Form = {
+const revokeMandateForm: Form = {
   kind: "parties.mandate-revoked",
   home: ["keys"],
   fields: [
@@ -86,8 +86,8 @@ const revoked: Form = {
   ],
 };
 
-/** Opened from the page of the keys, with a key that was made for it. */
-const replaced: Form = {
+/** Opened from the keys page with a newly generated key. */
+const replaceRootForm: Form = {
   kind: "parties.root-replaced",
   home: ["keys"],
   fields: [
@@ -97,11 +97,20 @@ const replaced: Form = {
   ],
 };
 
-/** As `replaced`, with the key of a kit that was tried. */
-const recovery: Form = {
+/** Opened from the keys page with the key of a tested recovery kit. */
+const recoveryKeyForm: Form = {
   kind: "parties.recovery-named",
   home: ["keys"],
   fields: [{ path: "key", type: "text", wide: true }],
 };
 
-export const forms: Form[] = [updated, partner, partnerAmended, linked, granted, revoked, replaced, recovery];
+export const forms: Form[] = [
+  updateProfileForm,
+  partnerForm,
+  amendPartnerForm,
+  linkPartnerForm,
+  grantMandateForm,
+  revokeMandateForm,
+  replaceRootForm,
+  recoveryKeyForm,
+];

@@ -1,75 +1,90 @@
-// Scan mode: one big field that never loses the focus, the last scan huge, the last ten below, how many of how many, undo.
+// Scan mode: a large input that keeps the focus, the latest scan, the ten before it, a count and undo.
 
 import { Button, TextInput } from "@mantine/core";
 import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX } from "@tabler/icons-react";
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { Found, Row } from "../../api/generated";
+import type { Row, SearchResults } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { isSeparator, SEPARATOR } from "../../components/burst";
 import { useFormats } from "../../shared/format";
-import { subjectPage } from "../../shared/route";
+import { subjectUrl } from "../../shared/route";
 import { SubjectLink } from "../../shared/Said";
 import { ScanWarnings } from "../../shared/ScanWarnings";
-import { sound } from "./sound";
+import { playScanSound } from "./sound";
 
-type Outcome = "ok" | "double" | "unknown" | "recalled";
+type ScanOutcome = "ok" | "double" | "unknown" | "recalled";
 
 interface Scan {
   text: string;
-  found: Outcome;
+  outcome: ScanOutcome;
   row: Row | null;
-  /** What the core answered, if it was asked. */
-  answer?: Found;
+  /** The core's search result, if a search was made. */
+  answer?: SearchResults;
 }
 
-const MARKS: Record<Outcome, Icon> = {
+const OUTCOME_ICONS: Record<ScanOutcome, Icon> = {
   ok: IconCircleCheck,
   double: IconAlertTriangle,
   unknown: IconCircleX,
   recalled: IconAlertTriangle,
 };
-const TONES: Record<Outcome, string> = { ok: "confirmed", double: "late", unknown: "refused", recalled: "refused" };
+const OUTCOME_TONES: Record<ScanOutcome, string> = {
+  ok: "confirmed",
+  double: "late",
+  unknown: "refused",
+  recalled: "refused",
+};
 
 /** The shipment that is being counted, and the marks of its packages. */
-function useCounted(shipment: string | null): { row: Row | undefined; marks: string[] } {
+function useShipmentMarks(shipment: string | null): { row: Row | undefined; marks: string[] } {
   const detail = useCall({ call: "open", subject: shipment ?? "" }, { enabled: shipment !== null });
   const view = detail.data?.view;
   return { row: detail.data?.row, marks: view?.type === "shipment" ? view.packages.map((p) => p.mark) : [] };
 }
 
-/** What a scan is called: while packages are counted, all that matters is whether they belong to the shipment. */
-const COUNTING: Partial<Record<Outcome, string>> = { ok: "counted", unknown: "foreign" };
-const wordOf = (found: Outcome, counting: boolean) => `scan.${(counting && COUNTING[found]) || found}`;
+/** Outcome labels while counting packages, when only membership of the shipment matters. */
+const COUNTING_LABELS: Partial<Record<ScanOutcome, string>> = { ok: "counted", unknown: "foreign" };
+const outcomeMessageKey = (outcome: ScanOutcome, counting: boolean) =>
+  `scan.${(counting && COUNTING_LABELS[outcome]) || outcome}`;
 
-async function look(text: string, marks: string[], before: Scan[]): Promise<Scan> {
-  const known = (key: string) => (before.some((s) => s.text === key && s.found !== "unknown") ? "double" : "ok");
-  if (marks.includes(text)) return { text, found: known(text), row: null };
-  const answer = await call({ call: "search", text, limit: 2 });
+async function resolveScan(text: string, marks: string[], previous: Scan[]): Promise<Scan> {
+  const okOrDuplicate = (key: string) =>
+    previous.some((s) => s.text === key && s.outcome !== "unknown") ? "double" : "ok";
+  if (marks.includes(text)) return { text, outcome: okOrDuplicate(text), row: null };
+  const searchResult = await call({ call: "search", text, limit: 2 });
   if (marks.length) {
-    const mark = marks.find((m) => m === answer.sscc);
-    return mark ? { text: mark, found: known(mark), row: null, answer } : { text, found: "unknown", row: null };
+    const mark = marks.find((m) => m === searchResult.sscc);
+    return mark
+      ? { text: mark, outcome: okOrDuplicate(mark), row: null, answer: searchResult }
+      : { text, outcome: "unknown", row: null };
   }
-  const only = answer.read_as === "words" && answer.rows.length === 1;
-  const row = answer.rows.find((r) => r.subject === answer.exact) ?? (answer.exact || only ? answer.rows[0] : null);
-  if (!row) return { text, found: "unknown", row: null, answer };
-  return { text, found: answer.recalls?.length ? "recalled" : known(text), row, answer };
+  const only = searchResult.read_as === "words" && searchResult.rows.length === 1;
+  const row =
+    searchResult.rows.find((r) => r.subject === searchResult.exact) ??
+    (searchResult.exact || only ? searchResult.rows[0] : null);
+  if (!row) return { text, outcome: "unknown", row: null, answer: searchResult };
+  return { text, outcome: searchResult.recalls?.length ? "recalled" : okOrDuplicate(text), row, answer: searchResult };
 }
 
-function Last(props: { scan: Scan; counting: boolean }) {
+function LatestScan(props: { scan: Scan; counting: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { scan } = props;
-  const Mark = MARKS[scan.found];
+  const OutcomeIcon = OUTCOME_ICONS[scan.outcome];
   return (
-    <div className={`sr-scan-last sr-tone-${TONES[scan.found]}`} role="status" data-testid={`scan-${scan.found}`}>
-      <Mark size={56} stroke={1.6} aria-hidden="true" />
+    <div
+      className={`sr-scan-last sr-tone-${OUTCOME_TONES[scan.outcome]}`}
+      role="status"
+      data-testid={`scan-${scan.outcome}`}
+    >
+      <OutcomeIcon size={56} stroke={1.6} aria-hidden="true" />
       <div>
-        <strong>{t(wordOf(scan.found, props.counting))}</strong>
+        <strong>{t(outcomeMessageKey(scan.outcome, props.counting))}</strong>
         <p>{scan.row ? `${f.local(scan.row.name)} ${scan.row.number}` : scan.text}</p>
         {scan.row && (
-          <a className="sr-link" href={subjectPage(scan.row.subject)}>
+          <a className="sr-link" href={subjectUrl(scan.row.subject)}>
             {t("common.open")}
           </a>
         )}
@@ -78,19 +93,19 @@ function Last(props: { scan: Scan; counting: boolean }) {
   );
 }
 
-/** The ten before the last. */
-function Before(props: { scans: Scan[]; counting: boolean }) {
+/** The ten scans before the latest. */
+function ScanHistory(props: { scans: Scan[]; counting: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
   return (
     <ol className="sr-plain">
       {props.scans.slice(1, 11).map((scan, n) => {
-        const Mark = MARKS[scan.found];
+        const OutcomeIcon = OUTCOME_ICONS[scan.outcome];
         return (
           <li key={props.scans.length - n} className="sr-line">
-            <Mark size={16} aria-hidden="true" className={`sr-mark-${scan.found}`} />
+            <OutcomeIcon size={16} aria-hidden="true" className={`sr-mark-${scan.outcome}`} />
             <span>{scan.row ? f.local(scan.row.name) || scan.text : scan.text}</span>
-            <span className="sr-soft">{t(wordOf(scan.found, props.counting))}</span>
+            <span className="sr-soft">{t(outcomeMessageKey(scan.outcome, props.counting))}</span>
           </li>
         );
       })}
@@ -98,33 +113,33 @@ function Before(props: { scans: Scan[]; counting: boolean }) {
   );
 }
 
-/** Marks named before the rest is only counted. */
-const NAMED = 12;
+/** Package marks listed; the rest are only counted. */
+const MAX_MARKS_SHOWN = 12;
 
-/** The packages that nobody has scanned yet. */
-function Missing(props: { marks: string[] }) {
+/** Lists the packages not scanned yet. */
+function MissingPackages(props: { marks: string[] }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { marks } = props;
   if (!marks.length) return <p data-testid="scan-all">{t("scan.all-there")}</p>;
-  const more = marks.length > NAMED ? ` +${f.number(marks.length - NAMED)}` : "";
+  const more = marks.length > MAX_MARKS_SHOWN ? ` +${f.number(marks.length - MAX_MARKS_SHOWN)}` : "";
   return (
     <p className="sr-soft" data-testid="scan-missing">
       {f.pair(t("scan.missing"), "")}
-      <span className="sr-num">{marks.slice(0, NAMED).join(" · ") + more}</span>
+      <span className="sr-num">{marks.slice(0, MAX_MARKS_SHOWN).join(" · ") + more}</span>
     </p>
   );
 }
 
-/** How many were scanned, of so many where that is known; the last can be taken back. */
-function Counted(props: { count: number; of: number | null; undo: (() => void) | null }) {
+/** Shows the scan count, with the total if known, and the undo button. */
+function ScanCounter(props: { count: number; total: number | null; undo: (() => void) | null }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const { count, of, undo } = props;
+  const { count, total, undo } = props;
   return (
     <div className="sr-line sr-scan-count">
       <strong data-testid="scan-count">
-        {of === null ? t("scan.so-far", { count }) : t("scan.of", { count, all: f.number(of) })}
+        {total === null ? t("scan.so-far", { count }) : t("scan.of", { count, all: f.number(total) })}
       </strong>
       <Button size="xs" variant="default" disabled={!undo} onClick={() => undo?.()} data-testid="scan-undo">
         {t("scan.undo")}
@@ -138,25 +153,25 @@ export function ScanPage(props: { first: string | null; shipment: string | null;
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
   const [scans, setScans] = useState<Scan[]>([]);
-  const { row, marks } = useCounted(props.shipment);
+  const { row, marks } = useShipmentMarks(props.shipment);
   const counting = marks.length > 0;
-  const counted = new Set(scans.filter((s) => s.found === "ok" || s.found === "recalled").map((s) => s.text));
-  const take = async (given: string) => {
-    const scan = await look(given, marks, scans);
-    if (props.sounds) sound(scan.found === "recalled" ? "unknown" : scan.found);
-    setScans((before) => [scan, ...before]);
+  const counted = new Set(scans.filter((s) => s.outcome === "ok" || s.outcome === "recalled").map((s) => s.text));
+  const handleScan = async (code: string) => {
+    const scan = await resolveScan(code, marks, scans);
+    if (props.sounds) playScanSound(scan.outcome === "recalled" ? "unknown" : scan.outcome);
+    setScans((previous) => [scan, ...previous]);
   };
   const started = useRef(false);
   useEffect(() => {
     if (started.current || !props.first) return;
     started.current = true;
-    take(props.first);
+    handleScan(props.first);
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const given = text.trim();
+    const code = text.trim();
     setText("");
-    if (given) take(given);
+    if (code) handleScan(code);
   };
   return (
     <div className="sr-page sr-page-narrow sr-scan">
@@ -178,7 +193,7 @@ export function ScanPage(props: { first: string | null; shipment: string | null;
           aria-label={t("scan.field")}
           onChange={(e) => setText(e.currentTarget.value)}
           onKeyDown={(e) => isSeparator(e) && setText(text + SEPARATOR)}
-          // Who presses beside all there is to press, presses the page.
+          // A click outside any control focuses the page, so move the focus back to the input.
           onBlur={({ relatedTarget: to }) =>
             (!to || to.id === "page") && requestAnimationFrame(() => field.current?.focus())
           }
@@ -187,19 +202,19 @@ export function ScanPage(props: { first: string | null; shipment: string | null;
       </form>
       <ScanWarnings found={scans[0]?.answer} />
       {scans[0] ? (
-        <Last scan={scans[0]} counting={counting} />
+        <LatestScan scan={scans[0]} counting={counting} />
       ) : (
         <p className="sr-soft sr-scan-hint">{t(counting ? "scan.count-hint" : "scan.hint")}</p>
       )}
       {(counting || scans.length > 0) && (
-        <Counted
+        <ScanCounter
           count={counted.size}
-          of={counting ? marks.length : null}
+          total={counting ? marks.length : null}
           undo={scans.length ? () => setScans(scans.slice(1)) : null}
         />
       )}
-      {counting && <Missing marks={marks.filter((mark) => !counted.has(mark))} />}
-      <Before scans={scans} counting={counting} />
+      {counting && <MissingPackages marks={marks.filter((mark) => !counted.has(mark))} />}
+      <ScanHistory scans={scans} counting={counting} />
     </div>
   );
 }

@@ -1,14 +1,14 @@
-// Three sounds that can be told apart with one's back to the screen.
+// Plays three scan feedback tones that can be distinguished without looking at the screen.
 
 const TONES = { ok: [880], double: [660, 660], unknown: [220, 180] } as const;
 
 let context: AudioContext | null = null;
 
-export function sound(what: keyof typeof TONES): void {
+export function playScanSound(outcome: keyof typeof TONES): void {
   if (typeof AudioContext === "undefined") return;
   context ??= new AudioContext();
   const from = context.currentTime;
-  TONES[what].forEach((pitch, n) => {
+  TONES[outcome].forEach((pitch, n) => {
     const source = (context as AudioContext).createOscillator();
     const volume = (context as AudioContext).createGain();
     source.frequency.value = pitch;

@@ -1,18 +1,18 @@
-// Settings: which key signs, language and scheme, backup and check, and what the support desk asks for.
+// The settings page: signing key, language and colour scheme, backup and integrity check, and details for support.
 
 import { Button, SegmentedControl, Switch } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Call, MandateView, Settings } from "../../api/generated";
-import { useAsk, useCall } from "../../api/hooks";
+import { useCall, useCallMutation } from "../../api/hooks";
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
-import { present } from "../../shared/clock";
+import { currentTime } from "../../shared/clock";
 import { ExportResult } from "../../shared/ExportDialog";
 import { useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
-import { Repair } from "../../shared/Repair";
-import { subjectPage, to } from "../../shared/route";
+import { ErrorBanner } from "../../shared/Problem";
+import { RepairButton } from "../../shared/Repair";
+import { routeUrl, subjectUrl } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { useExport } from "../../shared/useExport";
 
@@ -21,7 +21,7 @@ export interface SettingsProps {
   onChange(settings: Settings): void;
 }
 
-function Looks(props: SettingsProps) {
+function AppearanceSection(props: SettingsProps) {
   const { t } = useTranslation();
   const { settings, onChange } = props;
   return (
@@ -57,20 +57,25 @@ function Looks(props: SettingsProps) {
   );
 }
 
-/** From when on it is said that a key's mandate ends, in milliseconds: 30 days. */
-const SOON = 30 * 24 * 60 * 60 * 1000;
+/** How long before a mandate expires the warning appears, in milliseconds: 30 days. */
+const EXPIRY_WARNING_MS = 30 * 24 * 60 * 60 * 1000;
 
-/** Keys that soon speak no more. A warning only: whoever grants a mandate can grant it anew, also afterwards. */
-function EndingSoon(props: { of: MandateView[] }) {
+/**
+ * Warns of keys whose mandate expires soon. It is only a warning, since a mandate can be granted again even after
+ * expiry.
+ */
+function ExpiringMandates(props: { mandates: MandateView[] }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const now = present().getTime();
-  const left = (mandate: MandateView) => (mandate.until ? new Date(mandate.until).getTime() - now : Number.NaN);
-  const ending = props.of.filter((m) => m.revoked === null && left(m) > 0 && left(m) <= SOON);
-  if (!ending.length) return null;
+  const now = currentTime().getTime();
+  const remainingMs = (mandate: MandateView) => (mandate.until ? new Date(mandate.until).getTime() - now : Number.NaN);
+  const expiring = props.mandates.filter(
+    (m) => m.revoked === null && remainingMs(m) > 0 && remainingMs(m) <= EXPIRY_WARNING_MS,
+  );
+  if (!expiring.length) return null;
   return (
     <div className="sr-above">
-      {ending.map((m) => (
+      {expiring.map((m) => (
         <Banner
           key={m.key + m.from}
           tone="late"
@@ -84,7 +89,7 @@ function EndingSoon(props: { of: MandateView[] }) {
   );
 }
 
-function Keys() {
+function KeysSection() {
   const { t } = useTranslation();
   const f = useFormats();
   const session = useSession();
@@ -93,11 +98,11 @@ function Keys() {
   return (
     <Section title={t("settings.keys")}>
       <Facts
-        of={[
+        items={[
           [
             t("settings.firm"),
             view && (
-              <a className="sr-link" href={subjectPage(view.subject)}>
+              <a className="sr-link" href={subjectUrl(view.subject)}>
                 {f.local(view.profile.name)}
               </a>
             ),
@@ -106,9 +111,9 @@ function Keys() {
           [t("settings.kept-in"), t(`settings.stores.${session.key_store}`)],
         ]}
       />
-      {view && <EndingSoon of={view.mandates} />}
+      {view && <ExpiringMandates mandates={view.mandates} />}
       <div className="sr-actions sr-above">
-        <Button size="sm" variant="default" component="a" href={to(["keys"])} data-testid="keys-open">
+        <Button size="sm" variant="default" component="a" href={routeUrl(["keys"])} data-testid="keys-open">
           {t("settings.keys-open")}
         </Button>
       </div>
@@ -116,11 +121,11 @@ function Keys() {
   );
 }
 
-/** The anchor is of the whole network, so it can be had without opening any goods. */
-function Anchor() {
+/** Exports the network's anchor. It covers the whole network, so no subject needs to be open. */
+function AnchorSection() {
   const { t } = useTranslation();
-  const file = useExport();
-  const { run, pending } = file;
+  const exporter = useExport();
+  const { run, pending } = exporter;
   return (
     <Section title={t("exports.anchor")}>
       <p className="sr-soft sr-tight">{t("settings.anchor-why")}</p>
@@ -128,18 +133,18 @@ function Anchor() {
         <Button size="sm" variant="default" loading={pending} onClick={() => run("anchor")} data-testid="save-anchor">
           {t("settings.anchor-save")}
         </Button>
-        <ExportResult of={file} />
+        <ExportResult exporter={exporter} />
       </div>
     </Section>
   );
 }
 
-function Safety() {
+function MaintenanceSection() {
   const { t } = useTranslation();
   const f = useFormats();
   const client = useQueryClient();
-  const backup = useAsk<Call & { call: "backup" }>(() => client.invalidateQueries({ queryKey: ["about"] }));
-  const fsck = useAsk<Call & { call: "fsck" }>();
+  const backup = useCallMutation<Call & { call: "backup" }>(() => client.invalidateQueries({ queryKey: ["about"] }));
+  const fsck = useCallMutation<Call & { call: "fsck" }>();
   const { sample } = useSession();
   return (
     <Section title={t("settings.safety")}>
@@ -163,13 +168,13 @@ function Safety() {
           {t("settings.fsck")}
         </Button>
       </div>
-      {backup.isError && <Problem error={backup.error} />}
+      {backup.isError && <ErrorBanner error={backup.error} />}
       {backup.data && (
         <p role="status" data-testid="backup-done">
           {t("settings.backed-up", { name: backup.data.path ?? backup.data.name, size: f.bytes(backup.data.size) })}
         </p>
       )}
-      {fsck.isError && <Problem error={fsck.error} />}
+      {fsck.isError && <ErrorBanner error={fsck.error} />}
       {fsck.data?.clean && (
         <p role="status" data-testid="fsck-clean">
           {t("settings.clean", { height: f.number(fsck.data.height) })}
@@ -184,25 +189,28 @@ function Safety() {
               >{`${fault.file}${fault.height ? ` · ${fault.height}` : ""}: ${fault.what}`}</li>
             ))}
           </ul>
-          {!sample && <Repair />}
+          {!sample && <RepairButton />}
         </Banner>
       )}
     </Section>
   );
 }
 
-function AboutThis() {
+function AboutSection() {
   const { t } = useTranslation();
   const f = useFormats();
   const session = useSession();
   const about = useCall({ call: "about" });
   const [shown, setShown] = useState(false);
   if (!about.data) return null;
-  const sizes = Object.entries(about.data.sizes).map(([file, size]): [string, string] => [file, f.bytes(size ?? 0)]);
+  const sizes = Object.entries(about.data.sizes).map(([exporter, size]): [string, string] => [
+    exporter,
+    f.bytes(size ?? 0),
+  ]);
   return (
     <Section title={t("settings.about")}>
       <Facts
-        of={[
+        items={[
           [t("settings.version"), about.data.version],
           [t("settings.network"), session.network?.name],
           [t("settings.last-backup"), about.data.last_backup ? f.time(about.data.last_backup) : t("settings.never")],
@@ -213,7 +221,7 @@ function AboutThis() {
       </button>
       {shown && (
         <Facts
-          of={[
+          items={[
             [
               t("settings.folder"),
               <span key="f" className="sr-mono">
@@ -239,11 +247,11 @@ export function SettingsPage(props: SettingsProps) {
   return (
     <div className="sr-page sr-page-narrow">
       <PageHead title={t("settings.title")} />
-      <Looks {...props} />
-      <Keys />
-      <Safety />
-      <Anchor />
-      <AboutThis />
+      <AppearanceSection {...props} />
+      <KeysSection />
+      <MaintenanceSection />
+      <AnchorSection />
+      <AboutSection />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// A product, a lot or a piece: what it is, where it comes from, what was said about it.
+// The detail view of a product, lot or serialised item: its data, inspections, trace and history.
 
 import { useTranslation } from "react-i18next";
 import type { Detail, InspectionView, LotView, ProductView, Row, SerialView } from "../../api/generated";
@@ -7,32 +7,32 @@ import { Actions } from "../../shared/Actions";
 import { useFormats } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
 import type { DetailProps } from "../../shared/Opened";
-import { Recalls } from "../../shared/Recalls";
-import { recordPage } from "../../shared/route";
-import { type Names, SubjectLink, WhoName } from "../../shared/Said";
+import { RecallBanners } from "../../shared/Recalls";
+import { recordUrl } from "../../shared/route";
+import { PartyLink, SubjectLink, type SubjectNames } from "../../shared/Said";
 import { RowStates, StateChip } from "../../shared/State";
 import { TariffCode } from "../../shared/Tariff";
 import { Timeline } from "../../shared/Timeline";
 import { TraceView } from "./Trace";
 
-function Inspections(props: { of: InspectionView[]; names: Names }) {
+function Inspections(props: { inspections: InspectionView[]; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  if (!props.of.length) return null;
+  if (!props.inspections.length) return null;
   return (
     <Section title={t("goods.inspections")}>
       <ul className="sr-plain">
-        {props.of.map((one) => (
+        {props.inspections.map((one) => (
           <li key={one.record} className="sr-inspection">
             <StateChip state={one.outcome} />
             <div>
-              <a className="sr-link" href={recordPage(one.record)}>
+              <a className="sr-link" href={recordUrl(one.record)}>
                 {one.certificate
                   ? `${one.certificate.standard} ${one.certificate.number}`
                   : t("kinds.supply-chain.inspected")}
               </a>
               <div className="sr-soft">
-                {f.when(one.at)} {one.inspector && <WhoName who={one.inspector} names={props.names} />}{" "}
+                {f.when(one.at)} {one.inspector && <PartyLink who={one.inspector} names={props.names} />}{" "}
                 {one.certificate?.issuer}
                 {one.certificate && ` · ${t("goods.valid-until", { day: f.day(one.certificate.valid_until) })}`}
               </div>
@@ -45,13 +45,13 @@ function Inspections(props: { of: InspectionView[]; names: Names }) {
   );
 }
 
-function ProductFacts(props: { view: ProductView; names: Names }) {
+function ProductFacts(props: { view: ProductView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view } = props;
   return (
     <Facts
-      of={[
+      items={[
         [t("fields.number"), view.number],
         [t("fields.gtin"), view.gtin],
         [t("fields.unit"), t(`units.${view.unit}`)],
@@ -66,25 +66,25 @@ function ProductFacts(props: { view: ProductView; names: Names }) {
   );
 }
 
-/** Where goods are that went with a shipment. */
-function useNow(row: Row): string | null {
+/** The current place of goods that are in a shipment. */
+function useCurrentPlace(row: Row): string | null {
   const f = useFormats();
   return row.shipment && f.own(f.local(row.place));
 }
 
-function LotFacts(props: { view: LotView; row: Row; names: Names }) {
+function LotFacts(props: { view: LotView; row: Row; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view, row, names } = props;
-  const now = useNow(row);
+  const currentPlace = useCurrentPlace(row);
   return (
     <Facts
-      of={[
+      items={[
         [t("goods.left"), <strong key="l">{f.quantity(view.left)}</strong>],
         [t("goods.made"), f.quantity(view.made)],
         [t("fields.product"), <SubjectLink key="p" id={view.product} names={names} />],
         [t("fields.origin"), view.origin && `${f.country(view.origin)} (${view.origin})`],
-        [t("goods.now"), now],
+        [t("goods.now"), currentPlace],
         [t("goods.went-with"), row.shipment && <SubjectLink key="s" id={row.shipment} names={names} />],
         [t("goods.made-at"), f.own(f.place(view.place))],
         [
@@ -94,7 +94,7 @@ function LotFacts(props: { view: LotView; row: Row; names: Names }) {
           </time>,
         ],
         [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
-        [t("goods.maker"), view.maker && <WhoName who={view.maker} names={names} />],
+        [t("goods.maker"), view.maker && <PartyLink who={view.maker} names={names} />],
         [t("goods.pieces"), view.items > 0 && f.number(view.items)],
         [t("fields.difference"), view.difference],
       ]}
@@ -102,19 +102,19 @@ function LotFacts(props: { view: LotView; row: Row; names: Names }) {
   );
 }
 
-function PieceFacts(props: { view: SerialView; row: Row; names: Names }) {
+function ItemFacts(props: { view: SerialView; row: Row; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { view, row, names } = props;
-  const now = useNow(row);
+  const currentPlace = useCurrentPlace(row);
   return (
     <Facts
-      of={[
+      items={[
         [t("fields.serial"), view.serial],
         [t("columns.code"), view.code],
         [t("fields.product"), <SubjectLink key="p" id={view.product} names={names} />],
         [t("fields.lot"), <SubjectLink key="l" id={view.lot} names={names} />],
-        [t("goods.now"), now],
+        [t("goods.now"), currentPlace],
         [t("fields.shipment"), view.shipment && <SubjectLink key="s" id={view.shipment} names={names} />],
         [t("goods.made-at"), f.own(f.place(view.place))],
         [t("goods.made-on"), <LocalTime key="at" time={view.at} place={view.place} />],
@@ -124,16 +124,16 @@ function PieceFacts(props: { view: SerialView; row: Row; names: Names }) {
   );
 }
 
-function FactsOf(props: { detail: Detail }) {
+function GoodsFacts(props: { detail: Detail }) {
   const { view, row, names } = props.detail;
   if (view.type === "product") return <ProductFacts view={view} names={names} />;
   if (view.type === "lot") return <LotFacts view={view} row={row} names={names} />;
-  if (view.type === "item") return <PieceFacts view={view} row={row} names={names} />;
+  if (view.type === "item") return <ItemFacts view={view} row={row} names={names} />;
   return null;
 }
 
-/** What nobody should do with recalled goods before all else. */
-const ONWARD = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
+/** Actions that must not be suggested first for recalled goods. */
+const DOWNSTREAM_ACTIONS = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
 
 export function GoodsDetail(props: DetailProps) {
   const { t } = useTranslation();
@@ -141,17 +141,17 @@ export function GoodsDetail(props: DetailProps) {
   const { detail } = props;
   const { view, names, row } = detail;
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
-  const copied = view.type === "item" && view.claims > 1;
+  const isDuplicated = view.type === "item" && view.claims > 1;
   return (
     <div className="sr-detail" data-testid={`detail-${row.subject}`}>
       <PageHead title={f.local(row.name) || row.number} under={`${t(`types.${view.type}`)} ${row.number}`} />
       <div className="sr-line sr-detail-states">
         <RowStates row={row} />
       </div>
-      <Actions detail={detail} later={row.status === "recalled" ? ONWARD : undefined} />
+      <Actions detail={detail} later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined} />
       <div className="sr-detail-top">
-        <Recalls own={view.recalls} inherited={detail.inherited_recalls} names={names} />
-        {copied && (
+        <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
+        {isDuplicated && (
           <p className="sr-warn" role="status">
             {t("goods.copied", { count: view.claims })}
           </p>
@@ -159,9 +159,9 @@ export function GoodsDetail(props: DetailProps) {
         {view.type === "lot" && view.single_sourced && (
           <p className="sr-soft sr-tight">{t("goods.single-sourced-why")}</p>
         )}
-        <FactsOf detail={detail} />
+        <GoodsFacts detail={detail} />
       </div>
-      <Inspections of={view.inspections} names={names} />
+      <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={props.full} />}
       <Section title={t("records.timeline")}>
         <Timeline entries={detail.timeline} names={names} />

@@ -1,24 +1,27 @@
-// An event that another system has captured: what, when, where, why and how, in words; below, exactly as it was kept.
+// The detail view of an EPCIS event captured by another system: what, when, where, why and how, then the stored JSON.
 
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { EventGoodsView, EventNamedView, EventView } from "../../api/generated";
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import { digits, useFormats } from "../../shared/format";
+import { formatDecimal, useFormats } from "../../shared/format";
 import type { DetailProps } from "../../shared/Opened";
-import { subjectPage } from "../../shared/route";
-import { type Names, SubjectLink } from "../../shared/Said";
+import { subjectUrl } from "../../shared/route";
+import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { Timeline } from "../../shared/Timeline";
 
-/** The word of a vocabulary; others may use terms of their own, of whose addresses the end says most. */
-function useTerm() {
+/** Translates a vocabulary term. A custom term is shown as the last segment of its URI. */
+function useVocabularyTerm() {
   const { t } = useTranslation();
   return (list: string, term: string) => t(`epcis.${list}.${term}`, term.slice(term.search(/[^:/#]*$/)));
 }
 
-/** The pairs of a canonical GS1 Digital Link (GS1 Digital Link URI Syntax 1.5); none for other addresses. */
-export function keysOf(id: string): Array<[string, string]> {
+/**
+ * The application identifier and value pairs of a canonical GS1 Digital Link (GS1 Digital Link URI Syntax 1.5); empty
+ * for other URIs.
+ */
+export function parseDigitalLink(id: string): Array<[string, string]> {
   const path = /^https:\/\/id\.gs1\.org((?:\/\d{2,4}\/[^/?#]+)+)$/.exec(id)?.[1];
   const parts = path?.slice(1).split("/") ?? [];
   return parts.flatMap((part, n) =>
@@ -26,18 +29,18 @@ export function keysOf(id: string): Array<[string, string]> {
   );
 }
 
-/** A GS1 key by its parts, anything else as it was written; a link where we know the thing. */
-function Named(props: { id: string; keys?: Array<[string, string]>; names: Names }) {
+/** Shows a GS1 key by its parts and any other identifier verbatim, linked if the subject is known. */
+function EpcisIdentifier(props: { id: string; keys?: Array<[string, string]>; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
   const row = props.names[props.id];
-  const keys = props.keys?.length ? props.keys : keysOf(props.id);
+  const keys = props.keys?.length ? props.keys : parseDigitalLink(props.id);
   const parts = keys.map(([ai, value]) => `${t(`epcis.ai.${ai}`, `(${ai})`)} ${value}`).join(" · ");
   const text = parts || props.id;
   if (!row) return <span title={props.id}>{text}</span>;
   return (
     <>
-      <a className="sr-link" href={subjectPage(row.subject)} title={props.id}>
+      <a className="sr-link" href={subjectUrl(row.subject)} title={props.id}>
         {f.local(row.name) || row.number}
       </a>{" "}
       <span className="sr-soft">{text}</span>
@@ -45,30 +48,32 @@ function Named(props: { id: string; keys?: Array<[string, string]>; names: Names
   );
 }
 
-/** Decimal text in the user's digits, exact. */
-function useAmount() {
+/** Formats a decimal amount exactly in the user's locale. */
+function useFormatAmount() {
   const { t, i18n } = useTranslation();
   return (one: EventGoodsView) => {
     if (one.amount === null) return "";
-    const [whole = "", part = ""] = one.amount.split(".");
-    const value = Number(whole + part);
-    const shown = Number.isSafeInteger(value) ? digits({ value, scale: part.length }, i18n.language) : one.amount;
+    const [whole = "", fraction = ""] = one.amount.split(".");
+    const value = Number(whole + fraction);
+    const shown = Number.isSafeInteger(value)
+      ? formatDecimal({ value, scale: fraction.length }, i18n.language)
+      : one.amount;
     return `${shown} ${t(`units.${one.unit ?? "H87"}`, one.unit ?? "")}`;
   };
 }
 
-function Goods(props: { of: EventGoodsView[]; names: Names }) {
+function EventGoods(props: { goods: EventGoodsView[]; names: SubjectNames }) {
   const { t } = useTranslation();
-  const term = useTerm();
-  const amount = useAmount();
-  if (!props.of.length) return <p className="sr-soft">{t("epcis.no-goods")}</p>;
+  const term = useVocabularyTerm();
+  const amount = useFormatAmount();
+  if (!props.goods.length) return <p className="sr-soft">{t("epcis.no-goods")}</p>;
   return (
     <ul className="sr-plain sr-event-goods" data-testid="event-goods">
-      {props.of.map((one, n) => (
+      {props.goods.map((one, n) => (
         <li key={`${one.role} ${one.id} ${n}`}>
           <span className="sr-soft">{term("roles", one.role)}</span>
           <span>
-            <Named id={one.id} keys={one.key} names={props.names} />
+            <EpcisIdentifier id={one.id} keys={one.key} names={props.names} />
           </span>
           <span className="sr-num sr-right">{amount(one)}</span>
         </li>
@@ -77,19 +82,19 @@ function Goods(props: { of: EventGoodsView[]; names: Names }) {
   );
 }
 
-function NamedList(props: { title: string; words: string; of: EventNamedView[]; names: Names }) {
-  const term = useTerm();
-  if (!props.of.length) return null;
+function IdentifierList(props: { title: string; vocabulary: string; items: EventNamedView[]; names: SubjectNames }) {
+  const term = useVocabularyTerm();
+  if (!props.items.length) return null;
   return (
     <Section title={props.title}>
       <ul className="sr-plain sr-event-goods">
-        {props.of.map((one) => (
+        {props.items.map((one) => (
           <li key={one.kind + one.id}>
             <span className="sr-soft" title={one.kind}>
-              {term(props.words, one.kind || "document")}
+              {term(props.vocabulary, one.kind || "document")}
             </span>
             <span>
-              <Named id={one.id} names={props.names} />
+              <EpcisIdentifier id={one.id} names={props.names} />
             </span>
           </li>
         ))}
@@ -98,8 +103,8 @@ function NamedList(props: { title: string; words: string; of: EventNamedView[]; 
   );
 }
 
-/** JSON text with white space, for reading; as it is when it cannot be read. */
-function laidOut(text: string): string {
+/** Pretty-prints JSON. Invalid JSON is returned unchanged. */
+function prettyJson(text: string): string {
   try {
     return JSON.stringify(JSON.parse(text), null, 2);
   } catch {
@@ -107,15 +112,15 @@ function laidOut(text: string): string {
   }
 }
 
-function EventFacts(props: { view: EventView; names: Names }) {
+function EventFacts(props: { view: EventView; names: SubjectNames }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const term = useTerm();
+  const term = useVocabularyTerm();
   const { view, names } = props;
-  const where = (id: string | null) => id && <Named id={id} names={names} />;
+  const locationLink = (id: string | null) => id && <EpcisIdentifier id={id} names={names} />;
   return (
     <Facts
-      of={[
+      items={[
         [
           t("epcis.when"),
           <time key="w" title={f.stamp(view.at.time)}>
@@ -125,8 +130,8 @@ function EventFacts(props: { view: EventView; names: Names }) {
         [t("epcis.step"), view.biz_step && term("steps", view.biz_step)],
         [t("epcis.disposition"), view.disposition && term("dispositions", view.disposition)],
         [t("epcis.action"), view.action && term("actions", view.action)],
-        [t("epcis.read-point"), where(view.read_point)],
-        [t("epcis.location"), where(view.biz_location)],
+        [t("epcis.read-point"), locationLink(view.read_point)],
+        [t("epcis.location"), locationLink(view.biz_location)],
         [t("epcis.captured-by"), <SubjectLink key="o" id={view.owner} names={names} />],
         [t("epcis.id"), view.event_id && <span className="sr-mono">{view.event_id}</span>],
         [
@@ -140,7 +145,7 @@ function EventFacts(props: { view: EventView; names: Names }) {
   );
 }
 
-function Exact(props: { event: string }) {
+function RawEvent(props: { event: string }) {
   const { t } = useTranslation();
   const [open, setOpen] = useState(false);
   return (
@@ -154,7 +159,7 @@ function Exact(props: { event: string }) {
       >
         {t("epcis.exact")}
       </button>
-      {open && <pre className="sr-raw">{laidOut(props.event)}</pre>}
+      {open && <pre className="sr-raw">{prettyJson(props.event)}</pre>}
     </>
   );
 }
@@ -162,7 +167,7 @@ function Exact(props: { event: string }) {
 export function EventDetail(props: DetailProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const term = useTerm();
+  const term = useVocabularyTerm();
   const { view, names, row, source, timeline } = props.detail;
   if (view.type !== "event") return null;
   const title = view.biz_step ? term("steps", view.biz_step) : term("types", view.event_type);
@@ -175,14 +180,14 @@ export function EventDetail(props: DetailProps) {
         <EventFacts view={view} names={names} />
       </div>
       <Section title={t("epcis.goods")}>
-        <Goods of={view.goods} names={names} />
+        <EventGoods goods={view.goods} names={names} />
       </Section>
-      <NamedList title={t("epcis.documents")} words="documents-of" of={view.documents} names={names} />
-      <NamedList title={t("epcis.from")} words="parties" of={view.sources} names={names} />
-      <NamedList title={t("epcis.to")} words="parties" of={view.destinations} names={names} />
+      <IdentifierList title={t("epcis.documents")} vocabulary="documents-of" items={view.documents} names={names} />
+      <IdentifierList title={t("epcis.from")} vocabulary="parties" items={view.sources} names={names} />
+      <IdentifierList title={t("epcis.to")} vocabulary="parties" items={view.destinations} names={names} />
       {view.extensions && (
         <Section title={t("epcis.also")}>
-          <pre className="sr-raw">{laidOut(view.extensions)}</pre>
+          <pre className="sr-raw">{prettyJson(view.extensions)}</pre>
         </Section>
       )}
       <Section title={t("records.timeline")}>
@@ -193,7 +198,7 @@ export function EventDetail(props: DetailProps) {
           </p>
         )}
         <Timeline entries={timeline} names={names} />
-        <Exact event={view.event} />
+        <RawEvent event={view.event} />
       </Section>
     </div>
   );

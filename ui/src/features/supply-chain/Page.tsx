@@ -1,4 +1,4 @@
-// Goods: products, lots and single pieces.
+// The goods page, with tabs for products, lots and serialised items.
 
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
@@ -7,11 +7,11 @@ import type { Table } from "../../api/generated";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
-import { type ColumnName, List } from "../../shared/List";
-import { Opened, PanelCorner } from "../../shared/Opened";
+import { type ColumnName, SubjectList } from "../../shared/List";
+import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { PageTabs } from "../../shared/PageTabs";
-import { go, replace } from "../../shared/route";
-import { ToSign } from "../../shared/Unlock";
+import { navigate, replaceRoute } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
 import { GoodsDetail } from "./Detail";
 
 const TABS = ["products", "lots", "items"] as const;
@@ -22,7 +22,7 @@ const COLUMNS: Record<(typeof TABS)[number], readonly ColumnName[]> = {
   lots: ["number", "name", "status", "quantity", "place", "at", "owner"],
   items: ["number", "name", "status", "place", "at", "code", "owner"],
 };
-const NEW: Record<(typeof TABS)[number], string> = {
+const CREATE_KINDS: Record<(typeof TABS)[number], string> = {
   products: "supply-chain.product-defined",
   lots: "supply-chain.lot-made",
   items: "supply-chain.serial-made",
@@ -34,10 +34,10 @@ export function GoodsPage(props: { tab: string }) {
   return (
     <div className="sr-page sr-page-list">
       <PageHead title={t("goods.title")}>
-        <ToSign>
-          <ImportButton words={t("goods.import")} />
-          <Button size="sm" onClick={() => openForm(NEW[tab])} data-testid="new">
-            {t(`actions.${NEW[tab]}`)}
+        <WhenUnlocked>
+          <ImportButton label={t("goods.import")} />
+          <Button size="sm" onClick={() => openForm(CREATE_KINDS[tab])} data-testid="new">
+            {t(`actions.${CREATE_KINDS[tab]}`)}
           </Button>
           <Menu position="bottom-end" shadow="md">
             <Menu.Target>
@@ -53,27 +53,27 @@ export function GoodsPage(props: { tab: string }) {
               ))}
             </Menu.Dropdown>
           </Menu>
-        </ToSign>
+        </WhenUnlocked>
       </PageHead>
-      <PageTabs tabs={TABS} tab={tab} words="tables" open={(next) => go(["goods", next])} />
-      <List
+      <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["goods", next])} />
+      <SubjectList
         key={tab}
         table={tab satisfies Table}
         path={["goods", tab]}
         chips={tab === "products" ? PRODUCT_CHIPS : CHIPS}
         columns={COLUMNS[tab]}
-        // An edit must not move a product away from under the pointer.
+        // Sorted by number so that an edit does not move the row under the pointer.
         sort={tab === "products" ? "number" : undefined}
         empty={t(`goods.empty-${tab}`)}
         emptyAction={
-          <ToSign>
-            <Button onClick={() => openForm(NEW[tab])}>{t(`actions.${NEW[tab]}`)}</Button>
-          </ToSign>
+          <WhenUnlocked>
+            <Button onClick={() => openForm(CREATE_KINDS[tab])}>{t(`actions.${CREATE_KINDS[tab]}`)}</Button>
+          </WhenUnlocked>
         }
-        beside={(subject) => (
+        renderDetail={(subject) => (
           <>
-            <PanelCorner subject={subject} onClose={() => replace(["goods", tab])} />
-            <Opened subject={subject}>{(detail) => <GoodsDetail detail={detail} full={false} />}</Opened>
+            <PanelControls subject={subject} onClose={() => replaceRoute(["goods", tab])} />
+            <SubjectLoader subject={subject}>{(detail) => <GoodsDetail detail={detail} full={false} />}</SubjectLoader>
           </>
         )}
       />

@@ -1,38 +1,39 @@
-// The serial number of one piece. What looks like a range is asked about, since it would be signed as a single piece.
+// Form field for one item's serial number. Input that looks like a range needs confirmation, since it would be signed
+// as one item.
 
 import { Checkbox, TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
-import type { Own, OwnProps } from "../../shared/form/spec";
+import { errorMessage } from "../../api/errors";
+import type { CustomField, CustomFieldProps } from "../../shared/form/spec";
 
-/** The text alone, or the text that the user has confirmed as one number. */
-type Typed = string | { confirmed: string } | undefined;
+/** The plain text, or text that the user has confirmed as a single number. */
+type SerialInput = string | { confirmed: string } | undefined;
 
-const SEPARATOR = /\s*(?:[-–—~…,;、至到]+|\.{2,}|\sto\s|\sbis\s)\s*/gi;
-const NUMBERED = /^(.*\D|)(\d+)(\D*)$/;
+const RANGE_SEPARATOR = /\s*(?:[-–—~…,;、至到]+|\.{2,}|\sto\s|\sbis\s)\s*/gi;
+const SERIAL_PATTERN = /^(.*\D|)(\d+)(\D*)$/;
 
-/** Whether the text is two rising numbers of one series: `SN0001-SN0500`, `SN0001~0500`. */
-export function looksLikeRange(typed: string): boolean {
-  const text = typed.normalize("NFKC").trim().toUpperCase();
-  return [...text.matchAll(SEPARATOR)].some((separator) => {
-    const [, series, first] = NUMBERED.exec(text.slice(0, separator.index)) ?? [];
-    const [, again, last] = NUMBERED.exec(text.slice(separator.index + separator[0].length)) ?? [];
-    return first && last && (again === series || again === "") && BigInt(last) > BigInt(first);
+/** Whether the text is two ascending numbers of one series: `SN0001-SN0500`, `SN0001~0500`. */
+export function looksLikeRange(input: string): boolean {
+  const text = input.normalize("NFKC").trim().toUpperCase();
+  return [...text.matchAll(RANGE_SEPARATOR)].some((separator) => {
+    const [, series, first] = SERIAL_PATTERN.exec(text.slice(0, separator.index)) ?? [];
+    const [, lastSeries, last] = SERIAL_PATTERN.exec(text.slice(separator.index + separator[0].length)) ?? [];
+    return first && last && (lastSeries === series || lastSeries === "") && BigInt(last) > BigInt(first);
   });
 }
 
-const textOf = (value: Typed): string => (typeof value === "object" ? value.confirmed : (value ?? ""));
+const textOf = (value: SerialInput): string => (typeof value === "object" ? value.confirmed : (value ?? ""));
 
-function SerialField(props: OwnProps) {
+function SerialField(props: CustomFieldProps) {
   const { t } = useTranslation();
-  const text = textOf(props.value as Typed);
+  const text = textOf(props.value as SerialInput);
   const [problem] = props.problems;
   return (
     <>
       <TextInput
         label={props.label}
         withAsterisk
-        error={problem && wordError(t, problem)}
+        error={problem && errorMessage(t, problem)}
         value={text}
         onChange={(event) => props.set(event.currentTarget.value)}
         data-testid={`field-${props.path}`}
@@ -50,10 +51,10 @@ function SerialField(props: OwnProps) {
   );
 }
 
-export const serialNumber: Own = {
-  Draw: SerialField,
-  make(value) {
-    const text = textOf(value as Typed).trim();
+export const serialNumberField: CustomField = {
+  Input: SerialField,
+  parse(value) {
+    const text = textOf(value as SerialInput).trim();
     if (typeof value === "string" && looksLikeRange(text)) return { problem: "serial-range", values: { text } };
     return text ? { value: text } : {};
   },

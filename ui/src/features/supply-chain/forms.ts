@@ -1,13 +1,13 @@
-// What can be said about goods, as forms. The fields follow the records of the supply chain room.
+// Form definitions for products, lots and items. The fields mirror the record bodies of the supply chain system.
 
 import type { Detail, LotView } from "../../api/generated";
-import { amendmentOf } from "../../shared/form/amendment";
-import { nowHere, typed } from "../../shared/form/assemble";
-import { plain } from "../../shared/form/numbers";
-import type { Field, Form, Start } from "../../shared/form/spec";
+import { amendmentForm } from "../../shared/form/amendment";
+import { formatTimeInput, nowInput } from "../../shared/form/assemble";
+import { decimalToInput } from "../../shared/form/numbers";
+import type { Field, Form, FormContext } from "../../shared/form/spec";
 import { kindOf } from "../../shared/payload";
 import { MassBalance } from "./MassBalance";
-import { serialNumber } from "./SerialField";
+import { serialNumberField } from "./SerialField";
 
 const PLACE: Field = { path: "place", type: "place" };
 const AT: Field = { path: "at", type: "when" };
@@ -18,32 +18,32 @@ const CERTIFICATE: Field[] = [
   { path: "valid_from", type: "day" },
   { path: "valid_until", type: "day" },
 ];
-const CORRECTION = ["incorrect-entry", "did-not-occur", "remeasured"] as const;
+const CORRECTION_REASONS = ["incorrect-entry", "did-not-occur", "remeasured"] as const;
 
-const lotOf = (from: Start): LotView | null => (from.detail?.view.type === "lot" ? from.detail.view : null);
-const here = (from: Start) => {
+const lotOf = (from: FormContext): LotView | null => (from.detail?.view.type === "lot" ? from.detail.view : null);
+const subjectPlace = (from: FormContext) => {
   const view = from.detail?.view;
   return view && "place" in view ? view.place : undefined;
 };
 const quantityText = (value: { value: number; scale: number; unit: string }) => ({
-  text: plain(value.value, value.scale),
+  text: decimalToInput(value.value, value.scale),
   unit: value.unit,
 });
 
-/** Records of the time line that the signer has made and that can be put right. */
-function mine(detail: Detail, me: string) {
+/** The signer's own records in the timeline that can still be corrected. */
+function correctableRecords(detail: Detail, me: string) {
   return detail.timeline
     .filter((e) => e.party === me && !e.corrected_by && !/corrected|confirmed|recall/.test(e.payload.kind))
-    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: typed(e.claimed, nowHere().zone) }));
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatTimeInput(e.claimed, nowInput().zone) }));
 }
 
-function onMyBehalf(detail: Detail, me: string) {
+function confirmableRecords(detail: Detail, me: string) {
   return detail.timeline
     .filter((e) => e.sources < 2 && (e.on_behalf === me || (e.on_behalf !== null && e.party !== me)))
-    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: typed(e.claimed, nowHere().zone) }));
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatTimeInput(e.claimed, nowInput().zone) }));
 }
 
-function standing(detail: Detail) {
+function activeRecalls(detail: Detail) {
   const view = detail.view;
   const recalls = "recalls" in view ? view.recalls : [];
   return recalls.map((r) => ({
@@ -53,7 +53,7 @@ function standing(detail: Detail) {
   }));
 }
 
-const product: Form = {
+const productForm: Form = {
   kind: "supply-chain.product-defined",
   home: ["goods", "products"],
   routine: true,
@@ -75,9 +75,9 @@ const product: Form = {
   start: () => ({ unit: "H87" }),
 };
 
-const productAmended = amendmentOf(product, "supply-chain.product-amended");
+const amendProductForm = amendmentForm(productForm, "supply-chain.product-amended");
 
-const lot: Form = {
+const lotForm: Form = {
   kind: "supply-chain.lot-made",
   home: ["goods", "lots"],
   fields: [
@@ -92,15 +92,15 @@ const lot: Form = {
   start: (from) => {
     const view = from.detail?.view;
     const about = view?.type === "product" ? view : null;
-    return { product: about?.subject, quantity: { text: "", unit: about?.unit ?? "KGM" }, at: nowHere() };
+    return { product: about?.subject, quantity: { text: "", unit: about?.unit ?? "KGM" }, at: nowInput() };
   },
 };
 
-const serial: Form = {
+const serialForm: Form = {
   kind: "supply-chain.serial-made",
   home: ["goods", "items"],
   fields: [
-    { path: "serial", type: "own", own: serialNumber, wide: false },
+    { path: "serial", type: "own", own: serialNumberField, wide: false },
     { path: "lot", type: "subject", from: ["lots"] },
     { path: "product", type: "subject", from: ["products"] },
     { path: "gtin", type: "text", optional: true },
@@ -111,19 +111,19 @@ const serial: Form = {
     lot: lotOf(from)?.subject,
     product: lotOf(from)?.product,
     gtin: from.detail?.names[lotOf(from)?.product ?? ""]?.code?.replace(/^gs1:01\//, "") ?? undefined,
-    place: here(from),
-    at: nowHere(),
+    place: subjectPlace(from),
+    at: nowInput(),
   }),
 };
 
-const processed: Form = {
+const processingForm: Form = {
   kind: "supply-chain.processed",
   home: ["goods", "lots"],
   fields: [
     {
       path: "inputs",
       type: "list",
-      least: 1,
+      minEntries: 1,
       of: [
         { path: "lot", type: "subject", from: ["lots"], units: true },
         { path: "quantity", type: "quantity" },
@@ -133,7 +133,7 @@ const processed: Form = {
     {
       path: "outputs",
       type: "list",
-      least: 1,
+      minEntries: 1,
       of: [
         { path: "number", type: "text" },
         { path: "product", type: "subject", from: ["products"], units: true },
@@ -151,13 +151,13 @@ const processed: Form = {
     return {
       inputs: [view ? { lot: view.subject, quantity: quantityText(view.left) } : {}],
       outputs: [{}],
-      place: here(from),
-      at: nowHere(),
+      place: subjectPlace(from),
+      at: nowInput(),
     };
   },
 };
 
-const inspected: Form = {
+const inspectionForm: Form = {
   kind: "supply-chain.inspected",
   home: ["goods", "lots"],
   fields: [
@@ -172,29 +172,29 @@ const inspected: Form = {
   ],
   start: ({ detail }) => ({
     [detail?.view.type === "contract" ? "contract" : "about"]: detail?.row.subject,
-    at: nowHere(),
+    at: nowInput(),
   }),
 };
 
-const corrected: Form = {
+const correctionForm: Form = {
   kind: "supply-chain.corrected",
   home: ["goods", "lots"],
   fields: [
-    { path: "record", type: "record", among: mine },
-    { path: "reason", type: "select", options: CORRECTION },
+    { path: "record", type: "record", candidates: correctableRecords },
+    { path: "reason", type: "select", options: CORRECTION_REASONS },
     { path: "quantity", type: "quantity", optional: true },
     { ...PLACE, optional: true },
     { ...AT, optional: true },
     { path: "note", type: "long" },
   ],
   start: (from) => ({
-    record: from.detail ? mine(from.detail, from.me)[0]?.id : undefined,
+    record: from.detail ? correctableRecords(from.detail, from.me)[0]?.id : undefined,
     quantity: { text: "", unit: lotOf(from)?.made.unit ?? "KGM" },
   }),
   fixed: (from) => ({ about: from.detail?.row.subject }),
 };
 
-const recalled: Form = {
+const recallForm: Form = {
   kind: "supply-chain.recalled",
   home: ["goods", "lots"],
   fields: [
@@ -206,37 +206,37 @@ const recalled: Form = {
   start: (from) => ({ about: from.detail ? [from.detail.row.subject] : [] }),
 };
 
-const ended: Form = {
+const endRecallForm: Form = {
   kind: "supply-chain.recall-ended",
   home: ["goods", "lots"],
   fields: [
-    { path: "recall", type: "record", among: standing },
+    { path: "recall", type: "record", candidates: activeRecalls },
     { path: "about", type: "subjects", from: ["lots", "items", "products"] },
     { path: "reason", type: "long" },
   ],
   start: (from) => ({
     about: from.detail ? [from.detail.row.subject] : [],
-    recall: from.detail ? standing(from.detail)[0]?.id : undefined,
+    recall: from.detail ? activeRecalls(from.detail)[0]?.id : undefined,
   }),
 };
 
-const confirmed: Form = {
+const confirmationForm: Form = {
   kind: "supply-chain.confirmed",
   home: ["goods", "lots"],
-  fields: [{ path: "record", type: "record", among: onMyBehalf }],
-  start: (from) => ({ record: from.detail ? onMyBehalf(from.detail, from.me)[0]?.id : undefined }),
+  fields: [{ path: "record", type: "record", candidates: confirmableRecords }],
+  start: (from) => ({ record: from.detail ? confirmableRecords(from.detail, from.me)[0]?.id : undefined }),
   fixed: (from) => ({ about: from.detail?.row.subject }),
 };
 
 export const forms: Form[] = [
-  product,
-  productAmended,
-  lot,
-  serial,
-  processed,
-  inspected,
-  corrected,
-  recalled,
-  ended,
-  confirmed,
+  productForm,
+  amendProductForm,
+  lotForm,
+  serialForm,
+  processingForm,
+  inspectionForm,
+  correctionForm,
+  recallForm,
+  endRecallForm,
+  confirmationForm,
 ];

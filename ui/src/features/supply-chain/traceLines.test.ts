@@ -1,3 +1,5 @@
+// Tests the flattening of a trace into list lines.
+
 import { describe, expect, it } from "vitest";
 import type { Trace } from "../../api/generated";
 import { lotRow } from "../../api/mock";
@@ -12,8 +14,8 @@ const edge = (from: string, to: string, value: number, scale = 0) => ({
   record: "r",
 });
 
-describe("the list of a trace", () => {
-  it("puts a shipment under each lot it holds, with the total", () => {
+describe("traceLines", () => {
+  it("lists a shipment under each of its lots, with the total", () => {
     const lots = Array.from({ length: 12 }, (_, n) => `L${n}`);
     const trace: Trace = {
       nodes: [node("fabric", 0), ...[...lots, "unshipped"].map((lot) => node(lot, 1)), node("S", 2)],

@@ -1,4 +1,4 @@
-// A trace as an indented list: one line for each edge, beneath the goods it starts from.
+// Flattens a trace into an indented list with one line per edge, below the goods it starts from.
 
 import type { Quantity, Trace, TraceEdge, TraceNode } from "../../api/generated";
 
@@ -22,24 +22,24 @@ function totalsOf(edges: TraceEdge[]): Quantity[] {
   return [...sums.values()];
 }
 
-/** `towards`: -1 for the raw material, 1 for the buyer. What is reached twice is unfolded only the first time. */
-export function traceLines(trace: Trace, towards: -1 | 1): TraceLine[] {
-  const [near, far] = towards < 0 ? (["to", "from"] as const) : (["from", "to"] as const);
+/** `direction` is -1 towards the raw material and 1 towards the buyer. A node reached twice is expanded only once. */
+export function traceLines(trace: Trace, direction: -1 | 1): TraceLine[] {
+  const [near, far] = direction < 0 ? (["to", "from"] as const) : (["from", "to"] as const);
   const rows = new Map(trace.nodes.map(({ row }) => [row.subject, row]));
-  const found: Array<Omit<TraceLine, "totals">> = [];
-  const unfolded = new Set<string>();
-  const unfold = (subject: string, depth: number) => {
-    if (unfolded.has(subject)) return;
-    unfolded.add(subject);
+  const lines: Array<Omit<TraceLine, "totals">> = [];
+  const visited = new Set<string>();
+  const expand = (subject: string, depth: number) => {
+    if (visited.has(subject)) return;
+    visited.add(subject);
     for (const edge of trace.edges.filter((e) => e[near] === subject)) {
       const row = rows.get(edge[far]);
-      if (row) found.push({ row, depth, edge });
-      unfold(edge[far], depth + 1);
+      if (row) lines.push({ row, depth, edge });
+      expand(edge[far], depth + 1);
     }
   };
   const root = trace.nodes.find((node) => node.step === 0);
-  if (root) unfold(root.row.subject, 0);
+  if (root) expand(root.row.subject, 0);
   const edgesTo = new Map<string, TraceEdge[]>();
-  for (const { row, edge } of found) edgesTo.set(row.subject, [...(edgesTo.get(row.subject) ?? []), edge]);
-  return found.map((line) => ({ ...line, totals: totalsOf(edgesTo.get(line.row.subject) ?? []) }));
+  for (const { row, edge } of lines) edgesTo.set(row.subject, [...(edgesTo.get(row.subject) ?? []), edge]);
+  return lines.map((line) => ({ ...line, totals: totalsOf(edgesTo.get(line.row.subject) ?? []) }));
 }

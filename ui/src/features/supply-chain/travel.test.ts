@@ -1,7 +1,9 @@
+// Tests the conversion of a trace into map points and lines.
+
 import { describe, expect, it } from "vitest";
 import type { Detail, Place, ShipmentView, Trace } from "../../api/generated";
 import { lotDetail, lotRow } from "../../api/mock";
-import { travelOf } from "./travel";
+import { traceGeometry } from "./travel";
 
 const place = (name: string, lat: number, lon: number): Place => ({
   name,
@@ -56,16 +58,16 @@ const TRACE: Trace = {
   cut: false,
 };
 
-describe("a trace on the map", () => {
+describe("traceGeometry", () => {
   const details = new Map([
     ["yarn", lot("yarn", SPINNER as Place)],
     ["cover", lot("cover", MILL as Place)],
     ["ship", shipment("ship")],
   ]);
-  const travel = travelOf(TRACE, details, "cover", (p) => p.name);
-  const tone = (name: string) => travel.points.find((p) => p.name === name)?.tone;
+  const geometry = traceGeometry(TRACE, details, "cover", (p) => p.name);
+  const tone = (name: string) => geometry.points.find((p) => p.name === name)?.tone;
 
-  it("shows where it was made, where it is now, and what is only planned", () => {
+  it("marks places as visited, current or planned", () => {
     expect(["Spinner", "Mill", "Port", "Border", "End"].map(tone)).toEqual([
       "unsure",
       "done",
@@ -75,17 +77,17 @@ describe("a trace on the map", () => {
     ]);
   });
 
-  it("joins the places in the order of the goods, and marks what only one side says", () => {
-    const drawn = travel.lines.map((l) => [l.from.name, l.to.name, l.done, l.unsure ?? false]);
-    expect(drawn).toContainEqual(["Spinner", "Mill", true, true]);
-    expect(drawn).toContainEqual(["Mill", "Port", true, false]);
-    expect(drawn).toContainEqual(["Port", "Border", true, false]);
-    expect(drawn).toContainEqual(["Border", "End", false, false]);
-    expect(drawn).toHaveLength(4);
+  it("connects places in order and marks single-sourced links", () => {
+    const segments = geometry.lines.map((l) => [l.from.name, l.to.name, l.done, l.unsure ?? false]);
+    expect(segments).toContainEqual(["Spinner", "Mill", true, true]);
+    expect(segments).toContainEqual(["Mill", "Port", true, false]);
+    expect(segments).toContainEqual(["Port", "Border", true, false]);
+    expect(segments).toContainEqual(["Border", "End", false, false]);
+    expect(segments).toHaveLength(4);
   });
 
-  it("counts what has no coordinates", () => {
+  it("counts goods without coordinates", () => {
     const nowhere = new Map([...details, ["cover", lot("cover", { name: "Somewhere" })]]);
-    expect(travelOf(TRACE, nowhere, "cover", (p) => p.name).missing).toBe(1);
+    expect(traceGeometry(TRACE, nowhere, "cover", (p) => p.name).missing).toBe(1);
   });
 });

@@ -1,4 +1,5 @@
-// Verify: drop a file or scan a code; one sentence in large type, then what was compared, then what is not proved.
+// The verification page: checks a dropped file or scanned code, then shows the verdict, the checks and what is not
+// proved.
 
 import { Button, TextInput } from "@mantine/core";
 import { IconCheck, IconMinus, IconX } from "@tabler/icons-react";
@@ -6,48 +7,51 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { asUserError } from "../../api/errors";
-import type { Call, Journey, Pinned, Verdict, VerifyReport } from "../../api/generated";
-import { useAsk, useCall } from "../../api/hooks";
-import { Banner, Facts, PageHead, Section, Shape } from "../../components/Blocks";
+import type { Call, Journey, PinnedNetwork, Verdict, VerifyReport } from "../../api/generated";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { isSeparator, SEPARATOR } from "../../components/burst";
 import { base64Of, FileDrop } from "../../components/FileDrop";
 import { nameOf, useFormats } from "../../shared/format";
-import { Problem } from "../../shared/Problem";
-import { Recalls } from "../../shared/Recalls";
-import { subjectPage } from "../../shared/route";
+import { ErrorBanner } from "../../shared/Problem";
+import { RecallBanners } from "../../shared/Recalls";
+import { subjectUrl } from "../../shared/route";
 import { Timeline } from "../../shared/Timeline";
-import { type Known, recognise } from "./known";
+import { detectFileKind, type KnownFileKind } from "./known";
 
 type VerifyCheck = VerifyReport["checks"][number] & {
-  /** Of the check of the network when none was demanded: whether a network known here was found in the file. */
+  /** For the network check when no network was required: whether the file matches a network known here. */
   anchor?: "known" | "unknown";
 };
 
-/** With a line on the network where none was demanded: the networks known here decide then, as they do for a code. */
-function linesOf(report: VerifyReport): VerifyCheck[] {
-  const held = report.verdict === "accepted" || report.verdict === "consistent";
-  if (!held || report.checks.some((check) => check.name === "network")) return report.checks;
+/**
+ * The report's checks, plus a network check if none was required. The known networks then decide, as they do for a
+ * code.
+ */
+function displayedChecks(report: VerifyReport): VerifyCheck[] {
+  const verified = report.verdict === "accepted" || report.verdict === "consistent";
+  if (!verified || report.checks.some((check) => check.name === "network")) return report.checks;
   const known = report.verdict === "accepted";
   const line: VerifyCheck = { name: "network", passed: known, reason: null, anchor: known ? "known" : "unknown" };
   const after = report.checks.findIndex((check) => check.name === "quorum") + 1;
   return [...report.checks.slice(0, after), line, ...report.checks.slice(after)];
 }
 
-const TONES: Record<string, string> = {
+const VERDICT_TONES: Record<string, string> = {
   accepted: "confirmed",
   consistent: "late",
   refused: "refused",
   unreadable: "refused",
 };
 
-/** What came after the first check that failed was not run. */
-function stateOf(check: VerifyCheck, firstFailed: string | null) {
+/** Checks after the first failure were not run. */
+function checkState(check: VerifyCheck, firstFailed: string | null) {
   if (check.passed) return "passed";
   return check.name === firstFailed ? "failed" : "not-run";
 }
 
-/** The statement that a refusal is about, when the file shows it. */
-function Named(props: { named: Verdict["named"] }) {
+/** Names the record that caused the refusal, if the file contains it. */
+function RefusedRecord(props: { named: Verdict["named"] }) {
   const { t } = useTranslation();
   const f = useFormats();
   if (!props.named) return null;
@@ -58,9 +62,9 @@ function Named(props: { named: Verdict["named"] }) {
 function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; named: Verdict["named"] }) {
   const { t } = useTranslation();
   const { check } = props;
-  // What is wrong is read without a click.
+  // A failed check starts expanded.
   const [open, setOpen] = useState(Boolean(check.reason));
-  const state = stateOf(check, props.firstFailed);
+  const state = checkState(check, props.firstFailed);
   const Mark = { passed: IconCheck, failed: IconX, "not-run": IconMinus }[state];
   const name = check.name.replaceAll(" ", "-");
   return (
@@ -76,7 +80,7 @@ function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; name
           {check.reason && (
             <>
               <p>{t(`check.means.${name}`, "")}</p>
-              <Named named={props.named} />
+              <RefusedRecord named={props.named} />
               <p className="sr-soft">{t("check.reason")}</p>
               <p className="sr-mono" lang="en">
                 {check.reason}
@@ -89,14 +93,14 @@ function CheckLine(props: { check: VerifyCheck; firstFailed: string | null; name
   );
 }
 
-/** Only goods, and what carries them, can be recalled. */
+/** Only goods, their events and their shipments can be recalled. */
 const RECALLABLE = /^(product|lot|item|event|shipment):/;
 
-function Sentence(props: { verdict: Verdict }) {
+function VerdictBanner(props: { verdict: Verdict }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { report, name, maker, recalls, about } = props.verdict;
-  const clear = about && !RECALLABLE.test(about) ? "check.as-of" : "check.no-recall";
+  const noRecallKey = about && !RECALLABLE.test(about) ? "check.as-of" : "check.no-recall";
   const known = report.verdict === "accepted" || report.verdict === "consistent";
   const failed = report.first_failed?.replaceAll(" ", "-");
   const parts = [
@@ -106,14 +110,14 @@ function Sentence(props: { verdict: Verdict }) {
     known && name !== null && maker !== null && t("check.made", { name: f.local(name), maker: f.local(maker) }),
     known &&
       report.as_of !== null &&
-      t(recalls.length ? "check.recalled" : clear, {
+      t(recalls.length ? "check.recalled" : noRecallKey, {
         time: f.time(report.as_of.time),
         height: f.number(report.as_of.height),
       }),
   ];
   return (
     <div
-      className={`sr-verdict sr-tone-${recalls.length ? "refused" : (TONES[report.verdict] ?? "late")}`}
+      className={`sr-verdict sr-tone-${recalls.length ? "refused" : (VERDICT_TONES[report.verdict] ?? "late")}`}
       data-testid="verify-verdict"
       data-verdict={report.verdict}
       role="status"
@@ -124,12 +128,12 @@ function Sentence(props: { verdict: Verdict }) {
   );
 }
 
-/** What evidence of a shipment is about. */
-function About(props: { journey: Journey }) {
+/** Summarises the shipment that the evidence covers. */
+function ShipmentSummary(props: { journey: Journey }) {
   const { t } = useTranslation();
   const f = useFormats();
   const { goods, ends, consignor, consignee } = props.journey;
-  // A product once, with how many of its lots and pieces the file names.
+  // List each product once, with the number of its lots and items in the file.
   const counts = new Map<string, number>();
   for (const [name, number] of goods) {
     const key = f.local(name) || number;
@@ -143,7 +147,7 @@ function About(props: { journey: Journey }) {
   return (
     <Section title={t("check.about")} id="verify-about">
       <Facts
-        of={[
+        items={[
           [t("check.goods"), lines.length > 0 && lines],
           [t("check.from"), ends && f.place(ends[0])],
           [t("check.to"), ends && f.place(ends[1])],
@@ -155,32 +159,32 @@ function About(props: { journey: Journey }) {
   );
 }
 
-/** What evidence of anything but goods is about: an order, a contract, a firm. */
-function Paper(props: { about: string }) {
+/** Names the subject of evidence that is not about goods: an order, a contract or a company. */
+function SubjectSummary(props: { about: string }) {
   const { t } = useTranslation();
   const f = useFormats();
   const type = props.about.split(":")[0] ?? "";
   return (
     <Section title={t("check.about")} id="verify-about">
-      <Facts of={[[t(`types.${type}`, type), nameOf(props.about, {}, f.language)]]} />
+      <Facts items={[[t(`types.${type}`, type), nameOf(props.about, {}, f.language)]]} />
     </Section>
   );
 }
 
-function Outcome(props: { verdict: Verdict }) {
+function VerificationResult(props: { verdict: Verdict }) {
   const { t } = useTranslation();
   const { verdict } = props;
   const { report } = verdict;
   return (
     <>
-      <Recalls own={verdict.recalls} inherited={[]} names={{}} />
-      <Sentence verdict={verdict} />
-      {verdict.journey && <About journey={verdict.journey} />}
-      {verdict.about && !RECALLABLE.test(verdict.about) && <Paper about={verdict.about} />}
+      <RecallBanners own={verdict.recalls} inherited={[]} names={{}} />
+      <VerdictBanner verdict={verdict} />
+      {verdict.journey && <ShipmentSummary journey={verdict.journey} />}
+      {verdict.about && !RECALLABLE.test(verdict.about) && <SubjectSummary about={verdict.about} />}
       {report.checks.length > 0 && (
         <Section title={t("check.checks")}>
           <ul className="sr-checks">
-            {linesOf(report).map((check) => (
+            {displayedChecks(report).map((check) => (
               <CheckLine key={check.name} check={check} firstFailed={report.first_failed} named={verdict.named} />
             ))}
           </ul>
@@ -197,7 +201,7 @@ function Outcome(props: { verdict: Verdict }) {
       )}
       {verdict.about && report.verdict !== "refused" && (
         <p>
-          <a className="sr-link" href={subjectPage(verdict.about)}>
+          <a className="sr-link" href={subjectUrl(verdict.about)}>
             {t("check.open")}
           </a>
         </p>
@@ -211,19 +215,19 @@ function Outcome(props: { verdict: Verdict }) {
   );
 }
 
-function Networks() {
+function PinnedNetworks() {
   const { t } = useTranslation();
   const pinned = useCall({ call: "pinned" });
-  const change = useAsk<Call & { call: "pin-network" | "unpin-network" }>(() => pinned.refetch());
+  const change = useCallMutation<Call & { call: "pin-network" | "unpin-network" }>(() => pinned.refetch());
   const pin = async (file: File | undefined) => {
     if (file) change.mutate({ call: "pin-network", anchor: await base64Of(file) });
   };
   return (
     <Section title={t("check.networks")}>
       <p className="sr-soft sr-tight">{t("check.networks-why")}</p>
-      {change.isError && <Problem error={change.error} />}
+      {change.isError && <ErrorBanner error={change.error} />}
       <ul className="sr-plain" data-testid="pinned">
-        {(pinned.data ?? []).map((network: Pinned) => (
+        {(pinned.data ?? []).map((network: PinnedNetwork) => (
           <li key={network.network} className="sr-line">
             <strong>{network.name}</strong>
             <span className="sr-mono sr-soft">{network.network.slice(0, 16)}…</span>
@@ -249,11 +253,11 @@ function Networks() {
   );
 }
 
-/** A file that is no evidence, but something we know. */
-function OtherFile(props: { known: Known; file: File }) {
+/** Explains a recognised file that is not evidence. */
+function NonEvidenceFile(props: { known: KnownFileKind; file: File }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const pin = useAsk<Call & { call: "pin-network" }>(() => client.invalidateQueries({ queryKey: ["pinned"] }));
+  const pin = useCallMutation<Call & { call: "pin-network" }>(() => client.invalidateQueries({ queryKey: ["pinned"] }));
   const { known, file } = props;
   const add = async () => pin.mutate({ call: "pin-network", anchor: await base64Of(file) });
   return (
@@ -265,19 +269,19 @@ function OtherFile(props: { known: Known; file: File }) {
         </Button>
       )}
       {pin.isSuccess && <p role="status">{t("check.pinned")}</p>}
-      {pin.isError && <Problem error={pin.error} />}
+      {pin.isError && <ErrorBanner error={pin.error} />}
     </Banner>
   );
 }
 
-/** The lot or product of an unknown piece may be recalled all the same. */
-function Refusal(props: { error: unknown; code: string }) {
+/** Shows a verification error. An unknown item's lot or product may still be recalled, so recalls are shown too. */
+function VerificationError(props: { error: unknown; code: string }) {
   const recalled = Number(asUserError(props.error).values.recalls) > 0;
   const found = useCall({ call: "search", text: props.code, limit: 1 }, { enabled: recalled });
   return (
     <>
-      <Recalls own={found.data?.recalls ?? []} inherited={[]} names={{}} />
-      <Problem error={props.error} />
+      <RecallBanners own={found.data?.recalls ?? []} inherited={[]} names={{}} />
+      <ErrorBanner error={props.error} />
     </>
   );
 }
@@ -286,20 +290,20 @@ export function VerifyPage(props: { code: string | null }) {
   const { t } = useTranslation();
   const [code, setCode] = useState(props.code ?? "");
   const [name, setName] = useState("");
-  const ask = useAsk<Call & { call: "verify" | "verify-code" }>();
-  const [other, setOther] = useState<{ known: Known; file: File } | null>(null);
-  const check = async (file: File) => {
+  const mutation = useCallMutation<Call & { call: "verify" | "verify-code" }>();
+  const [otherFile, setOtherFile] = useState<{ known: KnownFileKind; file: File } | null>(null);
+  const verifyFile = async (file: File) => {
     setName(file.name);
-    const known = await recognise(file);
-    setOther(known ? { known, file } : null);
+    const known = await detectFileKind(file);
+    setOtherFile(known ? { known, file } : null);
     if (known) return;
-    ask.mutate({ call: "verify", file: await base64Of(file), anchor: null, not_before: null });
+    mutation.mutate({ call: "verify", file: await base64Of(file), anchor: null, not_before: null });
   };
-  const look = (event: FormEvent) => {
+  const verifyCode = (event: FormEvent) => {
     event.preventDefault();
     setName(code.trim());
-    setOther(null);
-    if (code.trim()) ask.mutate({ call: "verify-code", code: code.trim() });
+    setOtherFile(null);
+    if (code.trim()) mutation.mutate({ call: "verify-code", code: code.trim() });
   };
   return (
     <div className="sr-page sr-page-narrow">
@@ -309,9 +313,9 @@ export function VerifyPage(props: { code: string | null }) {
         title={t("check.drop")}
         button={t("check.choose")}
         accept=".json,.sealroad,application/json"
-        onFile={check}
+        onFile={verifyFile}
       >
-        <form onSubmit={look} className="sr-line sr-nowrap sr-code">
+        <form onSubmit={verifyCode} className="sr-line sr-nowrap sr-code">
           <TextInput
             placeholder={t("check.code")}
             aria-label={t("check.code")}
@@ -326,21 +330,21 @@ export function VerifyPage(props: { code: string | null }) {
           </Button>
         </form>
       </FileDrop>
-      {other && (
+      {otherFile && (
         <>
           <p className="sr-checked-name">{name}</p>
-          <OtherFile key={name} {...other} />
+          <NonEvidenceFile key={name} {...otherFile} />
         </>
       )}
-      {ask.isPending && <Shape lines={4} label={t("check.working", { name })} />}
-      {ask.isError && !other && <Refusal error={ask.error} code={name} />}
-      {ask.data && !other && !ask.isPending && (
+      {mutation.isPending && <LoadingSkeleton lines={4} label={t("check.working", { name })} />}
+      {mutation.isError && !otherFile && <VerificationError error={mutation.error} code={name} />}
+      {mutation.data && !otherFile && !mutation.isPending && (
         <>
           <p className="sr-checked-name">{name}</p>
-          <Outcome verdict={ask.data} />
+          <VerificationResult verdict={mutation.data} />
         </>
       )}
-      <Networks />
+      <PinnedNetworks />
     </div>
   );
 }

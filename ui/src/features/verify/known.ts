@@ -1,17 +1,17 @@
-// What a dropped file is when it is not evidence: told by its first bytes and its form, before anything is checked.
+// Detects dropped files that are not evidence, by their first bytes and structure, before verification starts.
 
-export type Known = "anchor" | "epcis" | "database" | "keys";
+export type KnownFileKind = "anchor" | "epcis" | "database" | "keys";
 
-/** Longer than this no anchor and no list of events is parsed just to be recognised: 32 MiB. */
-const LONGEST = 32 * 1_048_576;
+/** Larger files are not parsed just to detect an anchor or EPCIS document: 32 MiB. */
+const MAX_SNIFF_BYTES = 32 * 1_048_576;
 
-/** Null: evidence, or nothing we know. */
-export async function recognise(file: File): Promise<Known | null> {
+/** Returns null for evidence and for unrecognised files. */
+export async function detectFileKind(file: File): Promise<KnownFileKind | null> {
   const head = new TextDecoder().decode(await file.slice(0, 16).arrayBuffer());
   // Database file format, section 1.3: the header string.
   if (head.startsWith("SQLite format 3")) return "database";
   if (/\.sealed$/.test(file.name)) return "keys";
-  if (file.size > LONGEST) return null;
+  if (file.size > MAX_SNIFF_BYTES) return null;
   const text = new TextDecoder().decode(await file.arrayBuffer()).trimStart();
   // EPCIS 2.0 is also written in XML.
   if (/^<[^>]*>?\s*<?[^>]*EPCISDocument/.test(text.slice(0, 1_000))) return "epcis";

@@ -1,59 +1,59 @@
-// Draws the fields of a form, whatever they hold.
+// Renders a form's fields, choosing the input by field type.
 
 import { ActionIcon, Button, Checkbox, Input, MultiSelect, Select, Textarea, TextInput } from "@mantine/core";
 import { IconPlus, IconTrash } from "@tabler/icons-react";
 import { useContext } from "react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Detail, LocalText, Row, UserError } from "../../api/generated";
-import { useEntries } from "../../components/focus";
+import { useListEntryFocus } from "../../components/focus";
 import { useFormats } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, payload } from "../payload";
-import { SaidMember } from "../Said";
+import { RecordMember } from "../Said";
 import { countryChoices } from "./countries";
-import { Folded, useFolding } from "./Folding";
+import { FoldedFields, useFolding } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
 import { PlaceField } from "./PlaceField";
 import {
-  type Control,
-  LocalField,
+  DateTimeField,
+  type FieldControl,
+  LocalTextField,
   PartiesField,
   QuantityField,
   SubjectField,
   SubjectsField,
-  WhenField,
 } from "./pickers";
-import { pricedBy } from "./prices";
-import { Stops } from "./Stops";
-import { BesideContext, type Field, type Values } from "./spec";
+import { pricedLines } from "./prices";
+import { StopsField } from "./Stops";
+import { type Field, FieldHintsContext, type FormValues } from "./spec";
 import { TariffField } from "./TariffField";
-import { WhoField } from "./WhoField";
+import { PartyField } from "./WhoField";
 
 export interface FieldsProps {
   kind: string;
   fields: Field[];
-  values: Values;
+  values: FormValues;
   prefix?: string;
   problems: UserError[];
   detail: Detail | null;
   me: string;
-  /** What is said so far: prices are those of its lines. */
+  /** The record body assembled so far. Price fields take their lines from it. */
   said?: Body;
-  /** What is known and right reads as text. */
+  /** Show valid, prefilled fields as read-only text. */
   folds?: boolean;
-  set(values: Values): void;
+  set(values: FormValues): void;
 }
 
-/** What the stops of a route say themselves. */
-const OWN = new Set(["required", "not-a-time"]);
+/** Error codes that a route's stops display themselves. */
+const STOP_ERROR_CODES = new Set(["required", "not-a-time"]);
 
-/** The problem that belongs to a field: its own, or one somewhere inside a value that has no fields of its own. */
-export function problemAt(problems: UserError[], path: string, whole: boolean): UserError | undefined {
-  return problems.find((p) => p.field === path || (whole && p.field?.startsWith(`${path}.`)));
+/** Finds a field's error. With `nested`, also matches errors inside a value that has no subfields. */
+export function problemAt(problems: UserError[], path: string, nested: boolean): UserError | undefined {
+  return problems.find((p) => p.field === path || (nested && p.field?.startsWith(`${path}.`)));
 }
 
-function CountryField(c: Control) {
+function CountryField(c: FieldControl) {
   const f = useFormats();
   return (
     <Select
@@ -70,16 +70,23 @@ function CountryField(c: Control) {
   );
 }
 
-function ChoiceField(props: { c: Control; field: Field }) {
+function ChoiceField(props: { c: FieldControl; field: Field }) {
   const { t } = useTranslation();
   const { c, field } = props;
-  const words = field.words ?? `values.${field.path}`;
-  const data = (field.options ?? []).map((value) => ({ value, label: t(`${words}.${value}`) }));
-  const shell = { label: c.label, withAsterisk: c.required, error: c.error, "data-testid": `field-${c.path}`, data };
-  if (field.type === "many") return <MultiSelect {...shell} value={(c.value as string[]) ?? []} onChange={c.set} />;
+  const keyPrefix = field.words ?? `values.${field.path}`;
+  const data = (field.options ?? []).map((value) => ({ value, label: t(`${keyPrefix}.${value}`) }));
+  const inputProps = {
+    label: c.label,
+    withAsterisk: c.required,
+    error: c.error,
+    "data-testid": `field-${c.path}`,
+    data,
+  };
+  if (field.type === "many")
+    return <MultiSelect {...inputProps} value={(c.value as string[]) ?? []} onChange={c.set} />;
   return (
     <Select
-      {...shell}
+      {...inputProps}
       value={(c.value as string) || null}
       allowDeselect={field.optional === true}
       onChange={(v) => c.set(v ?? undefined)}
@@ -87,22 +94,22 @@ function ChoiceField(props: { c: Control; field: Field }) {
   );
 }
 
-function RecordField(props: { c: Control; field: Field; kind: string; detail: Detail | null; me: string }) {
+function RecordField(props: { c: FieldControl; field: Field; kind: string; detail: Detail | null; me: string }) {
   const { t } = useTranslation();
   const { c, detail, field } = props;
-  const among = detail && field.among ? field.among(detail, props.me) : [];
-  if (typeof c.value === "string" && among.every((r) => r.id !== c.value)) {
-    // Somebody has prepared it: what it answers may stand in no time line yet.
-    const said = payload(props.kind, { [field.path]: c.value });
+  const candidates = detail && field.candidates ? field.candidates(detail, props.me) : [];
+  if (typeof c.value === "string" && candidates.every((r) => r.id !== c.value)) {
+    // A prefilled record id may not be in any timeline yet.
+    const prefilled = payload(props.kind, { [field.path]: c.value });
     return (
       <Input.Wrapper label={c.label} labelElement="div" error={c.error} data-testid={`field-${c.path}`}>
         <div>
-          <SaidMember payload={said} name={field.path} names={{}} />
+          <RecordMember payload={prefilled} name={field.path} names={{}} />
         </div>
       </Input.Wrapper>
     );
   }
-  const data = among.map((r) => ({
+  const data = candidates.map((r) => ({
     value: r.id,
     label: [t(`kinds.${r.kind}`, r.kind), r.note].filter(Boolean).join(" · "),
   }));
@@ -120,7 +127,7 @@ function RecordField(props: { c: Control; field: Field; kind: string; detail: De
   );
 }
 
-function TextField(props: { c: Control; field: Field }) {
+function TextField(props: { c: FieldControl; field: Field }) {
   const { t } = useTranslation();
   const { c, field } = props;
   const common = {
@@ -140,12 +147,12 @@ function TextField(props: { c: Control; field: Field }) {
 function ListField(props: FieldsProps & { field: Field; path: string; label: string }) {
   const { t } = useTranslation();
   const { field, path } = props;
-  const list = (props.values[field.path] as Values[]) ?? [];
-  const put = (next: Values[]) => props.set({ ...props.values, [field.path]: next });
-  const own = problemAt(props.problems, path, false);
-  const box = useEntries(list.length);
+  const list = (props.values[field.path] as FormValues[]) ?? [];
+  const update = (next: FormValues[]) => props.set({ ...props.values, [field.path]: next });
+  const listError = problemAt(props.problems, path, false);
+  const containerRef = useListEntryFocus(list.length);
   return (
-    <fieldset className="sr-list-field" ref={box}>
+    <fieldset className="sr-list-field" ref={containerRef}>
       <legend>{props.label}</legend>
       {list.map((entry, n) => (
         <div key={n} className="sr-list-entry">
@@ -155,25 +162,25 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
             fields={field.of ?? []}
             values={entry}
             prefix={`${path}.${n}.`}
-            set={(next) => put(list.map((e, m) => (m === n ? next : e)))}
+            set={(next) => update(list.map((e, m) => (m === n ? next : e)))}
           />
           <ActionIcon
             variant="subtle"
             color="gray"
             aria-label={`${t("forms.remove")} ${n + 1}`}
             title={t("forms.remove")}
-            onClick={() => put(list.filter((_, m) => m !== n))}
+            onClick={() => update(list.filter((_, m) => m !== n))}
           >
             <IconTrash size={16} />
           </ActionIcon>
         </div>
       ))}
-      {own && <p className="sr-field-error">{wordError(t, own)}</p>}
+      {listError && <p className="sr-field-error">{errorMessage(t, listError)}</p>}
       <Button
         variant="default"
         size="xs"
         leftSection={<IconPlus size={14} />}
-        onClick={() => put([...list, {}])}
+        onClick={() => update([...list, {}])}
         data-testid={`add-${path}`}
       >
         {t([`forms.add.${field.path}`, "forms.add-one"])}
@@ -184,50 +191,50 @@ function ListField(props: FieldsProps & { field: Field; path: string; label: str
 
 function GroupField(props: FieldsProps & { field: Field; path: string; label: string }) {
   const { field, path } = props;
-  const given = props.values[field.path] as Values | undefined;
-  const put = (next: Values | undefined) => props.set({ ...props.values, [field.path]: next });
+  const current = props.values[field.path] as FormValues | undefined;
+  const update = (next: FormValues | undefined) => props.set({ ...props.values, [field.path]: next });
   return (
     <fieldset className="sr-list-field" aria-label={props.label}>
       {!field.optional && <legend>{props.label}</legend>}
       {field.optional && (
         <Checkbox
           label={props.label}
-          checked={Boolean(given)}
-          onChange={(e) => put(e.currentTarget.checked ? {} : undefined)}
+          checked={Boolean(current)}
+          onChange={(e) => update(e.currentTarget.checked ? {} : undefined)}
           data-testid={`field-${path}`}
         />
       )}
-      {(given || !field.optional) && (
+      {(current || !field.optional) && (
         <Fields
           {...props}
           folds={field.folds}
           fields={field.of ?? []}
-          values={given ?? {}}
+          values={current ?? {}}
           prefix={`${path}.`}
-          set={put}
+          set={update}
         />
       )}
     </fieldset>
   );
 }
 
-/** Puts a subject in, and its unit in the amount beside it: a lot is counted as its product is. */
-function pick(props: FieldsProps & { field: Field }, row: Row | null) {
-  const beside = props.fields.find((f) => f.type === "quantity");
-  const amount = beside && (props.values[beside.path] as Values | undefined);
+/** Sets a subject field and copies its unit to the sibling quantity field, since a lot uses its product's unit. */
+function selectSubject(props: FieldsProps & { field: Field }, row: Row | null) {
+  const quantityField = props.fields.find((f) => f.type === "quantity");
+  const amount = quantityField && (props.values[quantityField.path] as FormValues | undefined);
   const unit = row?.quantity?.unit;
   props.set({
     ...props.values,
     [props.field.path]: row?.subject,
-    ...(beside && unit && props.field.units ? { [beside.path]: { text: "", ...amount, unit } } : {}),
+    ...(quantityField && unit && props.field.units ? { [quantityField.path]: { text: "", ...amount, unit } } : {}),
   });
 }
 
-/** Where the label of a field is looked for, the most specific first. */
+/** The i18n keys of a field's label, most specific first. */
 const labelKeys = (kind: string, field: Field, path: string) =>
   field.label ?? [`fields.${kind}.${field.path}`, `fields.${path.replace(/\.\d+/g, "")}`, `fields.${field.path}`];
 
-function OneField(props: FieldsProps & { field: Field }) {
+function FieldInput(props: FieldsProps & { field: Field }) {
   const { t } = useTranslation();
   const { field } = props;
   const path = `${props.prefix ?? ""}${field.path}`;
@@ -238,21 +245,32 @@ function OneField(props: FieldsProps & { field: Field }) {
     const set = (value: unknown) => props.set({ ...props.values, [field.path]: value });
     const c = { label, path, required: !field.optional, error: undefined, value: props.values[field.path], set };
     const names = props.detail?.names ?? {};
-    return <PricesField c={c} lines={pricedBy(field, props.said ?? {})} names={names} problems={props.problems} />;
+    return <PricesField c={c} lines={pricedLines(field, props.said ?? {})} names={names} problems={props.problems} />;
   }
   if (field.own) {
-    const inside = props.problems.filter((p) => p.field === path || p.field?.startsWith(`${path}.`));
-    const put = (value: unknown) => props.set({ ...props.values, [field.path]: value });
+    const nestedProblems = props.problems.filter((p) => p.field === path || p.field?.startsWith(`${path}.`));
+    const update = (value: unknown) => props.set({ ...props.values, [field.path]: value });
     const value = props.values[field.path];
-    return <field.own.Draw label={label} path={path} problems={inside} value={value} detail={props.detail} set={put} />;
+    return (
+      <field.own.Input
+        label={label}
+        path={path}
+        problems={nestedProblems}
+        value={value}
+        detail={props.detail}
+        set={update}
+      />
+    );
   }
-  // A stop shows itself what is missing in it.
+  // A stop displays its own missing values.
   const shown =
-    field.type === "flow" ? props.problems.filter((p) => p.field === path || !OWN.has(p.code)) : props.problems;
+    field.type === "flow"
+      ? props.problems.filter((p) => p.field === path || !STOP_ERROR_CODES.has(p.code))
+      : props.problems;
   const problem = problemAt(shown, path, true);
   const set = (value: unknown) => props.set({ ...props.values, [field.path]: value });
-  const error = problem && wordError(t, problem);
-  const c: Control = { label, path, required: !field.optional, error, value: props.values[field.path], set };
+  const error = problem && errorMessage(t, problem);
+  const c: FieldControl = { label, path, required: !field.optional, error, value: props.values[field.path], set };
   const known = props.detail
     ? [...Object.values(props.detail.names), props.detail.row].filter((row) => row !== undefined)
     : [];
@@ -260,23 +278,23 @@ function OneField(props: FieldsProps & { field: Field }) {
   const wanted = props.values[field.wanted ?? ""] as LocalText | undefined;
   switch (field.type) {
     case "local":
-      return <LocalField {...c} long={field.wide} abroad={field.abroad} />;
+      return <LocalTextField {...c} long={field.wide} abroad={field.abroad} />;
     case "quantity":
       return <QuantityField {...c} />;
     case "place":
       return <PlaceField {...c} />;
     case "when":
     case "time":
-      return <WhenField {...c} place={placeOfTime(field.path, props.values)} />;
+      return <DateTimeField {...c} place={placeOfTime(field.path, props.values)} />;
     case "who":
     case "party":
-      return <WhoField {...c} withKey={field.withKey || field.type === "party"} />;
+      return <PartyField {...c} withKey={field.withKey || field.type === "party"} />;
     case "parties":
       return <PartiesField {...c} />;
     case "money":
       return <MoneyField {...c} />;
     case "subject":
-      return <SubjectField {...c} {...among} wanted={wanted} picked={(row) => pick(props, row)} />;
+      return <SubjectField {...c} {...among} wanted={wanted} onPick={(row) => selectSubject(props, row)} />;
     case "subjects":
       return <SubjectsField {...c} {...among} />;
     case "record":
@@ -290,24 +308,24 @@ function OneField(props: FieldsProps & { field: Field }) {
     case "hs":
       return <TariffField {...c} />;
     case "flow":
-      return <Stops {...props} c={c} />;
+      return <StopsField {...props} c={c} />;
     default:
       return <TextField c={c} field={field} />;
   }
 }
 
 export function Fields(props: FieldsProps) {
-  const beside = useContext(BesideContext);
-  const { facts, open, unfold, box } = useFolding(props);
-  const wide = (field: Field) =>
+  const hints = useContext(FieldHintsContext);
+  const { facts, open, unfold, containerRef } = useFolding(props);
+  const isWide = (field: Field) =>
     field.wide ?? ["list", "group", "flow", "long", "subjects", "parties", "prices", "own"].includes(field.type);
   return (
-    <div className="sr-fields" ref={box}>
-      {facts.length > 0 && <Folded facts={facts} prefix={props.prefix} unfold={unfold} />}
+    <div className="sr-fields" ref={containerRef}>
+      {facts.length > 0 && <FoldedFields facts={facts} prefix={props.prefix} unfold={unfold} />}
       {open.map((field) => (
-        <div key={field.path} className={wide(field) ? "sr-field sr-wide" : "sr-field"}>
-          <OneField {...props} field={field} />
-          {beside.say(`${props.prefix ?? ""}${field.path}`)}
+        <div key={field.path} className={isWide(field) ? "sr-field sr-wide" : "sr-field"}>
+          <FieldInput {...props} field={field} />
+          {hints.render(`${props.prefix ?? ""}${field.path}`)}
         </div>
       ))}
     </div>

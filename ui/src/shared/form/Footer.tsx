@@ -1,4 +1,4 @@
-// The buttons under a form.
+// The buttons below a form: save, review, leave and discard.
 
 import { Button, Loader } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
@@ -8,18 +8,18 @@ import { call } from "../../api/host";
 import type { Draft } from "./draft";
 import "./footer.css";
 
-interface FooterProps {
+interface FormFooterProps {
   busy: boolean;
   draft: Draft;
   mayDiscard: boolean;
-  again?: string;
+  resubmits?: string;
   /** The button that signs without a review, where the form has one. */
   save?: { label: string; run(): void };
   onReview(): void;
-  onGone(): void;
+  onDiscarded(): void;
 }
 
-export function Footer(props: FooterProps) {
+export function FormFooter(props: FormFooterProps) {
   const { t } = useTranslation();
   const { busy, save } = props;
   const loader = busy ? <Loader size={12} /> : null;
@@ -33,7 +33,7 @@ export function Footer(props: FooterProps) {
       <Button
         variant={save ? "default" : "filled"}
         onClick={props.onReview}
-        // Truly disabled it would lose the focus, and not have it back when the review fails.
+        // A natively disabled button would lose the focus and not regain it when the review fails.
         data-disabled={busy}
         rightSection={save ? null : loader}
         data-testid="review"
@@ -43,7 +43,9 @@ export function Footer(props: FooterProps) {
       <Button variant="subtle" color="gray" onClick={() => history.back()} data-testid="leave">
         {t("forms.leave")}
       </Button>
-      {props.mayDiscard && <Discard draft={props.draft} again={props.again} onGone={props.onGone} />}
+      {props.mayDiscard && (
+        <DiscardButton draft={props.draft} resubmits={props.resubmits} onDiscarded={props.onDiscarded} />
+      )}
       <span className="sr-soft" role="status" data-testid="draft-state">
         {props.draft.saved !== null ? t("forms.draft-kept") : ""}
       </span>
@@ -51,27 +53,27 @@ export function Footer(props: FooterProps) {
   );
 }
 
-function Discard(props: { draft: Draft; again?: string; onGone(): void }) {
+function DiscardButton(props: { draft: Draft; resubmits?: string; onDiscarded(): void }) {
   const { t } = useTranslation();
   const client = useQueryClient();
-  const [sure, setSure] = useState(false);
+  const [confirming, setConfirming] = useState(false);
   const discard = async () => {
     await props.draft.close(async (id) => id && call({ call: "discard-draft", id }));
-    // Already gone is as good.
-    if (props.again) await call({ call: "aside-done", id: props.again }).catch(() => undefined);
+    // Ignore the error if it is already dismissed.
+    if (props.resubmits) await call({ call: "aside-done", id: props.resubmits }).catch(() => undefined);
     for (const name of ["drafts", "home", "session", "desks"]) client.invalidateQueries({ queryKey: [name] });
-    props.onGone();
+    props.onDiscarded();
   };
-  if (!sure) {
+  if (!confirming) {
     return (
-      <Button variant="subtle" color="gray" onClick={() => setSure(true)} data-testid="discard">
+      <Button variant="subtle" color="gray" onClick={() => setConfirming(true)} data-testid="discard">
         {t("forms.discard")}
       </Button>
     );
   }
   return (
     <Button variant="light" color="red" onClick={discard} data-testid="discard-sure">
-      {t(props.again ? "forms.discard-again" : "forms.discard-sure")}
+      {t(props.resubmits ? "forms.discard-again" : "forms.discard-sure")}
     </Button>
   );
 }

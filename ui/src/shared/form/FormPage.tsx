@@ -1,149 +1,163 @@
-// Draft → Review → Sign, or one step for routine records. What is typed is kept as a draft and checked against the rules at once.
+// The page of any form: draft, review, sign, or one step for routine records. Input is saved as a draft and checked
+// against the rules while typing.
 
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import { asUserError, wordError } from "../../api/errors";
-import type { Attached, Checked, Detail, Payload, Review, Row, UserError } from "../../api/generated";
+import { asUserError, errorMessage } from "../../api/errors";
+import type { AttachedFile, CheckResult, Detail, Payload, Review, Row, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { Banner, Facts, PageHead, Section, Shape } from "../../components/Blocks";
-import { toFault, useGoingOn } from "../../components/focus";
-import { useKeys } from "../../components/keys";
+import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { focusFirstInvalid, useStepFocus } from "../../components/focus";
+import { useShortcuts } from "../../components/keys";
 import { shortId, useFormats } from "../format";
-import { Problem } from "../Problem";
+import { ErrorBanner } from "../Problem";
 import { type Body, payload } from "../payload";
 import { ReviewScreen } from "../ReviewScreen";
-import { parse, replace, type Target } from "../route";
-import { Said, SaidMember, useMembers } from "../Said";
+import { parseRoute, type RouteTarget, replaceRoute } from "../route";
+import { RecordBody, RecordMember, useRecordMembers } from "../Said";
 import { useSession } from "../session";
 import { useSigning } from "../signing";
-import { useStepName } from "../stepName";
-import { Attach } from "./Attach";
+import { useActionLabel } from "../stepName";
+import { AttachmentsField } from "./Attach";
 import { assemble, assemblePrivate } from "./assemble";
-import { useBeside } from "./beside";
-import { type Draft, type Kept, keptOf, type Origin, useDraft } from "./draft";
+import { useRelatedSubject } from "./beside";
+import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
 import { Fields, type FieldsProps } from "./Fields";
-import { Footer } from "./Footer";
+import { FormFooter } from "./Footer";
 import { fill } from "./fill";
-import { PrivateFields } from "./PrivateFields";
+import { PrivateFieldInputs } from "./PrivateFields";
 import { useRowLabel } from "./pickers";
-import { type AroundProps, type Field, type Form, membersOf, type Start, type Values } from "./spec";
+import { type Field, type Form, type FormContext, type FormLayoutProps, type FormValues, membersOf } from "./spec";
 
 export interface FormPageProps {
   form: Form;
   about: string | null;
   draft: string | null;
-  kept: unknown;
-  /** A body somebody has prepared, as JSON text. */
+  savedDraft: unknown;
+  /** A prefilled body, as JSON text. */
   said?: string | null;
-  /** What is private beside it, as JSON text. */
+  /** Prefilled private fields, as JSON text. */
   confided?: string | null;
-  again?: string | null;
+  resubmits?: string | null;
   back?: string | null;
 }
 
-/** Loads what the form starts from, then shows it. */
+/** Loads the form's context and initial values, then renders it. */
 export function FormPage(props: FormPageProps) {
   const { t } = useTranslation();
   const session = useSession();
-  const kept = props.kept as Kept | null;
-  const [given] = useState(() => prepared(props));
-  const about = props.about ?? kept?.about ?? null;
-  const origin: Origin = kept ?? {
-    fixed: given?.fixed,
-    hidden: given?.hidden,
-    again: props.again ?? undefined,
+  const savedDraft = props.savedDraft as StoredDraft | null;
+  const [prefill] = useState(() => parsePrefill(props));
+  const about = props.about ?? savedDraft?.about ?? null;
+  const origin: PrefillContext = savedDraft ?? {
+    fixed: prefill?.fixed,
+    hidden: prefill?.hidden,
+    again: props.resubmits ?? undefined,
     back: props.back ?? undefined,
   };
   const detail = useCall({ call: "open", subject: about ?? "" }, { enabled: about !== null });
-  const beside = useBeside(props.form, detail.data, !kept && !origin.again);
-  // What another desktop handed over may be about something that the ledger does not hold yet.
+  const related = useRelatedSubject(props.form, detail.data, !savedDraft && !origin.again);
+  // A record received from a peer may concern a subject that is not on the ledger yet.
   const unknown = detail.error?.code === "unknown-subject" && origin.fixed !== undefined;
-  if (about && detail.isError && !unknown) return <Problem error={detail.error} again={() => detail.refetch()} />;
-  if ((about && !detail.data && !unknown) || beside === undefined) return <Shape label={t("common.loading")} />;
-  const start = { detail: detail.data ?? null, beside, me: session.party ?? "", said: origin.fixed };
-  // What is said again begins with what was said, and with nothing else.
-  const fresh = origin.again ? {} : props.form.start?.(start);
-  const first = kept?.values ?? joined(props.form, fresh, given?.values);
-  const attached = kept?.attached ?? [];
-  const form = fitted(props.form, start);
+  if (about && detail.isError && !unknown) return <ErrorBanner error={detail.error} onRetry={() => detail.refetch()} />;
+  if ((about && !detail.data && !unknown) || related === undefined)
+    return <LoadingSkeleton label={t("common.loading")} />;
+  const start = { detail: detail.data ?? null, beside: related, me: session.party ?? "", said: origin.fixed };
+  // A resubmission starts from the rejected record's values only, without defaults.
+  const defaults = origin.again ? {} : props.form.start?.(start);
+  const initialValues = savedDraft?.values ?? mergePrefill(props.form, defaults, prefill?.values);
+  const attached = savedDraft?.attached ?? [];
+  const form = withApplicableFields(props.form, start);
   return (
-    <FormBody {...props} form={form} about={about} origin={origin} start={start} first={first} attached={attached} />
+    <FormBody
+      {...props}
+      form={form}
+      about={about}
+      origin={origin}
+      start={start}
+      initialValues={initialValues}
+      attached={attached}
+    />
   );
 }
 
-/** What somebody has prepared in place of what a form begins with. */
-function joined(form: Form, fresh: Values = {}, given: Values = {}): Values {
-  const both = { ...fresh, ...given };
+/** Merges prefilled values over the form's defaults. */
+function mergePrefill(form: Form, defaults: FormValues = {}, prefill: FormValues = {}): FormValues {
+  const merged = { ...defaults, ...prefill };
   for (const { path, own } of form.fields)
-    if (own?.join && path in fresh && path in given) both[path] = own.join(fresh[path], given[path]);
-  return both;
+    if (own?.merge && path in defaults && path in prefill) merged[path] = own.merge(defaults[path], prefill[path]);
+  return merged;
 }
 
-/** The form with the fields that it has here. */
-function fitted(form: Form, start: Start): Form {
-  const here = (field: Field) => field.when?.(start) ?? true;
-  const own = form.private?.filter(here);
-  return { ...form, fields: form.fields.filter(here), private: own?.length ? own : undefined };
+/** The form with only the fields that apply in this context. */
+function withApplicableFields(form: Form, start: FormContext): Form {
+  const applies = (field: Field) => field.when?.(start) ?? true;
+  const privateFields = form.private?.filter(applies);
+  return { ...form, fields: form.fields.filter(applies), private: privateFields?.length ? privateFields : undefined };
 }
 
-function prepared(props: FormPageProps): { values: Values; fixed: Body; hidden: Body } | null {
+function parsePrefill(props: FormPageProps): { values: FormValues; fixed: Body; hidden: Body } | null {
   if (!props.said) return null;
   try {
-    const said = JSON.parse(props.said) as Body;
-    const confided = JSON.parse(props.confided ?? "{}") as Body;
-    const { fields, private: own = [] } = props.form;
-    const values = { ...fill(fields, said), ...fill(own, confided, said) };
-    return { values, fixed: without(fields, said), hidden: without(own, confided) };
+    const body = JSON.parse(props.said) as Body;
+    const privateBody = JSON.parse(props.confided ?? "{}") as Body;
+    const { fields, private: privateFields = [] } = props.form;
+    const values = { ...fill(fields, body), ...fill(privateFields, privateBody, body) };
+    return { values, fixed: uncoveredMembers(fields, body), hidden: uncoveredMembers(privateFields, privateBody) };
   } catch {
     return null;
   }
 }
 
-/** Members that none of the fields shows. */
-function without(fields: Field[], body: Body): Body {
+/** The members of a body that no field covers. */
+function uncoveredMembers(fields: Field[], body: Body): Body {
   return Object.fromEntries(Object.entries(body).filter(([name]) => !fields.flatMap(membersOf).includes(name)));
 }
 
-/** A record as it will be said: what stands in clear, and what only those can read whom it is for. */
-interface Ready {
+/** An assembled record: its public payload and its private fields. */
+interface AssembledRecord {
   payload: Payload;
   private: Body;
 }
-const NOTHING: Ready = { payload: payload("", {}), private: {} };
-const ALLOWED: Checked = { problems: [] };
+const EMPTY_RECORD: AssembledRecord = { payload: payload("", {}), private: {} };
+const NO_PROBLEMS: CheckResult = { problems: [] };
 
-/** What the rules say to what stands in the form, as soon as all of it can be read. */
-function useRules(said: Ready | null): Checked {
-  const [slow] = useDebouncedValue(said, 400);
-  // A price that is still on its way may arrive while the form is open.
-  const until = (checked: Checked) => !checked.problems.some((problem) => problem.retry);
-  const options = { enabled: slow !== null, keep: true, every: 2_000, until };
-  const check = useCall({ call: "check", ...(slow ?? NOTHING) }, options);
-  return (slow && said && check.data) || ALLOWED;
+/** Checks the record against the rules, debounced, once all input parses. */
+function useRuleCheck(record: AssembledRecord | null): CheckResult {
+  const [debounced] = useDebouncedValue(record, 400);
+  // Keep polling, since a disclosed price may arrive while the form is open.
+  const until = (checked: CheckResult) => !checked.problems.some((problem) => problem.retry);
+  const options = { enabled: debounced !== null, keep: true, every: 2_000, until };
+  const check = useCall({ call: "check", ...(debounced ?? EMPTY_RECORD) }, options);
+  return (debounced && record && check.data) || NO_PROBLEMS;
 }
 
-/** Has the bytes made that would be signed, and shows them or passes them to `sign`. The draft is kept first. */
+/** Saves the draft, then requests the bytes to be signed and either shows them or passes them to `sign`. */
 function useReview(save: () => Promise<void>) {
   const [review, setReview] = useState<Review | null>(null);
   const [busy, setBusy] = useState(false);
   const [failed, setFailed] = useState<UserError | null>(null);
-  // State arrives too late to stop the second click of a double click.
+  // A ref, because state updates too late to block the second click of a double click.
   const running = useRef(false);
-  const ask = async (said: Ready, files: Attached[], sign?: (review: Review) => Promise<void>) => {
+  const requestReview = async (
+    record: AssembledRecord,
+    files: AttachedFile[],
+    sign?: (review: Review) => Promise<void>,
+  ) => {
     if (running.current) return;
     running.current = true;
     setBusy(true);
     await save();
     try {
       const attached = files.map((file) => file.id);
-      const own = Object.keys(said.private).length > 0 && { private: [said.private] };
-      const more = { ...(attached.length > 0 && { attached }), ...own };
-      const made = await call({ call: "review", payloads: [said.payload], ...more });
-      setFailed(sign ? (made.problems[0] ?? null) : null);
-      if (!sign) setReview(made);
-      else if (made.problems.length === 0) await sign(made);
+      const privatePart = Object.keys(record.private).length > 0 && { private: [record.private] };
+      const more = { ...(attached.length > 0 && { attached }), ...privatePart };
+      const result = await call({ call: "review", payloads: [record.payload], ...more });
+      setFailed(sign ? (result.problems[0] ?? null) : null);
+      if (!sign) setReview(result);
+      else if (result.problems.length === 0) await sign(result);
     } catch (problem) {
       setFailed(asUserError(problem));
     } finally {
@@ -151,82 +165,90 @@ function useReview(save: () => Promise<void>) {
       setBusy(false);
     }
   };
-  return { review, setReview, busy, failed, ask, forgive: () => setFailed(null) };
+  return { review, setReview, busy, failed, ask: requestReview, forgive: () => setFailed(null) };
 }
 
-/** Where a form leads when it is done. */
-function targetOf({ origin, about, start, form }: BodyProps): Target {
+/** The route to open when the form is done. */
+function exitTarget({ origin, about, start, form }: FormBodyProps): RouteTarget {
   if (!origin.back) return { parts: about && start.detail ? ["subject", about] : form.home };
-  const { parts, query } = parse(origin.back);
+  const { parts, query } = parseRoute(origin.back);
   return { parts, query: Object.fromEntries(query) };
 }
 
-/** Signs a routine record and leaves the form, for the page of what it has created if it has. */
-function useSignAtOnce(props: BodyProps, draft: Draft): (review: Review) => Promise<void> {
+/** Signs a routine record and leaves the form, for the page of the created subject if there is one. */
+function useSignWithoutReview(props: FormBodyProps, draft: Draft): (review: Review) => Promise<void> {
   const signing = useSigning();
   const { form, origin } = props;
   return async ({ review, records }) => {
-    await draft.close((id) => signing.sign({ review, draft: id, kind: form.kind, count: 1, again: origin.again }));
+    await draft.close((id) => signing.sign({ review, draft: id, kind: form.kind, count: 1, resubmits: origin.again }));
     const created = origin.back ? undefined : records[0]?.subjects.find((row) => row.type === form.creates);
-    const next = created && (form.onward?.(props.start, created.subject) ?? { parts: ["subject", created.subject] });
-    const { parts, query }: Target = next ?? targetOf(props);
-    replace(parts, query);
+    const next = created && (form.nextPage?.(props.start, created.subject) ?? { parts: ["subject", created.subject] });
+    const { parts, query }: RouteTarget = next ?? exitTarget(props);
+    replaceRoute(parts, query);
   };
 }
 
-/** What stands in the form as it will be said, once all of it can be read. */
-function useSaid(form: Form, values: Values, start: Start, { fixed, hidden }: Origin) {
+/** Assembles the form's values into a record, which is null until all input parses. */
+function useAssembledRecord(form: Form, values: FormValues, start: FormContext, { fixed, hidden }: PrefillContext) {
   return useMemo(() => {
-    const made = assemble(form.fields, values);
-    const body = { ...made.body, ...form.fixed?.(start, values), ...fixed };
-    const own = assemblePrivate(form.private ?? [], values, body);
-    const problems = [...made.problems, ...own.problems];
-    const confided = { ...own.body, ...hidden };
-    const said = problems.length ? null : { payload: payload(form.kind, body), private: confided };
-    return { body, confided, problems, said };
+    const result = assemble(form.fields, values);
+    const body = { ...result.body, ...form.fixed?.(start, values), ...fixed };
+    const privatePart = assemblePrivate(form.private ?? [], values, body);
+    const problems = [...result.problems, ...privatePart.problems];
+    const privateBody = { ...privatePart.body, ...hidden };
+    const record = problems.length ? null : { payload: payload(form.kind, body), private: privateBody };
+    return { body, confided: privateBody, problems, said: record };
   }, [form, values, start, fixed, hidden]);
 }
 
-interface BodyProps extends FormPageProps {
-  start: Start;
-  first: Values;
-  origin: Origin;
-  attached: Attached[];
+interface FormBodyProps extends FormPageProps {
+  start: FormContext;
+  initialValues: FormValues;
+  origin: PrefillContext;
+  attached: AttachedFile[];
 }
 
-const Plain = (props: AroundProps) => props.children;
+const DefaultLayout = (props: FormLayoutProps) => props.children;
 
-function FormBody(props: BodyProps) {
+function FormBody(props: FormBodyProps) {
   const { t } = useTranslation();
   const { form, start, about, origin } = props;
-  const [values, setValues] = useState(props.first);
+  const [values, setValues] = useState(props.initialValues);
   const [dirty, setDirty] = useState(false);
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const [attached, setAttached] = useState(props.attached);
-  const draft = useDraft(form.kind, keptOf(about, origin, attached), props.draft, values, dirty);
-  const { body, confided, problems: unread, said } = useSaid(form, values, start, origin);
-  const checked = useRules(said);
-  const problems = [...(tried ? unread : unread.filter((p) => p.code !== "required")), ...checked.problems];
+  const draft = useDraft(form.kind, draftMetadata(about, origin, attached), props.draft, values, dirty);
+  const {
+    body,
+    confided: privateBody,
+    problems: parseErrors,
+    said: record,
+  } = useAssembledRecord(form, values, start, origin);
+  const checked = useRuleCheck(record);
+  const problems = [
+    ...(submitted ? parseErrors : parseErrors.filter((p) => p.code !== "required")),
+    ...checked.problems,
+  ];
 
-  const { review, setReview, busy, failed, ask, forgive } = useReview(draft.save);
-  const box = useGoingOn(review ? null : form.kind);
-  const after = targetOf(props);
-  const signAtOnce = useSignAtOnce(props, draft);
+  const { review, setReview, busy, failed, ask: requestReview, forgive: clearError } = useReview(draft.save);
+  const formRef = useStepFocus(review ? null : form.kind);
+  const after = exitTarget(props);
+  const signAtOnce = useSignWithoutReview(props, draft);
   const submit = (sign?: typeof signAtOnce) => {
-    setTried(true);
-    if (said) ask(said, attached, sign);
-    if (!said || checked.problems.length > 0) toFault(box.current);
+    setSubmitted(true);
+    if (record) requestReview(record, attached, sign);
+    if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
   const save = () => submit(signAtOnce);
-  useKeys({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
-  const change = (next: Values, files = attached) => {
-    setValues(form.follow?.(start, values, next) ?? next);
+  useShortcuts({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
+  const change = (next: FormValues, files = attached) => {
+    setValues(form.deriveValues?.(start, values, next) ?? next);
     setAttached(files);
     setDirty(true);
-    // What was refused is no longer what stands here.
-    forgive();
+    // The input changed, so the previous error no longer applies.
+    clearError();
   };
-  const nameOf = useStepName(start.detail);
+  const nameOf = useActionLabel(start.detail);
   if (review) {
     return (
       <ReviewScreen
@@ -237,29 +259,39 @@ function FormBody(props: BodyProps) {
         draft={draft.id.current}
         after={after.parts}
         query={after.query}
-        again={origin.again}
+        resubmits={origin.again}
         onBack={() => setReview(null)}
       />
     );
   }
   const step = form.step?.(start);
-  const unseen = problems.some((one) => one.code === failed?.code) ? null : failed;
+  const unshownError = problems.some((one) => one.code === failed?.code) ? null : failed;
   return (
-    <div className="sr-form" ref={box} data-testid={`form-${form.kind}`}>
+    <div className="sr-form" ref={formRef} data-testid={`form-${form.kind}`}>
       <PageHead title={nameOf(step ?? form.kind)} under={t(`forms.why.${step ?? form.kind}`, "")} />
-      {start.detail ? <About row={start.detail.row} /> : <AboutFixed kind={form.kind} of={origin.fixed} />}
-      <LoosePrompts failed={unseen} draftFailed={draft.failed} detail={start.detail} problems={problems} form={form} />
-      <AllFields {...{ form, start, values, problems, body, confided, checked }} set={change} />
-      {form.documents && <Attach of={attached} set={(next) => change({ ...values }, next)} />}
-      {form.kind.endsWith(".corrected") && <Present start={start} record={values.record} />}
-      <Footer
+      {start.detail ? (
+        <SubjectHeading row={start.detail.row} />
+      ) : (
+        <PrefilledSubject kind={form.kind} members={origin.fixed} />
+      )}
+      <FormErrors
+        failed={unshownError}
+        draftFailed={draft.failed}
+        detail={start.detail}
+        problems={problems}
+        form={form}
+      />
+      <AllFields {...{ form, start, values, problems, body, privateBody, checked }} set={change} />
+      {form.documents && <AttachmentsField attachments={attached} set={(next) => change({ ...values }, next)} />}
+      {form.kind.endsWith(".corrected") && <RecordToCorrect start={start} record={values.record} />}
+      <FormFooter
         busy={busy}
         draft={draft}
         mayDiscard={draft.saved !== null || props.draft !== null}
         save={form.routine ? { label: step ? nameOf(step) : t("forms.save"), run: save } : undefined}
         onReview={() => submit()}
-        again={origin.again}
-        onGone={() => replace(after.parts, after.query)}
+        resubmits={origin.again}
+        onDiscarded={() => replaceRoute(after.parts, after.query)}
       />
     </div>
   );
@@ -267,72 +299,74 @@ function FormBody(props: BodyProps) {
 
 interface AllFieldsProps extends Pick<FieldsProps, "values" | "problems" | "set"> {
   form: Form;
-  start: Start;
+  start: FormContext;
   body: Body;
-  confided: Body;
-  checked: Checked;
+  privateBody: Body;
+  checked: CheckResult;
 }
 
-function AllFields({ form, start, values, problems, body, confided, checked, set }: AllFieldsProps) {
-  const Around = form.Around ?? Plain;
+function AllFields({ form, start, values, problems, body, privateBody, checked, set }: AllFieldsProps) {
+  const Layout = form.Layout ?? DefaultLayout;
   const shared = { kind: form.kind, values, problems, detail: start.detail, me: start.me, said: body, set };
   return (
     <>
-      <Around said={body} confided={confided} from={start}>
+      <Layout body={body} privateBody={privateBody} from={start}>
         <Fields {...shared} fields={form.fields} />
-        {form.private && <PrivateFields {...shared} fields={form.private} readers={checked.private?.readers ?? []} />}
-      </Around>
+        {form.private && (
+          <PrivateFieldInputs {...shared} fields={form.private} readers={checked.private?.readers ?? []} />
+        )}
+      </Layout>
       {form.Extra && <form.Extra values={values} from={start} />}
     </>
   );
 }
 
-/** What the form is about: number and name, so that nobody speaks of the wrong shipment. */
-function About(props: { row: Row }) {
+/** Shows the number and name of the form's subject, so that the user does not act on the wrong one. */
+function SubjectHeading(props: { row: Row }) {
   const label = useRowLabel();
   const f = useFormats();
   const { row } = props;
-  const person = row.type === "party" || row.type === "partner";
+  const isParty = row.type === "party" || row.type === "partner";
   return (
     <p className="sr-form-about" data-testid="form-about">
-      <strong>{person ? f.local(row.name) : label(row)}</strong>
+      <strong>{isParty ? f.local(row.name) : label(row)}</strong>
     </p>
   );
 }
 
-/** What it is about where the ledger does not hold that yet, so that no page of it could be opened. */
-function AboutFixed(props: { kind: string; of: Body | undefined }) {
-  const members = useMembers();
-  const said = payload(props.kind, props.of ?? {});
-  const entries = Object.entries(props.of ?? {}).map(([name, value]): [string, ReactNode] => {
+/** Shows the prefilled members instead when the subject is not on the ledger yet and cannot be loaded. */
+function PrefilledSubject(props: { kind: string; members: Body | undefined }) {
+  const members = useRecordMembers();
+  const prefilled = payload(props.kind, props.members ?? {});
+  const entries = Object.entries(props.members ?? {}).map(([name, value]): [string, ReactNode] => {
     const subject = typeof value === "string" && /^[a-z]+:did:key:/.test(value);
     return [
-      members.word(said, name),
-      subject ? shortId(value) : <SaidMember key={name} payload={said} name={name} names={{}} />,
+      members.word(prefilled, name),
+      subject ? shortId(value) : <RecordMember key={name} payload={prefilled} name={name} names={{}} />,
     ];
   });
   if (!entries.length) return null;
   return (
     <section className="sr-card" data-testid="form-about">
-      <Facts of={entries} />
+      <Facts items={entries} />
     </section>
   );
 }
 
-/** What the record says that is about to be corrected. */
-function Present(props: { start: Start; record: unknown }) {
+/** Shows the record that is about to be corrected. */
+function RecordToCorrect(props: { start: FormContext; record: unknown }) {
   const { t } = useTranslation();
   const entry = props.start.detail?.timeline.find((e) => e.id === props.record);
   if (!entry) return null;
   return (
     <Section title={t("forms.present")} id="form-present">
-      <Said payload={entry.payload} names={props.start.detail?.names ?? {}} />
+      <RecordBody payload={entry.payload} names={props.start.detail?.names ?? {}} />
     </Section>
   );
 }
 
-/** Problems that belong to no field of this form, and failures of the form itself. */
-function LoosePrompts(props: {
+/** Shows errors that belong to no field, and failures of the form itself. */
+function FormErrors(props: {
   failed: UserError | null;
   draftFailed: UserError | null;
   detail: Detail | null;
@@ -340,29 +374,29 @@ function LoosePrompts(props: {
   form: Form;
 }) {
   const { t } = useTranslation();
-  const fields = fieldsOf(props.form);
+  const fields = allFields(props.form);
   const paths = fields.map((field) => field.path);
-  const loose = props.problems.filter((p) => !p.field || !paths.includes(p.field.split(".")[0] ?? ""));
-  const deep = props.problems.filter(
-    (p) => p.field && paths.includes(p.field.split(".")[0] ?? "") && !isDrawn(p, fields),
+  const formLevel = props.problems.filter((p) => !p.field || !paths.includes(p.field.split(".")[0] ?? ""));
+  const unshownNested = props.problems.filter(
+    (p) => p.field && paths.includes(p.field.split(".")[0] ?? "") && !isShownByField(p, fields),
   );
   return (
     <>
-      {props.failed && <Problem error={props.failed} />}
-      {props.draftFailed && <Problem error={props.draftFailed} />}
-      {[...loose, ...deep].map((p) => (
-        <Banner key={`${p.code}${p.field}`} tone="refused" title={wordError(t, p)} id={`broken-${p.code}`} />
+      {props.failed && <ErrorBanner error={props.failed} />}
+      {props.draftFailed && <ErrorBanner error={props.draftFailed} />}
+      {[...formLevel, ...unshownNested].map((p) => (
+        <Banner key={`${p.code}${p.field}`} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
       ))}
     </>
   );
 }
 
-const fieldsOf = (form: Form): Field[] => [...form.fields, ...(form.private ?? [])];
+const allFields = (form: Form): Field[] => [...form.fields, ...(form.private ?? [])];
 
-/** Whether a field shows this problem itself: lists and groups show only what names their own fields. */
-function isDrawn(problem: UserError, of: Field[]): boolean {
+/** Whether a field displays this error itself. Lists and groups display only errors of their own fields. */
+function isShownByField(problem: UserError, rootFields: Field[]): boolean {
   const path = (problem.field ?? "").split(".");
-  let fields = of;
+  let fields = rootFields;
   for (let at = 0; at < path.length; at += 1) {
     const field = fields.find((f) => f.path === path[at]);
     if (!field) return false;

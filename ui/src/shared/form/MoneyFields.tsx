@@ -1,21 +1,28 @@
-// Fields for money: an amount with its currency, and what each line of an order costs.
+// Money inputs: an amount with its currency, and the prices of an order's lines.
 
 import { Select, TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { useFormats } from "../format";
-import { CURRENCIES, minorDigits, minorUnits, rememberCurrency, type TypedMoney, usualCurrency } from "../money";
-import type { Names } from "../Said";
+import {
+  CURRENCIES,
+  type MoneyInput,
+  minorDigits,
+  parseMinorUnits,
+  preferredCurrency,
+  rememberCurrency,
+} from "../money";
+import type { SubjectNames } from "../Said";
 import { useSession } from "../session";
-import { type Control, shell } from "./pickers";
-import { eachOf, lineTotal, type Priced, type TypedPrice, type TypedPrices } from "./prices";
+import { baseInputProps, type FieldControl } from "./pickers";
+import { lineTotal, type PricedOrderLine, type PriceInput, type PricesInput, unitPrice } from "./prices";
 
-function useUsualCurrency(): string {
-  return usualCurrency(useSession().party_view?.profile.country);
+function useDefaultCurrency(): string {
+  return preferredCurrency(useSession().party_view?.profile.country);
 }
 
-function CurrencyField(props: { of: string; value: string; set(currency: string): void }) {
+function CurrencyField(props: { fieldLabel: string; value: string; set(currency: string): void }) {
   const { t } = useTranslation();
   const data = CURRENCIES.includes(props.value) ? CURRENCIES : [props.value, ...CURRENCIES];
   const choose = (next: string | null) => {
@@ -26,7 +33,7 @@ function CurrencyField(props: { of: string; value: string; set(currency: string)
   return (
     <Select
       label={t("forms.currency")}
-      aria-label={`${props.of}: ${t("forms.currency")}`}
+      aria-label={`${props.fieldLabel}: ${t("forms.currency")}`}
       data={data}
       searchable
       value={props.value}
@@ -36,31 +43,31 @@ function CurrencyField(props: { of: string; value: string; set(currency: string)
   );
 }
 
-export function MoneyField(c: Control) {
-  const usual = useUsualCurrency();
-  const { text = "", currency = usual } = (c.value ?? {}) as Partial<TypedMoney>;
+export function MoneyField(c: FieldControl) {
+  const defaultCurrency = useDefaultCurrency();
+  const { text = "", currency = defaultCurrency } = (c.value ?? {}) as Partial<MoneyInput>;
   return (
     <div className="sr-pair">
       <TextInput
-        {...shell(c)}
+        {...baseInputProps(c)}
         inputMode="decimal"
         className="sr-num"
         value={text}
         onChange={(e) => c.set({ text: e.currentTarget.value, currency })}
       />
-      <CurrencyField of={c.label} value={currency} set={(next) => c.set({ text, currency: next })} />
+      <CurrencyField fieldLabel={c.label} value={currency} set={(next) => c.set({ text, currency: next })} />
     </div>
   );
 }
 
 interface PricesProps {
-  c: Control;
-  lines: Priced[];
-  names: Names;
+  c: FieldControl;
+  lines: PricedOrderLine[];
+  names: SubjectNames;
   problems: UserError[];
 }
 
-function useLineName(names: Names): (line: Priced) => string {
+function useLineName(names: SubjectNames): (line: PricedOrderLine) => string {
   const f = useFormats();
   return (line) => {
     const number = line.product.slice(line.product.lastIndexOf(":") + 1);
@@ -68,20 +75,24 @@ function useLineName(names: Names): (line: Priced) => string {
   };
 }
 
-/** One line: who types one of the two reads the other. */
-function PriceLine(props: PricesProps & { line: Priced; n: number; currency: string; set(price: TypedPrice): void }) {
+/**
+ * One line's price. The user enters either the unit price or the line total, and the other is shown as a placeholder.
+ */
+function PriceLine(
+  props: PricesProps & { line: PricedOrderLine; n: number; currency: string; set(price: PriceInput): void },
+) {
   const { t } = useTranslation();
   const f = useFormats();
   const { line, n, currency, set } = props;
   const name = useLineName(props.names)(line);
-  const typed = ((props.c.value ?? { lines: {} }) as TypedPrices).lines[line.key] ?? {};
-  const total = lineTotal(typed, line, currency);
+  const input = ((props.c.value ?? { lines: {} }) as PricesInput).lines[line.key] ?? {};
+  const total = lineTotal(input, line, currency);
   const path = `${props.c.path}.lines.${n}`;
   const problem = props.problems.find((p) => p.field === path);
-  const error = problem && wordError(t, problem);
-  const each = typed.whole && typeof total === "number" ? eachOf(total, line, currency) : null;
-  const whole = typed.each && typeof total === "number" ? { value: total, scale: minorDigits(currency) } : null;
-  const box = { inputMode: "decimal", className: "sr-num" } as const;
+  const error = problem && errorMessage(t, problem);
+  const derivedUnitPrice = input.whole && typeof total === "number" ? unitPrice(total, line, currency) : null;
+  const derivedTotal = input.each && typeof total === "number" ? { value: total, scale: minorDigits(currency) } : null;
+  const inputProps = { inputMode: "decimal", className: "sr-num" } as const;
   return (
     <tr>
       <th scope="row">
@@ -90,22 +101,22 @@ function PriceLine(props: PricesProps & { line: Priced; n: number; currency: str
       </th>
       <td>
         <TextInput
-          {...box}
+          {...inputProps}
           aria-label={`${t("forms.price-each")}: ${name}`}
-          value={typed.each ?? ""}
-          placeholder={each ? f.digits(each) : undefined}
-          error={typed.whole ? undefined : error}
+          value={input.each ?? ""}
+          placeholder={derivedUnitPrice ? f.digits(derivedUnitPrice) : undefined}
+          error={input.whole ? undefined : error}
           onChange={(e) => set({ each: e.currentTarget.value })}
           data-testid={`field-${path}`}
         />
       </td>
       <td>
         <TextInput
-          {...box}
+          {...inputProps}
           aria-label={`${t("forms.price-line")}: ${name}`}
-          value={typed.whole ?? ""}
-          placeholder={whole ? f.digits(whole) : undefined}
-          error={typed.whole ? error : undefined}
+          value={input.whole ?? ""}
+          placeholder={derivedTotal ? f.digits(derivedTotal) : undefined}
+          error={input.whole ? error : undefined}
           onChange={(e) => set({ whole: e.currentTarget.value })}
           data-testid={`field-${path}.whole`}
         />
@@ -114,28 +125,28 @@ function PriceLine(props: PricesProps & { line: Priced; n: number; currency: str
   );
 }
 
-/** All that can be read so far, added up. */
-function sumOf(value: TypedPrices, lines: Priced[]): number {
-  const known = (amount: number | string) => (typeof amount === "number" ? amount : 0);
-  const freight = value.freight?.trim() ? minorUnits(value.freight, value.currency) : 0;
+/** Sums all prices that parse so far. */
+function runningTotal(value: PricesInput, lines: PricedOrderLine[]): number {
+  const orZero = (amount: number | string) => (typeof amount === "number" ? amount : 0);
+  const freight = value.freight?.trim() ? parseMinorUnits(value.freight, value.currency) : 0;
   return lines.reduce(
-    (sum, line) => sum + known(lineTotal(value.lines[line.key], line, value.currency)),
-    known(freight),
+    (sum, line) => sum + orZero(lineTotal(value.lines[line.key], line, value.currency)),
+    orZero(freight),
   );
 }
 
 export function PricesField(props: PricesProps) {
   const { t } = useTranslation();
   const f = useFormats();
-  const usual = useUsualCurrency();
+  const defaultCurrency = useDefaultCurrency();
   const { c } = props;
-  const value: TypedPrices = { currency: usual, lines: {}, ...(c.value as Partial<TypedPrices> | undefined) };
+  const value: PricesInput = { currency: defaultCurrency, lines: {}, ...(c.value as Partial<PricesInput> | undefined) };
   const lines = props.lines.filter((line) => line.product);
   const freight = props.problems.find((p) => p.field === `${c.path}.freight`);
-  // What the rules say about prices as such stands under them.
-  const own = props.problems.find((p) => p.field === c.path);
+  // Rule errors about the prices as a whole appear below the table.
+  const fieldError = props.problems.find((p) => p.field === c.path);
   if (!lines.length) return <p className="sr-soft">{t("forms.prices-later")}</p>;
-  const put = (key: string, price: TypedPrice) => c.set({ ...value, lines: { ...value.lines, [key]: price } });
+  const setPrice = (key: string, price: PriceInput) => c.set({ ...value, lines: { ...value.lines, [key]: price } });
   return (
     <fieldset className="sr-list-field" data-testid={`field-${c.path}`}>
       <legend>{c.label}</legend>
@@ -157,7 +168,7 @@ export function PricesField(props: PricesProps) {
                   line={line}
                   n={n}
                   currency={value.currency}
-                  set={(price) => put(line.key, price)}
+                  set={(price) => setPrice(line.key, price)}
                 />
               ),
           )}
@@ -169,17 +180,19 @@ export function PricesField(props: PricesProps) {
           inputMode="decimal"
           className="sr-num"
           value={value.freight ?? ""}
-          error={freight && wordError(t, freight)}
+          error={freight && errorMessage(t, freight)}
           onChange={(e) => c.set({ ...value, freight: e.currentTarget.value })}
           data-testid={`field-${c.path}.freight`}
         />
-        <CurrencyField of={c.label} value={value.currency} set={(currency) => c.set({ ...value, currency })} />
+        <CurrencyField fieldLabel={c.label} value={value.currency} set={(currency) => c.set({ ...value, currency })} />
         <output className="sr-prices-sum" data-testid="prices-sum">
           <span className="sr-soft">{t("forms.prices-sum")}</span>{" "}
-          <strong className="sr-num">{f.money({ amount: sumOf(value, lines), currency: value.currency })}</strong>
+          <strong className="sr-num">
+            {f.money({ amount: runningTotal(value, lines), currency: value.currency })}
+          </strong>
         </output>
       </div>
-      {own && <p className="sr-field-error">{wordError(t, own)}</p>}
+      {fieldError && <p className="sr-field-error">{errorMessage(t, fieldError)}</p>}
     </fieldset>
   );
 }

@@ -1,4 +1,4 @@
-// A place of UN/LOCODE, found by its name in any language or by its code, or a free name.
+// Place input that searches UN/LOCODE by code or by name in any language, and also accepts free text.
 
 import { Autocomplete } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -7,9 +7,9 @@ import { useTranslation } from "react-i18next";
 import type { Place, PlaceMatch } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { type Formats, useFormats } from "../format";
-import { type Control, shell } from "./pickers";
+import { baseInputProps, type FieldControl } from "./pickers";
 
-function Option({ match, f }: { match: PlaceMatch; f: Formats }) {
+function PlaceOption({ match, f }: { match: PlaceMatch; f: Formats }) {
   const { place, official_name: official, region } = match;
   const details = [official !== place.name && official, region, f.country(place.country ?? "")];
   return (
@@ -20,23 +20,23 @@ function Option({ match, f }: { match: PlaceMatch; f: Formats }) {
   );
 }
 
-export function PlaceField(c: Control) {
+export function PlaceField(c: FieldControl) {
   const { t } = useTranslation();
   const f = useFormats();
-  const given = c.value as Place | undefined;
-  const shown = given ? f.place(given) : "";
+  const current = c.value as Place | undefined;
+  const displayText = current ? f.place(current) : "";
   const [active, setActive] = useState(false);
-  const [text] = useDebouncedValue((given?.locode ? f.town(given) : shown).trim(), 120);
+  const [text] = useDebouncedValue((current?.locode ? f.town(current) : displayText).trim(), 120);
   const found = useCall({ call: "places", text, limit: 12 }, { enabled: active && text !== "", keep: true });
-  const matches = new Map((shown ? (found.data ?? []) : []).map((match) => [f.place(match.place), match]));
+  const matches = new Map((displayText ? (found.data ?? []) : []).map((match) => [f.place(match.place), match]));
   const change = (next: string) => {
     const place = matches.get(next)?.place;
     c.set(place ? { ...place, name: f.town(place) } : next ? { name: next } : undefined);
   };
   return (
     <Autocomplete
-      {...shell(c)}
-      value={shown}
+      {...baseInputProps(c)}
+      value={displayText}
       onChange={change}
       onFocus={() => setActive(true)}
       onInput={() => setActive(true)}
@@ -44,7 +44,7 @@ export function PlaceField(c: Control) {
       filter={({ options }) => options}
       renderOption={({ option }) => {
         const match = matches.get(option.value);
-        return match && <Option match={match} f={f} />;
+        return match && <PlaceOption match={match} f={f} />;
       }}
       maxDropdownHeight={320}
       placeholder={t("forms.place-hint")}

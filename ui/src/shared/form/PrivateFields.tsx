@@ -1,4 +1,4 @@
-// The private fields of a form, grouped by who reads them.
+// The inputs for a form's private fields, grouped by their readers.
 
 import { useTranslation } from "react-i18next";
 import type { LocalText } from "../../api/generated";
@@ -8,7 +8,7 @@ import { Fields, type FieldsProps } from "./Fields";
 import { INTERNAL_NOTE } from "./notes";
 
 /** The readers are known once the form can be checked. */
-export function PrivateFields(props: FieldsProps & { readers: Array<LocalText> }) {
+export function PrivateFieldInputs(props: FieldsProps & { readers: Array<LocalText> }) {
   const { t } = useTranslation();
   const f = useFormats();
   const names = props.readers.map((name) => f.local(name));

@@ -1,50 +1,50 @@
-// The route of a shipment as stops, one under the other. Legs are made of them, so that each begins where the one before ends.
+// Edits a shipment's route as a list of stops. Legs are derived from them, so each starts where the previous one ends.
 
 import { ActionIcon, Select } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import { wordError } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { type FieldsProps, problemAt } from "./Fields";
 import { PlaceField } from "./PlaceField";
-import { type Control, WhenField } from "./pickers";
-import type { Values } from "./spec";
+import { DateTimeField, type FieldControl } from "./pickers";
+import type { FormValues } from "./spec";
 
 const MODES = ["rail", "truck", "vessel", "barge", "air"];
 
-interface StopProps {
+interface StopInputProps {
   /** Its index in the route; null for the empty one that offers a new stop. */
   n: number | null;
   last: boolean;
-  c: Control;
-  stop: Values;
+  c: FieldControl;
+  stop: FormValues;
   problems: FieldsProps["problems"];
-  set(stop: Values): void;
+  set(stop: FormValues): void;
 }
 
-function Stop(props: StopProps) {
+function StopInput(props: StopInputProps) {
   const { t } = useTranslation();
   const { n, stop, set } = props;
-  const control = (path: string, required: boolean): Control => {
-    const full = `${props.c.path}.${n ?? "via"}.${path}`;
-    const problem = problemAt(props.problems, full, true);
-    const error = problem && wordError(t, problem);
+  const control = (path: string, required: boolean): FieldControl => {
+    const fullPath = `${props.c.path}.${n ?? "via"}.${path}`;
+    const problem = problemAt(props.problems, fullPath, true);
+    const error = problem && errorMessage(t, problem);
     return {
       label: t(`fields.${path}`),
-      path: full,
+      path: fullPath,
       required,
       error,
       value: stop[path],
-      place: stop.place as Control["place"],
+      place: stop.place as FieldControl["place"],
       set: (value) => set({ ...stop, [path]: value }),
     };
   };
   const mode = control("mode", true);
-  const reached = n !== null && n > 0;
+  const hasIncomingLeg = n !== null && n > 0;
   const role = n === null ? "new" : n === 0 ? "first" : props.last ? "last" : "via";
   return (
     <div className="sr-stop">
       <PlaceField {...control("place", n !== null)} label={t(`forms.stop.${role}`)} />
-      {reached && (
+      {hasIncomingLeg && (
         <Select
           label={mode.label}
           error={mode.error}
@@ -54,15 +54,23 @@ function Stop(props: StopProps) {
           onChange={(v) => mode.set(v ?? undefined)}
         />
       )}
-      {reached && <WhenField {...control("arrives", false)} />}
-      {n !== null && !props.last && <WhenField {...control("departs", false)} />}
+      {hasIncomingLeg && <DateTimeField {...control("arrives", false)} />}
+      {n !== null && !props.last && <DateTimeField {...control("departs", false)} />}
     </div>
   );
 }
 
-function StopButtons({ n, stops, put }: { n: number; stops: Values[]; put(stops: Values[]): void }) {
+function StopButtons({
+  n,
+  stops,
+  onChange: put,
+}: {
+  n: number;
+  stops: FormValues[];
+  onChange(stops: FormValues[]): void;
+}) {
   const { t } = useTranslation();
-  // The place moves, the way of getting there and its times stay.
+  // Swap only the places; the transport mode and times stay in position.
   const swap = (m: number) =>
     put(stops.map((s, at) => (at === n || at === m ? { ...s, place: stops[n + m - at]?.place } : s)));
   return (
@@ -91,20 +99,21 @@ function StopButtons({ n, stops, put }: { n: number; stops: Values[]; put(stops:
   );
 }
 
-export function Stops(props: FieldsProps & { c: Control }) {
+export function StopsField(props: FieldsProps & { c: FieldControl }) {
   const { c } = props;
-  const stops = (c.value as Values[] | undefined) ?? [{}, { mode: "rail" }];
+  const stops = (c.value as FormValues[] | undefined) ?? [{}, { mode: "rail" }];
   const last = stops.length - 1;
-  // An empty stop before the destination becomes a real one under the same key, so that typing goes on in it.
+  // The empty stop before the destination becomes a real one under the same React key, so it keeps the focus while
+  // typing.
   const rows = [...stops.keys()].flatMap((n) => (n === last ? [null, n] : [n]));
-  const set = (n: number | null, stop: Values) =>
+  const set = (n: number | null, stop: FormValues) =>
     c.set([...stops.slice(0, n ?? last), stop, ...stops.slice(n === null ? last : n + 1)]);
   return (
     <fieldset className="sr-list-field" data-testid={`field-${c.path}`}>
       <legend>{c.label}</legend>
       {rows.map((n) => (
         <div key={n === last ? "last" : (n ?? last)} className="sr-list-entry">
-          <Stop
+          <StopInput
             n={n}
             last={n === last}
             c={c}
@@ -112,7 +121,7 @@ export function Stops(props: FieldsProps & { c: Control }) {
             problems={props.problems}
             set={(stop) => set(n, stop)}
           />
-          {n !== null && <StopButtons n={n} stops={stops} put={c.set} />}
+          {n !== null && <StopButtons n={n} stops={stops} onChange={c.set} />}
         </div>
       ))}
       {c.error && <p className="sr-field-error">{c.error}</p>}

@@ -1,4 +1,4 @@
-// A code of the goods list of customs, typed or found by words.
+// Input for a customs tariff code, typed directly or found by searching its description.
 
 import { Autocomplete } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -6,16 +6,16 @@ import { useTranslation } from "react-i18next";
 import type { TariffLine } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { useFormats } from "../format";
-import { printed, said } from "../Tariff";
-import { type Control, shell } from "./pickers";
+import { describeTariffLine, formatTariffCode } from "../Tariff";
+import { baseInputProps, type FieldControl } from "./pickers";
 
-function Proposal(props: { line: TariffLine }) {
+function TariffOption(props: { line: TariffLine }) {
   const f = useFormats();
   const { line } = props;
-  const { name, rest } = said(line, f.language);
+  const { name, rest } = describeTariffLine(line, f.language);
   return (
     <div>
-      <strong className="sr-num">{printed(line.code)}</strong> {line.word ?? name}
+      <strong className="sr-num">{formatTariffCode(line.code)}</strong> {line.word ?? name}
       {line.word && !rest && <small className="sr-block">{name}</small>}
       {rest && (
         <small className="sr-block" lang="en">
@@ -27,37 +27,37 @@ function Proposal(props: { line: TariffLine }) {
   );
 }
 
-export function TariffField(c: Control) {
+export function TariffField(c: FieldControl) {
   const { t } = useTranslation();
   const f = useFormats();
   const text = String(c.value ?? "");
-  const [slow] = useDebouncedValue(text.trim(), 150);
+  const [debounced] = useDebouncedValue(text.trim(), 150);
   const digits = text.replace(/[\s.]/g, "");
-  // The list ends after six digits; countries add their own.
+  // The HS list has six digits; further digits are national.
   const national = /^\d{7,}$/.test(digits);
   const found = useCall(
-    { call: "tariff", text: national ? digits.slice(0, 6) : slow, limit: 100 },
-    { enabled: slow !== "", keep: true },
+    { call: "tariff", text: national ? digits.slice(0, 6) : debounced, limit: 100 },
+    { enabled: debounced !== "", keep: true },
   );
-  // Goods need all six digits: a heading is no answer.
-  const lines = slow ? (found.data ?? []).filter((line) => line.code.length === 6) : [];
+  // Goods need a six-digit code, so headings are not offered.
+  const lines = debounced ? (found.data ?? []).filter((line) => line.code.length === 6) : [];
   const chosen = lines.find((line) => line.code === digits.slice(0, 6));
   return (
     <Autocomplete
-      {...shell(c)}
+      {...baseInputProps(c)}
       value={text}
       onChange={(next) => c.set(next || undefined)}
-      data={national ? [] : lines.map((line) => printed(line.code))}
+      data={national ? [] : lines.map((line) => formatTariffCode(line.code))}
       filter={({ options }) => options}
       renderOption={({ option }) => {
-        const line = lines.find((one) => printed(one.code) === option.value);
-        return line && <Proposal line={line} />;
+        const line = lines.find((one) => formatTariffCode(one.code) === option.value);
+        return line && <TariffOption line={line} />;
       }}
       limit={20}
       maxDropdownHeight={360}
       comboboxProps={{ width: "min(32rem, 90vw)", position: "bottom-start" }}
       placeholder={t("forms.tariff-hint")}
-      description={chosen && t("forms.tariff-decides", { name: said(chosen, f.language).name })}
+      description={chosen && t("forms.tariff-decides", { name: describeTariffLine(chosen, f.language).name })}
       inputWrapperOrder={["label", "input", "description", "error"]}
       autoComplete="off"
     />

@@ -1,58 +1,59 @@
-// The form that edits a product, partner or shipment: the form that created it, filled with its current details.
+// Derives the form that amends a product, partner or shipment from the form that creates it, prefilled with the current
+// details.
 
 import type { JsonValue } from "../../api/generated";
 import type { Body } from "../payload";
 import { bodyOf } from "../payload";
 import { assemble } from "./assemble";
 import { fill } from "./fill";
-import { type Field, type Form, membersOf, type Start, type Values } from "./spec";
+import { type Field, type Form, type FormContext, type FormValues, membersOf } from "./spec";
 
-/** Other records refer to these. */
-const FIXED = ["number", "orders"];
+/** Fields that cannot be amended, because other records refer to them. */
+const IMMUTABLE_FIELDS = ["number", "orders"];
 
-const current = (from: Start): Body => (from.detail?.amendment ? bodyOf(from.detail.amendment) : {});
+const currentDetails = (from: FormContext): Body => (from.detail?.amendment ? bodyOf(from.detail.amendment) : {});
 
 /**
- * The fields that were changed since the form was opened, laid over the newest values. So an edit that was signed in the meantime
- * stays, and an untouched time keeps the seconds that a form does not show.
+ * Applies only the fields changed since the form opened to the newest values. This preserves a concurrent edit, and the
+ * seconds of an untouched time, which the form does not show.
  */
-function edited(fields: Field[], newest: Body, opened: Values, values: Values): Body {
-  const typed = assemble(fields, values).body;
+function applyEdits(fields: Field[], newest: Body, opened: FormValues, values: FormValues): Body {
+  const entered = assemble(fields, values).body;
   const merged = { ...newest };
   const changed = fields.filter(({ path }) => JSON.stringify(values[path]) !== JSON.stringify(opened[path]));
   for (const member of changed.flatMap(membersOf)) {
-    if (member in typed) merged[member] = typed[member];
+    if (member in entered) merged[member] = entered[member];
     else delete merged[member];
   }
   return merged;
 }
 
-/** The status that the form was opened to set, if that is all it is for. */
-const newStatus = ({ said }: Start): string | undefined =>
-  said?.lifecycle && !said.revision ? String(said.lifecycle) : undefined;
+/** The new lifecycle status, if the form was opened only to set it. */
+const newStatus = ({ said: prefill }: FormContext): string | undefined =>
+  prefill?.lifecycle && !prefill.revision ? String(prefill.lifecycle) : undefined;
 
-export function amendmentOf(founding: Form, kind: string): Form {
-  const details = founding.fields.filter((field) => !FIXED.includes(field.path));
+export function amendmentForm(createForm: Form, kind: string): Form {
+  const details = createForm.fields.filter((field) => !IMMUTABLE_FIELDS.includes(field.path));
   const fields: Field[] = [
     { path: "details", type: "group", of: details, when: (from) => !newStatus(from) },
     { path: "reason", type: "text", optional: true },
   ];
   return {
     kind,
-    home: founding.home,
+    home: createForm.home,
     fields,
     routine: true,
     step: (from) => newStatus(from) && `${kind}.${newStatus(from)}`,
     start: (from) => {
-      const opened = fill(fields, current(from));
+      const opened = fill(fields, currentDetails(from));
       return { ...opened, opened };
     },
     fixed: (from, values) => {
-      const newest = current(from);
-      const opened = (values.opened ?? {}) as Values;
-      const [before, typed] = [(opened.details ?? {}) as Values, (values.details ?? {}) as Values];
-      const merged = edited(details, (newest.details ?? {}) as Body, before, typed);
-      return { ...edited(fields, newest, opened, values), details: merged as JsonValue };
+      const newest = currentDetails(from);
+      const opened = (values.opened ?? {}) as FormValues;
+      const [before, entered] = [(opened.details ?? {}) as FormValues, (values.details ?? {}) as FormValues];
+      const merged = applyEdits(details, (newest.details ?? {}) as Body, before, entered);
+      return { ...applyEdits(fields, newest, opened, values), details: merged as JsonValue };
     },
   };
 }

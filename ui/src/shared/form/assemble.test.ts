@@ -1,12 +1,14 @@
+// Tests the parsing of form input into record bodies, and the reverse conversion by `fill`.
+
 import i18next from "i18next";
 import { describe, expect, it } from "vitest";
 import type { Body } from "../payload";
-import { assemble, assemblePrivate, instant, typed } from "./assemble";
+import { assemble, assemblePrivate, formatTimeInput, parseInstant } from "./assemble";
 import { fill } from "./fill";
-import { decimal, plain } from "./numbers";
+import { decimalToInput, parseDecimal } from "./numbers";
 import type { Field } from "./spec";
 
-describe("a number as people type it", () => {
+describe("decimal input", () => {
   it.each([
     ["1250.5", 12505, 1],
     ["1250,5", 12505, 1],
@@ -15,25 +17,25 @@ describe("a number as people type it", () => {
     ["1 250", 1250, 0],
     ["0.000001", 1, 6],
     ["007", 7, 0],
-  ])("%s", (text, value, scale) => expect(decimal(text)).toEqual({ value, scale }));
+  ])("%s", (text, value, scale) => expect(parseDecimal(text)).toEqual({ value, scale }));
 
-  it.each(["", "-1", "1e3", "1.2.3", "abc", "1.0000001", "99999999999999999"])("refuses %s", (text) =>
-    expect(decimal(text)).toBeNull(),
+  it.each(["", "-1", "1e3", "1.2.3", "abc", "1.0000001", "99999999999999999"])("rejects %s", (text) =>
+    expect(parseDecimal(text)).toBeNull(),
   );
 });
 
-describe("a time as people type it", () => {
-  it("is turned to UTC by its zone, and back", () => {
-    expect(instant("2026-11-03 14:02", "+08:00")).toBe("2026-11-03T06:02:00.000Z");
-    expect(typed("2026-11-03T06:02:00.000Z", "+08:00")).toBe("2026-11-03 14:02");
+describe("time input", () => {
+  it("converts to UTC and back", () => {
+    expect(parseInstant("2026-11-03 14:02", "+08:00")).toBe("2026-11-03T06:02:00.000Z");
+    expect(formatTimeInput("2026-11-03T06:02:00.000Z", "+08:00")).toBe("2026-11-03 14:02");
   });
-  it("stands in a German form as Germans write it, and is read again", () => {
+  it("round-trips in the German format", () => {
     const before = i18next.language;
     i18next.language = "de";
     try {
-      const text = typed("2026-11-03T06:02:00.000Z", "+08:00");
-      expect([text, plain(120_550, 2)]).toEqual(["03.11.2026 14:02", "1205,50"]);
-      expect(instant(text, "+08:00")).toBe("2026-11-03T06:02:00.000Z");
+      const text = formatTimeInput("2026-11-03T06:02:00.000Z", "+08:00");
+      expect([text, decimalToInput(120_550, 2)]).toEqual(["03.11.2026 14:02", "1205,50"]);
+      expect(parseInstant(text, "+08:00")).toBe("2026-11-03T06:02:00.000Z");
       const half: Field[] = [{ path: "share", type: "share" }];
       expect(fill(half, { share: 150 })).toEqual({ share: "1,5" });
     } finally {
@@ -50,7 +52,7 @@ describe("a time as people type it", () => {
     "3 Nov 2026 14:02",
     "3. November 2026 14:02",
     "Nov 3, 2026 14:02",
-  ])("reads %s", (text) => expect(instant(text, "+08:00")).toBe("2026-11-03T06:02:00.000Z"));
+  ])("parses %s", (text) => expect(parseInstant(text, "+08:00")).toBe("2026-11-03T06:02:00.000Z"));
   it.each([
     "2026-02-31 10:00",
     "2026-13-01",
@@ -60,27 +62,27 @@ describe("a time as people type it", () => {
     "3 Nix 2026",
     "2026-11-034",
     "2026年13月3日",
-  ])("refuses %s", (text) => expect(instant(text, "+00:00")).toBeNull());
+  ])("rejects %s", (text) => expect(parseInstant(text, "+00:00")).toBeNull());
 });
 
-describe("a form", () => {
+describe("assemble", () => {
   const fields: Field[] = [
     { path: "number", type: "text" },
     { path: "maker", type: "who", optional: true },
     { path: "net_grams", type: "grams", optional: true },
     { path: "roles", type: "many", options: ["manufacturer", "exporter"] },
-    { path: "inputs", type: "list", least: 1, of: [{ path: "quantity", type: "quantity" }] },
+    { path: "inputs", type: "list", minEntries: 1, of: [{ path: "quantity", type: "quantity" }] },
   ];
 
-  it("leaves out what is empty, and sorts as the record wants it", () => {
-    const made = assemble(fields, {
+  it("omits empty fields and sorts selections", () => {
+    const result = assemble(fields, {
       number: " L-1 ",
       maker: "",
       net_grams: "0,25",
       roles: ["exporter", "manufacturer"],
       inputs: [{ quantity: { text: "2", unit: "H87" } }],
     });
-    expect(made).toEqual({
+    expect(result).toEqual({
       problems: [],
       body: {
         number: "L-1",
@@ -91,37 +93,37 @@ describe("a form", () => {
     });
   });
 
-  it("names the field of every problem, however deep", () => {
-    const made = assemble(fields, {
+  it("reports the path of every nested error", () => {
+    const result = assemble(fields, {
       roles: ["exporter"],
       inputs: [{ quantity: { text: "many" } }],
       net_grams: "0.0001",
     });
-    expect(made.problems.map((p) => `${p.field}: ${p.code}`)).toEqual([
+    expect(result.problems.map((p) => `${p.field}: ${p.code}`)).toEqual([
       "number: required",
       "net_grams: not-a-mass",
       "inputs.0.quantity: not-a-number",
     ]);
   });
 
-  it("reads an HS code as it is printed, and leaves other words to the rule", () => {
+  it("normalises HS codes and passes other text through", () => {
     const hs = (text: string) => assemble([{ path: "hs", type: "hs", optional: true }], { hs: text }).body.hs;
     expect([hs("0902.10"), hs("6912 00"), hs(" 691200 "), hs("tea")]).toEqual(["090210", "691200", "691200", "tea"]);
   });
 
-  it("makes legs of stops, each beginning where the one before ends", () => {
+  it("builds connected legs from stops", () => {
     const [a, b, c] = ["A", "B", "C"].map((name) => ({ name }));
-    const made = assemble([{ path: "legs", type: "flow" }], {
+    const result = assemble([{ path: "legs", type: "flow" }], {
       legs: [{ place: a }, { place: b, mode: "rail" }, { place: c, mode: "truck" }],
     });
-    expect(made.body.legs).toEqual([
+    expect(result.body.legs).toEqual([
       { from: a, to: b, mode: "rail" },
       { from: b, to: c, mode: "truck" },
     ]);
   });
 
-  it("can be filled from what was prepared", () => {
-    const own: Field[] = [
+  it("round-trips a prefilled body", () => {
+    const testFields: Field[] = [
       { path: "to", type: "who" },
       { path: "at", type: "when" },
       { path: "packages", type: "count" },
@@ -131,12 +133,12 @@ describe("a form", () => {
       at: { time: "2026-11-03T06:02:00.000Z", zone: "+08:00" },
       packages: 3,
     };
-    expect(assemble(own, fill(own, body)).body).toEqual(body);
+    expect(assemble(testFields, fill(testFields, body)).body).toEqual(body);
   });
 
-  it("gives back what was said before, whatever the fields hold", () => {
+  it("round-trips every field type", () => {
     const place = { name: "Xi'an", country: "CN", locode: "CNSIA" };
-    const own: Field[] = [
+    const testFields: Field[] = [
       { path: "due", type: "time" },
       { path: "from", type: "day" },
       { path: "valid_until", type: "day" },
@@ -177,26 +179,26 @@ describe("a form", () => {
       packages: [{ mark: "1", contents: [{ quantity: { value: 7, scale: 0, unit: "H87" } }] }],
       contact: { name: "Li Wei" },
     };
-    expect(assemble(own, fill(own, body as unknown as Body))).toEqual({ body, problems: [] });
+    expect(assemble(testFields, fill(testFields, body as unknown as Body))).toEqual({ body, problems: [] });
   });
 
-  it("fills in a mass without zeros that some languages read as thousands", () => {
-    const own: Field[] = [{ path: "gross_grams", type: "grams" }];
-    const filled = [253_000, 1_200_000, 7_250].map((gross_grams) => fill(own, { gross_grams }).gross_grams);
+  it("fills a mass without ambiguous trailing zeros", () => {
+    const testFields: Field[] = [{ path: "gross_grams", type: "grams" }];
+    const filled = [253_000, 1_200_000, 7_250].map((gross_grams) => fill(testFields, { gross_grams }).gross_grams);
     expect(filled).toEqual(["253", "1200", "7.25"]);
   });
 });
 
-describe("what only some can read", () => {
+describe("private fields", () => {
   const product = (name: string) => `product:did:key:z6Mk:${name}`;
-  const said = (...lines: Array<[string, string, number]>) => ({
+  const bodyWithLines = (...lines: Array<[string, string, number]>) => ({
     lines: lines.map(([name, value, scale]) => ({
       product: product(name),
       quantity: { value: Number(value), scale, unit: "H87" },
     })),
   });
   const PRICES: Field[] = [{ path: "prices", type: "prices" }];
-  const two = said(["A", "1200", 0], ["B", "25", 1]);
+  const twoLines = bodyWithLines(["A", "1200", 0], ["B", "25", 1]);
 
   it.each([
     ["1250.5", "EUR", 125_050],
@@ -209,38 +211,38 @@ describe("what only some can read", () => {
     ["1.005", "EUR", "unclear-sum"],
     ["0.005", "EUR", "too-fine"],
     ["many", "EUR", "not-money"],
-  ])("takes %s %s as %s", (text, currency, expected) => {
-    const made = assemblePrivate([{ path: "amount", type: "money" }], { amount: { text, currency } }, {});
-    if (typeof expected === "number") expect(made.body).toEqual({ amount: { amount: expected, currency } });
-    else expect(made.problems.map((p) => p.code)).toContain(expected);
+  ])("parses %s %s as %s", (text, currency, expected) => {
+    const result = assemblePrivate([{ path: "amount", type: "money" }], { amount: { text, currency } }, {});
+    if (typeof expected === "number") expect(result.body).toEqual({ amount: { amount: expected, currency } });
+    else expect(result.problems.map((p) => p.code)).toContain(expected);
   });
 
-  it("says the price of each line, whichever of the two was typed", () => {
+  it("derives line prices from unit prices or totals", () => {
     const lines = { [product("A")]: { each: "0.0235" }, [product("B")]: { whole: "99.90" } };
-    const made = assemblePrivate(PRICES, { prices: { currency: "EUR", freight: "80", lines } }, two);
-    expect(made).toEqual({
+    const result = assemblePrivate(PRICES, { prices: { currency: "EUR", freight: "80", lines } }, twoLines);
+    expect(result).toEqual({
       problems: [],
       body: { prices: { currency: "EUR", freight: 8_000, lines: [2_820, 9_990] } },
     });
-    const again = fill(PRICES, made.body, two);
-    expect(assemblePrivate(PRICES, again, two)).toEqual(made);
+    const refilled = fill(PRICES, result.body, twoLines);
+    expect(assemblePrivate(PRICES, refilled, twoLines)).toEqual(result);
   });
 
-  it("keeps a price with its goods when a line before them goes", () => {
+  it("keeps a price with its product when an earlier line is removed", () => {
     const prices = { currency: "EUR", lines: { [product("A")]: { whole: "1" }, [product("B")]: { whole: "2" } } };
-    const made = assemblePrivate(PRICES, { prices }, said(["B", "1", 0]));
-    expect(made.body).toEqual({ prices: { currency: "EUR", freight: 0, lines: [200] } });
+    const result = assemblePrivate(PRICES, { prices }, bodyWithLines(["B", "1", 0]));
+    expect(result.body).toEqual({ prices: { currency: "EUR", freight: 0, lines: [200] } });
   });
 
-  it("names the line that has no price, and asks for none without lines", () => {
+  it("requires a price per line, and none without lines", () => {
     const prices = { currency: "EUR", lines: { [product("A")]: { each: "1" } } };
-    const fields = (made: { problems: Array<{ field: string | null }> }) => made.problems.map((p) => p.field);
-    expect(fields(assemblePrivate(PRICES, { prices }, two))).toEqual(["prices.lines.1"]);
-    expect(fields(assemblePrivate(PRICES, {}, two))).toEqual(["prices"]);
+    const fields = (result: { problems: Array<{ field: string | null }> }) => result.problems.map((p) => p.field);
+    expect(fields(assemblePrivate(PRICES, { prices }, twoLines))).toEqual(["prices.lines.1"]);
+    expect(fields(assemblePrivate(PRICES, {}, twoLines))).toEqual(["prices"]);
     expect(assemblePrivate(PRICES, {}, {})).toEqual({ problems: [], body: {} });
   });
 
-  it("turns percent to basis points and back", () => {
+  it("converts percent to basis points and back", () => {
     const share: Field[] = [{ path: "share", type: "share" }];
     for (const [text, points] of [
       ["12,5 %", 1_250],

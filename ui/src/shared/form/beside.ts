@@ -1,16 +1,23 @@
-// What a form begins with beside its subject.
+// Loads the second subject from which a form takes its initial values.
 
 import { useRef } from "react";
 import type { Detail } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import type { Form } from "./spec";
 
-/** The page of what `Form.beside` names; undefined until it is here, null where there is none or we may not see it. */
-export function useBeside(form: Form, detail: Detail | undefined, fresh: boolean): Detail | null | undefined {
-  const subject = (fresh && detail && form.beside?.(detail)) || null;
-  const page = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== null });
-  // An old answer is not begun with; once the form is there, no newer one takes it away.
-  const begun = useRef(false);
-  if (subject && !page.isFetching) begun.current = true;
-  return subject && !begun.current ? undefined : (page.data ?? null);
+/**
+ * The detail of the subject that `Form.relatedSubject` names: undefined while loading, null if there is none or it is
+ * not visible to us.
+ */
+export function useRelatedSubject(
+  form: Form,
+  detail: Detail | undefined,
+  isNewForm: boolean,
+): Detail | null | undefined {
+  const subject = (isNewForm && detail && form.beside?.(detail)) || null;
+  const query = useCall({ call: "open", subject: subject ?? "" }, { enabled: subject !== null });
+  // Wait for a fresh reply rather than start from the cache. Later refetches must not unmount the form.
+  const loaded = useRef(false);
+  if (subject && !query.isFetching) loaded.current = true;
+  return subject && !loaded.current ? undefined : (query.data ?? null);
 }

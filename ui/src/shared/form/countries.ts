@@ -1,4 +1,5 @@
-// ISO 3166-1 alpha-2, as the UN/LOCODE list uses it (collected November 2026). Names come from `Intl` in every language.
+// Country options: ISO 3166-1 alpha-2 codes as used by the UN/LOCODE list (November 2026). Names come from `Intl` in
+// every language.
 
 import type { Formats } from "../format";
 
@@ -13,7 +14,7 @@ const CODES =
 
 const COUNTRIES = CODES.split(" ");
 
-/** To choose from, by name in the reader's language. */
+/** Select options, sorted by name in the user's language. */
 export function countryChoices(f: Formats): Array<{ value: string; label: string }> {
   const { compare } = new Intl.Collator(f.language);
   const choices = COUNTRIES.map((code) => ({ value: code, label: `${f.country(code)} (${code})` }));

@@ -1,35 +1,39 @@
-// Keeps what is typed into a form as a draft.
+// Autosaves a form's input as a draft.
 
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQueryClient } from "@tanstack/react-query";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { asUserError } from "../../api/errors";
-import type { Attached, JsonValue, UserError } from "../../api/generated";
+import type { AttachedFile, JsonValue, UserError } from "../../api/generated";
 import { call } from "../../api/host";
 import type { Body } from "../payload";
-import { parse, replace } from "../route";
-import type { Values } from "./spec";
+import { parseRoute, replaceRoute } from "../route";
+import type { FormValues } from "./spec";
 
-/** What a draft keeps: which subject the form was opened from, and what stands in it. */
-export interface Kept extends Origin {
+/** A stored draft: the subject the form was opened from, its attachments and its values. */
+export interface StoredDraft extends PrefillContext {
   about: string | null;
-  attached?: Attached[];
-  values: Values;
+  attached?: AttachedFile[];
+  values: FormValues;
 }
 
-/** What comes with a body that somebody has prepared, kept in the draft with what is typed. */
-export interface Origin {
+/** The context of a prefilled form, stored in the draft with the input. */
+export interface PrefillContext {
   /** Members that no field shows. */
   fixed?: Body;
   /** Private fields of the record that no field shows. */
   hidden?: Body;
-  /** The record that was set aside and is said again. */
+  /** The rejected record that this one resubmits. */
   again?: string;
-  /** Where to go when it is signed, as an address. */
+  /** The URL to return to after signing. */
   back?: string;
 }
 
-export function keptOf(about: string | null, origin: Origin, files: Attached[]): Omit<Kept, "values"> {
+export function draftMetadata(
+  about: string | null,
+  origin: PrefillContext,
+  files: AttachedFile[],
+): Omit<StoredDraft, "values"> {
   const { fixed, hidden, again, back } = origin;
   const attached = files.length > 0 && { attached: files };
   return {
@@ -42,40 +46,40 @@ export function keptOf(about: string | null, origin: Origin, files: Attached[]):
   };
 }
 
-/** From the first save on the address says which draft it is, so that loading the page again shows it again. */
-function keepInAddress(kind: string, draft: string) {
-  const { parts, query } = parse(window.location.hash);
+/** Writes the draft id to the URL after the first save, so that a reload restores the draft. */
+function writeDraftIdToUrl(kind: string, draft: string) {
+  const { parts, query } = parseRoute(window.location.hash);
   if (parts[0] !== "form" || parts[1] !== kind || query.get("draft") === draft) return;
-  replace(parts, { ...Object.fromEntries(query), draft });
+  replaceRoute(parts, { ...Object.fromEntries(query), draft });
 }
 
 /** Saves half a second after the last keystroke, and at once when the page is left. */
 export function useDraft(
   kind: string,
-  rest: Omit<Kept, "values">,
-  first: string | null,
-  values: Values,
+  metadata: Omit<StoredDraft, "values">,
+  initialId: string | null,
+  values: FormValues,
   dirty: boolean,
 ) {
-  const id = useRef<string | null>(first);
+  const id = useRef<string | null>(initialId);
   const [saved, setSaved] = useState<string | null>(null);
   const [failed, setFailed] = useState<UserError | null>(null);
   const client = useQueryClient();
-  const latest = useRef({ values, dirty, rest });
-  latest.current = { values, dirty, rest };
-  const shown = useRef(true);
-  const waiting = useRef<Promise<void>>(Promise.resolve());
+  const latest = useRef({ values, dirty, rest: metadata });
+  latest.current = { values, dirty, rest: metadata };
+  const mounted = useRef(true);
+  const saveQueue = useRef<Promise<void>>(Promise.resolve());
   const closed = useRef(false);
   const save = useCallback(() => {
-    if (closed.current || !latest.current.dirty) return waiting.current;
+    if (closed.current || !latest.current.dirty) return saveQueue.current;
     latest.current.dirty = false;
-    // One after the other: the first answer gives the id that the next one needs.
-    waiting.current = waiting.current.then(async () => {
+    // Saves run in sequence, because the first reply gives the id that the next one needs.
+    saveQueue.current = saveQueue.current.then(async () => {
       try {
         const form = { ...latest.current.rest, values: latest.current.values } as JsonValue;
         const draft = await call({ call: "save-draft", id: id.current, form, kind });
         id.current = draft.id;
-        if (shown.current) keepInAddress(kind, draft.id);
+        if (mounted.current) writeDraftIdToUrl(kind, draft.id);
         setSaved(draft.changed);
         setFailed(null);
         client.invalidateQueries({ queryKey: ["drafts"] });
@@ -84,23 +88,23 @@ export function useDraft(
         setFailed(asUserError(problem));
       }
     });
-    return waiting.current;
+    return saveQueue.current;
   }, [kind, client]);
-  const [slow] = useDebouncedValue(values, 500);
+  const [debounced] = useDebouncedValue(values, 500);
   useEffect(() => {
-    if (slow) save();
-  }, [slow, save]);
+    if (debounced) save();
+  }, [debounced, save]);
   useEffect(() => {
-    shown.current = true;
+    mounted.current = true;
     return () => {
-      shown.current = false;
+      mounted.current = false;
       save();
     };
   }, [save]);
-  /** Runs what removes the draft. Unless that fails nothing is saved any more, which would bring the draft back. */
+  /** Runs `remove` to delete the draft. Unless it fails, autosave stops, since saving would recreate the draft. */
   const close = async (remove: (id: string | null) => Promise<unknown>) => {
     closed.current = true;
-    await waiting.current;
+    await saveQueue.current;
     await remove(id.current).catch((problem) => {
       closed.current = false;
       throw problem;

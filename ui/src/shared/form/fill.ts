@@ -1,14 +1,14 @@
-// From what could be said to what stands in a form: the opposite of `assemble`, for steps that somebody has prepared.
+// Converts a record body into form values for prefilled forms. It is the inverse of `assemble`.
 
-import type { JsonValue, Money, Prices, Quantity, When, Who } from "../../api/generated";
-import { typedMoney } from "../money";
+import type { EventTime, JsonValue, Money, PartyRef, Prices, Quantity } from "../../api/generated";
+import { toMoneyInput } from "../money";
 import type { Body } from "../payload";
-import { printed } from "../Tariff";
-import { typed, typedTime } from "./assemble";
-import { dated } from "./dates";
-import { plain, shortest } from "./numbers";
-import { pricedBy, typedPrices } from "./prices";
-import type { Field, Values } from "./spec";
+import { formatTariffCode } from "../Tariff";
+import { formatTimeInput, toTimeInput } from "./assemble";
+import { localiseDateInput } from "./dates";
+import { decimalToInput, decimalToTrimmedInput } from "./numbers";
+import { pricedLines, toPricesInput } from "./prices";
+import type { Field, FormValues } from "./spec";
 
 interface Leg {
   from: JsonValue;
@@ -19,8 +19,8 @@ interface Leg {
 }
 
 /** Stops from legs: each stop is where one leg ends and the next begins. */
-function stops(legs: Leg[]): Values[] {
-  const time = (iso: string | undefined) => (iso === undefined ? undefined : typedTime(iso));
+function legsToStops(legs: Leg[]): FormValues[] {
+  const time = (iso: string | undefined) => (iso === undefined ? undefined : toTimeInput(iso));
   const first = legs[0];
   if (!first) return [];
   const ends = legs.map((leg, n) => ({
@@ -32,41 +32,41 @@ function stops(legs: Leg[]): Values[] {
   return [{ place: first.from, departs: time(first.departs) }, ...ends];
 }
 
-function amount(value: JsonValue): unknown {
+function quantityInput(value: JsonValue): unknown {
   const { value: digits, scale, unit } = value as unknown as Quantity;
-  return { text: plain(digits, scale), unit };
+  return { text: decimalToInput(digits, scale), unit };
 }
 
-function one(field: Field, value: JsonValue): unknown {
+function fieldValue(field: Field, value: JsonValue): unknown {
   switch (field.type) {
     case "when": {
-      const when = value as unknown as When;
-      return { text: typed(when.time, when.zone), zone: when.zone };
+      const when = value as unknown as EventTime;
+      return { text: formatTimeInput(when.time, when.zone), zone: when.zone };
     }
     case "time":
-      return typedTime(String(value));
+      return toTimeInput(String(value));
     case "day":
-      return dated(String(value).slice(0, 10));
+      return localiseDateInput(String(value).slice(0, 10));
     case "who": {
-      const who = value as unknown as Who;
+      const who = value as unknown as PartyRef;
       return "party" in who ? who.party : who.partner;
     }
     case "own":
       return field.own?.fill(value);
     case "hs":
-      return printed(String(value));
+      return formatTariffCode(String(value));
     case "count":
       return String(value);
     case "grams":
-      return shortest(Number(value), 3);
+      return decimalToTrimmedInput(Number(value), 3);
     case "share":
-      return shortest(Number(value), 2);
+      return decimalToTrimmedInput(Number(value), 2);
     case "yes-no":
       return field.options?.[value ? 0 : 1];
     case "money":
-      return typedMoney(value as unknown as Money);
+      return toMoneyInput(value as unknown as Money);
     case "quantity":
-      return amount(value);
+      return quantityInput(value);
     case "words":
       return Array.isArray(value) ? value.join(", ") : "";
     case "list":
@@ -74,20 +74,20 @@ function one(field: Field, value: JsonValue): unknown {
     case "group":
       return fill(field.of ?? [], value as Body);
     case "flow":
-      return stops(value as unknown as Leg[]);
+      return legsToStops(value as unknown as Leg[]);
     default:
       return value;
   }
 }
 
-/** Values for the fields that `body` speaks of. Prices are those of the lines of `said`. */
-export function fill(fields: Field[], body: Body, said: Body = body): Values {
-  const values: Values = {};
+/** The form values for the members present in `body`. Prices refer to the lines of `publicBody`. */
+export function fill(fields: Field[], body: Body, publicBody: Body = body): FormValues {
+  const values: FormValues = {};
   for (const field of fields) {
     const value = (field.longer && body[field.longer]) ?? body[field.path];
     if (value === undefined || value === null) continue;
-    const prices = field.type === "prices" && typedPrices(value as unknown as Prices, pricedBy(field, said));
-    values[field.path] = prices || one(field, value);
+    const prices = field.type === "prices" && toPricesInput(value as unknown as Prices, pricedLines(field, publicBody));
+    values[field.path] = prices || fieldValue(field, value);
   }
   return values;
 }

@@ -1,14 +1,14 @@
-// A time field follows the clock of its place, summer time included, until the user chooses an offset.
+// Hook that keeps a time field in its place's time zone, including daylight saving, until the user chooses an offset.
 
 import { useEffect, useState } from "react";
-import { present } from "../clock";
+import { currentTime } from "../clock";
 import { useZone } from "../LocalTime";
-import { zoneAtClock, zoneOf } from "../zones";
-import { instant, typed } from "./assemble";
-import { dateOf } from "./dates";
-import type { Control } from "./pickers";
+import { offsetAtWallTime, utcOffset } from "../zones";
+import { formatTimeInput, parseInstant } from "./assemble";
+import { parseDate } from "./dates";
+import type { FieldControl } from "./pickers";
 
-export interface Clock {
+export interface TimeInputState {
   text: string;
   zone: string;
   setText(text: string): void;
@@ -16,40 +16,40 @@ export interface Clock {
   setNow(): void;
 }
 
-export function useLocalClock(c: Control): Clock {
-  const given = (c.value ?? {}) as { text?: string; zone?: string };
+export function useLocalClock(c: FieldControl): TimeInputState {
+  const input = (c.value ?? {}) as { text?: string; zone?: string };
   const timeZone = useZone(c.place);
   const [mode, setMode] = useState<"untouched" | "typed" | "chosen">("untouched");
   const zoneFor = (text: string) => {
-    const date = dateOf(text);
-    return date ? zoneAtClock(`${date.day}T${date.clock ?? "23:59"}`, timeZone) : zoneOf(new Date(), timeZone);
+    const date = parseDate(text);
+    return date ? offsetAtWallTime(`${date.day}T${date.clock ?? "23:59"}`, timeZone) : utcOffset(new Date(), timeZone);
   };
-  let text = given.text ?? "";
-  let zone = (text || mode === "chosen" ? given.zone : undefined) ?? zoneFor(text);
-  // A time that was filled in is the same moment by the clock of the place; showing that changes nothing.
-  const moment = mode === "untouched" && timeZone && dateOf(text)?.clock && instant(text, zone);
+  let text = input.text ?? "";
+  let zone = (text || mode === "chosen" ? input.zone : undefined) ?? zoneFor(text);
+  // Show a prefilled time as the same instant in the place's zone. The stored value does not change.
+  const moment = mode === "untouched" && timeZone && parseDate(text)?.clock && parseInstant(text, zone);
   if (moment) {
-    zone = zoneOf(new Date(moment), timeZone);
-    text = typed(moment, zone);
+    zone = utcOffset(new Date(moment), timeZone);
+    text = formatTimeInput(moment, zone);
   }
   // The place may be chosen after the time was typed.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another zone moves what was typed
   useEffect(() => {
     if (mode === "typed" && timeZone && text && zoneFor(text) !== zone) c.set({ text, zone: zoneFor(text) });
   }, [timeZone]);
-  // An offset that differs from this machine's was meant, and stays where no place says otherwise.
-  const keeps = mode === "chosen" || (mode === "untouched" && !timeZone && zone !== zoneFor(text));
+  // An offset that differs from this machine's was intentional, so it stays unless the place has a time zone.
+  const keepsOffset = mode === "chosen" || (mode === "untouched" && !timeZone && zone !== zoneFor(text));
   return {
     text,
     zone,
     setText(next) {
-      setMode(keeps ? "chosen" : "typed");
-      c.set({ text: next, zone: keeps ? zone : zoneFor(next) });
+      setMode(keepsOffset ? "chosen" : "typed");
+      c.set({ text: next, zone: keepsOffset ? zone : zoneFor(next) });
     },
     setNow() {
-      const here = zoneOf(present(), timeZone);
+      const currentZone = utcOffset(currentTime(), timeZone);
       setMode("untouched");
-      c.set({ text: typed(present().toISOString(), here), zone: here });
+      c.set({ text: formatTimeInput(currentTime().toISOString(), currentZone), zone: currentZone });
     },
     setZone(next) {
       setMode("chosen");

@@ -1,78 +1,78 @@
-// Numbers as people type them, exact: nothing here is ever a float.
+// Parses and formats typed numbers exactly, as digits and scale, without floating point.
 
 import i18next from "i18next";
 import type { Quantity } from "../../api/generated";
 
-const GROUPS = /[\s'’\u00a0\u202f]/g;
+const GROUP_SEPARATORS = /[\s'’\u00a0\u202f]/g;
 
-/** `1 234,50` and `1,234.50` as digits and scale; null when it is not a number that can only mean one thing. */
-export function decimal(text: string): { value: number; scale: number } | null {
-  let plain = text.replace(GROUPS, "");
-  const comma = plain.lastIndexOf(",");
-  const point = plain.lastIndexOf(".");
+/** Parses `1 234,50` or `1,234.50` into digits and scale; null if invalid. */
+export function parseDecimal(text: string): { value: number; scale: number } | null {
+  let normalised = text.replace(GROUP_SEPARATORS, "");
+  const comma = normalised.lastIndexOf(",");
+  const point = normalised.lastIndexOf(".");
   if (comma >= 0 && point >= 0) {
     const [group, mark] = comma > point ? [".", ","] : [",", "."];
-    plain = plain.split(group).join("").replace(mark, ".");
+    normalised = normalised.split(group).join("").replace(mark, ".");
   } else {
-    plain = plain.replace(",", ".");
+    normalised = normalised.replace(",", ".");
   }
-  const match = /^(\d{1,15})(?:\.(\d{1,6}))?$/.exec(plain);
+  const match = /^(\d{1,15})(?:\.(\d{1,6}))?$/.exec(normalised);
   if (!match) return null;
-  const part = (match[2] ?? "").replace(/0+$/, "");
-  const value = Number(`${match[1]}${part}`);
-  return Number.isSafeInteger(value) ? { value, scale: part.length } : null;
+  const fraction = (match[2] ?? "").replace(/0+$/, "");
+  const value = Number(`${match[1]}${fraction}`);
+  return Number.isSafeInteger(value) ? { value, scale: fraction.length } : null;
 }
 
-/** `1,250,000`: one sign between groups of three, more than once. */
+/** `1,250,000`: the same separator between groups of three, more than once. */
 const GROUPED = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
-/** `1,250`: a thousand and more to some, a little more than one to others. */
+/** `1,250`: either 1250 or 1.25, depending on the convention. */
 const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
-/** With both signs, the first must separate groups of three: `1.2,5` is a slip, not 12.5. */
+/** With both separators, the first must delimit groups of three: `1.2,5` is a typo, not 12.5. */
 const MIXED = /^\d{1,3}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
 
 /**
- * A typed amount. `1.000` is never read by the language of the screen: clerks paste from sheets and mails of the other
+ * Parses a typed amount. `1.000` is never resolved by the UI language: users paste from documents in the other
  * convention, and the two readings differ a thousandfold.
  */
-export function typedNumber(text: string): { value: number; scale: number } | "ambiguous" | null {
-  const bare = text.replace(GROUPS, "");
-  if (AMBIGUOUS.test(bare)) return "ambiguous";
-  if (bare.includes(",") && bare.includes(".") && !MIXED.test(bare)) return null;
-  return decimal(GROUPED.test(bare) ? bare.replace(/[.,]/g, "") : bare);
+export function parseAmount(text: string): { value: number; scale: number } | "ambiguous" | null {
+  const stripped = text.replace(GROUP_SEPARATORS, "");
+  if (AMBIGUOUS.test(stripped)) return "ambiguous";
+  if (stripped.includes(",") && stripped.includes(".") && !MIXED.test(stripped)) return null;
+  return parseDecimal(GROUPED.test(stripped) ? stripped.replace(/[.,]/g, "") : stripped);
 }
 
-/** The problem of an ambiguous number, with how to type each of its two readings. */
-export function ambiguity(text: string): { problem: string; values: Record<string, string> } {
+/** The error for an ambiguous number, with an unambiguous spelling of each reading. */
+export function ambiguousNumberError(text: string): { problem: string; values: Record<string, string> } {
   const digits = Number(text.replace(/\D/g, ""));
   return {
     problem: "ambiguous-number",
-    values: { text: text.trim(), large: String(digits), small: shortest(digits, 3) },
+    values: { text: text.trim(), large: String(digits), small: decimalToTrimmedInput(digits, 3) },
   };
 }
 
-/** A whole number as people type it; null when it is none. */
-export function whole(text: string): number | null {
-  const plain = text.replace(GROUPS, "");
-  return /^\d{1,9}$/.test(plain) ? Number(plain) : null;
+/** Parses a whole number; null if invalid. */
+export function parseWholeNumber(text: string): number | null {
+  const normalised = text.replace(GROUP_SEPARATORS, "");
+  return /^\d{1,9}$/.test(normalised) ? Number(normalised) : null;
 }
 
-/** Digits and scale as a number is typed in the language of the screen, never in a form that is ambiguous. */
-export function plain(value: number, scale: number): string {
+/** Formats digits and scale as input text in the UI language, never ambiguously. */
+export function decimalToInput(value: number, scale: number): string {
   const digits = String(Math.abs(value)).padStart(scale + 1, "0");
   const mark = i18next.language === "de" ? "," : ".";
-  const part = scale ? mark + digits.slice(-scale) : "";
-  const text = digits.slice(0, digits.length - scale) + part;
+  const fraction = scale ? mark + digits.slice(-scale) : "";
+  const text = digits.slice(0, digits.length - scale) + fraction;
   return `${value < 0 ? "-" : ""}${text}${AMBIGUOUS.test(text) ? "0" : ""}`;
 }
 
-/** As `plain`, without the decimals that are zero. */
-export function shortest(value: number, scale: number): string {
-  return scale > 0 && value % 10 === 0 ? shortest(value / 10, scale - 1) : plain(value, scale);
+/** Like `decimalToInput`, without trailing zeros. */
+export function decimalToTrimmedInput(value: number, scale: number): string {
+  return scale > 0 && value % 10 === 0 ? decimalToTrimmedInput(value / 10, scale - 1) : decimalToInput(value, scale);
 }
 
-/** `amount` less `other`, both in the unit of one line. */
-export function less(amount: Quantity, other: Quantity): Quantity {
+/** `amount` minus `other`, at least zero. Both must have the same unit. */
+export function subtractQuantity(amount: Quantity, other: Quantity): Quantity {
   const scale = Math.max(amount.scale, other.scale);
-  const digits = (of: Quantity) => of.value * 10 ** (scale - of.scale);
+  const digits = (quantity: Quantity) => quantity.value * 10 ** (scale - quantity.scale);
   return { value: Math.max(digits(amount) - digits(other), 0), scale, unit: amount.unit };
 }

@@ -1,35 +1,43 @@
-// Ways to the page of a form.
+// Navigation helpers that open a form.
 
 import type { HomeEntry } from "../../api/generated";
 import type { Body } from "../payload";
-import { go, to } from "../route";
+import { navigate, routeUrl } from "../route";
 
-/** The page of a form: which form, from what, with which draft. */
-export const formPage = (kind: string, about?: string): string => to(["form", kind], { about });
-export const openForm = (kind: string, about?: string): void => go(["form", kind], { about });
-/** Opens a form with what is prepared in it: members of the body. */
-export const openPrepared = (kind: string, said: Body, from: PreparedFrom = {}): void => {
-  const { confided, ...rest } = from;
-  go(["form", kind], { ...rest, said: JSON.stringify(said), confided: confided && JSON.stringify(confided) });
+/** The URL of a form, optionally about a subject. */
+export const formPage = (kind: string, about?: string): string => routeUrl(["form", kind], { about });
+export const openForm = (kind: string, about?: string): void => navigate(["form", kind], { about });
+/** Opens a form prefilled with members of the body. */
+export const openPrefilled = (kind: string, body: Body, options: PrefillOptions = {}): void => {
+  const { confided: privateValues, ...rest } = options;
+  navigate(["form", kind], {
+    ...rest,
+    said: JSON.stringify(body),
+    confided: privateValues && JSON.stringify(privateValues),
+  });
 };
 
-/** Opens the form that edits a subject, or only sets its status, and comes back to this page. */
+/** Opens the form that amends a subject, or only sets its status, and returns to the current page afterwards. */
 export const openEdit = (kind: string, about: string, lifecycle?: string): void =>
-  go(["form", kind], { about, back: window.location.hash, said: lifecycle && JSON.stringify({ lifecycle }) });
+  navigate(["form", kind], { about, back: window.location.hash, said: lifecycle && JSON.stringify({ lifecycle }) });
 
-/** What a step of the sample's thread says. */
-export const threadKind = (step: HomeEntry): string => (step.values.kind ?? "").replace(/\.\d+$/, "");
-/** Opens its form as the story has it: the next steps look for its numbers. */
-export const openThread = (step: HomeEntry): void =>
-  go(["form", threadKind(step)], { about: step.subject, said: step.values.body, confided: step.values.private });
+/** The record kind of a guided tour step, without its version. */
+export const tourStepKind = (step: HomeEntry): string => (step.values.kind ?? "").replace(/\.\d+$/, "");
+/** Opens a tour step's form with the scripted values, since later steps look for its numbers. */
+export const openTourStep = (step: HomeEntry): void =>
+  navigate(["form", tourStepKind(step)], {
+    about: step.subject,
+    said: step.values.body,
+    confided: step.values.private,
+  });
 
-export interface PreparedFrom {
-  /** The subject it is about. */
+export interface PrefillOptions {
+  /** The subject that the form is about. */
   about?: string;
-  /** What is private beside it. */
+  /** Prefilled private fields. */
   confided?: Body;
-  /** The record that was set aside and is said again. */
+  /** The rejected record that this one resubmits. */
   again?: string;
-  /** Where to go when it is signed, as an address. */
+  /** The URL to return to after signing. */
   back?: string;
 }

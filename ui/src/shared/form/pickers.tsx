@@ -1,4 +1,4 @@
-// Fields for the things of trade: places, parties, goods, amounts, times.
+// Form inputs for times, quantities, parties, subjects and multilingual text.
 
 import { ActionIcon, Button, MultiSelect, Select, Textarea, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
@@ -7,38 +7,38 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { numberOf, useFormats } from "../format";
+import { displayNumber, useFormats } from "../format";
 import { useLocalClock } from "./localClock";
 
-export interface Control {
+export interface FieldControl {
   label: string;
   path: string;
   required: boolean;
   error: string | undefined;
   value: unknown;
   set(value: unknown): void;
-  /** Of a time: the place whose clock it is read by. */
+  /** For a time: the place whose time zone applies. */
   place?: Place;
 }
 
 const ZONES = ["+08:00", "+07:00", "+06:00", "+05:00", "+04:00", "+03:00", "+02:00", "+01:00", "+00:00"];
 const UNITS = ["KGM", "GRM", "TNE", "H87", "MTR", "MTK", "MTQ", "LTR", "PR", "SET"];
 
-export const shell = (c: Control) => ({
+export const baseInputProps = (c: FieldControl) => ({
   label: c.label,
   withAsterisk: c.required,
   error: c.error,
   "data-testid": `field-${c.path}`,
 });
 
-export function WhenField(c: Control) {
+export function DateTimeField(c: FieldControl) {
   const { t } = useTranslation();
   const { text, zone, setText, setZone, setNow } = useLocalClock(c);
   const zones = ZONES.includes(zone) ? ZONES : [zone, ...ZONES];
   return (
     <div className="sr-pair">
       <TextInput
-        {...shell(c)}
+        {...baseInputProps(c)}
         value={text}
         placeholder={t("forms.time-hint")}
         onChange={(e) => setText(e.currentTarget.value)}
@@ -61,17 +61,17 @@ export function WhenField(c: Control) {
   );
 }
 
-export function QuantityField(c: Control) {
+export function QuantityField(c: FieldControl) {
   const { t } = useTranslation();
-  const given = (c.value ?? {}) as { text?: string; unit?: string };
-  const unit = given.unit ?? "KGM";
+  const current = (c.value ?? {}) as { text?: string; unit?: string };
+  const unit = current.unit ?? "KGM";
   return (
     <div className="sr-pair">
       <TextInput
-        {...shell(c)}
+        {...baseInputProps(c)}
         inputMode="decimal"
         className="sr-num"
-        value={given.text ?? ""}
+        value={current.text ?? ""}
         onChange={(e) => c.set({ text: e.currentTarget.value, unit })}
       />
       <Select
@@ -80,14 +80,14 @@ export function QuantityField(c: Control) {
         data={UNITS.map((u) => ({ value: u, label: t(`units.${u}`) }))}
         value={unit}
         allowDeselect={false}
-        onChange={(value) => c.set({ text: given.text ?? "", unit: value })}
+        onChange={(value) => c.set({ text: current.text ?? "", unit: value })}
       />
     </div>
   );
 }
 
-/** Several parties with keys of their own. */
-export function PartiesField(c: Control) {
+/** Selects several parties that have their own keys. */
+export function PartiesField(c: FieldControl) {
   const { t } = useTranslation();
   const f = useFormats();
   const parties = useCall({ call: "parties" });
@@ -96,7 +96,7 @@ export function PartiesField(c: Control) {
   );
   return (
     <MultiSelect
-      {...shell(c)}
+      {...baseInputProps(c)}
       searchable
       data={data}
       value={(c.value as string[]) ?? []}
@@ -106,23 +106,23 @@ export function PartiesField(c: Control) {
   );
 }
 
-function useRows(from: readonly Table[], text: string): Row[] {
-  const [slow] = useDebouncedValue(text, 150);
-  const ask = (table: Table | undefined) =>
+function useSubjectSearch(from: readonly Table[], text: string): Row[] {
+  const [debounced] = useDebouncedValue(text, 150);
+  const listRequest = (table: Table | undefined) =>
     ({
       call: "list",
       table: table ?? "lots",
-      text: slow,
+      text: debounced,
       chip: "all",
       sort: "at",
       descending: true,
       offset: 0,
       limit: 30,
     }) as const;
-  const a = useCall(ask(from[0]), { keep: true });
-  const b = useCall(ask(from[1]), { keep: true, enabled: from.length > 1 });
-  const c = useCall(ask(from[2]), { keep: true, enabled: from.length > 2 });
-  const rows = [a, b, c].slice(0, from.length).flatMap((answer) => answer.data?.rows ?? []);
+  const a = useCall(listRequest(from[0]), { keep: true });
+  const b = useCall(listRequest(from[1]), { keep: true, enabled: from.length > 1 });
+  const c = useCall(listRequest(from[2]), { keep: true, enabled: from.length > 2 });
+  const rows = [a, b, c].slice(0, from.length).flatMap((result) => result.data?.rows ?? []);
   return rows.filter((row) => row.status !== "archived");
 }
 
@@ -131,7 +131,7 @@ export function useRowLabel(): (row: Row) => string {
   const f = useFormats();
   return (row) =>
     [
-      numberOf(row),
+      displayNumber(row),
       f.local(row.name),
       row.type === "lot" && row.quantity && t("forms.lot-left", { quantity: f.quantity(row.quantity) }),
     ]
@@ -139,21 +139,21 @@ export function useRowLabel(): (row: Row) => string {
       .join(" · ");
 }
 
-/** Tables whose name is not that of what stands in them with an s. */
-const TABLES: Record<string, Table> = {
+/** Subject types whose table name is not the type plus `s`. */
+const IRREGULAR_TABLES: Record<string, Table> = {
   party: "parties",
   partner: "parties",
   inquiry: "inquiries",
   finance: "finance",
 };
-const tableOf = (row: Row) => TABLES[row.type] ?? (`${row.type}s` as Table);
+const tableOf = (row: Row) => IRREGULAR_TABLES[row.type] ?? (`${row.type}s` as Table);
 
-interface SubjectControl extends Control {
+interface SubjectControl extends FieldControl {
   from: readonly Table[];
   known: Row[];
-  /** Told the whole row instead of its subject. */
-  picked?(row: Row | null): void;
-  /** What is looked for, where that is known. */
+  /** Called with the whole row, instead of `set` with its subject. */
+  onPick?(row: Row | null): void;
+  /** The name of the goods to look for, shown as the placeholder. */
   wanted?: LocalText;
 }
 
@@ -162,7 +162,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const f = useFormats();
   const label = useRowLabel();
   const [text, setText] = useState("");
-  const rows = useRows(c.from, text);
+  const rows = useSubjectSearch(c.from, text);
   const value = (c.value as string) || null;
   const all = new Map([...c.known, ...rows].map((row) => [row.subject, row]));
   const data = [...all.values()]
@@ -172,7 +172,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
     data.push({ value, label: value.slice(value.lastIndexOf(":") + 1) });
   return (
     <Select
-      {...shell(c)}
+      {...baseInputProps(c)}
       searchable
       clearable
       data={data}
@@ -183,7 +183,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
       placeholder={c.placeholder ?? f.local(c.wanted)}
       onChange={(next) => {
         const row = next ? all.get(next) : null;
-        if (c.picked && row !== undefined) c.picked(row);
+        if (c.onPick && row !== undefined) c.onPick(row);
         else c.set(next ?? undefined);
       }}
       nothingFoundMessage={t("forms.nothing-found")}
@@ -191,8 +191,8 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   );
 }
 
-/** Several subjects, each with its own line. */
-export function SubjectsField(c: Control & { from: readonly Table[]; known: Row[] }) {
+/** Selects several subjects, listing each on its own line. */
+export function SubjectsField(c: FieldControl & { from: readonly Table[]; known: Row[] }) {
   const { t } = useTranslation();
   const label = useRowLabel();
   const list = (c.value as string[]) ?? [];
@@ -225,49 +225,58 @@ export function SubjectsField(c: Control & { from: readonly Table[]; known: Row[
   );
 }
 
-interface WordsProps {
-  /** More than a line. */
+interface TextBoxProps {
+  /** Use a multi-line input. */
   long: boolean | undefined;
-  /** Label, language, error. */
-  box: object;
+  /** Props for the input: label, language and error. */
+  inputProps: object;
   value: string | undefined;
   set(text: string): void;
 }
 
-function Words(props: WordsProps) {
-  const box = {
-    ...props.box,
+function TextBox(props: TextBoxProps) {
+  const inputProps = {
+    ...props.inputProps,
     value: props.value ?? "",
     onChange: (event: { currentTarget: { value: string } }) => props.set(event.currentTarget.value),
   };
-  return props.long ? <Textarea {...box} autosize minRows={2} /> : <TextInput {...box} />;
+  return props.long ? <Textarea {...inputProps} autosize minRows={2} /> : <TextInput {...inputProps} />;
 }
 
-/** Text in up to three languages; the user's own stands first, the others unfold. */
-export function LocalField(c: Control & { long?: boolean; abroad?: boolean }) {
+/** Text in up to three languages. The user's language comes first and the others expand. */
+export function LocalTextField(c: FieldControl & { long?: boolean; abroad?: boolean }) {
   const { t } = useTranslation();
   const f = useFormats();
-  const given = (c.value ?? {}) as Record<string, string>;
+  const current = (c.value ?? {}) as Record<string, string>;
   const others = ["en", "zh", "de"].filter((tag) => tag !== f.language);
-  const [more, setMore] = useState(c.abroad === true && f.language !== "en");
-  // Nothing is signed unseen, also after the language of the screen has changed.
-  if (!more && others.some((tag) => given[tag])) setMore(true);
-  const put = (tag: string, text: string) => c.set({ ...given, [tag]: text });
+  const [expanded, setExpanded] = useState(c.abroad === true && f.language !== "en");
+  // Expand if another language has text, so that nothing is signed unseen, even after a change of UI language.
+  if (!expanded && others.some((tag) => current[tag])) setExpanded(true);
+  const setText = (tag: string, text: string) => c.set({ ...current, [tag]: text });
   return (
     <div className="sr-stack">
-      <Words long={c.long} box={shell(c)} value={given[f.language]} set={(text) => put(f.language, text)} />
-      {more ? (
+      <TextBox
+        long={c.long}
+        inputProps={baseInputProps(c)}
+        value={current[f.language]}
+        set={(text) => setText(f.language, text)}
+      />
+      {expanded ? (
         others.map((tag) => (
-          <Words
+          <TextBox
             key={tag}
             long={c.long}
-            box={{ label: `${c.label} (${t(`languages.${tag}`)})`, lang: tag, "data-testid": `field-${c.path}.${tag}` }}
-            value={given[tag]}
-            set={(text) => put(tag, text)}
+            inputProps={{
+              label: `${c.label} (${t(`languages.${tag}`)})`,
+              lang: tag,
+              "data-testid": `field-${c.path}.${tag}`,
+            }}
+            value={current[tag]}
+            set={(text) => setText(tag, text)}
           />
         ))
       ) : (
-        <Button variant="subtle" size="compact-xs" className="sr-self-start" onClick={() => setMore(true)}>
+        <Button variant="subtle" size="compact-xs" className="sr-self-start" onClick={() => setExpanded(true)}>
           {t("forms.other-languages")}
         </Button>
       )}

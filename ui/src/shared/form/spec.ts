@@ -1,10 +1,10 @@
-// What a form is made of. A form is data: its fields in order; one page draws them all and one function turns what was typed
-// into what will be said.
+// Types for declarative forms. A form is a list of fields; `FormPage` renders any form and `assemble` turns its input
+// into a record body.
 
 import { type ComponentType, createContext, type ReactNode } from "react";
 import type { Detail, JsonValue, Table, UserError } from "../../api/generated";
 import type { Body } from "../payload";
-import type { Target } from "../route";
+import type { RouteTarget } from "../route";
 
 export type FieldType =
   | "text"
@@ -37,145 +37,145 @@ export type FieldType =
   | "flow"
   | "own";
 
-/** A value as it will be said, or why it cannot be read. */
-export interface Made {
+/** The result of parsing one field: its value for the record, or an error code. */
+export interface ParsedField {
   value?: JsonValue;
   problem?: string;
-  /** What the message of the problem names. */
+  /** Parameters of the error message. */
   values?: UserError["values"];
   inner?: UserError[];
   /** The value of the field's `longer` member. */
   longer?: string;
 }
 
-export interface OwnProps {
+export interface CustomFieldProps {
   label: string;
   path: string;
-  /** Problems of the value itself and of what is inside it. */
+  /** Errors of this value and of its parts. */
   problems: UserError[];
   value: unknown;
-  /** What the form was opened from. */
+  /** The subject the form was opened from. */
   detail: Detail | null;
   set(value: unknown): void;
 }
 
-/** A field that its feature draws and reads. */
-export interface Own {
-  Draw: ComponentType<OwnProps>;
-  make(value: unknown, path: string): Made;
-  /** What stands in it for a value that somebody has prepared. */
+/** A custom field, rendered and parsed by its feature. */
+export interface CustomField {
+  Input: ComponentType<CustomFieldProps>;
+  parse(value: unknown, path: string): ParsedField;
+  /** Converts a prefilled record value to the field's input value. */
   fill(value: JsonValue): unknown;
-  /** What the form begins with beside what somebody has prepared, where the two belong together. */
-  join?(fresh: unknown, given: unknown): unknown;
-  /** How it reads in a record, where its members alone would not tell. */
-  Show?: ComponentType<{ value: JsonValue; of: Body }>;
+  /** Merges the default value with a prefilled one, where both are needed. */
+  merge?(fresh: unknown, prefilled: unknown): unknown;
+  /** Renders the value in a record, where the generic rendering would be unclear. */
+  Display?: ComponentType<{ value: JsonValue; of: Body }>;
 }
 
 export interface Field {
   path: string;
-  /** Key of its label, where that does not follow from the path. */
+  /** The label's i18n key, if it does not follow from the path. */
   label?: string;
   type: FieldType;
   optional?: boolean;
-  /** Only where this holds is it a field; elsewhere `fixed` may say its member. */
-  when?(from: Start): boolean;
-  /** `select`, `many`: the values, in the order that the record wants them sorted in. `yes-no`: these two words, yes first. */
+  /** The field is shown only if this returns true; otherwise `fixed` may supply its member. */
+  when?(from: FormContext): boolean;
+  /** `select`, `many`: the values, in the order the record requires. `yes-no`: the two option names, yes first. */
   options?: readonly string[];
-  /** `select`, `many`: where the words of the options are, when not under `values.<path>`. */
+  /** `select`, `many`: the i18n key prefix of the options, if not `values.<path>`. */
   words?: string;
-  /** `subject`, `subjects`: from which tables. */
+  /** `subject`, `subjects`: the tables to search. */
   from?: readonly Table[];
-  /** `subjects`, `words`: whether the record has an empty list where there is none, or leaves it out. */
+  /** `subjects`, `words`: whether no entries give an empty list rather than an omitted member. */
   empty?: boolean;
-  /** `time`: the last moment for something, so that a day alone means all of it. */
-  latest?: boolean;
-  /** `subject`: the amount beside it is in the unit of what is chosen. */
+  /** `time`: the time is a deadline, so a date alone means the end of that day. */
+  endOfDay?: boolean;
+  /** `subject`: selecting a subject sets the unit of the sibling quantity field. */
   units?: boolean;
-  /** `subject`: the member beside it that names what is looked for, in the languages there are. No record has it. */
+  /** `subject`: the sibling value with the localised name of the goods to look for. It is not part of the record. */
   wanted?: string;
-  /** `hs`: the member that takes a code with national digits; the field's own keeps the first six. */
+  /** `hs`: the member that stores a code with national digits; the field's own member stores the first six. */
   longer?: string;
-  /** `local`: it is read abroad, so the English text is asked for beside any other. */
+  /** `local`: the text is read abroad, so the English input is always shown as well. */
   abroad?: boolean;
   /** `who`: only parties with a key of their own. */
   withKey?: boolean;
-  /** `record`: which records of the subject's time line may be meant. */
-  among?: (detail: Detail, me: string) => Array<{ id: string; kind: string; note: string }>;
-  /** `list`, `group`: what is inside. */
+  /** `record`: lists the records of the subject's timeline that can be selected. */
+  candidates?: (detail: Detail, me: string) => Array<{ id: string; kind: string; note: string }>;
+  /** `list`, `group`: the nested fields. */
   of?: Field[];
-  /** `own`: how. */
-  own?: Own;
-  /** `prices`: the lines of the body that are priced, when they are not its `lines`. Without lines there is nothing to price. */
+  /** `own`: the custom field's implementation. */
+  own?: CustomField;
+  /** `prices`: the priced lines, if they are not the body's `lines`. Without lines there is nothing to price. */
   priced?(body: Body): JsonValue | undefined;
-  /** `list`, `group`: what is known and right inside reads as text until somebody changes it. */
+  /** `list`, `group`: show valid, prefilled nested fields as text until the user edits them. */
   folds?: boolean;
-  /** `list`: how many at least. */
-  least?: number;
-  /** Whole width of the form; where it is not said, by its type. */
+  /** `list`: the minimum number of entries. */
+  minEntries?: number;
+  /** Span the form's full width. The default depends on the type. */
   wide?: boolean;
 }
 
-/** The members of a body that a field holds. */
+/** The body members that a field sets. */
 export const membersOf = (field: Field): string[] => (field.longer ? [field.path, field.longer] : [field.path]);
 
-/** What stands in a form, by path. All of it can be written as JSON: it is what a draft keeps. */
-export type Values = { [path: string]: unknown };
+/** A form's input values by path. They must be JSON-serialisable, because drafts store them. */
+export type FormValues = { [path: string]: unknown };
 
-export interface Start {
+export interface FormContext {
   detail: Detail | null;
-  /** What `Form.beside` names, where we may see it. Only `start` has it. */
+  /** The subject that `Form.relatedSubject` names, if visible to us. Only available in `start`. */
   beside?: Detail | null;
   /** did:key of the party that signs. */
   me: string;
-  /** Members that somebody has prepared and no field shows. */
+  /** Prefilled members that no field shows. */
   said?: Body;
 }
 
-/** Around the fields of a form: it knows what stands in them so far. */
-export interface AroundProps {
-  /** Members of the body, and private fields, as far as they can be read. */
-  said: Body;
-  confided: Body;
-  from: Start;
+/** Props of a form's layout component, which wraps the fields and sees their current values. */
+export interface FormLayoutProps {
+  /** The body and the private fields, as far as the input parses. */
+  body: Body;
+  privateBody: Body;
+  from: FormContext;
   children: ReactNode;
 }
 
-/** What is known of fields, by their paths, that keeps nobody from signing. */
-export interface Beside {
-  /** What is to be said beside a field. */
-  say(path: string): ReactNode;
-  /** Whether anything speaks against what stands in it. */
-  against(path: string): boolean;
+/** Non-blocking hints about fields, by path. */
+export interface FieldHints {
+  /** Renders the hint shown beside a field. */
+  render(path: string): ReactNode;
+  /** Whether there is a warning about the field's value. */
+  hasWarning(path: string): boolean;
 }
-export const BesideContext = createContext<Beside>({ say: () => null, against: () => false });
+export const FieldHintsContext = createContext<FieldHints>({ render: () => null, hasWarning: () => false });
 
 export interface Form {
   kind: string;
   fields: Field[];
-  /** Said only to those whom the record is for: each is a private field of the record. No path is one of `fields` too. */
+  /** Private fields, disclosed only to the record's readers. Their paths must not also occur in `fields`. */
   private?: Field[];
-  /** Another subject that it begins with: the order that a shipment is for. */
+  /** A second subject that supplies initial values, such as a shipment's order. */
   beside?(detail: Detail): string | null | undefined;
-  /** What stands in it at first, in the private fields too. */
-  start?(from: Start): Values;
-  /** What stands in it after a change, where one field follows from others. */
-  follow?(from: Start, before: Values, next: Values): Values;
-  /** Members that nobody types: the shipment it is about, the offer it answers. */
-  fixed?(from: Start, values: Values): Body;
-  /** Stands around the fields, and may say something beside each (`BesideContext`). */
-  Around?: ComponentType<AroundProps>;
-  /** Shown under the fields and kept true while typing. */
-  Extra?: ComponentType<{ values: Values; from: Start }>;
-  /** It binds no money or law and can be put right, so it is signed in one step. */
+  /** The initial values, including private fields. */
+  start?(from: FormContext): FormValues;
+  /** Adjusts the values after a change, where one field depends on others. */
+  deriveValues?(from: FormContext, before: FormValues, next: FormValues): FormValues;
+  /** Members that the user does not enter, such as the shipment concerned or the offer answered. */
+  fixed?(from: FormContext, values: FormValues): Body;
+  /** Wraps the fields and may provide hints for them (`FieldHintsContext`). */
+  Layout?: ComponentType<FormLayoutProps>;
+  /** Shown below the fields and updated while typing. */
+  Extra?: ComponentType<{ values: FormValues; from: FormContext }>;
+  /** The record has no financial or legal effect and can be corrected, so it is signed without a review. */
   routine?: boolean;
   /** The type of the subject that a routine record creates. */
   creates?: string;
-  /** The page that comes after saving, where that is not the one of the created subject. */
-  onward?(from: Start, created: string): Target | undefined;
-  /** The key under `actions` that names it, where that depends on how it was opened. */
-  step?(from: Start): string | undefined;
-  /** Files may be attached to it: it has two sides. */
+  /** The page to open after saving, if not that of the created subject. */
+  nextPage?(from: FormContext, created: string): RouteTarget | undefined;
+  /** The title's key under `actions`, if it depends on how the form was opened. */
+  step?(from: FormContext): string | undefined;
+  /** Files can be attached, because the record has a counterparty. */
   documents?: boolean;
-  /** Where to go when signed without a subject to return to. */
+  /** The path to open after signing when there is no subject to return to. */
   home: string[];
 }

@@ -1,18 +1,20 @@
+// DOM helpers for the verifier page: elements and SVG icons.
+
 type Child = Node | string | null;
 
-/** An element with attributes and children; text is always set as text, never parsed. */
+/** Creates an element with attributes and children. Strings are inserted as text, never parsed as HTML. */
 export function element<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   attributes: Readonly<Record<string, string>> = {},
   ...children: readonly Child[]
 ): HTMLElementTagNameMap[K] {
-  const made = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  for (const child of children) if (child !== null) made.append(child);
-  return made;
+  const node = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
+  for (const child of children) if (child !== null) node.append(child);
+  return node;
 }
 
-/** Paths of the icons, on a grid of 24 (Tabler's shapes drawn anew with strokes). */
+/** Icon paths on a 24-unit grid (Tabler's shapes redrawn as strokes). */
 const ICONS = {
   accepted: "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M8 12l3 3 5-6",
   refused: "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M9 9l6 6M15 9l-6 6",
@@ -23,15 +25,15 @@ const ICONS = {
 } as const;
 export type Icon = keyof typeof ICONS;
 
-/** An icon; always stands beside its word, so it is hidden from screen readers. */
+/** Creates an icon. It always accompanies a label, so it is hidden from screen readers. */
 export function icon(name: Icon): SVGSVGElement {
-  const space = "http://www.w3.org/2000/svg";
-  const drawing = document.createElementNS(space, "svg");
-  drawing.setAttribute("viewBox", "0 0 24 24");
-  drawing.setAttribute("class", `icon ${name}`);
-  drawing.setAttribute("aria-hidden", "true");
-  const path = document.createElementNS(space, "path");
+  const namespace = "http://www.w3.org/2000/svg";
+  const svg = document.createElementNS(namespace, "svg");
+  svg.setAttribute("viewBox", "0 0 24 24");
+  svg.setAttribute("class", `icon ${name}`);
+  svg.setAttribute("aria-hidden", "true");
+  const path = document.createElementNS(namespace, "path");
   path.setAttribute("d", ICONS[name]);
-  drawing.append(path);
-  return drawing;
+  svg.append(path);
+  return svg;
 }

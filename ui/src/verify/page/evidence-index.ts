@@ -1,26 +1,26 @@
-// Looks up what an evidence file holds: states, records with their corrections, and the names of goods and firms.
+// Indexes an evidence file for look-ups: states, records with their corrections, and the names of goods and companies.
 
 import type { Json } from "../canonical";
-import type { Evidence, Present } from "../evidence-form";
-import { selfOf } from "../ids";
+import type { Evidence, IndexedState } from "../evidence-form";
+import { partySubject } from "../ids";
 import type { LedgerRecord } from "../record";
 import { asLocalText, asText, get, type LocalText } from "./values";
 
-/** A subject as people know it; lots and pieces bear the name of their product. */
-export type Label = { readonly type: string; readonly number: string | null; readonly name: LocalText | null };
+/** A subject's display label. Lots and items take their product's name. */
+export type SubjectLabel = { readonly type: string; readonly number: string | null; readonly name: LocalText | null };
 
 /** `lot` of `lot:did:key:…:L-7`. */
 export const typeOf = (subject: string): string => subject.slice(0, subject.indexOf(":"));
 /** The kind without its version: `logistics.arrived`. */
 export const kindOf = (record: LedgerRecord): string => record.kind.replace(/\.\d+$/, "");
 
-const OWNED = /^[^:]+:(did:key:[^:]+):(.*)$/;
-/** The party that founded a subject; null for a public code. */
-export const ownerOf = (subject: string): string | null => OWNED.exec(subject)?.[1] ?? null;
+const OWNED_SUBJECT = /^[^:]+:(did:key:[^:]+):(.*)$/;
+/** The party that created a subject; null for a public code. */
+export const ownerOf = (subject: string): string | null => OWNED_SUBJECT.exec(subject)?.[1] ?? null;
 
-/** The number that its owner gave a subject; null where it is a key, a hash or the owner itself. */
+/** The number the owner gave a subject; null if it is a key, a hash or `self`. */
 function numberOf(subject: string): string | null {
-  const local = OWNED.exec(subject)?.[2] ?? subject.slice(subject.indexOf(":") + 1);
+  const local = OWNED_SUBJECT.exec(subject)?.[2] ?? subject.slice(subject.indexOf(":") + 1);
   if (/^self$|[0-9a-f]{64}|z6Mk\w{40}/.test(local)) return null;
   try {
     return decodeURIComponent(local);
@@ -36,11 +36,11 @@ function append<T>(lists: Map<string, T[]>, key: string, value: T): void {
 }
 
 export class EvidenceIndex {
-  private readonly present: ReadonlyMap<string, Present | null>;
+  private readonly present: ReadonlyMap<string, IndexedState | null>;
   private readonly byId = new Map<string, LedgerRecord>();
   private readonly bySubject = new Map<string, LedgerRecord[]>();
   private readonly corrections = new Map<string, LedgerRecord[]>();
-  /** A partner that has confirmed with its own key is no longer in the file, but that party is. */
+  /** Maps a partner that confirmed with its own key to that party, which replaces it in the file. */
   private readonly confirmedAs = new Map<string, string>();
 
   constructor(evidence: Evidence) {
@@ -72,8 +72,8 @@ export class EvidenceIndex {
     return this.bySubject.get(subject) ?? [];
   }
 
-  /** The record that made a lot or piece. */
-  founding(subject: string): LedgerRecord | undefined {
+  /** The record that created a lot or item. */
+  creatingRecord(subject: string): LedgerRecord | undefined {
     return this.record(this.state(subject, "founded"));
   }
 
@@ -82,32 +82,35 @@ export class EvidenceIndex {
     return (this.corrections.get(record.id) ?? []).filter((one) => (get(one.body, "about") ?? subject) === subject);
   }
 
-  /** A member of a record's body as its last correction has it. */
-  corrected(record: LedgerRecord, subject: string, name: string): Json {
+  /** A member of a record's body, with the latest correction applied. */
+  correctedMember(record: LedgerRecord, subject: string, name: string): Json {
     const last = this.correctionsOf(record, subject).findLast((one) => one.body.has(name));
     return get((last ?? record).body, name);
   }
 
-  /** The name of a party; null where the file does not give it. */
-  party(key: string | null | undefined): LocalText | null {
-    return key ? asLocalText(this.state(selfOf(key), "name")) : null;
+  /** A party's name; null if the file does not contain it. */
+  partyName(key: string | null | undefined): LocalText | null {
+    return key ? asLocalText(this.state(partySubject(key), "name")) : null;
   }
 
   /** The name of `{party}` or `{partner}`. */
-  firm(who: Json): LocalText | null {
-    const partner = asText(get(who, "partner"));
-    if (partner === null) return this.party(asText(get(who, "party")));
-    return asLocalText(this.state(partner, "name")) ?? this.party(this.confirmedAs.get(partner));
+  companyName(reference: Json): LocalText | null {
+    const partner = asText(get(reference, "partner"));
+    if (partner === null) return this.partyName(asText(get(reference, "party")));
+    return asLocalText(this.state(partner, "name")) ?? this.partyName(this.confirmedAs.get(partner));
   }
 
-  label(subject: string): Label {
+  label(subject: string): SubjectLabel {
     const type = typeOf(subject);
     const named = type === "lot" || type === "item" ? this.links(subject, "product")[0] : subject;
-    const serial = type === "item" ? asText(get(this.founding(subject)?.body, "serial")) : null;
+    const serial = type === "item" ? asText(get(this.creatingRecord(subject)?.body, "serial")) : null;
     return { type, number: serial ?? numberOf(subject), name: asLocalText(this.state(named, "name")) };
   }
 
-  /** The subject and all that it is made of or holds, nearest first. Goods that only travelled with it are not. */
+  /**
+   * The subject and everything it is made of or contains, nearest first. Goods that merely travelled with it are
+   * excluded.
+   */
   sources(subject: string): readonly string[] {
     const found = new Set([subject]);
     for (const one of found) {

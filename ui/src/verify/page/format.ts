@@ -1,71 +1,71 @@
-// Names, places, times and quantities in the reader's language.
+// Formats names, places, times and quantities in the reader's language.
 
-import { placeOf } from "../../shared/places";
-import type { Label } from "./evidence-index";
+import { findTradePlace } from "../../shared/places";
+import type { SubjectLabel } from "./evidence-index";
 import type { LocalText, Moment, Place, Quantity } from "./values";
-import type { Words } from "./words";
+import type { Translator } from "./words";
 
-/** The parts that there are, in one line. */
-export const joined = (...parts: readonly (string | null | undefined)[]): string => parts.filter(Boolean).join(" · ");
+/** Joins the non-empty parts into one line. */
+export const joinParts = (...parts: readonly (string | null | undefined)[]): string => parts.filter(Boolean).join(" · ");
 
-/** The text in the reader's language, else in any it has. */
-export function localText(words: Words, text: LocalText | null): string | null {
-  return text === null ? null : (text[words.language] ?? Object.values(text)[0] ?? null);
+/** The text in the reader's language, falling back to any other. */
+export function localText(i18n: Translator, text: LocalText | null): string | null {
+  return text === null ? null : (text[i18n.language] ?? Object.values(text)[0] ?? null);
 }
 
-export const firmName = (words: Words, name: LocalText | null): string =>
-  localText(words, name) ?? words.say("firm.unnamed");
+export const companyName = (i18n: Translator, name: LocalText | null): string =>
+  localText(i18n, name) ?? i18n.translate("firm.unnamed");
 
 /** `Lot L-7`. */
-export function numberText(words: Words, { type, number }: Label): string {
-  return `${words.find(`type.${type}`) ?? words.say("type.other")} ${number ?? ""}`.trim();
+export function numberText(i18n: Translator, { type, number }: SubjectLabel): string {
+  return `${i18n.find(`type.${type}`) ?? i18n.translate("type.other")} ${number ?? ""}`.trim();
 }
 
 /** `Desk lamp · Lot L-7`. */
-export const labelText = (words: Words, label: Label): string =>
-  joined(localText(words, label.name), numberText(words, label));
+export const labelText = (i18n: Translator, label: SubjectLabel): string =>
+  joinParts(localText(i18n, label.name), numberText(i18n, label));
 
-export function countryName(words: Words, code: string): string {
-  return new Intl.DisplayNames(words.tag, { type: "region" }).of(code) ?? code;
+export function countryName(i18n: Translator, code: string): string {
+  return new Intl.DisplayNames(i18n.tag, { type: "region" }).of(code) ?? code;
 }
 
-/** A known town is translated; any other name stays as it was written, with its town where that is known. */
-export function placeText(words: Words, place: Place | null): string | null {
+/** Translates a known town. Any other name is shown as written, followed by its town if known. */
+export function placeText(i18n: Translator, place: Place | null): string | null {
   if (place === null) return null;
-  const names = placeOf(place.locode ?? undefined)?.name;
-  const town = names?.[words.language];
+  const names = findTradePlace(place.locode ?? undefined)?.name;
+  const town = names?.[i18n.language];
   const isTown = Object.values(names ?? {}).includes(place.name);
   const parts = [
     isTown ? town : place.name,
     isTown || place.name.includes(town ?? "") ? null : town,
-    place.country === null ? null : countryName(words, place.country),
+    place.country === null ? null : countryName(i18n, place.country),
   ];
-  return parts.filter(Boolean).join(words.say("comma"));
+  return parts.filter(Boolean).join(i18n.translate("comma"));
 }
 
-function local(words: Words, { time, offset }: Moment, style: Intl.DateTimeFormatOptions): string {
-  return new Date(Date.parse(time) + offset * 60_000).toLocaleString(words.tag, { ...style, timeZone: "UTC" });
+function formatLocal(i18n: Translator, { time, offset }: Moment, style: Intl.DateTimeFormatOptions): string {
+  return new Date(Date.parse(time) + offset * 60_000).toLocaleString(i18n.tag, { ...style, timeZone: "UTC" });
 }
 
-/** The day as it was at the place. */
-export const dayText = (words: Words, at: Moment): string => local(words, at, { dateStyle: "long" });
+/** The local date at the place. */
+export const dayText = (i18n: Translator, at: Moment): string => formatLocal(i18n, at, { dateStyle: "long" });
 
-/** The time as it was at the place, with its offset. */
-export function momentText(words: Words, at: Moment): string {
+/** The local time at the place, with its offset. */
+export function momentText(i18n: Translator, at: Moment): string {
   const [hours, minutes] = [Math.floor(Math.abs(at.offset) / 60), Math.abs(at.offset) % 60];
   const offset = `${at.offset < 0 ? "−" : "+"}${hours}${minutes === 0 ? "" : `:${String(minutes).padStart(2, "0")}`}`;
-  const time = local(words, at, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
+  const time = formatLocal(i18n, at, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
   return `${time} UTC${at.offset === 0 ? "" : offset}`;
 }
 
-export function quantityText(words: Words, quantity: Quantity | null): string | null {
+export function quantityText(i18n: Translator, quantity: Quantity | null): string | null {
   if (quantity === null) return null;
   const { millionths, unit } = quantity;
   const decimals = String(millionths % 1_000_000n)
     .padStart(6, "0")
     .replace(/0+$/, "");
-  const mark = (0.5).toLocaleString(words.tag).charAt(1);
-  const number = (millionths / 1_000_000n).toLocaleString(words.tag) + (decimals === "" ? "" : mark + decimals);
-  const singular = millionths === 1_000_000n ? words.find(`unit.${unit}.one`) : null;
-  return `${number}\u00a0${singular ?? words.find(`unit.${unit}`) ?? unit}`;
+  const mark = (0.5).toLocaleString(i18n.tag).charAt(1);
+  const number = (millionths / 1_000_000n).toLocaleString(i18n.tag) + (decimals === "" ? "" : mark + decimals);
+  const singular = millionths === 1_000_000n ? i18n.find(`unit.${unit}.one`) : null;
+  return `${number}\u00a0${singular ?? i18n.find(`unit.${unit}`) ?? unit}`;
 }

@@ -1,39 +1,41 @@
-import { element } from "./dom";
-import { firmName, joined, labelText, momentText, placeText } from "./format";
-import type { JourneyEvent } from "./journey";
-import type { Summary } from "./summary";
-import type { Words } from "./words";
+// Renders the journey of goods on the verifier page.
 
-/** What happened to the goods, oldest first; nothing where nothing did. */
-export function journeyView(words: Words, { journey, label }: Summary): readonly HTMLElement[] {
+import { element } from "./dom";
+import { companyName, joinParts, labelText, momentText, placeText } from "./format";
+import type { JourneyEvent } from "./journey";
+import type { EvidenceSummary } from "./summary";
+import type { Translator } from "./words";
+
+/** The journey section, oldest event first; empty if there are no events. */
+export function journeyView(i18n: Translator, { journey, label }: EvidenceSummary): readonly HTMLElement[] {
   if (journey.length === 0) return [];
-  const list = element("ol", {}, ...journey.map((event) => eventView(words, event)));
-  const section = element("section", { class: "story" }, element("h3", {}, words.say("journey")), list);
+  const list = element("ol", {}, ...journey.map((event) => eventView(i18n, event)));
+  const section = element("section", { class: "story" }, element("h3", {}, i18n.translate("journey")), list);
   // A lot does not link to its shipments, so its file ends at the packing.
   if (label.type === "lot" && journey.some((event) => event.what === "packed")) {
-    section.append(element("p", { class: "soft" }, words.say("journey.ends")));
+    section.append(element("p", { class: "soft" }, i18n.translate("journey.ends")));
   }
   return [section];
 }
 
-export function eventTitle(words: Words, { what }: JourneyEvent): string {
-  return words.find(`event.${what}`) ?? words.say("type.other");
+export function eventTitle(i18n: Translator, { what }: JourneyEvent): string {
+  return i18n.find(`event.${what}`) ?? i18n.translate("type.other");
 }
 
-function eventView(words: Words, event: JourneyEvent): HTMLElement {
-  const time = momentText(words, event.at);
-  const when = joined(
-    event.timeIsOfSigning ? words.say("journey.signed", { time }) : time,
-    event.corrected ? words.say("journey.corrected") : null,
+function eventView(i18n: Translator, event: JourneyEvent): HTMLElement {
+  const time = momentText(i18n, event.at);
+  const when = joinParts(
+    event.timeIsOfSigning ? i18n.translate("journey.signed", { time }) : time,
+    event.corrected ? i18n.translate("journey.corrected") : null,
   );
   return element(
     "li",
     {},
-    element("strong", {}, eventTitle(words, event)),
-    event.goods && ` · ${labelText(words, event.goods)}`,
-    element("p", {}, joined(firmName(words, event.by), placeText(words, event.place))),
+    element("strong", {}, eventTitle(i18n, event)),
+    event.goods && ` · ${labelText(i18n, event.goods)}`,
+    element("p", {}, joinParts(companyName(i18n, event.by), placeText(i18n, event.place))),
     element("small", {}, when),
-    event.enteredBy && element("small", {}, words.say("entered-by", { firm: firmName(words, event.enteredBy) })),
+    event.enteredBy && element("small", {}, i18n.translate("entered-by", { firm: companyName(i18n, event.enteredBy) })),
     event.note && element("small", {}, event.note),
   );
 }

@@ -1,35 +1,38 @@
-// What happened to goods, in the order in which it happened, with corrections applied.
+// Builds the chronological journey of goods from the evidence, with corrections applied.
 
 import type { Json } from "../canonical";
 import type { LedgerRecord } from "../record";
-import { type EvidenceIndex, kindOf, type Label, typeOf } from "./evidence-index";
+import { type EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
 import { asMoment, asPlace, asText, get, type LocalText, type Moment, type Place } from "./values";
 
 export type JourneyEvent = {
   /** The key of its label, after `event.`. */
   readonly what: string;
-  /** Null where it is about the subject of the file itself. */
-  readonly goods: Label | null;
+  /** Null if the event concerns the file's own subject. */
+  readonly goods: SubjectLabel | null;
   readonly by: LocalText | null;
-  /** Who entered it in the name of `by`, as long as `by` has not confirmed it. */
+  /** The party that entered the event on behalf of `by`, until `by` confirms it. */
   readonly enteredBy: LocalText | null;
   readonly place: Place | null;
   readonly at: Moment;
-  /** The record names no time of the event, so `at` is when it was signed. */
+  /** The record has no event time, so `at` is its signing time. */
   readonly timeIsOfSigning: boolean;
   readonly note: string | null;
   readonly corrected: boolean;
 };
 
-/** A record that is an event: its label, the member that refines the label, and the member that names who acted. */
-type Shape = { readonly what: string; readonly variant?: string; readonly actor?: string };
+/**
+ * How a record kind maps to an event: its label, the member that refines the label, and the member that names the
+ * actor.
+ */
+type EventSpec = { readonly what: string; readonly variant?: string; readonly actor?: string };
 
-const FOUNDING: ReadonlyMap<string, Shape> = new Map([
+const CREATION_EVENTS: ReadonlyMap<string, EventSpec> = new Map([
   ["supply-chain.lot-made", { what: "made", actor: "maker" }],
   ["supply-chain.processed", { what: "made" }],
   ["supply-chain.serial-made", { what: "numbered" }],
 ]);
-const LATER: ReadonlyMap<string, Shape> = new Map([
+const LATER_EVENTS: ReadonlyMap<string, EventSpec> = new Map([
   ["supply-chain.inspected", { what: "inspected", variant: "outcome", actor: "inspector" }],
   ["supply-chain.recalled", { what: "recalled" }],
   ["supply-chain.recall-ended", { what: "recall-ended" }],
@@ -44,22 +47,22 @@ const LATER: ReadonlyMap<string, Shape> = new Map([
   ["customs.decided", { what: "customs", variant: "decision" }],
 ]);
 
-/** A record as an event of a subject; null where it is none, or was found not to have happened. */
+/** Converts a record to an event of a subject; null if it is not an event or was corrected as not having occurred. */
 export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: string): JourneyEvent | null {
-  const shape = (record === index.founding(subject) ? FOUNDING : LATER).get(kindOf(record));
+  const spec = (record === index.creatingRecord(subject) ? CREATION_EVENTS : LATER_EVENTS).get(kindOf(record));
   const corrections = index.correctionsOf(record, subject);
-  if (shape === undefined || corrections.some((one) => get(one.body, "reason") === "did-not-occur")) return null;
-  const at = asMoment(index.corrected(record, subject, "at"));
-  const actor = shape.actor === undefined ? null : get(record.body, shape.actor);
+  if (spec === undefined || corrections.some((one) => get(one.body, "reason") === "did-not-occur")) return null;
+  const at = asMoment(index.correctedMember(record, subject, "at"));
+  const actor = spec.actor === undefined ? null : get(record.body, spec.actor);
   const isAuthor = actor === null || get(actor, "party") === record.party;
-  const author = index.party(record.party);
-  // Taking over happens where it was offered.
+  const author = index.partyName(record.party);
+  // A handover takes place where it was offered.
   const place =
-    index.corrected(record, subject, "place") ?? get(index.record(get(record.body, "offer"))?.body, "place");
+    index.correctedMember(record, subject, "place") ?? get(index.record(get(record.body, "offer"))?.body, "place");
   return {
-    what: whatOf(shape, record, index.state(subject, "packages")),
+    what: eventLabelKey(spec, record, index.state(subject, "packages")),
     goods: index.label(subject),
-    by: isAuthor ? author : index.firm(actor),
+    by: isAuthor ? author : index.companyName(actor),
     enteredBy: isAuthor || isConfirmed(index, record, subject) ? null : author,
     place: asPlace(place),
     at: at ?? { time: record.claimed, offset: 0 },
@@ -69,7 +72,7 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
   };
 }
 
-function whatOf({ what, variant }: Shape, { body }: LedgerRecord, packed: Json): string {
+function eventLabelKey({ what, variant }: EventSpec, { body }: LedgerRecord, packed: Json): string {
   const counted = get(body, "packages");
   const isShort = typeof counted === "number" && typeof packed === "number" && counted < packed;
   if (what === "delivered" && isShort) return "delivered-short";
@@ -82,13 +85,13 @@ function isConfirmed(index: EvidenceIndex, record: LedgerRecord, subject: string
     .some((one) => kindOf(one).endsWith(".confirmed") && get(one.body, "record") === record.id);
 }
 
-/** Records of a source or a shipment also name the packing of other goods. */
+/** Filters out packing records of other goods, which a source's or shipment's records also include. */
 function concerns(record: LedgerRecord, about: string): boolean {
   if (kindOf(record) !== "logistics.packed") return true;
   return typeOf(about) === "shipment" ? get(record.body, "shipment") === about : record.subjects.includes(about);
 }
 
-/** The events of a shipment; or those of goods, of what they are made of, and of the shipment that they are in. */
+/** The events of a shipment, or those of goods together with their inputs and their shipment. */
 export function journeyOf(index: EvidenceIndex, about: string): readonly JourneyEvent[] {
   const subjects =
     typeOf(about) === "shipment" ? [about] : [...index.sources(about), ...index.links(about, "shipment")];
@@ -98,7 +101,7 @@ export function journeyOf(index: EvidenceIndex, about: string): readonly Journey
     for (const record of index.records(subject)) {
       const event = seen.has(record.id) || !concerns(record, about) ? null : eventOf(index, record, subject);
       if (event === null) continue;
-      if (record !== index.founding(subject)) seen.add(record.id);
+      if (record !== index.creatingRecord(subject)) seen.add(record.id);
       events.push(subject === about || typeOf(subject) === "shipment" ? { ...event, goods: null } : event);
     }
   }

@@ -1,30 +1,32 @@
+// Stores the anchors of the networks that the reader trusts in the browser's local storage.
+
 import { fromHex, toHex } from "../bytes";
 import { type Genesis, readAnchor } from "../commit";
 
-const PLACE = "sealroad.verify.anchors.1";
+const STORAGE_KEY = "sealroad.verify.anchors.1";
 
-/** A network the reader knows, with the anchor file it was known by. */
-export type Known = { readonly genesis: Genesis; readonly file: Uint8Array };
+/** A known network with its anchor file. */
+export type KnownNetwork = { readonly genesis: Genesis; readonly file: Uint8Array };
 
-/** Networks remembered by this browser; each anchor is read anew, so nothing stored is trusted unread. */
-export function rememberedNetworks(): readonly Known[] {
+/** Loads the stored networks. Each anchor is parsed again, so stored data is never trusted unchecked. */
+export function loadNetworks(): readonly KnownNetwork[] {
   try {
-    const stored: unknown = JSON.parse(localStorage.getItem(PLACE) ?? "[]");
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "[]");
     return Array.isArray(stored) ? stored.flatMap(readStored) : [];
   } catch {
-    // From a file some browsers keep no storage: the page then knows what was added since it was opened.
+    // Some browsers have no storage for `file:` pages; only networks added since opening are known then.
     return [];
   }
 }
 
-function readStored(entry: unknown): readonly Known[] {
+function readStored(entry: unknown): readonly KnownNetwork[] {
   const file = typeof entry === "string" ? fromHex(entry, entry.length / 2) : null;
   const known = file === null ? null : readNetwork(file);
   return known === null ? [] : [known];
 }
 
-/** The network of an anchor file; null when it is none. */
-export function readNetwork(file: Uint8Array): Known | null {
+/** Parses an anchor file; null if it is invalid. */
+export function readNetwork(file: Uint8Array): KnownNetwork | null {
   try {
     return { genesis: readAnchor(file), file };
   } catch {
@@ -32,11 +34,11 @@ export function readNetwork(file: Uint8Array): Known | null {
   }
 }
 
-/** Remembers these networks where the browser allows it. */
-export function remember(networks: readonly Known[]): void {
+/** Stores the networks if the browser allows it. */
+export function saveNetworks(networks: readonly KnownNetwork[]): void {
   try {
-    localStorage.setItem(PLACE, JSON.stringify(networks.map((one) => toHex(one.file))));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(networks.map((one) => toHex(one.file))));
   } catch {
-    // Without storage they are known until the page is closed.
+    // Without storage, they last until the page is closed.
   }
 }

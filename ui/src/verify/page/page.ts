@@ -1,55 +1,58 @@
-import "./page.css";
-import { type Examination, verifyEvidence } from "../evidence";
-import { normalizesCurrently } from "../unicode";
-import { element } from "./dom";
-import { type Known, readNetwork, remember, rememberedNetworks } from "./networks";
-import { evidenceInPdf, isPdf, PDF_BYTES } from "./pdf";
-import { type Chosen, resultView } from "./result-view";
-import { LANGUAGES, type Language, preferredLanguage, Words } from "./words";
+// Entry point of the standalone verifier page: holds its state, accepts evidence and anchor files, and renders the
+// result.
 
-let words = new Words(preferredLanguage(navigator.languages));
-let networks: readonly Known[] = rememberedNetworks();
-let demanded: string | null = null;
-let chosen: Chosen | null = null;
-/** Counts the files chosen, so that a slow one never replaces a later one. */
-let turns = 0;
-let anchorIsBad = false;
+import "./page.css";
+import { type VerificationResult, verifyEvidence } from "../evidence";
+import { hasCurrentNormalization } from "../unicode";
+import { element } from "./dom";
+import { type KnownNetwork, readNetwork, saveNetworks, loadNetworks } from "./networks";
+import { evidenceInPdf, isPdf, MAX_PDF_BYTES } from "./pdf";
+import { type ChosenFile, resultView } from "./result-view";
+import { LANGUAGES, type Language, preferredLanguage, Translator } from "./words";
+
+let i18n = new Translator(preferredLanguage(navigator.languages));
+let networks: readonly KnownNetwork[] = loadNetworks();
+let requiredNetwork: string | null = null;
+let chosenFile: ChosenFile | null = null;
+/** Sequence number of the chosen file, so that a slow read never replaces a later one. */
+let latestRequest = 0;
+let anchorInvalid = false;
 
 const header = element("header");
-const drop = element("section", { class: "drop" });
-const known = element("section", { class: "networks" });
+const dropSection = element("section", { class: "drop" });
+const networksSection = element("section", { class: "networks" });
 const result = element("div", { "aria-live": "polite" });
-document.body.append(header, element("main", {}, result, drop, known));
+document.body.append(header, element("main", {}, result, dropSection, networksSection));
 
-function draw(): void {
-  document.documentElement.lang = words.tag;
-  document.title = `${words.say("title")} · Sealroad`;
-  drawHeader();
-  drawDrop();
-  drawNetworks();
-  drawResult();
+function render(): void {
+  document.documentElement.lang = i18n.tag;
+  document.title = `${i18n.translate("title")} · Sealroad`;
+  renderHeader();
+  renderDropSection();
+  renderNetworks();
+  renderResult();
 }
 
-function drawHeader(): void {
-  const select = element("select", { id: "language", "aria-label": words.say("language") });
+function renderHeader(): void {
+  const select = element("select", { id: "language", "aria-label": i18n.translate("language") });
   for (const [language, name] of Object.entries(LANGUAGES)) {
     select.append(element("option", { value: language, lang: language }, name));
   }
-  select.value = words.language;
+  select.value = i18n.language;
   select.addEventListener("change", () => {
-    words = new Words(select.value as Language);
-    draw();
+    i18n = new Translator(select.value as Language);
+    render();
     document.getElementById("language")?.focus();
   });
-  header.replaceChildren(element("h1", {}, words.say("title")), select, element("p", {}, words.say("lead")));
+  header.replaceChildren(element("h1", {}, i18n.translate("title")), select, element("p", {}, i18n.translate("lead")));
 }
 
-/** A button that opens a file picker; the picker itself stays out of the way of keyboard and screen readers. */
-function picker(id: string, text: string, take: (file: File) => void): HTMLElement {
+/** A button that opens a file picker. The input itself is hidden from the keyboard and screen readers. */
+function filePickerButton(id: string, text: string, onFile: (file: File) => void): HTMLElement {
   const input = element("input", { type: "file", hidden: "" });
   input.addEventListener("change", () => {
     const file = input.files?.[0];
-    if (file) take(file);
+    if (file) onFile(file);
     input.value = "";
   });
   const button = element("button", { type: "button", id }, text);
@@ -57,114 +60,114 @@ function picker(id: string, text: string, take: (file: File) => void): HTMLEleme
   return element("span", {}, button, input);
 }
 
-function drawDrop(): void {
-  if (!normalizesCurrently()) {
-    drop.replaceChildren(element("p", { role: "alert" }, words.say("old")));
+function renderDropSection(): void {
+  if (!hasCurrentNormalization()) {
+    dropSection.replaceChildren(element("p", { role: "alert" }, i18n.translate("old")));
     return;
   }
-  drop.replaceChildren(element("p", {}, words.say("drop")), picker("choose", words.say("choose"), takeEvidence));
+  dropSection.replaceChildren(element("p", {}, i18n.translate("drop")), filePickerButton("choose", i18n.translate("choose"), openEvidenceFile));
 }
 
-function drawNetworks(): void {
+function renderNetworks(): void {
   const list = element("ul");
   for (const { genesis } of networks) {
-    const button = element("button", { type: "button" }, words.say("networks.remove", { name: genesis.name }));
-    button.addEventListener("click", () => forget(genesis.network));
+    const button = element("button", { type: "button" }, i18n.translate("networks.remove", { name: genesis.name }));
+    button.addEventListener("click", () => removeNetwork(genesis.network));
     const id = element("code", { title: genesis.network }, genesis.network.slice(0, 16));
     list.append(element("li", {}, element("strong", {}, genesis.name), " ", id, " ", button));
   }
-  known.replaceChildren(
-    element("h2", {}, words.say("networks")),
-    element("p", {}, words.say("networks.why")),
-    networks.length === 0 ? element("p", { class: "none" }, words.say("networks.none")) : list,
-    picker("add-anchor", words.say("networks.add"), takeAnchor),
+  networksSection.replaceChildren(
+    element("h2", {}, i18n.translate("networks")),
+    element("p", {}, i18n.translate("networks.why")),
+    networks.length === 0 ? element("p", { class: "none" }, i18n.translate("networks.none")) : list,
+    filePickerButton("add-anchor", i18n.translate("networks.add"), addAnchorFile),
   );
-  if (anchorIsBad) known.append(element("p", { class: "bad", role: "alert" }, words.say("networks.bad")));
-  if (networks.length > 0) known.append(demandView());
+  if (anchorInvalid) networksSection.append(element("p", { class: "bad", role: "alert" }, i18n.translate("networks.bad")));
+  if (networks.length > 0) networksSection.append(requiredNetworkSelect());
 }
 
-function demandView(): HTMLElement {
-  const select = element("select", { id: "demanded" }, element("option", { value: "" }, words.say("networks.any")));
+function requiredNetworkSelect(): HTMLElement {
+  const select = element("select", { id: "demanded" }, element("option", { value: "" }, i18n.translate("networks.any")));
   for (const { genesis } of networks) select.append(element("option", { value: genesis.network }, genesis.name));
-  select.value = demanded ?? "";
+  select.value = requiredNetwork ?? "";
   select.addEventListener("change", () => {
-    demanded = select.value === "" ? null : select.value;
-    drawResult();
+    requiredNetwork = select.value === "" ? null : select.value;
+    renderResult();
   });
-  return element("label", {}, element("span", {}, words.say("networks.expect")), select);
+  return element("label", {}, element("span", {}, i18n.translate("networks.expect")), select);
 }
 
-function forget(network: string): void {
+function removeNetwork(network: string): void {
   networks = networks.filter((one) => one.genesis.network !== network);
-  if (demanded === network) demanded = null;
-  remember(networks);
-  drawNetworks();
-  drawResult();
+  if (requiredNetwork === network) requiredNetwork = null;
+  saveNetworks(networks);
+  renderNetworks();
+  renderResult();
   document.getElementById("add-anchor")?.focus();
 }
 
-async function takeAnchor(file: File): Promise<void> {
+async function addAnchorFile(file: File): Promise<void> {
   const read = readNetwork(new Uint8Array(await file.arrayBuffer()));
-  anchorIsBad = read === null;
+  anchorInvalid = read === null;
   if (read !== null) {
     networks = [...networks.filter((one) => one.genesis.network !== read.genesis.network), read];
-    remember(networks);
+    saveNetworks(networks);
   }
-  drawNetworks();
-  drawResult();
-  if (read !== null && chosen !== null) showAnswer();
+  renderNetworks();
+  renderResult();
+  if (read !== null && chosenFile !== null) scrollToVerdict();
 }
 
-async function readChosen(file: File): Promise<Chosen> {
-  // A file above the limit is unreadable; its first bytes above it are enough to say so.
-  const bytes = new Uint8Array(await file.slice(0, PDF_BYTES + 1).arrayBuffer());
+async function readChosenFile(file: File): Promise<ChosenFile> {
+  // Reading one byte beyond the limit is enough to detect an oversized file.
+  const bytes = new Uint8Array(await file.slice(0, MAX_PDF_BYTES + 1).arrayBuffer());
   if (!isPdf(bytes)) return { name: file.name, bytes, pdf: null };
   const found = await evidenceInPdf(bytes);
   if (typeof found === "string") return { name: file.name, bytes: new Uint8Array(), pdf: found };
   return { name: file.name, bytes: found, pdf: "found" };
 }
 
-async function takeEvidence(file: File): Promise<void> {
-  const turn = ++turns;
-  chosen = null;
-  result.replaceChildren(element("p", { class: "working" }, words.say("working", { file: file.name })));
-  const read = await readChosen(file).catch(() => ({ name: file.name, bytes: new Uint8Array(), pdf: null }));
-  if (turn !== turns) return;
-  chosen = read;
+async function openEvidenceFile(file: File): Promise<void> {
+  const request = ++latestRequest;
+  chosenFile = null;
+  result.replaceChildren(element("p", { class: "working" }, i18n.translate("working", { file: file.name })));
+  const read = await readChosenFile(file).catch(() => ({ name: file.name, bytes: new Uint8Array(), pdf: null }));
+  if (request !== latestRequest) return;
+  chosenFile = read;
   document.body.classList.add("answered");
-  drawResult();
-  showAnswer();
+  renderResult();
+  scrollToVerdict();
 }
 
-/** The buttons stand below the answer, so the page may be scrolled far down. */
-function showAnswer(): void {
+/** Focuses the verdict and scrolls to the top, since the buttons are below the result. */
+function scrollToVerdict(): void {
   document.getElementById("verdict")?.focus({ preventScroll: true });
   document.documentElement.scrollTop = 0;
 }
 
-function examine(bytes: Uint8Array): Examination {
+function verify(bytes: Uint8Array): VerificationResult {
   const trusted = networks.map((one) => one.genesis);
-  return verifyEvidence(bytes, { trusted, expected: trusted.find((one) => one.network === demanded) });
+  return verifyEvidence(bytes, { trusted, expected: trusted.find((one) => one.network === requiredNetwork) });
 }
 
-function drawResult(): void {
-  if (chosen !== null) result.replaceChildren(...resultView(words, chosen, examine(chosen.bytes)));
+function renderResult(): void {
+  if (chosenFile !== null) result.replaceChildren(...resultView(i18n, chosenFile, verify(chosenFile.bytes)));
 }
 
-/** A file dropped anywhere is evidence; without this the browser would leave the page to open it. */
+/** Treats a file dropped anywhere as evidence; otherwise the browser would navigate to it. */
 function acceptDrops(): void {
   addEventListener("dragover", (event) => {
     event.preventDefault();
-    drop.classList.add("over");
+    dropSection.classList.add("over");
   });
-  addEventListener("dragleave", () => drop.classList.remove("over"));
+  addEventListener("dragleave", () => dropSection.classList.remove("over"));
   addEventListener("drop", (event) => {
     event.preventDefault();
-    drop.classList.remove("over");
+    dropSection.classList.remove("over");
     const file = event.dataTransfer?.files[0];
-    if (file && normalizesCurrently()) void takeEvidence(file);
+    if (file && hasCurrentNormalization()) void openEvidenceFile(file);
   });
 }
 
 acceptDrops();
-draw();
+render();

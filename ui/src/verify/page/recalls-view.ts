@@ -1,24 +1,26 @@
-import { element, icon } from "./dom";
-import { joined, labelText, localText } from "./format";
-import type { Recall } from "./summary";
-import type { Words } from "./words";
+// Renders recall warnings on the verifier page.
 
-/** The recalls that concern the subject; nothing where there is none. */
-export function recallsView(words: Words, recalls: readonly Recall[]): readonly HTMLElement[] {
+import { element, icon } from "./dom";
+import { joinParts, labelText, localText } from "./format";
+import type { RecallSummary } from "./summary";
+import type { Translator } from "./words";
+
+/** The section of recalls that concern the subject; empty if there are none. */
+export function recallsView(i18n: Translator, recalls: readonly RecallSummary[]): readonly HTMLElement[] {
   if (recalls.length === 0) return [];
-  return [element("section", { class: "recalls" }, ...recalls.map((recall) => recallView(words, recall)))];
+  return [element("section", { class: "recalls" }, ...recalls.map((recall) => recallView(i18n, recall)))];
 }
 
-function recallView(words: Words, { hazard, reason, instruction, scope, goods }: Recall): HTMLElement {
-  const risk = words.find(`hazard.${hazard}`) ?? words.say("hazard.other");
-  const todo = localText(words, instruction);
+function recallView(i18n: Translator, { hazard, reason, instruction, scope, goods }: RecallSummary): HTMLElement {
+  const risk = i18n.find(`hazard.${hazard}`) ?? i18n.translate("hazard.other");
+  const instructionText = localText(i18n, instruction);
   return element(
     "div",
     {},
-    element("h2", {}, icon("recalled"), words.say(`recalls.${scope}`)),
-    element("p", {}, goods.map((one) => labelText(words, one)).join("; ")),
-    element("p", {}, joined(risk, localText(words, reason) ?? words.say("recalls.unshown"))),
-    todo && element("p", { class: "instruction" }, todo),
-    todo && !instruction?.[words.language] ? element("p", {}, words.say("recalls.untranslated")) : null,
+    element("h2", {}, icon("recalled"), i18n.translate(`recalls.${scope}`)),
+    element("p", {}, goods.map((one) => labelText(i18n, one)).join("; ")),
+    element("p", {}, joinParts(risk, localText(i18n, reason) ?? i18n.translate("recalls.unshown"))),
+    instructionText && element("p", { class: "instruction" }, instructionText),
+    instructionText && !instruction?.[i18n.language] ? element("p", {}, i18n.translate("recalls.untranslated")) : null,
   );
 }

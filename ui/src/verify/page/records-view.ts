@@ -1,41 +1,43 @@
+// Renders the subject's signed records in the verifier page's technical details.
+
 import { canonicalText } from "../canonical";
-import { type Evidence, headerAt, recordsOf, type ShownRecord } from "../evidence-form";
+import { type Evidence, headerAt, recordsOf, type EvidenceRecord } from "../evidence-form";
 import { element } from "./dom";
 import { EvidenceIndex } from "./evidence-index";
-import { firmName } from "./format";
-import type { Words } from "./words";
+import { companyName } from "./format";
+import type { Translator } from "./words";
 
 /** The records about the subject as they were signed, with their ids and opened fields. Only for evidence that passed. */
-export function recordsView(words: Words, evidence: Evidence): HTMLElement {
+export function recordsView(i18n: Translator, evidence: Evidence): HTMLElement {
   const index = new EvidenceIndex(evidence);
-  const entries = recordsOf(evidence, evidence.about).map((shown) => recordView(words, evidence, index, shown));
-  const list = entries.length === 0 ? element("p", {}, words.say("story.empty")) : element("ol", {}, ...entries);
-  return element("section", { class: "story" }, element("h3", {}, words.say("story")), list);
+  const entries = recordsOf(evidence, evidence.about).map((included) => recordView(i18n, evidence, index, included));
+  const list = entries.length === 0 ? element("p", {}, i18n.translate("story.empty")) : element("ol", {}, ...entries);
+  return element("section", { class: "story" }, element("h3", {}, i18n.translate("story")), list);
 }
 
-function recordView(words: Words, evidence: Evidence, index: EvidenceIndex, shown: ShownRecord): HTMLElement {
-  const { record, height } = shown;
+function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, included: EvidenceRecord): HTMLElement {
+  const { record, height } = included;
   const witnessed = headerAt(evidence, height)?.time ?? evidence.head.time;
-  const party = firmName(words, index.party(record.party));
+  const party = companyName(i18n, index.partyName(record.party));
   const entry = element(
     "li",
     {},
-    element("strong", { title: record.kind }, kindWords(words, record.kind)),
+    element("strong", { title: record.kind }, kindLabel(i18n, record.kind)),
     " ",
-    element("span", { title: record.party }, words.say("story.by", { party })),
-    element("small", { title: record.claimed }, words.say("story.claimed", { time: words.time(record.claimed) })),
-    element("small", { title: witnessed }, words.say("story.witnessed", { time: words.time(witnessed), height })),
+    element("span", { title: record.party }, i18n.translate("story.by", { party })),
+    element("small", { title: record.claimed }, i18n.translate("story.claimed", { time: i18n.time(record.claimed) })),
+    element("small", { title: witnessed }, i18n.translate("story.witnessed", { time: i18n.time(witnessed), height })),
   );
   for (const opening of evidence.openings.filter((one) => one.record === record.id)) {
     const value = typeof opening.value === "string" ? opening.value : canonicalText(opening.value);
-    entry.append(element("p", { class: "opened" }, words.say("story.opened", { name: opening.name, value })));
+    entry.append(element("p", { class: "opened" }, i18n.translate("story.opened", { name: opening.name, value })));
   }
   entry.append(element("code", {}, record.id.slice(0, 16)));
   return entry;
 }
 
-function kindWords(words: Words, kind: string): string {
+function kindLabel(i18n: Translator, kind: string): string {
   const [system = "", name = ""] = kind.split(".");
   const plain = (text: string): string => text.replaceAll("-", " ");
-  return `${words.find(`system.${system}`) ?? plain(system)}: ${words.find(`kind.${name}`) ?? plain(name)}`;
+  return `${i18n.find(`system.${system}`) ?? plain(system)}: ${i18n.find(`kind.${name}`) ?? plain(name)}`;
 }

@@ -1,78 +1,80 @@
+// Renders the verdict and the verification report: file facts, checks and what is not proved.
+
 import { CHECKS } from "../checks";
-import { certificationOf, type Examination, FIRST_CHECK, type Report } from "../evidence";
+import { certificationOf, type VerificationResult, FIRST_CHECK, type Report } from "../evidence";
 import type { Evidence } from "../evidence-form";
 import { element, type Icon, icon } from "./dom";
 import type { PdfProblem } from "./pdf";
-import type { Words } from "./words";
+import type { Translator } from "./words";
 
-const ORDER = [FIRST_CHECK, ...CHECKS.map(([name]) => name)];
+const CHECK_ORDER = [FIRST_CHECK, ...CHECKS.map(([name]) => name)];
 
-/** Counts with words of their own. */
-const SPOKEN = ["none", "once"] as const;
+/** Message key suffixes for the counts 0 and 1. */
+const COUNT_KEYS = ["none", "once"] as const;
 
 /** The facts of the file, the checks, and what is not proved. */
 export function reportView(
-  words: Words,
+  i18n: Translator,
   file: string,
   bytes: number,
-  examination: Examination,
+  result: VerificationResult,
 ): readonly HTMLElement[] {
-  const views = [factsView(words, file, examination)];
-  if (examination.report.verdict === "unreadable") return views;
-  views.push(checksView(words, bytes, examination));
-  if (examination.report.not_proved.length > 0) views.push(notProvedView(words, examination));
+  const views = [factsView(i18n, file, result)];
+  if (result.report.verdict === "unreadable") return views;
+  views.push(checksView(i18n, bytes, result));
+  if (result.report.not_proved.length > 0) views.push(notProvedView(i18n, result));
   return views;
 }
 
-/** The verdict in one word and one sentence; for a PDF that gave no evidence, why. */
-export function verdictView(words: Words, report: Report, pdf: PdfProblem | null): HTMLElement {
-  const text = pdf === null ? verdictSentence(words, report) : words.say(`pdf.${pdf}`);
-  const word = words.say(pdf === null ? `word.${report.verdict}` : "word.pdf");
+/** The verdict as one word and one sentence, or the reason why a PDF gave no evidence. */
+export function verdictView(i18n: Translator, report: Report, pdf: PdfProblem | null): HTMLElement {
+  const text = pdf === null ? verdictSentence(i18n, report) : i18n.translate(`pdf.${pdf}`);
+  const word = i18n.translate(pdf === null ? `word.${report.verdict}` : "word.pdf");
   return element(
     "section",
     { class: `verdict ${report.verdict}`, "aria-labelledby": "verdict" },
     element("p", { class: "word" }, icon(report.verdict), word),
     element("p", { id: "verdict", tabindex: "-1" }, text),
-    report.verdict === "refused" ? element("p", { class: "instruction" }, words.say("verdict.refused")) : null,
-    report.not_proved.includes("simulated-clock") ? element("p", {}, words.say("verdict.simulated")) : null,
+    report.verdict === "refused" ? element("p", { class: "instruction" }, i18n.translate("verdict.refused")) : null,
+    report.not_proved.includes("simulated-clock") ? element("p", {}, i18n.translate("verdict.simulated")) : null,
   );
 }
 
-function factsView(words: Words, file: string, { report, evidence }: Examination): HTMLElement {
+function factsView(i18n: Translator, file: string, { report, evidence }: VerificationResult): HTMLElement {
   const facts = element("dl", { class: "facts" });
   const add = (term: string, value: string, title = ""): void => {
     facts.append(element("dt", {}, term), element("dd", title === "" ? {} : { title }, value));
   };
-  add(words.say("file"), file);
+  add(i18n.translate("file"), file);
   if (evidence !== null && report.verdict !== "refused") {
-    add(words.say("about"), evidence.about);
+    add(i18n.translate("about"), evidence.about);
     const { votes, validators, changes } = certificationOf(evidence);
-    add(words.say("certified"), words.say("certified.votes", { votes, validators }));
-    add(words.say("set-changes"), words.say(`set-changes.${SPOKEN[changes] ?? "many"}`, { changes }));
+    add(i18n.translate("certified"), i18n.translate("certified.votes", { votes, validators }));
+    add(i18n.translate("set-changes"), i18n.translate(`set-changes.${COUNT_KEYS[changes] ?? "many"}`, { changes }));
   }
   const section = element("section");
   if (report.as_of !== null && report.verdict !== "refused") {
     const { height, time } = report.as_of;
-    const asOf = words.say("as-of", { height, time: words.time(time) });
+    const asOf = i18n.translate("as-of", { height, time: i18n.time(time) });
     section.append(element("p", { class: "as-of", title: time }, asOf));
   }
   section.append(facts);
   return section;
 }
 
-function verdictSentence(words: Words, report: Report): string {
-  if (report.verdict === "refused") return words.say(`check.${report.first_failed}.refused`);
+function verdictSentence(i18n: Translator, report: Report): string {
+  if (report.verdict === "refused") return i18n.translate(`check.${report.first_failed}.refused`);
   const absent = report.verdict === "accepted" && report.not_proved.includes("not-recorded") ? "-absent" : "";
-  return words.say(`verdict.${report.verdict}${absent}`, { network: report.network ?? "" });
+  return i18n.translate(`verdict.${report.verdict}${absent}`, { network: report.network ?? "" });
 }
 
-function checksView(words: Words, bytes: number, examination: Examination): HTMLElement {
-  const { report } = examination;
+function checksView(i18n: Translator, bytes: number, result: VerificationResult): HTMLElement {
+  const { report } = result;
   const run = new Map(report.checks.map((one) => [one.name, one]));
   const list = element("ol", { class: "checks" });
-  for (const name of ORDER) {
+  for (const name of CHECK_ORDER) {
     const outcome = run.get(name);
-    // The network is compared only where one was demanded.
+    // The network check runs only if a network was required.
     if (outcome === undefined && (name === "network" || report.first_failed === null)) continue;
     const state: Icon = outcome === undefined ? "not-run" : outcome.passed ? "accepted" : "refused";
     const word = { accepted: "passed", refused: "failed" }[state as string] ?? "not-run";
@@ -83,37 +85,37 @@ function checksView(words: Words, bytes: number, examination: Examination): HTML
       element(
         "span",
         { class: "name" },
-        words.say(`check.${name}.title`),
-        element("small", {}, words.say(`check.${name}.compared`)),
+        i18n.translate(`check.${name}.title`),
+        element("small", {}, i18n.translate(`check.${name}.compared`)),
       ),
-      element("span", { class: `outcome ${state}` }, words.say(word)),
+      element("span", { class: `outcome ${state}` }, i18n.translate(word)),
     );
     const details = element("details", {}, summary);
-    if (outcome !== undefined) details.append(detailView(words, name, bytes, examination));
+    if (outcome !== undefined) details.append(detailView(i18n, name, bytes, result));
     details.open = state === "refused";
     list.append(element("li", {}, details));
   }
-  return element("section", {}, element("h3", {}, words.say("checks")), list);
+  return element("section", {}, element("h3", {}, i18n.translate("checks")), list);
 }
 
 function detailView(
-  words: Words,
+  i18n: Translator,
   name: string,
   bytes: number,
-  { evidence, report, refusal }: Examination,
+  { evidence, report, refusal }: VerificationResult,
 ): HTMLElement {
   const detail = element("p", { class: "detail" });
   if (refusal !== null && report.first_failed === name) {
-    const place = words.say("detail.place", { where: refusal.where });
-    detail.append(words.say(`reason.${refusal.code}`), element("br"), element("code", {}, place));
+    const place = i18n.translate("detail.place", { where: refusal.where });
+    detail.append(i18n.translate(`reason.${refusal.code}`), element("br"), element("code", {}, place));
   } else if (evidence !== null) {
-    detail.append(words.say(`count.${name}`, counts(words, bytes, evidence)));
+    detail.append(i18n.translate(`count.${name}`, countParams(i18n, bytes, evidence)));
   }
   return detail;
 }
 
-/** What was counted, for the sentences `count.…`. */
-function counts(words: Words, bytes: number, evidence: Evidence): Readonly<Record<string, string | number>> {
+/** The parameters of the `count.…` messages. */
+function countParams(i18n: Translator, bytes: number, evidence: Evidence): Readonly<Record<string, string | number>> {
   const records = evidence.records.map((one) => one.record);
   return {
     bytes,
@@ -128,12 +130,12 @@ function counts(words: Words, bytes: number, evidence: Evidence): Readonly<Recor
     block: evidence.commit.block,
     network: evidence.head.network,
     height: evidence.head.height,
-    time: words.time(evidence.head.time),
+    time: i18n.time(evidence.head.time),
   };
 }
 
-function notProvedView(words: Words, { report }: Examination): HTMLElement {
+function notProvedView(i18n: Translator, { report }: VerificationResult): HTMLElement {
   const list = element("ul");
-  for (const code of report.not_proved) list.append(element("li", {}, words.say(`not-proved.${code}`)));
-  return element("section", { class: "not-proved" }, element("h3", {}, words.say("not-proved")), list);
+  for (const code of report.not_proved) list.append(element("li", {}, i18n.translate(`not-proved.${code}`)));
+  return element("section", { class: "not-proved" }, element("h3", {}, i18n.translate("not-proved")), list);
 }

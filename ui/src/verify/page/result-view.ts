@@ -1,6 +1,6 @@
-// Everything that the page shows about one file, in the order in which a buyer needs it.
+// Renders the complete result for one file, in the order a buyer needs it.
 
-import type { Examination } from "../evidence";
+import type { VerificationResult } from "../evidence";
 import { element } from "./dom";
 import { journeyView } from "./journey-view";
 import type { PdfProblem } from "./pdf";
@@ -9,24 +9,24 @@ import { recordsView } from "./records-view";
 import { reportView, verdictView } from "./report-view";
 import { summarize } from "./summary";
 import { summaryView } from "./summary-view";
-import type { Words } from "./words";
+import type { Translator } from "./words";
 
-/** The file that the reader chose. Of a PDF, `bytes` is the evidence in it: empty where `pdf` names a problem. */
-export type Chosen = { readonly name: string; readonly bytes: Uint8Array; readonly pdf: PdfProblem | "found" | null };
+/** The file the reader chose. For a PDF, `bytes` is the embedded evidence, or empty if `pdf` names a problem. */
+export type ChosenFile = { readonly name: string; readonly bytes: Uint8Array; readonly pdf: PdfProblem | "found" | null };
 
-export function resultView(words: Words, chosen: Chosen, examination: Examination): readonly HTMLElement[] {
-  const { evidence, report } = examination;
-  const views = [verdictView(words, report, chosen.pdf === "found" ? null : chosen.pdf)];
-  const details = element("details", { class: "technical" }, element("summary", {}, words.say("technical")));
-  details.append(...reportView(words, chosen.name, chosen.bytes.length, examination));
-  // What a refused file claims is never shown.
+export function resultView(i18n: Translator, chosen: ChosenFile, result: VerificationResult): readonly HTMLElement[] {
+  const { evidence, report } = result;
+  const views = [verdictView(i18n, report, chosen.pdf === "found" ? null : chosen.pdf)];
+  const details = element("details", { class: "technical" }, element("summary", {}, i18n.translate("technical")));
+  details.append(...reportView(i18n, chosen.name, chosen.bytes.length, result));
+  // Never show the contents of a refused file.
   if (evidence === null || (report.verdict !== "accepted" && report.verdict !== "consistent")) {
     return [...views, details];
   }
   const summary = summarize(evidence);
-  views.push(...recallsView(words, summary.recalls), summaryView(words, summary, evidence.head.time));
-  if (chosen.pdf === "found") views.push(element("p", { class: "notice" }, words.say("pdf.found")));
-  views.push(element("p", { class: "notice" }, words.say("statements")), ...journeyView(words, summary));
-  details.append(recordsView(words, evidence));
+  views.push(...recallsView(i18n, summary.recalls), summaryView(i18n, summary, evidence.head.time));
+  if (chosen.pdf === "found") views.push(element("p", { class: "notice" }, i18n.translate("pdf.found")));
+  views.push(element("p", { class: "notice" }, i18n.translate("statements")), ...journeyView(i18n, summary));
+  details.append(recordsView(i18n, evidence));
   return [...views, details];
 }

@@ -1,76 +1,76 @@
-// The first screen: what this is, whether it is recalled, who made it, where, when and from what.
+// Renders the summary at the top of the verifier page: the goods, their recall status, maker, place, date and inputs.
 
 import { element, icon } from "./dom";
-import { countryName, dayText, firmName, joined, labelText, localText, momentText } from "./format";
+import { countryName, dayText, companyName, joinParts, labelText, localText, momentText } from "./format";
 import { numberText, placeText, quantityText } from "./format";
 import { eventTitle } from "./journey-view";
-import type { Lot, Summary } from "./summary";
-import type { Words } from "./words";
+import type { LotSummary, EvidenceSummary } from "./summary";
+import type { Translator } from "./words";
 
-/** Lots that are listed before the rest is folded away. */
+/** Lots listed before the rest are collapsed. */
 const VISIBLE_LOTS = 3;
 
-/** The key of a term and its value; left out without a value. */
+/** A term's message key and its value. A row without a value is omitted. */
 type Row = readonly [string, Node | string | null];
 
 /** `asOf` is the time of the last block: later recalls cannot be in the file. */
-export function summaryView(words: Words, summary: Summary, asOf: string): HTMLElement {
+export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: string): HTMLElement {
   const { label, lot, status } = summary;
-  const name = localText(words, label.name);
-  const size = label.type === "lot" ? quantityText(words, lot?.quantity ?? null) : null;
-  const ofLot = label.type === "item" && lot !== null ? numberText(words, lot.label) : null;
-  const under = joined(name === null ? null : numberText(words, label), ofLot, status === "recorded" ? size : null);
-  const section = element("section", { class: "summary" }, element("h2", {}, name ?? numberText(words, label)));
-  if (under !== "") section.append(element("p", { class: "soft" }, under));
-  const day = dayText(words, { time: asOf, offset: 0 });
+  const name = localText(i18n, label.name);
+  const size = label.type === "lot" ? quantityText(i18n, lot?.quantity ?? null) : null;
+  const ofLot = label.type === "item" && lot !== null ? numberText(i18n, lot.label) : null;
+  const subtitle = joinParts(name === null ? null : numberText(i18n, label), ofLot, status === "recorded" ? size : null);
+  const section = element("section", { class: "summary" }, element("h2", {}, name ?? numberText(i18n, label)));
+  if (subtitle !== "") section.append(element("p", { class: "soft" }, subtitle));
+  const day = dayText(i18n, { time: asOf, offset: 0 });
   if (status !== "recorded") {
-    section.append(element("p", { class: "warning" }, icon("refused"), words.say(`summary.${status}`, { day })));
+    section.append(element("p", { class: "warning" }, icon("refused"), i18n.translate(`summary.${status}`, { day })));
     return section;
   }
   if (summary.recalls.length === 0) {
-    section.append(element("p", { class: "no-recall" }, words.say(`recalls.covers.${summary.coverage}`, { day })));
+    section.append(element("p", { class: "no-recall" }, i18n.translate(`recalls.covers.${summary.coverage}`, { day })));
   }
   const list = element("dl", { class: "answers" });
-  for (const [term, value] of rowsOf(words, summary)) {
-    if (value) list.append(element("dt", {}, words.say(`summary.${term}`)), element("dd", {}, value));
+  for (const [term, value] of rowsOf(i18n, summary)) {
+    if (value) list.append(element("dt", {}, i18n.translate(`summary.${term}`)), element("dd", {}, value));
   }
   section.append(list);
   return section;
 }
 
-function rowsOf(words: Words, summary: Summary): readonly Row[] {
+function rowsOf(i18n: Translator, summary: EvidenceSummary): readonly Row[] {
   const { lot, product, shipment } = summary;
-  if (lot !== null) return lotRows(words, lot, summary.inputs, localText(words, product?.description ?? null));
+  if (lot !== null) return lotRows(i18n, lot, summary.inputs, localText(i18n, product?.description ?? null));
   if (shipment !== null) {
     const last = summary.journey.at(-1);
-    const latest = last && joined(eventTitle(words, last), placeText(words, last.place));
+    const latest = last && joinParts(eventTitle(i18n, last), placeText(i18n, last.place));
     return [
-      ["from", twoLines(firmName(words, shipment.consignor), placeText(words, shipment.from))],
-      ["to", twoLines(firmName(words, shipment.consignee), placeText(words, shipment.to))],
-      ["latest", last && latest ? twoLines(latest, momentText(words, last.at)) : words.say("summary.planned")],
-      ["contents", lotsView(words, shipment.contents, true)],
+      ["from", twoLines(companyName(i18n, shipment.consignor), placeText(i18n, shipment.from))],
+      ["to", twoLines(companyName(i18n, shipment.consignee), placeText(i18n, shipment.to))],
+      ["latest", last && latest ? twoLines(latest, momentText(i18n, last.at)) : i18n.translate("summary.planned")],
+      ["contents", lotsView(i18n, shipment.contents, true)],
       ["container", shipment.container],
     ];
   }
   return [
-    ["owner", localText(words, summary.owner)],
-    ["description", localText(words, product?.description ?? null)],
+    ["owner", localText(i18n, summary.owner)],
+    ["description", localText(i18n, product?.description ?? null)],
     ["gtin", product?.gtin ?? null],
   ];
 }
 
-/** Without input lots the product's description, which names its materials, says what it is made from. */
-function lotRows(words: Words, lot: Lot, inputs: readonly Lot[], description: string | null): readonly Row[] {
+/** Without input lots, the product description is shown instead, since it names the materials. */
+function lotRows(i18n: Translator, lot: LotSummary, inputs: readonly LotSummary[], description: string | null): readonly Row[] {
   const { made, origin } = lot;
-  const unconfirmed = made?.enteredBy ? words.say("entered-by", { firm: firmName(words, made.enteredBy) }) : null;
+  const unconfirmed = made?.enteredBy ? i18n.translate("entered-by", { firm: companyName(i18n, made.enteredBy) }) : null;
   return [
-    ["maker", twoLines(firmName(words, made?.by ?? null), unconfirmed)],
-    ["place", placeText(words, made?.place ?? null)],
-    ["day", made && dayText(words, made.at)],
-    ["origin", origin && countryName(words, origin)],
+    ["maker", twoLines(companyName(i18n, made?.by ?? null), unconfirmed)],
+    ["place", placeText(i18n, made?.place ?? null)],
+    ["day", made && dayText(i18n, made.at)],
+    ["origin", origin && countryName(i18n, origin)],
     inputs.length === 0 && description !== null
       ? ["made-of", description]
-      : ["inputs", lotsView(words, inputs, false) ?? words.say("summary.no-inputs")],
+      : ["inputs", lotsView(i18n, inputs, false) ?? i18n.translate("summary.no-inputs")],
   ];
 }
 
@@ -78,22 +78,22 @@ function twoLines(first: string, second: string | null): HTMLElement {
   return element("div", {}, first, second ? element("small", {}, second) : null);
 }
 
-/** Inputs have no quantity: processing does not say how much of each went into one of its outputs. */
-function lotsView(words: Words, lots: readonly Lot[], isContent: boolean): HTMLElement | null {
+/** Inputs have no quantity, because processing does not record how much of each went into one output. */
+function lotsView(i18n: Translator, lots: readonly LotSummary[], isContent: boolean): HTMLElement | null {
   if (lots.length === 0) return null;
   const lines = lots.map(({ label, made, origin, quantity }) => {
     const where =
       origin === null
-        ? placeText(words, made?.place ?? null)
-        : words.say("summary.origin-of", { country: countryName(words, origin) });
-    const source = joined(
-      localText(words, made?.by ?? null),
+        ? placeText(i18n, made?.place ?? null)
+        : i18n.translate("summary.origin-of", { country: countryName(i18n, origin) });
+    const source = joinParts(
+      localText(i18n, made?.by ?? null),
       where,
-      isContent && made ? dayText(words, made.at) : null,
+      isContent && made ? dayText(i18n, made.at) : null,
     );
-    return twoLines(joined(labelText(words, label), isContent ? quantityText(words, quantity) : null), source);
+    return twoLines(joinParts(labelText(i18n, label), isContent ? quantityText(i18n, quantity) : null), source);
   });
   const rest = lines.splice(VISIBLE_LOTS);
-  const more = element("summary", {}, words.say("summary.more", { count: rest.length }));
+  const more = element("summary", {}, i18n.translate("summary.more", { count: rest.length }));
   return element("div", { class: "lots" }, ...lines, rest.length > 0 ? element("details", {}, more, ...rest) : null);
 }

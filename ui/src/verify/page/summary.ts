@@ -1,64 +1,68 @@
-// From the records of evidence that passed to the answers a buyer wants. Pure, and in no language yet.
+// Summarises verified evidence for a buyer: origin, inputs, recalls and journey. The code is pure and
+// language-independent.
 
 import { isObject } from "../canonical";
 import type { Evidence } from "../evidence-form";
-import { EvidenceIndex, kindOf, type Label, ownerOf, typeOf } from "./evidence-index";
+import { EvidenceIndex, kindOf, type SubjectLabel, ownerOf, typeOf } from "./evidence-index";
 import { eventOf, type JourneyEvent, journeyOf } from "./journey";
 import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, get } from "./values";
 import type { LocalText, Place, Quantity } from "./values";
 
-export type Lot = {
-  readonly label: Label;
-  /** Who made it, where and when; null for a lot that was found never to have been made. */
+export type LotSummary = {
+  readonly label: SubjectLabel;
+  /** The production event; null if the lot was corrected as never made. */
   readonly made: JourneyEvent | null;
   /** The declared country of origin. Processing declares none, and none is guessed. */
   readonly origin: string | null;
   readonly quantity: Quantity | null;
 };
 
-export type Recall = {
+export type RecallSummary = {
   readonly hazard: string | null;
   readonly reason: LocalText | null;
   readonly instruction: LocalText | null;
-  /** What is recalled: the subject itself, what a shipment holds, what went into either, or other goods of the file. */
+  /** The recalled goods: the subject itself, a shipment's contents, an input of either, or other goods in the file. */
   readonly scope: "own" | "content" | "input" | "related";
-  readonly goods: readonly Label[];
+  readonly goods: readonly SubjectLabel[];
 };
 
-export type Shipment = {
+export type ShipmentSummary = {
   readonly consignor: LocalText | null;
   readonly consignee: LocalText | null;
   readonly from: Place | null;
   readonly to: Place | null;
   readonly container: string | null;
-  /** With the quantities that were packed; pieces count with their lot. */
-  readonly contents: readonly Lot[];
+  /** The lots with their packed quantities; serialised items count towards their lot. */
+  readonly contents: readonly LotSummary[];
 };
 
-export type Summary = {
-  readonly label: Label;
+export type EvidenceSummary = {
+  readonly label: SubjectLabel;
   readonly owner: LocalText | null;
-  /** `void`: its maker has corrected it as never made. */
+  /** `void` means that the maker corrected it as never made. */
   readonly status: "recorded" | "absent" | "void";
-  /** Whose recalls the file is sure to hold: a product does not link to its lots, nor a lot to its numbered pieces. */
+  /**
+   * The recalls the file is guaranteed to contain. A product does not link to its lots, nor a lot to its serialised
+   * items.
+   */
   readonly coverage: "all" | "product" | "lot" | "none";
-  readonly recalls: readonly Recall[];
-  /** The lot itself, or that of a piece. */
-  readonly lot: Lot | null;
-  /** All lots that went into it, nearest first. */
-  readonly inputs: readonly Lot[];
+  readonly recalls: readonly RecallSummary[];
+  /** The lot itself, or an item's lot. */
+  readonly lot: LotSummary | null;
+  /** All input lots, nearest first. */
+  readonly inputs: readonly LotSummary[];
   readonly product: { readonly gtin: string | null; readonly description: LocalText | null } | null;
-  readonly shipment: Shipment | null;
+  readonly shipment: ShipmentSummary | null;
   readonly journey: readonly JourneyEvent[];
 };
 
-const GOODS = ["product", "lot", "item", "shipment"];
+const GOODS_TYPES = ["product", "lot", "item", "shipment"];
 
-export function summarize(evidence: Evidence): Summary {
+export function summarize(evidence: Evidence): EvidenceSummary {
   const index = new EvidenceIndex(evidence);
   const { about } = evidence;
   const type = typeOf(about);
-  const isGoods = GOODS.includes(type);
+  const isGoods = GOODS_TYPES.includes(type);
   const lot = lotOf(index, about);
   const inputs = lot === undefined ? [] : index.sources(lot).filter((one) => one !== lot && typeOf(one) === "lot");
   const product = type === "product" ? about : lot && index.links(lot, "product")[0];
@@ -66,7 +70,7 @@ export function summarize(evidence: Evidence): Summary {
   const isVoid = [about, lot].some((one) => index.state(one, "void") === true);
   return {
     label: index.label(about),
-    owner: index.party(ownerOf(about)),
+    owner: index.partyName(ownerOf(about)),
     status: index.state(about) === null ? "absent" : isVoid ? "void" : "recorded",
     coverage: isGoods ? coverageOf(index, about) : "none",
     recalls: recallsOf(index, about, concerned),
@@ -78,7 +82,7 @@ export function summarize(evidence: Evidence): Summary {
   };
 }
 
-function coverageOf(index: EvidenceIndex, goods: string): Summary["coverage"] {
+function coverageOf(index: EvidenceIndex, goods: string): EvidenceSummary["coverage"] {
   if (typeOf(goods) === "product") return "product";
   return typeOf(goods) === "lot" && index.state(goods, "items") ? "lot" : "all";
 }
@@ -88,26 +92,26 @@ function lotOf(index: EvidenceIndex, subject: string): string | undefined {
   return typeOf(subject) === "item" ? index.links(subject, "lot")[0] : undefined;
 }
 
-function describeLot(index: EvidenceIndex, lot: string): Lot {
-  const founding = index.founding(lot);
+function describeLot(index: EvidenceIndex, lot: string): LotSummary {
+  const creation = index.creatingRecord(lot);
   return {
     label: index.label(lot),
-    made: founding === undefined ? null : eventOf(index, founding, lot),
+    made: creation === undefined ? null : eventOf(index, creation, lot),
     origin: asCountry(index.state(lot, "origin")),
     quantity: asQuantity(index.state(lot, "made"), 6, index.state(lot, "unit")),
   };
 }
 
-function describeProduct(index: EvidenceIndex, product: string): Summary["product"] {
+function describeProduct(index: EvidenceIndex, product: string): EvidenceSummary["product"] {
   const amended = index.record(asText(index.state(product, "version", "record")) ?? "");
   const details = amended === undefined ? index.records(product)[0]?.body : get(amended.body, "details");
   return { gtin: asText(index.state(product, "gtin")), description: asLocalText(get(details, "description")) };
 }
 
-function describeShipment(index: EvidenceIndex, shipment: string): Shipment {
+function describeShipment(index: EvidenceIndex, shipment: string): ShipmentSummary {
   return {
-    consignor: index.firm(index.state(shipment, "consignor")),
-    consignee: index.firm(index.state(shipment, "consignee")),
+    consignor: index.companyName(index.state(shipment, "consignor")),
+    consignee: index.companyName(index.state(shipment, "consignee")),
     from: asPlace(index.state(shipment, "origin")),
     to: asPlace(index.state(shipment, "destination")),
     container: asText(index.state(shipment, "container")),
@@ -115,8 +119,10 @@ function describeShipment(index: EvidenceIndex, shipment: string): Shipment {
   };
 }
 
-/** From the packing records: the amounts of the state fall as the consignee uses the goods. */
-function contentsOf(index: EvidenceIndex, shipment: string): readonly Lot[] {
+/**
+ * Reads the contents from the packing records, because the state's amounts decrease as the consignee uses the goods.
+ */
+function contentsOf(index: EvidenceIndex, shipment: string): readonly LotSummary[] {
   const packed = index
     .records(shipment)
     .filter((one) => kindOf(one) === "logistics.packed" && get(one.body, "shipment") === shipment)
@@ -126,39 +132,39 @@ function contentsOf(index: EvidenceIndex, shipment: string): readonly Lot[] {
   for (const content of packed) {
     const lot = lotOf(index, asText(get(content, "subject")) ?? "");
     const amount = get(content, "quantity");
-    const more = asQuantity(get(amount, "value"), get(amount, "scale"), get(amount, "unit"));
-    if (lot === undefined || more === null) continue;
-    const key = `${lot} ${more.unit}`;
-    const millionths = (sums.get(key)?.quantity.millionths ?? 0n) + more.millionths;
-    sums.set(key, { lot, quantity: { millionths, unit: more.unit } });
+    const added = asQuantity(get(amount, "value"), get(amount, "scale"), get(amount, "unit"));
+    if (lot === undefined || added === null) continue;
+    const key = `${lot} ${added.unit}`;
+    const millionths = (sums.get(key)?.quantity.millionths ?? 0n) + added.millionths;
+    sums.set(key, { lot, quantity: { millionths, unit: added.unit } });
   }
   return [...sums.values()].map(({ lot, quantity }) => ({ ...describeLot(index, lot), quantity }));
 }
 
-/** Goods, their lot and their product: a recall of any of them is a recall of these goods. */
-function identities(index: EvidenceIndex, goods: string): readonly string[] {
+/** The goods, their lot and their product. A recall of any of them applies to these goods. */
+function recallSubjects(index: EvidenceIndex, goods: string): readonly string[] {
   return [goods, lotOf(index, goods) ?? goods, ...index.links(goods, "product")];
 }
 
-function recallsOf(index: EvidenceIndex, about: string, concerned: readonly string[]): readonly Recall[] {
-  const own = new Set(identities(index, about));
-  const held = typeOf(about) === "shipment" ? index.links(about, "lot", "item") : [];
-  const contents = new Set(held.flatMap((one) => identities(index, one)));
-  const standing = new Map<string, { hazard: string | null; goods: string[] }>();
+function recallsOf(index: EvidenceIndex, about: string, concerned: readonly string[]): readonly RecallSummary[] {
+  const own = new Set(recallSubjects(index, about));
+  const packed = typeOf(about) === "shipment" ? index.links(about, "lot", "item") : [];
+  const contents = new Set(packed.flatMap((one) => recallSubjects(index, one)));
+  const active = new Map<string, { hazard: string | null; goods: string[] }>();
   for (const subject of concerned) {
     for (const recall of asList(index.state(subject, "standing", "recalls")).filter(isObject)) {
       const id = asText(get(recall, "record")) ?? "";
-      const known = standing.get(id) ?? { hazard: asText(get(recall, "hazard")), goods: [] };
+      const known = active.get(id) ?? { hazard: asText(get(recall, "hazard")), goods: [] };
       known.goods.push(subject);
-      standing.set(id, known);
+      active.set(id, known);
     }
   }
-  const scopeOf = (goods: readonly string[]): Recall["scope"] => {
-    if (!GOODS.includes(typeOf(about))) return "related";
+  const scopeOf = (goods: readonly string[]): RecallSummary["scope"] => {
+    if (!GOODS_TYPES.includes(typeOf(about))) return "related";
     if (goods.some((one) => own.has(one))) return "own";
     return goods.some((one) => contents.has(one)) ? "content" : "input";
   };
-  return [...standing].map(([id, { hazard, goods }]) => ({
+  return [...active].map(([id, { hazard, goods }]) => ({
     hazard,
     reason: asLocalText(get(index.record(id)?.body, "reason")),
     instruction: asLocalText(get(index.record(id)?.body, "instruction")),

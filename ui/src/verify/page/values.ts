@@ -1,5 +1,5 @@
-// Typed values out of record bodies and states. Whoever founds a ledger can put anything there, so what does not have
-// its form is null, never an exception.
+// Extracts typed values from record bodies and states. A ledger's founder controls these, so malformed input gives null
+// and never throws.
 
 import { isArray, isObject, type Json } from "../canonical";
 import { isTime } from "../ids";
@@ -7,7 +7,7 @@ import { isTime } from "../ids";
 /** A text by language. */
 export type LocalText = Readonly<Record<string, string>>;
 export type Place = { readonly name: string; readonly country: string | null; readonly locode: string | null };
-/** UTC, and the offset in minutes that people at the place used. */
+/** A UTC time with the local offset in minutes. */
 export type Moment = { readonly time: string; readonly offset: number };
 export type Quantity = { readonly millionths: bigint; readonly unit: string };
 

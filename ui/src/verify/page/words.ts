@@ -1,16 +1,18 @@
+// Translations for the standalone verifier page in English, Chinese and German.
+
 import de from "../../words/verify.de.json";
 import en from "../../words/verify.en.json";
 import zh from "../../words/verify.zh.json";
 
-/** Languages of the page; the tag is that of the document. */
+/** The page's languages with their native names. */
 export const LANGUAGES = { en: "English", zh: "简体中文", de: "Deutsch" } as const;
 export type Language = keyof typeof LANGUAGES;
 
 const TAGS: Readonly<Record<Language, string>> = { en: "en", zh: "zh-Hans", de: "de" };
-const WORDS: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
+const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en, zh, de };
 
-/** The words of one language. */
-export class Words {
+/** Translates messages into one language. */
+export class Translator {
   readonly language: Language;
 
   constructor(language: Language) {
@@ -22,36 +24,36 @@ export class Words {
     return TAGS[this.language];
   }
 
-  /** The words of a key, `{name}` filled in; null where there are none. */
-  find(key: string, filled: Readonly<Record<string, string | number>> = {}): string | null {
-    const words = WORDS[this.language][key];
-    // A name such as "Co., Ltd." ends the sentence itself.
+  /** The message for a key with its `{name}` placeholders filled in; null if there is none. */
+  find(key: string, params: Readonly<Record<string, string | number>> = {}): string | null {
+    const template = MESSAGES[this.language][key];
+    // Do not add a second full stop after a name such as "Co., Ltd.".
     const fill = (_: string, name: string, stop: string) => {
-      const value = this.shown(filled[name]);
+      const value = this.formatParam(params[name]);
       return value.endsWith(".") ? value : value + stop;
     };
-    return words?.replace(/\{(\w+)\}(\.?)/g, fill) ?? null;
+    return template?.replace(/\{(\w+)\}(\.?)/g, fill) ?? null;
   }
 
-  /** The words of a key that exists in every language; the key itself where it does not. */
-  say(key: string, filled: Readonly<Record<string, string | number>> = {}): string {
-    return this.find(key, filled) ?? key;
+  /** The message for a key, falling back to the key itself. */
+  translate(key: string, params: Readonly<Record<string, string | number>> = {}): string {
+    return this.find(key, params) ?? key;
   }
 
-  private shown(value: string | number | undefined): string {
+  private formatParam(value: string | number | undefined): string {
     return typeof value === "number" ? value.toLocaleString(this.tag) : (value ?? "");
   }
 
-  /** A protocol time for people, in UTC and saying so. */
+  /** Formats a protocol time in UTC, labelled as such. */
   time(iso: string): string {
     const format = new Intl.DateTimeFormat(this.tag, { dateStyle: "medium", timeStyle: "short", timeZone: "UTC" });
     return `${format.format(new Date(iso))} UTC`;
   }
 }
 
-/** The first of the reader's languages that the page speaks. */
-export function preferredLanguage(wanted: readonly string[]): Language {
-  for (const tag of wanted) {
+/** The first of the reader's languages that the page supports. */
+export function preferredLanguage(preferences: readonly string[]): Language {
+  for (const tag of preferences) {
     const primary = tag.slice(0, 2).toLowerCase();
     if (primary === "en" || primary === "zh" || primary === "de") return primary;
   }

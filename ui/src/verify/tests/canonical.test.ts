@@ -1,13 +1,15 @@
+// Tests the canonical JSON parser and its Unicode tables.
+
 // @vitest-environment node
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { utf8 } from "../bytes";
 import { parseCanonical } from "../canonical";
 import { Refusal } from "../refusal";
-import { assignedRanges, isAssigned, normalizesCurrently } from "../unicode";
-import { reread } from "./ledger";
+import { assignedRanges, isAssigned, hasCurrentNormalization } from "../unicode";
+import { roundTrip } from "./ledger";
 
-const code = (text: string | Uint8Array, depth = 16): string => {
+const parseOutcome = (text: string | Uint8Array, depth = 16): string => {
   try {
     parseCanonical(typeof text === "string" ? utf8(text) : text, depth);
     return "accepted";
@@ -91,41 +93,41 @@ const REFUSED: readonly (readonly [string, string])[] = [
 
 describe("canonical bytes", () => {
   test.each(ACCEPTED)("accepts %s and writes it back", (text) => {
-    expect(reread(utf8(text), 16)).toBe(text);
+    expect(roundTrip(utf8(text), 16)).toBe(text);
   });
 
-  test.each(REFUSED)("refuses %j as %s", (text, wanted) => {
-    expect(code(text)).toBe(wanted);
+  test.each(REFUSED)("refuses %j as %s", (text, expected) => {
+    expect(parseOutcome(text)).toBe(expected);
   });
 
   test("counts levels from the top-level value", () => {
-    expect(code("[".repeat(16) + "]".repeat(16))).toBe("accepted");
-    expect(code("[".repeat(17) + "]".repeat(17))).toBe("depth");
-    expect(code("[".repeat(200_000))).toBe("depth");
+    expect(parseOutcome("[".repeat(16) + "]".repeat(16))).toBe("accepted");
+    expect(parseOutcome("[".repeat(17) + "]".repeat(17))).toBe("depth");
+    expect(parseOutcome("[".repeat(200_000))).toBe("depth");
   });
 
   test("refuses bytes that are not UTF-8", () => {
-    expect(code(Uint8Array.of(0x22, 0xff, 0x22))).toBe("utf8");
-    expect(code(Uint8Array.of(0x22, 0xc0, 0xa2, 0x22))).toBe("utf8");
-    expect(code(Uint8Array.of(0x22, 0xed, 0xa0, 0x80, 0x22))).toBe("utf8");
+    expect(parseOutcome(Uint8Array.of(0x22, 0xff, 0x22))).toBe("utf8");
+    expect(parseOutcome(Uint8Array.of(0x22, 0xc0, 0xa2, 0x22))).toBe("utf8");
+    expect(parseOutcome(Uint8Array.of(0x22, 0xed, 0xa0, 0x80, 0x22))).toBe("utf8");
   });
 });
 
 describe("Unicode 15.1", () => {
-  test("the ranges are those of the published vector", () => {
+  test("ranges match the published vector", () => {
     const path = new URL("../../../../docs/vectors/unicode-15.1-assigned.json", import.meta.url);
     const published: unknown = JSON.parse(readFileSync(path, "utf8"));
     expect(assignedRanges()).toEqual(published);
   });
 
-  test("as many code points are assigned as the standard counts", () => {
+  test("assigned code points match the standard's count", () => {
     // 149,813 graphic and format characters, 65 controls, 137,468 private use, 2,048 surrogates.
     const count = assignedRanges().reduce((sum, [first, last]) => sum + last - first + 1, 0);
     expect(count).toBe(149_813 + 65 + 137_468 + 2_048);
     expect([0x377, 0x378, 0x10ffff, 0x2ebf0, 0x2ee5e].map(isAssigned)).toEqual([true, false, false, true, false]);
   });
 
-  test("this engine normalises by a Unicode late enough", () => {
-    expect(normalizesCurrently()).toBe(true);
+  test("the engine's normalisation is recent enough", () => {
+    expect(hasCurrentNormalization()).toBe(true);
   });
 });

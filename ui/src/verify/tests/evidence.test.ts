@@ -1,19 +1,21 @@
+// Tests evidence verification: the verdicts, and that each check catches its own kind of tampering.
+
 // @vitest-environment node
 import { describe, expect, test } from "vitest";
-import { join } from "../bytes";
+import { concatBytes } from "../bytes";
 import { readAnchor } from "../commit";
-import { type Examination, FIRST_CHECK, verifyEvidence } from "../evidence";
-import { bytesOf, hashOf, Ledger, type Plain, partyState, Signer, sample, signRecord, toBase58 } from "./ledger";
+import { type VerificationResult, FIRST_CHECK, verifyEvidence } from "../evidence";
+import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer, sampleLedger, signRecord, toBase58 } from "./ledger";
 import { bitFlips } from "./random";
 
-type Obj = { [key: string]: Plain };
+type Obj = { [key: string]: PlainJson };
 type Rows = Obj[];
 
-const { about, ledger, author, evidence } = sample();
-const good = bytesOf(evidence);
+const { about, ledger, author, evidence } = sampleLedger();
+const validBytes = bytesOf(evidence);
 const anchor = readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: ledger.genesis }));
 
-/** First failed check after a change of the file. */
+/** The first check that fails after the file is modified. */
 function failedAfter(change: (file: Obj) => void, options = {}): string | null {
   const file = structuredClone(evidence) as Obj;
   change(file);
@@ -24,22 +26,22 @@ const rows = (file: Obj, key: string): Rows => file[key] as Rows;
 const row = (file: Obj, key: string, i: number): Obj => rows(file, key).at(i) as Obj;
 const partyRow = (file: Obj): Obj =>
   rows(file, "subjects").find((one) => String(one.subject).startsWith("party:")) as Obj;
-const flipHex = (text: Plain): string => `${String(text).startsWith("0") ? "1" : "0"}${String(text).slice(1)}`;
+const flipHex = (text: PlainJson): string => `${String(text).startsWith("0") ? "1" : "0"}${String(text).slice(1)}`;
 
-/** Evidence of a ledger where the shipment's state and records are as wanted. */
-function madeWith(build: (l: Ledger, shipment: string) => void): Examination {
-  const own = new Ledger([new Signer("v")], [author.did]);
+/** Builds a ledger with the given shipment records and verifies its evidence. */
+function verifyBuilt(build: (l: TestLedger, shipment: string) => void): VerificationResult {
+  const testLedger = new TestLedger([new Signer("v")], [author.did]);
   const shipment = `shipment:${author.did}:S-1`;
   const self = `party:${author.did}:self`;
-  own.commit([own.record(author, "party.founded.1", [self])], { [self]: partyState(author, 1) });
-  build(own, shipment);
-  return verifyEvidence(bytesOf(own.evidence(shipment)), {});
+  testLedger.commit([testLedger.record(author, "party.founded.1", [self])], { [self]: partyState(author, 1) });
+  build(testLedger, shipment);
+  return verifyEvidence(bytesOf(testLedger.evidence(shipment)), {});
 }
 
 describe("verdict", () => {
-  test("consistent without an anchor, accepted with one", () => {
-    const alone = verifyEvidence(good, {}).report;
-    expect(alone.checks.map((one) => one.name)).toEqual([
+  test("is consistent without an anchor and accepted with one", () => {
+    const unanchored = verifyEvidence(validBytes, {}).report;
+    expect(unanchored.checks.map((one) => one.name)).toEqual([
       FIRST_CHECK,
       "signature",
       "mandate",
@@ -52,51 +54,51 @@ describe("verdict", () => {
       "freshness",
       "openings",
     ]);
-    expect(alone).toMatchObject({ verdict: "consistent", network: null, first_failed: null });
-    expect(alone.not_proved).toEqual(["signed-is-not-true", "network-unknown", "later-than-as-of"]);
-    const pinned = verifyEvidence(good, { trusted: [anchor] }).report;
+    expect(unanchored).toMatchObject({ verdict: "consistent", network: null, first_failed: null });
+    expect(unanchored.not_proved).toEqual(["signed-is-not-true", "network-unknown", "later-than-as-of"]);
+    const pinned = verifyEvidence(validBytes, { trusted: [anchor] }).report;
     expect(pinned).toMatchObject({ verdict: "accepted", network: "Test road", as_of: { height: 10 } });
-    const demanded = verifyEvidence(good, { expected: anchor }).report;
-    expect(demanded.verdict).toBe("accepted");
-    expect(demanded.checks.map((one) => one.name)).toContain("network");
-    expect(demanded.not_proved).toEqual(["signed-is-not-true", "later-than-as-of"]);
+    const required = verifyEvidence(validBytes, { expected: anchor }).report;
+    expect(required.verdict).toBe("accepted");
+    expect(required.checks.map((one) => one.name)).toContain("network");
+    expect(required.not_proved).toEqual(["signed-is-not-true", "later-than-as-of"]);
   });
 
-  test("another network is refused where one is demanded, consistent where some are known", () => {
+  test("refuses another network only when one is required", () => {
     const other = readAnchor(bytesOf({ form: "sealroad-anchor.1", genesis: { ...ledger.genesis, name: "Other" } }));
-    expect(verifyEvidence(good, { expected: other }).report).toMatchObject({
+    expect(verifyEvidence(validBytes, { expected: other }).report).toMatchObject({
       verdict: "refused",
       first_failed: "network",
       as_of: { height: 10 },
       not_proved: [],
     });
-    expect(verifyEvidence(good, { trusted: [other] }).report.verdict).toBe("consistent");
+    expect(verifyEvidence(validBytes, { trusted: [other] }).report.verdict).toBe("consistent");
   });
 
-  test("unreadable only without either brace", () => {
+  test("is unreadable only without either brace", () => {
     const verdict = (bytes: Uint8Array) => verifyEvidence(bytes, {}).report.verdict;
     expect(verdict(new Uint8Array())).toBe("unreadable");
     expect(verdict(new TextEncoder().encode("%PDF-1.7"))).toBe("unreadable");
-    expect(verdict(good.subarray(0, 500))).toBe("refused");
-    expect(verdict(good.subarray(1))).toBe("refused");
+    expect(verdict(validBytes.subarray(0, 500))).toBe("refused");
+    expect(verdict(validBytes.subarray(1))).toBe("refused");
     expect(verdict(new Uint8Array(16_777_217).fill(0x7b))).toBe("unreadable");
   });
 
-  test("an absent subject", () => {
+  test("reports an absent subject as not recorded", () => {
     const report = verifyEvidence(bytesOf(ledger.evidence("tracking:NEVER")), {}).report;
     expect(report.verdict).toBe("consistent");
     expect(report.not_proved.at(-1)).toBe("not-recorded");
   });
 
-  test("an author who is the only validator", () => {
-    const report = madeWith((own, shipment) => own.commit([own.record(author, "logistics.departed.1", [shipment])]));
+  test("flags an author who is the only validator", () => {
+    const report = verifyBuilt((testLedger, shipment) => testLedger.commit([testLedger.record(author, "logistics.departed.1", [shipment])]));
     expect(report.report.not_proved).toContain("order-and-time-own-word");
   });
 
-  test("a simulated clock", () => {
-    const own = new Ledger([new Signer("v")], [], "simulated");
-    own.commit([]);
-    const { not_proved } = verifyEvidence(bytesOf(own.evidence("tracking:X")), {}).report;
+  test("flags a simulated clock", () => {
+    const testLedger = new TestLedger([new Signer("v")], [], "simulated");
+    testLedger.commit([]);
+    const { not_proved } = verifyEvidence(bytesOf(testLedger.evidence("tracking:X")), {}).report;
     expect(not_proved).toEqual([
       "signed-is-not-true",
       "network-unknown",
@@ -107,7 +109,7 @@ describe("verdict", () => {
   });
 });
 
-describe("each check fails by its own lie", () => {
+describe("each check detects its own tampering", () => {
   const cases: readonly (readonly [string, (file: Obj) => void])[] = [
     [FIRST_CHECK, (file) => (file.extra = 1)],
     [FIRST_CHECK, (file) => (row(file, "records", 0).index = -1)],
@@ -146,16 +148,16 @@ describe("each check fails by its own lie", () => {
     expect(failedAfter((file) => void change(file))).toBe(name);
   });
 
-  test("two thirds exactly are not a quorum; the last vote decides", () => {
+  test("still passes without one of four votes", () => {
     expect(failedAfter((f) => ((f.commit as Obj).signatures as Rows).pop())).toBe(null);
   });
 
-  test("freshness: a height is demanded", () => {
+  test("freshness: enforces a minimum height", () => {
     expect(failedAfter(() => undefined, { notBefore: 10 })).toBe(null);
     expect(failedAfter(() => undefined, { notBefore: 11 })).toBe("freshness");
   });
 
-  test("openings", () => {
+  test("openings: accepts only a matching opening", () => {
     const id = hashOf(withoutProof(ledger.records.at(-2)?.record as Obj));
     const opening = { name: "price", record: id, salt: "22".repeat(32), value: "12.50 €" };
     expect(failedAfter((file) => (file.openings = [opening]))).toBe(null);
@@ -165,19 +167,19 @@ describe("each check fails by its own lie", () => {
     expect(failedAfter((file) => (file.openings = [opening, opening]))).toBe(FIRST_CHECK);
   });
 
-  test("closure: a link left out, and an absent subject that is not asked about", () => {
+  test("closure: refuses a link to an absent subject", () => {
     const links = (subject: string) => ({ form: "shipment.1", links: [subject] });
-    const dangling = madeWith((own, shipment) => {
-      own.commit([own.record(author, "logistics.departed.1", [shipment])], { [shipment]: links("tracking:NONE") });
+    const dangling = verifyBuilt((testLedger, shipment) => {
+      testLedger.commit([testLedger.record(author, "logistics.departed.1", [shipment])], { [shipment]: links("tracking:NONE") });
     });
     expect(dangling.report.first_failed).toBe("closure");
     expect(dangling.refusal?.code).toBe("absent-subject");
   });
 
-  test("a record equal to its neighbour in a block is refused by the path", () => {
-    const twice = madeWith((own, shipment) => {
-      const one = own.record(author, "logistics.departed.1", [shipment]);
-      own.commit([one, one]);
+  test("inclusion: refuses a record duplicated in its block", () => {
+    const twice = verifyBuilt((testLedger, shipment) => {
+      const one = testLedger.record(author, "logistics.departed.1", [shipment]);
+      testLedger.commit([one, one]);
     });
     expect(twice.report.first_failed).toBe("inclusion");
   });
@@ -193,12 +195,12 @@ describe("mandate", () => {
   const entry = { from: 1, key: clerk.did, kinds: ["logistics.departed"], revoked: null, until: null };
 
   /** First failed check when the clerk signs in block 3 with this mandate. */
-  function clerkWith(change: Obj, kind = "logistics.departed.1"): string | null {
-    return madeWith((own, shipment) => {
+  function failedWithMandate(change: Obj, kind = "logistics.departed.1"): string | null {
+    return verifyBuilt((testLedger, shipment) => {
       const self = `party:${author.did}:self`;
-      const grant = own.record(author, "party.mandated.1", [self]);
-      own.commit([grant], { [self]: partyState(author, 1, [{ ...entry, ...change }]) });
-      own.commit([own.record(clerk, kind, [shipment], {}, author.did)]);
+      const grant = testLedger.record(author, "party.mandated.1", [self]);
+      testLedger.commit([grant], { [self]: partyState(author, 1, [{ ...entry, ...change }]) });
+      testLedger.commit([testLedger.record(clerk, kind, [shipment], {}, author.did)]);
     }).report.first_failed;
   }
 
@@ -224,8 +226,8 @@ describe("mandate", () => {
     [{ until: "9999-02-30T00:00:00.000Z" }, "mandate"],
     [{ until: 9999 }, "mandate"],
     [{ key: new Signer("other").did }, "mandate"],
-  ])("%j: %s", (change, wanted) => {
-    expect(clerkWith(change as Obj)).toBe(wanted);
+  ])("%j: %s", (change, expected) => {
+    expect(failedWithMandate(change as Obj)).toBe(expected);
   });
 });
 
@@ -248,29 +250,29 @@ describe("keys", () => {
 
 describe("mutation", () => {
   test("2,000 flipped bits are refused every time", () => {
-    for (const mutated of bitFlips(good, 2000)) {
+    for (const mutated of bitFlips(validBytes, 2000)) {
       expect(["refused", "unreadable"]).toContain(verifyEvidence(mutated, { trusted: [anchor] }).report.verdict);
     }
   }, 60_000);
 });
 
-describe("pace", () => {
-  test("a hundred records", () => {
-    const many = bytesOf(sample(97).evidence);
-    verifyEvidence(good, {});
+describe("performance", () => {
+  test("verifies a hundred records in time", () => {
+    const many = bytesOf(sampleLedger(97).evidence);
+    verifyEvidence(validBytes, {});
     const started = performance.now();
     expect(verifyEvidence(many, {}).report.verdict).toBe("consistent");
-    const took = performance.now() - started;
-    // The target is 300 ms on a quiet machine; the bound leaves room for a busy one.
-    console.info(`100 records: ${Math.round(took)} ms`);
-    expect(took).toBeLessThan(3000);
+    const elapsed = performance.now() - started;
+    // The target is 300 ms on an idle machine; the bound allows for a busy one.
+    console.info(`100 records: ${Math.round(elapsed)} ms`);
+    expect(elapsed).toBeLessThan(3000);
   });
 });
 
-test("the subject asked about is the shipment", () => {
+test("the sample evidence is about the shipment", () => {
   expect((evidence as Obj).about).toBe(about);
 });
 
 function didOf(key: Uint8Array): string {
-  return `did:key:z${toBase58(join(Uint8Array.of(0xed, 1), key))}`;
+  return `did:key:z${toBase58(concatBytes(Uint8Array.of(0xed, 1), key))}`;
 }

@@ -1,5 +1,7 @@
+// Tests interoperability with a third-party W3C Data Integrity library.
+
 // @vitest-environment node
-/** A record of ours is a W3C Data Integrity document: a library that knows nothing of us verifies it. */
+/** Tests that an independent W3C Data Integrity library verifies our records. */
 import { readFileSync } from "node:fs";
 // The library ships no types.
 // @ts-expect-error no declaration file
@@ -12,7 +14,7 @@ import { describe, expect, it } from "vitest";
 
 type Json = Record<string, unknown>;
 
-/** did:key needs no network: the document follows from the key. */
+/** Resolves a did:key offline: its document is derived from the key. */
 async function loadDocument(url: string) {
   const did = url.split("#")[0] ?? "";
   const publicKeyMultibase = did.slice("did:key:".length);
@@ -32,7 +34,7 @@ async function loadDocument(url: string) {
   return { document: url.includes("#") ? method : controller, documentUrl: url };
 }
 
-async function verified(record: Json): Promise<boolean> {
+async function verifyWithLibrary(record: Json): Promise<boolean> {
   const suite = new DataIntegrityProof({ cryptosuite: createVerifyCryptosuite() });
   const purpose = new jsigs.purposes.AssertionProofPurpose();
   const outcome = await jsigs.verify(record, { suite, purpose, documentLoader: loadDocument });
@@ -46,16 +48,16 @@ function evidenceRecords(): Json[] {
 }
 
 describe("@digitalbazaar/eddsa-jcs-2022-cryptosuite", () => {
-  it("verifies every record of the good evidence", async () => {
+  it("verifies every record of the valid evidence", async () => {
     const records = evidenceRecords();
     expect(records.length).toBeGreaterThan(3);
     for (const record of records) {
-      expect(await verified(record)).toBe(true);
+      expect(await verifyWithLibrary(record)).toBe(true);
     }
   });
 
-  it("refuses a record with another claimed time", async () => {
+  it("refuses a record with a changed claimed time", async () => {
     const [record] = evidenceRecords();
-    expect(await verified({ ...record, claimed: "2001-01-01T00:00:00.000Z" })).toBe(false);
+    expect(await verifyWithLibrary({ ...record, claimed: "2001-01-01T00:00:00.000Z" })).toBe(false);
   });
 });

@@ -1,17 +1,19 @@
+// Test fixture: an in-memory ledger that signs records, commits blocks and produces evidence.
+
 import { ed25519 } from "@noble/curves/ed25519.js";
-import { hash, join, same, toHex, utf8 } from "../bytes";
+import { hash, concatBytes, bytesEqual, toHex, utf8 } from "../bytes";
 import { canonicalBytes, canonicalText, type Json, type JsonObject, parseCanonical } from "../canonical";
 import { historyRoot } from "../history";
-import { selfOf } from "../ids";
+import { partySubject } from "../ids";
 import { indexKey } from "../index-proof";
 import { leafHash, nodeHash, recordsRoot } from "../merkle";
 
 /** Plain JSON as tests write it. */
-export type Plain = null | boolean | number | string | Plain[] | { [key: string]: Plain };
+export type PlainJson = null | boolean | number | string | PlainJson[] | { [key: string]: PlainJson };
 
 const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
-/** Base58btc, written as the textbook does. */
+/** Encodes base58btc with the textbook algorithm. */
 export function toBase58(bytes: Uint8Array): string {
   let number = BigInt(`0x0${toHex(bytes)}`);
   let text = "";
@@ -24,25 +26,25 @@ export function toBase58(bytes: Uint8Array): string {
 }
 
 /** Plain JSON as the verifier's value. */
-export function toJson(plain: Plain): Json {
+export function toJson(plain: PlainJson): Json {
   if (plain === null || typeof plain !== "object") return plain;
   if (Array.isArray(plain)) return plain.map(toJson);
   return new Map(Object.entries(plain).map(([key, value]) => [key, toJson(value)] as const));
 }
 
 /** Canonical bytes of plain JSON. */
-export function bytesOf(plain: Plain): Uint8Array {
+export function bytesOf(plain: PlainJson): Uint8Array {
   return canonicalBytes(toJson(plain));
 }
 
-/** hex32 of plain JSON. */
-export function hashOf(plain: Plain): string {
+/** The hex SHA-256 of plain JSON's canonical bytes. */
+export function hashOf(plain: PlainJson): string {
   return toHex(hash(bytesOf(plain)));
 }
 
 /** Plain JSON of canonical bytes. */
-export function plainOf(bytes: Uint8Array): { [key: string]: Plain } {
-  return JSON.parse(new TextDecoder().decode(bytes)) as { [key: string]: Plain };
+export function plainOf(bytes: Uint8Array): { [key: string]: PlainJson } {
+  return JSON.parse(new TextDecoder().decode(bytes)) as { [key: string]: PlainJson };
 }
 
 export class Signer {
@@ -50,7 +52,7 @@ export class Signer {
   readonly did: string;
   constructor(seed: string) {
     this.secret = hash(utf8(seed));
-    this.did = `did:key:z${toBase58(join(Uint8Array.of(0xed, 1), ed25519.getPublicKey(this.secret)))}`;
+    this.did = `did:key:z${toBase58(concatBytes(Uint8Array.of(0xed, 1), ed25519.getPublicKey(this.secret)))}`;
   }
   sign(message: Uint8Array): Uint8Array {
     return ed25519.sign(message, this.secret);
@@ -58,14 +60,14 @@ export class Signer {
 }
 
 /** Signs a record without `proof`. */
-export function signRecord(unsigned: { [key: string]: Plain }, signer: Signer): { [key: string]: Plain } {
+export function signRecord(unsigned: { [key: string]: PlainJson }, signer: Signer): { [key: string]: PlainJson } {
   const options = {
     cryptosuite: "eddsa-jcs-2022",
     proofPurpose: "assertionMethod",
     type: "DataIntegrityProof",
     verificationMethod: `${signer.did}#${signer.did.slice(8)}`,
   };
-  const signature = signer.sign(join(hash(bytesOf(options)), hash(bytesOf(unsigned))));
+  const signature = signer.sign(concatBytes(hash(bytesOf(options)), hash(bytesOf(unsigned))));
   return { ...unsigned, proof: { ...options, proofValue: `z${toBase58(signature)}` } };
 }
 
@@ -87,45 +89,45 @@ export function indexRoot(entries: readonly IndexEntry[], depth = 0): Uint8Array
   return hash(utf8("JMT::IntrnalNode"), side(0), side(1));
 }
 
-/** Proof of what the index holds at a key. */
-export function indexProof(entries: readonly IndexEntry[], key: Uint8Array): { leaf: Plain; siblings: Plain[] } {
-  const siblings: Plain[] = [];
+/** The inclusion or exclusion proof for a key. */
+export function indexProof(entries: readonly IndexEntry[], key: Uint8Array): { leaf: PlainJson; siblings: PlainJson[] } {
+  const siblings: PlainJson[] = [];
   let rest = entries;
   for (let depth = 0; rest.length > 1; depth++) {
-    const mine = bitAt(key, depth);
+    const keyBit = bitAt(key, depth);
     siblings.unshift(
       toHex(
         indexRoot(
-          rest.filter((one) => bitAt(one.key, depth) !== mine),
+          rest.filter((one) => bitAt(one.key, depth) !== keyBit),
           depth + 1,
         ),
       ),
     );
-    rest = rest.filter((one) => bitAt(one.key, depth) === mine);
+    rest = rest.filter((one) => bitAt(one.key, depth) === keyBit);
   }
   const [last] = rest;
-  const other = last === undefined || same(last.key, key) ? null : last;
+  const other = last === undefined || bytesEqual(last.key, key) ? null : last;
   return { leaf: other ? { key: toHex(other.key), value: toHex(hash(other.value)) } : null, siblings };
 }
 
-function recordsPath(leaves: readonly Uint8Array[], index: number): Plain[] {
-  const path: Plain[] = [];
+function recordsPath(leaves: readonly Uint8Array[], index: number): PlainJson[] {
+  const path: PlainJson[] = [];
   let level = leaves.map(leafHash);
   for (let i = index; level.length > 1; i = Math.floor(i / 2)) {
     const sibling = level[i ^ 1];
     if (sibling !== undefined) path.push(toHex(sibling));
-    const above: Uint8Array[] = [];
+    const parents: Uint8Array[] = [];
     for (let j = 0; j < level.length; j += 2) {
       const left = level[j] as Uint8Array;
-      above.push(nodeHash(left, level[j + 1] ?? left));
+      parents.push(nodeHash(left, level[j + 1] ?? left));
     }
-    level = above;
+    level = parents;
   }
   return path;
 }
 
 /** Audit path of RFC 6962, 2.1.1. */
-export function historyPath(leaves: readonly Uint8Array[], index: number): Plain[] {
+export function historyPath(leaves: readonly Uint8Array[], index: number): PlainJson[] {
   if (leaves.length <= 1) return [];
   let split = 1;
   while (split * 2 < leaves.length) split *= 2;
@@ -134,28 +136,28 @@ export function historyPath(leaves: readonly Uint8Array[], index: number): Plain
     : [...historyPath(leaves.slice(split), index - split), toHex(historyRoot(leaves.slice(0, split)))];
 }
 
-type Header = { [key: string]: Plain };
-type SubjectEntry = { ids: Uint8Array[]; changed: number; turn: number; state: { [key: string]: Plain } };
-type Committed = { height: number; index: number; record: { [key: string]: Plain } };
+type Header = { [key: string]: PlainJson };
+type SubjectEntry = { ids: Uint8Array[]; changed: number; turn: number; state: { [key: string]: PlainJson } };
+type Committed = { height: number; index: number; record: { [key: string]: PlainJson } };
 
-/** A validator as a test names it. */
-export type Member = { readonly signer: Signer; readonly party: string; readonly weight: number };
+/** A test validator. */
+export type TestValidator = { readonly signer: Signer; readonly party: string; readonly weight: number };
 
 /** The members as a validator set. */
-export function setOf(members: readonly Member[]): Plain {
+export function validatorSetJson(members: readonly TestValidator[]): PlainJson {
   const sorted = [...members].sort((a, b) => (a.signer.did < b.signer.did ? -1 : 1));
   return sorted.map(({ signer, party, weight }) => ({ key: signer.did, party, weight }));
 }
 
-/** What to certify otherwise than an honest ledger would. */
-export type Vote = { readonly round?: number; readonly domain?: string; readonly network?: string };
+/** Overrides for producing an invalid or unusual certificate. */
+export type VoteOverrides = { readonly round?: number; readonly domain?: string; readonly network?: string };
 
 /** A certificate of these signers for a header. */
 export function certificateOf(
-  header: { [key: string]: Plain },
+  header: { [key: string]: PlainJson },
   signers: readonly Signer[],
-  { round = 0, domain = "sealroad-precommit.1", network = String(header.network) }: Vote = {},
-): { [key: string]: Plain } {
+  { round = 0, domain = "sealroad-precommit.1", network = String(header.network) }: VoteOverrides = {},
+): { [key: string]: PlainJson } {
   const block = hashOf(header);
   const height = header.height as number;
   const message = bytesOf({ block, domain, height, network, round });
@@ -164,18 +166,18 @@ export function certificateOf(
   return { block, height, round, signatures };
 }
 
-/** A ledger small enough to be read, that proves what it holds. */
-export class Ledger {
-  /** Who certifies each height, from height 1; the last are those of the next height. */
-  readonly eras: (readonly Member[])[];
-  readonly genesis: { [key: string]: Plain };
+/** A minimal in-memory ledger that can produce evidence for its contents. */
+export class TestLedger {
+  /** The validators of each height, from height 1. The last entry is for the next height. */
+  readonly validatorsByHeight: (readonly TestValidator[])[];
+  readonly genesis: { [key: string]: PlainJson };
   readonly network: string;
   readonly headers: Header[] = [];
   readonly subjects = new Map<string, SubjectEntry>();
   readonly records: Committed[] = [];
   private nonces = 0;
 
-  /** `parties` are those of the validators in order of their keys; `weights` too, 1 where there is none. */
+  /** `parties` and `weights` are in the order of the validators' keys. A missing weight is 1. */
   constructor(
     validators: readonly Signer[],
     parties: readonly string[],
@@ -184,8 +186,8 @@ export class Ledger {
   ) {
     const sorted = [...validators].sort((a, b) => (a.did < b.did ? -1 : 1));
     const first = sorted.map((signer, i) => ({ signer, party: parties[i] ?? signer.did, weight: weights[i] ?? 1 }));
-    this.eras = [first];
-    const set = setOf(first);
+    this.validatorsByHeight = [first];
+    const set = validatorSetJson(first);
     const head = { clock, created: "2026-11-01T00:00:00.000Z", form: "sealroad-genesis.1", name: "Test road" };
     this.genesis = { ...head, nonce: "00".repeat(16), profile: "alliance", validators: set };
     this.network = hashOf(this.genesis);
@@ -195,7 +197,7 @@ export class Ledger {
     return hash(bytesOf(this.headers[height - 1] as Header));
   }
 
-  record(author: Signer, kind: string, subjects: string[], more: { [key: string]: Plain } = {}, party = author.did) {
+  record(author: Signer, kind: string, subjects: string[], more: { [key: string]: PlainJson } = {}, party = author.did) {
     this.nonces += 1;
     return signRecord(
       {
@@ -217,25 +219,28 @@ export class Ledger {
   }
 
   /** The validators of a height. */
-  membersAt(height: number): readonly Member[] {
-    return this.eras[height - 1] as readonly Member[];
+  validatorsAt(height: number): readonly TestValidator[] {
+    return this.validatorsByHeight[height - 1] as readonly TestValidator[];
   }
 
-  /** Commits a block that names `next` as the validators of the height after it; `told` are members of its header. */
-  change(next: readonly Member[], told: Header = {}): void {
-    this.commit([], {}, next, told);
+  /**
+   * Commits a block that makes `next` the validators of the following height. `overrides` replaces members of its
+   * header.
+   */
+  changeValidators(next: readonly TestValidator[], overrides: Header = {}): void {
+    this.commit([], {}, next, overrides);
   }
 
   /** Commits a block; `states` are the states after it. */
   commit(
-    records: { [key: string]: Plain }[],
-    states: { [subject: string]: { [key: string]: Plain } } = {},
-    next: readonly Member[] | null = null,
-    told: Header = {},
+    records: { [key: string]: PlainJson }[],
+    states: { [subject: string]: { [key: string]: PlainJson } } = {},
+    next: readonly TestValidator[] | null = null,
+    overrides: Header = {},
   ): void {
     const height = this.headers.length + 1;
-    const members = this.membersAt(height);
-    this.eras.push(next ?? members);
+    const members = this.validatorsAt(height);
+    this.validatorsByHeight.push(next ?? members);
     records.forEach((record, index) => {
       this.records.push({ height, index, record });
       const { proof: _, ...unsigned } = record;
@@ -257,18 +262,18 @@ export class Ledger {
       history_root: toHex(historyRoot(ids)),
       index_root: toHex(indexRoot(this.entries())),
       network: this.network,
-      next_validators: hashOf(setOf(next ?? members)),
+      next_validators: hashOf(validatorSetJson(next ?? members)),
       previous: height === 1 ? this.network : toHex(this.blockId(height - 1)),
       records_count: records.length,
       records_root: toHex(recordsRoot(records.map((one) => leafHash(bytesOf(one))))),
       rules: "11".repeat(32),
       time: `2026-11-02T${String(8 + Math.floor(height / 60)).padStart(2, "0")}:${String(height % 60).padStart(2, "0")}:00.000Z`,
-      validators: hashOf(setOf(members)),
-      ...told,
+      validators: hashOf(validatorSetJson(members)),
+      ...overrides,
     });
   }
 
-  value(subject: string): { [key: string]: Plain } {
+  value(subject: string): { [key: string]: PlainJson } {
     const { ids, changed, turn, state } = this.subjects.get(subject) as SubjectEntry;
     return { changed, count: ids.length, records: toHex(historyRoot(ids)), state: hashOf(state), turn };
   }
@@ -278,23 +283,23 @@ export class Ledger {
   }
 
   /** The certificate of a height by all its validators. */
-  certificate(height = this.headers.length): { [key: string]: Plain } {
+  certificate(height = this.headers.length): { [key: string]: PlainJson } {
     return certificateOf(
       this.headers[height - 1] as Header,
-      this.membersAt(height).map((one) => one.signer),
+      this.validatorsAt(height).map((one) => one.signer),
     );
   }
 
   /** Every change of the set below a height. */
-  changesBelow(height: number): { [key: string]: Plain }[] {
+  changesBelow(height: number): { [key: string]: PlainJson }[] {
     return this.headers.slice(0, height - 1).flatMap((header, i) => {
       if (header.validators === header.next_validators) return [];
-      return [{ commit: this.certificate(i + 1), header, validators: setOf(this.membersAt(i + 2)) }];
+      return [{ commit: this.certificate(i + 1), header, validators: validatorSetJson(this.validatorsAt(i + 2)) }];
     });
   }
 
   /** Evidence about a subject, as of the last block. */
-  evidence(about: string, openings: Plain[] = []): { [key: string]: Plain } {
+  evidence(about: string, openings: PlainJson[] = []): { [key: string]: PlainJson } {
     const listed = [...this.closure(about)].sort();
     const records = this.records.filter((one) => (one.record.subjects as string[]).some((s) => listed.includes(s)));
     const height = this.headers.length;
@@ -319,7 +324,7 @@ export class Ledger {
     };
   }
 
-  private pathOf({ height, index }: Committed): Plain[] {
+  private pathOf({ height, index }: Committed): PlainJson[] {
     const leaves = this.records.filter((one) => one.height === height).map((one) => bytesOf(one.record));
     return recordsPath(leaves, index);
   }
@@ -331,7 +336,7 @@ export class Ledger {
       if (!entry) continue;
       for (const link of entry.state.links as string[]) found.add(link);
       for (const { record } of this.records) {
-        if ((record.subjects as string[]).includes(subject)) found.add(selfOf(record.party as string));
+        if ((record.subjects as string[]).includes(subject)) found.add(partySubject(record.party as string));
       }
     }
     return found;
@@ -339,32 +344,32 @@ export class Ledger {
 }
 
 /** A party's state whose root key may do everything. */
-export function partyState(root: Signer, from: number, more: Plain[] = []): { [key: string]: Plain } {
+export function partyState(root: Signer, from: number, more: PlainJson[] = []): { [key: string]: PlainJson } {
   const entry = { from, key: root.did, kinds: ["*"], revoked: null, until: null };
   return { form: "party.1", keys: [entry, ...more], links: [] };
 }
 
-/** A shipment with its lot, two parties, several blocks: about, evidence, anchor. */
-export function sample(shipmentRecords = 6): { about: string; ledger: Ledger; author: Signer; evidence: Plain } {
+/** A sample ledger with a shipment, its lot, two parties and several blocks, and the shipment's evidence. */
+export function sampleLedger(shipmentRecords = 6): { about: string; ledger: TestLedger; author: Signer; evidence: PlainJson } {
   const author = new Signer("author");
   const carrier = new Signer("carrier");
-  const ledger = new Ledger(
+  const ledger = new TestLedger(
     ["a", "b", "c", "d"].map((one) => new Signer(`validator ${one}`)),
     [author.did],
   );
   const lot = `lot:${author.did}:L-1`;
   const about = `shipment:${author.did}:S-1`;
-  const found = (one: Signer) => ledger.record(one, "party.founded.1", [selfOf(one.did)], { body: { name: "某公司" } });
-  ledger.commit([found(author), found(carrier)], {
-    [selfOf(author.did)]: partyState(author, 1),
-    [selfOf(carrier.did)]: partyState(carrier, 1),
+  const register = (one: Signer) => ledger.record(one, "party.founded.1", [partySubject(one.did)], { body: { name: "某公司" } });
+  ledger.commit([register(author), register(carrier)], {
+    [partySubject(author.did)]: partyState(author, 1),
+    [partySubject(carrier.did)]: partyState(carrier, 1),
   });
   ledger.commit([ledger.record(author, "trace.made.1", [lot])]);
   ledger.commit([]);
   const salt = "22".repeat(32);
   for (let i = 0; i < shipmentRecords; i++) {
     const value = { name: "price", value: "12.50 €" };
-    const parts = [utf8("sealroad-commitment.1"), Uint8Array.of(0), hashBytes(salt), Uint8Array.of(0), bytesOf(value)];
+    const parts = [utf8("sealroad-commitment.1"), Uint8Array.of(0), hexToBytes(salt), Uint8Array.of(0), bytesOf(value)];
     const commits = [{ hash: toHex(hash(...parts)), name: "price" }];
     const one = ledger.record(i % 2 ? carrier : author, "logistics.departed.1", [about], { commits });
     ledger.commit([one, ledger.record(carrier, "logistics.note.1", ["tracking:OTHER"])], {
@@ -375,11 +380,11 @@ export function sample(shipmentRecords = 6): { about: string; ledger: Ledger; au
   return { about, ledger, author, evidence: ledger.evidence(about) };
 }
 
-function hashBytes(hexText: string): Uint8Array {
+function hexToBytes(hexText: string): Uint8Array {
   return Uint8Array.from(hexText.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }
 
-/** Canonical text of canonical bytes read again: a round trip. */
-export function reread(bytes: Uint8Array, depth: number): string {
+/** Parses canonical bytes and serialises them again. */
+export function roundTrip(bytes: Uint8Array, depth: number): string {
   return canonicalText(parseCanonical(bytes, depth) as JsonObject);
 }

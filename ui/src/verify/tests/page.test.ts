@@ -1,33 +1,35 @@
+// Tests how the verifier page reports certification and validator-set changes.
+
 // @vitest-environment jsdom
 import { describe, expect, test } from "vitest";
 import { verifyEvidence } from "../evidence";
 import { reportView } from "../page/report-view";
-import { LANGUAGES, type Language, Words } from "../page/words";
-import { bytesOf, Ledger, type Plain, Signer } from "./ledger";
+import { LANGUAGES, type Language, Translator } from "../page/words";
+import { bytesOf, TestLedger, type PlainJson, Signer } from "./ledger";
 
 const signers = [..."abcd"].map((name) => new Signer(`validator ${name}`));
 
-/** Evidence that nothing is known of a number, from a ledger whose set changed so often; three of four certify. */
-function evidence(changes: number): { [key: string]: Plain } {
-  const ledger = new Ledger(signers, []);
+/** Evidence of an absent subject, from a ledger with this many set changes. Three of four validators certify it. */
+function buildEvidence(changes: number): { [key: string]: PlainJson } {
+  const ledger = new TestLedger(signers, []);
   for (let i = 1; i <= changes; i++) {
-    ledger.change(signers.map((signer) => ({ signer, party: signer.did, weight: i + 1 })));
+    ledger.changeValidators(signers.map((signer) => ({ signer, party: signer.did, weight: i + 1 })));
   }
   ledger.commit([]);
   const file = ledger.evidence("tracking:NEVER");
-  ((file.commit as { [key: string]: Plain }).signatures as Plain[]).pop();
+  ((file.commit as { [key: string]: PlainJson }).signatures as PlainJson[]).pop();
   return file;
 }
 
-/** The text of a view of the file. */
-function shown(file: { [key: string]: Plain }, language: Language): { facts: string[]; text: string } {
+/** Renders a file's report and returns its text. */
+function renderReport(file: { [key: string]: PlainJson }, language: Language): { facts: string[]; text: string } {
   const bytes = bytesOf(file);
-  const views = reportView(new Words(language), "a.json", bytes.length, verifyEvidence(bytes, {}));
+  const views = reportView(new Translator(language), "a.json", bytes.length, verifyEvidence(bytes, {}));
   const facts = views.flatMap((view) => [...view.querySelectorAll(".facts dd")].map((one) => one.textContent ?? ""));
   return { facts, text: views.map((view) => view.textContent).join("\n") };
 }
 
-describe("the page says who certified and how often the validators changed", () => {
+describe("the report shows the votes and the number of set changes", () => {
   test.each<readonly [number, Language, string, string]>([
     [0, "en", "3 of 4 validators", "the same as in the founding document"],
     [1, "en", "3 of 4 validators", "changed once, certified by those before"],
@@ -37,16 +39,16 @@ describe("the page says who certified and how often the validators changed", () 
     [1, "de", "3 von 4 Validatoren", "einmal geändert, von den vorherigen bestätigt"],
     [2, "de", "3 von 4 Validatoren", "2-mal geändert, jedes Mal von den vorherigen bestätigt"],
   ])("%s changes, %s", (changes, language, votes, times) => {
-    const { facts, text } = shown(evidence(changes), language);
+    const { facts, text } = renderReport(buildEvidence(changes), language);
     expect(facts).toEqual(["a.json", "tracking:NEVER", votes, times]);
     expect(text).not.toMatch(/[{}]/);
   });
 
-  test.each(Object.keys(LANGUAGES) as Language[])("nothing of it where the file is refused: %s", (language) => {
-    const file = evidence(2);
-    (file.sets as Plain[]).shift();
-    const { facts, text } = shown(file, language);
+  test.each(Object.keys(LANGUAGES) as Language[])("omits both for a refused file: %s", (language) => {
+    const file = buildEvidence(2);
+    (file.sets as PlainJson[]).shift();
+    const { facts, text } = renderReport(file, language);
     expect(facts).toEqual(["a.json"]);
-    expect(text).toContain(new Words(language).say("reason.validator-set"));
+    expect(text).toContain(new Translator(language).translate("reason.validator-set"));
   });
 });

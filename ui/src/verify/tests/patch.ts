@@ -1,16 +1,18 @@
-import type { Plain } from "./ledger";
+// A minimal JSON Patch (RFC 6902) implementation for the test vectors.
 
-/** One operation of a JSON Patch (RFC 6902) of those the vectors use. */
-export type Operation = { readonly op: "add" | "remove" | "replace"; readonly path: string; readonly value?: Plain };
+import type { PlainJson } from "./ledger";
 
-/** The document with the operations applied, one after another. */
-export function patched(document: Plain, operations: readonly Operation[]): Plain {
+/** A JSON Patch operation, limited to those the vectors use. */
+export type Operation = { readonly op: "add" | "remove" | "replace"; readonly path: string; readonly value?: PlainJson };
+
+/** Applies the operations in order to a copy of the document. */
+export function applyPatch(document: PlainJson, operations: readonly Operation[]): PlainJson {
   const copy = structuredClone(document);
-  for (const operation of operations) apply(copy, operation);
+  for (const operation of operations) applyOperation(copy, operation);
   return copy;
 }
 
-function apply(document: Plain, { op, path, value }: Operation): void {
+function applyOperation(document: PlainJson, { op, path, value }: Operation): void {
   const steps = path
     .slice(1)
     .split("/")
@@ -20,16 +22,16 @@ function apply(document: Plain, { op, path, value }: Operation): void {
   if (Array.isArray(parent)) {
     const at = last === "-" ? parent.length : Number(last);
     if (at > parent.length || (op !== "add" && at === parent.length)) throw new Error(`no element ${path}`);
-    parent.splice(at, op === "add" ? 0 : 1, ...(op === "remove" ? [] : [value as Plain]));
+    parent.splice(at, op === "add" ? 0 : 1, ...(op === "remove" ? [] : [value as PlainJson]));
     return;
   }
   if (parent === null || typeof parent !== "object") throw new Error(`nothing holds ${path}`);
   if (op !== "add" && !(last in parent)) throw new Error(`no member ${path}`);
   if (op === "remove") delete parent[last];
-  else parent[last] = value as Plain;
+  else parent[last] = value as PlainJson;
 }
 
-function child(value: Plain, step: string): Plain {
+function child(value: PlainJson, step: string): PlainJson {
   const found = Array.isArray(value)
     ? value[Number(step)]
     : value !== null && typeof value === "object"

@@ -1,5 +1,7 @@
-/** Mulberry32: a seeded generator, so that a failure can be repeated. */
-export function random(seed: number): () => number {
+// Seeded randomness for the verifier's tests.
+
+/** A seeded random generator (Mulberry32) for tests, so that failures are reproducible. */
+export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -11,7 +13,7 @@ export function random(seed: number): () => number {
 
 /** `count` copies of the file, each with one random bit flipped. */
 export function* bitFlips(file: Uint8Array, count: number, seed = 20_261_121): Generator<Uint8Array> {
-  const next = random(seed);
+  const next = seededRandom(seed);
   for (let i = 0; i < count; i++) {
     const copy = file.slice();
     const at = Math.floor(next() * copy.length);

@@ -1,13 +1,15 @@
+// Tests the buyer's summary of evidence: lots, items, shipments, recalls, corrections and malformed states.
+
 // @vitest-environment node
 import { expect, test } from "vitest";
 import { verifyEvidence } from "../evidence";
 import type { Evidence } from "../evidence-form";
 import { evidenceInPdf } from "../page/pdf";
-import { type Summary, summarize } from "../page/summary";
-import { bytesOf, hashOf, Ledger, type Plain, partyState, Signer } from "./ledger";
-import { sample } from "./samples";
+import { type EvidenceSummary, summarize } from "../page/summary";
+import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer } from "./ledger";
+import { readSample } from "./samples";
 
-function summaryOf(file: Uint8Array): Summary {
+function summaryOf(file: Uint8Array): EvidenceSummary {
   const { evidence, report } = verifyEvidence(file, {});
   expect(report.verdict).toBe("consistent");
   return summarize(evidence as Evidence);
@@ -16,8 +18,8 @@ function summaryOf(file: Uint8Array): Summary {
 const FACTORY = { en: "Ningbo Minghui Lighting Co., Ltd." };
 const pieces = (count: bigint) => ({ millionths: count * 1_000_000n, unit: "H87" });
 
-test("a lot: what, by whom, where, when and from what, with corrections applied", () => {
-  const summary = summaryOf(sample("lot.json"));
+test("summarises a lot with its inputs and corrections", () => {
+  const summary = summaryOf(readSample("lot.json"));
   expect(summary).toMatchObject({
     label: { type: "lot", number: "2026/03", name: { en: "LED desk lamp" } },
     status: "recorded",
@@ -44,8 +46,8 @@ test("a lot: what, by whom, where, when and from what, with corrections applied"
   ]);
 });
 
-test("a piece: the recall of an input, and a journey by event times in which a corrected arrival has its new time", () => {
-  const { label, lot, recalls, journey } = summaryOf(sample("piece.json"));
+test("summarises an item with an input's recall and a corrected journey", () => {
+  const { label, lot, recalls, journey } = summaryOf(readSample("piece.json"));
   expect([label.number, lot?.label.number]).toEqual(["SN0001", "2026/03"]);
   expect(recalls).toMatchObject([{ scope: "input", hazard: "serious", goods: [{ number: "D-77" }] }]);
   expect(journey.map((one) => `${one.what} ${one.goods?.number ?? ""}`.trim())).toEqual([
@@ -62,8 +64,8 @@ test("a piece: the recall of an input, and a journey by event times in which a c
   expect(journey[7]).toMatchObject({ at: { time: "2026-11-21T13:30:00.000Z", offset: 60 }, corrected: true });
 });
 
-test("a shipment: its parties and what was packed, a piece counted with its lot", async () => {
-  const { shipment, recalls } = summaryOf((await evidenceInPdf(sample("packing-list.pdf"))) as Uint8Array);
+test("summarises a shipment, counting an item with its lot", async () => {
+  const { shipment, recalls } = summaryOf((await evidenceInPdf(readSample("packing-list.pdf"))) as Uint8Array);
   expect(shipment).toMatchObject({
     consignor: FACTORY,
     consignee: { de: "Lichthaus Duisburg GmbH" },
@@ -73,7 +75,7 @@ test("a shipment: its parties and what was packed, a piece counted with its lot"
   expect(recalls).toMatchObject([{ scope: "input" }]);
 });
 
-type Members = { [key: string]: Plain };
+type Members = { [key: string]: PlainJson };
 const maker = new Signer("maker");
 const owned = (type: string, number: string) => `${type}:${maker.did}:${number}`;
 const [product, lot, other] = [owned("product", "P"), owned("lot", "L"), owned("lot", "M")];
@@ -87,11 +89,14 @@ const LINKS = {
   [order]: [shipment],
 };
 
-/** A piece of a lot that travels with another lot. One record makes both lots; `later` adds records and members of states. */
-function world(
+/**
+ * Builds a ledger where an item of one lot travels with another lot, and one record makes both lots. `later` adds
+ * records and state members.
+ */
+function scenario(
   later: (made: string) => { records?: [string, string, Members][]; states?: { [key: string]: Members } },
 ) {
-  const ledger = new Ledger([new Signer("validator")], []);
+  const ledger = new TestLedger([new Signer("validator")], []);
   const self = `party:${maker.did}:self`;
   ledger.commit([ledger.record(maker, "parties.registered.1", [self])], { [self]: partyState(maker, 1) });
   const body = { at: { time: "2026-10-01T00:00:00.000Z", zone: "-03:30" }, place: { name: "Mill" } };
@@ -114,19 +119,19 @@ test.each([
   [other, order, ["related"]],
   [other, item, []],
 ])("a recall of %s concerns %s as %j", (recalled, about, scopes) => {
-  const standing = { recalls: [{ hazard: "other", record: "ab".repeat(32) }] };
-  const summary = world(() => ({ states: { [recalled]: { standing } } }))(about);
+  const recallState = { recalls: [{ hazard: "other", record: "ab".repeat(32) }] };
+  const summary = scenario(() => ({ states: { [recalled]: { standing: recallState } } }))(about);
   expect(summary.recalls.map((one) => one.scope)).toEqual(scopes);
 });
 
-test("the correction of one output leaves the other as it was", () => {
-  const { journey, shipment: held } = world((record) => ({
+test("correcting one output leaves the other unchanged", () => {
+  const { journey, shipment: summary } = scenario((record) => ({
     records: [
       ["supply-chain.corrected.1", other, { about: other, record, place: { name: "Yard" } }],
-      ["logistics.packed.1", shipment, { shipment, packages: [{ contents: [lot, other].map(oneOf) }] }],
+      ["logistics.packed.1", shipment, { shipment, packages: [{ contents: [lot, other].map(singlePiece) }] }],
     ],
   }))(shipment);
-  expect(held?.contents.map(({ made }) => [made?.place?.name, made?.at.offset])).toEqual([
+  expect(summary?.contents.map(({ made }) => [made?.place?.name, made?.at.offset])).toEqual([
     ["Mill", -210],
     ["Yard", -210],
   ]);
@@ -137,24 +142,24 @@ test.each([
   [38, "delivered-short"],
   [40, "delivered"],
 ])("a delivery of %s of 40 packages is %s", (packages, what) => {
-  const about = world(() => ({
+  const about = scenario(() => ({
     records: [["logistics.delivered.1", shipment, { shipment, packages }]],
     states: { [shipment]: { packages: 40 } },
   }));
   expect(about(shipment).journey.at(-1)?.what).toBe(what);
 });
 
-test("a file says for whose recalls it can answer", () => {
-  const about = world(() => ({}));
+test("reports which recalls the file covers", () => {
+  const about = scenario(() => ({}));
   expect([item, lot, product, order].map((one) => about(one).coverage)).toEqual(["all", "all", "product", "none"]);
 });
 
-function oneOf(subject: string): Members {
+function singlePiece(subject: string): Members {
   return { subject, quantity: { value: 1, scale: 0, unit: "H87" } };
 }
 
-test("what did not happen is in no journey, and what was never recorded is absent", () => {
-  const about = world((record) => ({
+test("omits voided events and reports unrecorded subjects as absent", () => {
+  const about = scenario((record) => ({
     records: [["supply-chain.corrected.1", lot, { about: lot, record, reason: "did-not-occur" }]],
     states: { [lot]: { void: true } as Members, [product]: { founded: null } as Members },
   }));
@@ -162,19 +167,19 @@ test("what did not happen is in no journey, and what was never recorded is absen
   expect(about(owned("lot", "never")).status).toBe("absent");
 });
 
-test.each<readonly [Plain, number]>([
+test.each<readonly [PlainJson, number]>([
   [{ recalls: [] }, 0],
   [{ recalls: { record: "x" } }, 0],
   [{ recalls: [null, 7, "x"] }, 0],
   ["x", 0],
   [{ recalls: [{}] }, 1],
   [{ recalls: [{ hazard: [{}], record: 7 }] }, 1],
-])("whatever states and bodies have inside, a summary is made: %j", (odd, count) => {
-  const about = world(() => ({
-    records: [["logistics.packed.1", shipment, { shipment, at: odd, place: odd, packages: [odd] }]],
+])("tolerates malformed states and bodies: %j", (malformed, count) => {
+  const about = scenario(() => ({
+    records: [["logistics.packed.1", shipment, { shipment, at: malformed, place: malformed, packages: [malformed] }]],
     states: {
-      [lot]: { standing: odd, made: odd, origin: odd, founded: odd } as Members,
-      [shipment]: { consignor: odd } as Members,
+      [lot]: { standing: malformed, made: malformed, origin: malformed, founded: malformed } as Members,
+      [shipment]: { consignor: malformed } as Members,
     },
   }));
   for (const subject of [lot, item, shipment]) expect(about(subject).recalls).toHaveLength(count);

@@ -1,3 +1,5 @@
+// Runs the verifier against the protocol's shared test vectors in `docs/vectors`.
+
 // @vitest-environment node
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -9,22 +11,22 @@ import { certificationOf, verifyEvidence } from "../evidence";
 import { historyRoot, isInHistory } from "../history";
 import { isIndexed } from "../index-proof";
 import { keyBytes } from "../keys";
-import { follow, readCheckpoint, readStep, type Trust, trustAnchor } from "../light";
+import { applyStep, readCheckpoint, readStep, type TrustedState, trustAnchor } from "../light";
 import { checkInclusion, leafHash, recordsRoot } from "../merkle";
 import { checkSignature, readRecord } from "../record";
 import { Refusal } from "../refusal";
-import { doubleVote, readVote } from "../votes";
-import { bytesOf, hashOf, type Plain, plainOf, reread, toJson } from "./ledger";
-import { type Operation, patched } from "./patch";
+import { doubleVoteError, readVote } from "../votes";
+import { bytesOf, hashOf, type PlainJson, plainOf, roundTrip, toJson } from "./ledger";
+import { type Operation, applyPatch } from "./patch";
 import { bitFlips } from "./random";
 
-const FOLDER = new URL("../../../../docs/vectors/", import.meta.url);
-const bytes = (name: string): Uint8Array => new Uint8Array(readFileSync(new URL(name, FOLDER)));
-const load = <T>(name: string): T => JSON.parse(readFileSync(new URL(name, FOLDER), "utf8")) as T;
+const VECTORS_DIR = new URL("../../../../docs/vectors/", import.meta.url);
+const readVector = (name: string): Uint8Array => new Uint8Array(readFileSync(new URL(name, VECTORS_DIR)));
+const loadJson = <T>(name: string): T => JSON.parse(readFileSync(new URL(name, VECTORS_DIR), "utf8")) as T;
 const hex = (text: string): Uint8Array => fromHex(text, text.length / 2) as Uint8Array;
 
-/** Runs what may refuse; the code, or null. */
-function refusal(act: () => void): string | null {
+/** Runs `act` and returns its refusal code, or null. */
+function refusalCode(act: () => void): string | null {
   try {
     act();
     return null;
@@ -34,7 +36,7 @@ function refusal(act: () => void): string | null {
   }
 }
 
-test("every file of the vectors is read by a test here or next door", () => {
+test("every vector file is covered by a test", () => {
   const known = [
     "anchor-other.json",
     "anchor.json",
@@ -53,71 +55,71 @@ test("every file of the vectors is read by a test here or next door", () => {
     "light.json",
     "merkle.json",
     "record.json",
-    // Sealed documents are no part of what a verifier of evidence reads.
+    // An evidence verifier does not read encrypted documents.
     "sealed.json",
     "unicode-15.1-assigned.json",
     "votes.json",
   ];
-  const present = readdirSync(FOLDER).filter((name) => name.endsWith(".json"));
+  const present = readdirSync(VECTORS_DIR).filter((name) => name.endsWith(".json"));
   expect(present.sort()).toEqual(known);
 });
 
 type Canonical = { accept: string[]; depth: number; refuse: { hex: string; text: string | null; why: string }[] };
 
 describe("canonical", () => {
-  const { accept, depth, refuse } = load<Canonical>("canonical.json");
+  const { accept, depth, refuse } = loadJson<Canonical>("canonical.json");
   test.each(accept)("accepts %j", (text) => {
-    expect(reread(utf8(text), depth)).toBe(text);
+    expect(roundTrip(utf8(text), depth)).toBe(text);
   });
   test.each(refuse.map((one) => [one.why, one.hex]))("refuses: %s", (_, encoded) => {
-    expect(refusal(() => void parseCanonical(hex(encoded), depth))).not.toBeNull();
+    expect(refusalCode(() => void parseCanonical(hex(encoded), depth))).not.toBeNull();
   });
 });
 
 test("keys", () => {
   type Keys = { accept: { key: string; bytes: string }[]; refuse: { key: string; why: string }[] };
-  const { accept, refuse } = load<Keys>("keys.json");
-  for (const { key, bytes: wanted } of accept) expect(toHex(keyBytes(key) ?? new Uint8Array())).toBe(wanted);
-  for (const { key, why } of refuse) expect(keyBytes(key), why).toBeNull();
+  const { accept, refuse } = loadJson<Keys>("keys.json");
+  for (const { key, bytes: expected } of accept) expect(toHex(keyBytes(key) ?? new Uint8Array())).toBe(expected);
+  for (const { key, why: reason } of refuse) expect(keyBytes(key), reason).toBeNull();
   expect(refuse.length).toBeGreaterThan(0);
 });
 
 test("record", () => {
   type Signed = { id: string; leaf: string; signature: string; signed: string; text: string };
-  const wanted = load<Signed>("record.json");
-  const record = readRecord(parseCanonical(utf8(wanted.text), 16), "record");
-  expect(record.id).toBe(wanted.id);
-  expect(toHex(record.signature)).toBe(wanted.signature);
-  expect(toHex(record.signed)).toBe(wanted.signed);
-  expect(toHex(leafHash(record.leaf))).toBe(wanted.leaf);
-  expect(refusal(() => checkSignature(record, "record"))).toBeNull();
+  const expected = loadJson<Signed>("record.json");
+  const record = readRecord(parseCanonical(utf8(expected.text), 16), "record");
+  expect(record.id).toBe(expected.id);
+  expect(toHex(record.signature)).toBe(expected.signature);
+  expect(toHex(record.signed)).toBe(expected.signed);
+  expect(toHex(leafHash(record.leaf))).toBe(expected.leaf);
+  expect(refusalCode(() => checkSignature(record, "record"))).toBeNull();
 });
 
 test("merkle", () => {
   type Tree = { leaves: string[]; proofs: { count: number; index: number; path: string[] }[]; root: string };
-  const { trees } = load<{ trees: Tree[] }>("merkle.json");
+  const { trees } = loadJson<{ trees: Tree[] }>("merkle.json");
   for (const { leaves, proofs, root } of trees) {
     expect(toHex(recordsRoot(leaves.map(hex)))).toBe(root);
     proofs.forEach(({ count, index, path }) => {
       const proof = { count, index, path: path.map(hex) };
       const leaf = hex(leaves[index] ?? "");
-      expect(refusal(() => checkInclusion(leaf, proof, hex(root), "leaf"))).toBeNull();
-      expect(refusal(() => checkInclusion(leafHash(leaf), proof, hex(root), "leaf"))).toBe("inclusion");
-      expect(refusal(() => checkInclusion(leaf, { ...proof, index: count }, hex(root), "leaf"))).toBe("inclusion");
+      expect(refusalCode(() => checkInclusion(leaf, proof, hex(root), "leaf"))).toBeNull();
+      expect(refusalCode(() => checkInclusion(leafHash(leaf), proof, hex(root), "leaf"))).toBe("inclusion");
+      expect(refusalCode(() => checkInclusion(leaf, { ...proof, index: count }, hex(root), "leaf"))).toBe("inclusion");
     });
   }
   expect(trees.length).toBeGreaterThan(0);
 });
 
 test("history", () => {
-  const { trees } = load<{ trees: { ids: string[]; paths: string[][]; root: string }[] }>("history.json");
+  const { trees } = loadJson<{ trees: { ids: string[]; paths: string[][]; root: string }[] }>("history.json");
   for (const { ids, paths, root } of trees) {
     expect(toHex(historyRoot(ids.map(hex)))).toBe(root);
     paths.forEach((path, i) => {
-      const holds = (id: string, at: number) => isInHistory(hex(id), at, ids.length, path.map(hex), hex(root));
-      expect(holds(ids[i] ?? "", i)).toBe(true);
-      expect(holds(ids[i] ?? "", ids.length)).toBe(false);
-      expect(holds(root, i)).toBe(false);
+      const verifies = (id: string, at: number) => isInHistory(hex(id), at, ids.length, path.map(hex), hex(root));
+      expect(verifies(ids[i] ?? "", i)).toBe(true);
+      expect(verifies(ids[i] ?? "", ids.length)).toBe(false);
+      expect(verifies(root, i)).toBe(false);
     });
   }
   expect(trees.length).toBeGreaterThan(0);
@@ -126,21 +128,21 @@ test("history", () => {
 test("index", () => {
   type Leaf = { key: string; value: string };
   type Lookup = { key: string; value: string | null; proof: { leaf: Leaf | null; siblings: string[] } };
-  const { trees } = load<{ trees: { entries: Leaf[]; lookups: Lookup[]; root: string }[] }>("index.json");
+  const { trees } = loadJson<{ trees: { entries: Leaf[]; lookups: Lookup[]; root: string }[] }>("index.json");
   for (const { lookups, root } of trees) {
     for (const { key, value, proof } of lookups) {
       const leaf = proof.leaf && { key: hex(proof.leaf.key), value: hex(proof.leaf.value) };
       const read = { leaf, siblings: proof.siblings.map(hex) };
-      const holds = (wanted: Uint8Array | null) => isIndexed(hex(key), wanted, read, hex(root));
-      expect(holds(value === null ? null : hex(value))).toBe(true);
-      expect(holds(value === null ? hex(root) : null)).toBe(false);
+      const verifies = (expected: Uint8Array | null) => isIndexed(hex(key), expected, read, hex(root));
+      expect(verifies(value === null ? null : hex(value))).toBe(true);
+      expect(verifies(value === null ? hex(root) : null)).toBe(false);
     }
   }
   expect(trees.length).toBeGreaterThan(0);
 });
 
 test("commitments", () => {
-  const all = load<{ hash: string; name: string; salt: string; value: Plain }[]>("commitments.json");
+  const all = loadJson<{ hash: string; name: string; salt: string; value: PlainJson }[]>("commitments.json");
   for (const { hash, name, salt, value } of all) {
     expect(toHex(commitmentHash(name, hex(salt), toJson(value)))).toBe(hash);
   }
@@ -148,30 +150,30 @@ test("commitments", () => {
 });
 
 test("commit", () => {
-  type Case = { certificate: Plain; error: string | null };
-  type Commit = { block: string; cases: Case[]; header: Plain; validators: Genesis["validators"] };
-  const { block, cases, header, validators } = load<Commit>("commit.json");
+  type Case = { certificate: PlainJson; error: string | null };
+  type Commit = { block: string; cases: Case[]; header: PlainJson; validators: Genesis["validators"] };
+  const { block, cases, header, validators } = loadJson<Commit>("commit.json");
   const read = readHeader(toJson(header), "header");
   expect(toHex(read.id)).toBe(block);
-  const set = { validators, validatorsHash: hashOf(validators as unknown as Plain) } as Genesis;
+  const set = { validators, validatorsHash: hashOf(validators as unknown as PlainJson) } as Genesis;
   for (const { certificate, error } of cases) {
     const act = () => checkCertificate(readCertificate(toJson(certificate), "commit"), read, set, "commit");
-    expect(refusal(act) === null, error ?? "good").toBe(error === null);
+    expect(refusalCode(act) === null, error ?? "good").toBe(error === null);
   }
   expect(cases.length).toBeGreaterThan(0);
 });
 
 describe("votes", () => {
-  type Said = { bytes: string; vote?: Plain; proposal?: Plain };
+  type Said = { bytes: string; vote?: PlainJson; proposal?: PlainJson };
   type Votes = {
-    double_votes: { document: Plain; error: string | null; name: string }[];
+    double_votes: { document: PlainJson; error: string | null; name: string }[];
     key: string;
     network: string;
   };
-  const { double_votes, key, network, signed } = load<Votes & { signed: Said[] }>("votes.json");
+  const { double_votes, key, network, signed } = loadJson<Votes & { signed: Said[] }>("votes.json");
 
-  test.each(signed.map((one) => [one.bytes, one.vote ?? one.proposal ?? null] as const))("signed: %s", (text, said) => {
-    expect(readVote(toJson(said), network, "vote")).toMatchObject({ key, signed: toHex(utf8(text)), isSigned: true });
+  test.each(signed.map((one) => [one.bytes, one.vote ?? one.proposal ?? null] as const))("signed: %s", (text, message) => {
+    expect(readVote(toJson(message), network, "vote")).toMatchObject({ key, signed: toHex(utf8(text)), isSigned: true });
   });
 
   const CODES: Readonly<Record<string, string>> = {
@@ -181,8 +183,8 @@ describe("votes", () => {
     "a signature does not verify": "vote-signature",
   };
   test.each(double_votes.map((one) => [one.name, one] as const))("%s", (_, { document, error }) => {
-    const wanted = error === null ? null : (CODES[error] ?? "vote-apart");
-    expect(doubleVote(network, toJson(document))).toBe(wanted);
+    const expected = error === null ? null : (CODES[error] ?? "vote-apart");
+    expect(doubleVoteError(network, toJson(document))).toBe(expected);
   });
 });
 
@@ -191,13 +193,13 @@ describe("light nodes", () => {
     name: string;
     error: string | null;
     changes: number;
-    checkpoint: Plain;
+    checkpoint: PlainJson;
     height: number;
     now: string;
-    step: Plain;
+    step: PlainJson;
     validators: string;
   };
-  const { anchor, cases, changes, now } = load<{ anchor: Plain; cases: Case[]; changes: Plain[]; now: string }>(
+  const { anchor, cases, changes, now } = loadJson<{ anchor: PlainJson; cases: Case[]; changes: PlainJson[]; now: string }>(
     "light.json",
   );
   const CODES: Readonly<Record<string, string>> = {
@@ -219,43 +221,43 @@ describe("light nodes", () => {
     "wrong set": "validator-set",
   };
 
-  test.each(cases.map((one) => [one.name, one] as const))("%s", (_, wanted) => {
-    let trust: Trust | null = null;
-    const code = refusal(() => {
+  test.each(cases.map((one) => [one.name, one] as const))("%s", (_, expected) => {
+    let trust: TrustedState | null = null;
+    const code = refusalCode(() => {
       const start =
-        wanted.checkpoint === null
+        expected.checkpoint === null
           ? trustAnchor(readAnchor(bytesOf(anchor)))
-          : readCheckpoint(bytesOf(wanted.checkpoint));
+          : readCheckpoint(bytesOf(expected.checkpoint));
       trust = changes
-        .slice(0, wanted.changes)
-        .reduce<Trust>((from, change) => follow(from, readStep(toJson(stepOf(change))), Date.parse(now)), start);
-      if (wanted.step !== null) trust = follow(trust, readStep(toJson(wanted.step)), Date.parse(wanted.now));
+        .slice(0, expected.changes)
+        .reduce<TrustedState>((from, change) => applyStep(from, readStep(toJson(stepOf(change))), Date.parse(now)), start);
+      if (expected.step !== null) trust = applyStep(trust, readStep(toJson(expected.step)), Date.parse(expected.now));
     });
-    expect(code).toBe(wanted.error === null ? null : CODES[wanted.error]);
+    expect(code).toBe(expected.error === null ? null : CODES[expected.error]);
     if (trust === null) return;
-    const { newest, set } = trust as Trust;
-    expect(newest?.header.height ?? 0).toBe(wanted.height);
-    expect(set.validatorsHash).toBe(wanted.validators);
+    const { newest, set } = trust as TrustedState;
+    expect(newest?.header.height ?? 0).toBe(expected.height);
+    expect(set.validatorsHash).toBe(expected.validators);
   });
 
-  const stepOf = (change: Plain): Plain => ({ change });
+  const stepOf = (change: PlainJson): PlainJson => ({ change });
 });
 
 describe("evidence", () => {
-  const anchor = readAnchor(bytes("anchor.json"));
-  const other = readAnchor(bytes("anchor-other.json"));
+  const anchor = readAnchor(readVector("anchor.json"));
+  const other = readAnchor(readVector("anchor-other.json"));
 
   test.each(["evidence-good.json", "evidence-absent.json"])("%s is accepted", (name) => {
-    expect(verifyEvidence(bytes(name), {}).report.verdict).toBe("consistent");
-    expect(verifyEvidence(bytes(name), { trusted: [anchor] }).report.verdict).toBe("accepted");
-    expect(verifyEvidence(bytes(name), { expected: anchor }).report.verdict).toBe("accepted");
-    expect(verifyEvidence(bytes(name), { expected: other }).report.first_failed).toBe("network");
+    expect(verifyEvidence(readVector(name), {}).report.verdict).toBe("consistent");
+    expect(verifyEvidence(readVector(name), { trusted: [anchor] }).report.verdict).toBe("accepted");
+    expect(verifyEvidence(readVector(name), { expected: anchor }).report.verdict).toBe("accepted");
+    expect(verifyEvidence(readVector(name), { expected: other }).report.first_failed).toBe("network");
     const isAbsent = name.includes("absent");
-    expect(verifyEvidence(bytes(name), {}).report.not_proved.includes("not-recorded")).toBe(isAbsent);
+    expect(verifyEvidence(readVector(name), {}).report.not_proved.includes("not-recorded")).toBe(isAbsent);
   });
 
-  test("the ledger of one firm", () => {
-    const { verdict, not_proved } = verifyEvidence(bytes("evidence-solo.json"), {}).report;
+  test("reports the limits of a solo ledger's evidence", () => {
+    const { verdict, not_proved } = verifyEvidence(readVector("evidence-solo.json"), {}).report;
     expect(verdict).toBe("consistent");
     expect(not_proved).toEqual([
       "signed-is-not-true",
@@ -266,13 +268,13 @@ describe("evidence", () => {
     ]);
   });
 
-  test("a file across two changes of the set", () => {
-    const { evidence, report } = verifyEvidence(bytes("evidence-sets-good.json"), { expected: anchor });
+  test("accepts a file across two set changes", () => {
+    const { evidence, report } = verifyEvidence(readVector("evidence-sets-good.json"), { expected: anchor });
     expect(report.verdict).toBe("accepted");
     expect(evidence && certificationOf(evidence).changes).toBe(2);
   });
 
-  /** A file that differs from the good one by a patch, or stands as a text. */
+  /** A test file, given as a patch to the valid one or as text. */
   type Told = {
     name: string;
     text?: string;
@@ -282,32 +284,32 @@ describe("evidence", () => {
   };
   type Lie = Told & { first_failed: string };
   type Truth = Told & { verdict: string; not_proved: string[] };
-  const toldIn = (file: string) => load<{ good: string; lies: Lie[]; truths?: Truth[] }>(file);
+  const loadCases = (file: string) => loadJson<{ good: string; lies: Lie[]; truths?: Truth[] }>(file);
 
   function reportOn(good: string, { anchor: named, not_before, patch, text }: Told) {
-    const expected = named === null ? undefined : readAnchor(bytes(named));
-    const told = text === undefined ? bytesOf(patched(plainOf(bytes(good)), patch ?? [])) : utf8(text);
-    return verifyEvidence(told, { expected, notBefore: not_before ?? undefined }).report;
+    const expected = named === null ? undefined : readAnchor(readVector(named));
+    const modified = text === undefined ? bytesOf(applyPatch(plainOf(readVector(good)), patch ?? [])) : utf8(text);
+    return verifyEvidence(modified, { expected, notBefore: not_before ?? undefined }).report;
   }
 
-  const lies = ["evidence-lies.json", "evidence-sets.json"].flatMap((file) => {
-    const { good, lies: all } = toldIn(file);
-    return all.map((lie) => [lie.first_failed, lie.name, good, lie] as const);
+  const invalidCases = ["evidence-lies.json", "evidence-sets.json"].flatMap((file) => {
+    const { good, lies: all } = loadCases(file);
+    return all.map((invalidCase) => [invalidCase.first_failed, invalidCase.name, good, invalidCase] as const);
   });
 
-  test.each(lies)("%s: %s", (wanted, _, good, lie) => {
-    expect(reportOn(good, lie)).toMatchObject({ verdict: "refused", first_failed: wanted, not_proved: [] });
+  test.each(invalidCases)("%s: %s", (expected, _, good, invalidCase) => {
+    expect(reportOn(good, invalidCase)).toMatchObject({ verdict: "refused", first_failed: expected, not_proved: [] });
   });
 
-  const { good, truths = [] } = toldIn("evidence-sets.json");
+  const { good, truths: validCases = [] } = loadCases("evidence-sets.json");
 
-  test.each(truths.map((truth) => [truth.verdict, truth.name, truth] as const))("%s: %s", (verdict, _, truth) => {
-    expect(reportOn(good, truth)).toMatchObject({ verdict, first_failed: null, not_proved: truth.not_proved });
+  test.each(validCases.map((validCase) => [validCase.verdict, validCase.name, validCase] as const))("%s: %s", (verdict, _, validCase) => {
+    expect(reportOn(good, validCase)).toMatchObject({ verdict, first_failed: null, not_proved: validCase.not_proved });
   });
 
   test("2,000 flipped bits are refused every time", () => {
     for (const name of ["evidence-good.json", "evidence-sets-good.json"]) {
-      for (const mutated of bitFlips(bytes(name), 1000)) {
+      for (const mutated of bitFlips(readVector(name), 1000)) {
         expect(["refused", "unreadable"]).toContain(verifyEvidence(mutated, { trusted: [anchor] }).report.verdict);
       }
     }

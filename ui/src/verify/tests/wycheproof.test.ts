@@ -1,5 +1,5 @@
 // @vitest-environment node
-// The Ed25519 vectors of Project Wycheproof (tests/fixtures/wycheproof).
+// Tests signature verification against the Ed25519 vectors of Project Wycheproof (tests/fixtures/wycheproof).
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { isSignedBy } from "../keys";
@@ -13,12 +13,12 @@ interface Vector {
   comment: string;
 }
 
-/** What ZIP-215 takes and RFC 8032 does not: R is y = 1 with the sign bit of x set. */
+/** The vector that ZIP-215 accepts and RFC 8032 rejects: R is y = 1 with the sign bit of x set. */
 const ONLY_ZIP_215 = 151;
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, "hex"));
 
-test("every vector of Wycheproof has its verdict", () => {
+test("every Wycheproof vector gives the expected result", () => {
   const file = new URL("../../../../tests/fixtures/wycheproof/ed25519.json", import.meta.url);
   const vectors = JSON.parse(readFileSync(file, "utf8")) as Vector[];
   expect(vectors).toHaveLength(151);
