@@ -241,7 +241,7 @@ pub mod nobody_lists_the_rooms {
     /// Computes a record's effects.
     const EFFECTS_FILE: &str = "src-tauri/app/src/consequences.rs";
     /// Renders them.
-    const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/Moved.tsx";
+    const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/RecordEffects.tsx";
     const STATES_EXAMPLE: (&str, &str) = (
         STATES_FILE,
         "use crate::logistics::state::ShipmentState;\nstates! {\n    Shipment(ShipmentState, Box<ShipmentState>) = 1,\n}\n",

@@ -3,8 +3,8 @@
 import { createRoot } from "react-dom/client";
 import { createQueryClient } from "./api/hooks";
 import { App } from "./app/App";
+import { loadFonts } from "./app/fonts";
 import { languageFor, loadLanguage } from "./app/i18n";
-import { loadFonts } from "./app/letters";
 
 async function bootstrap(root: HTMLElement): Promise<void> {
   await Promise.all([loadFonts(), loadLanguage(languageFor("system"))]);

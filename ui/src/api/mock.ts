@@ -2,7 +2,7 @@
 
 import type { Call, Detail, RepairResult, Row, Session, TariffLine, TimelineEntry, Verdict } from "./generated";
 import type { CoreEvent, Transport } from "./host";
-import { EXCHANGE_PAGE } from "./mock-desks";
+import { EXCHANGE_PAGE } from "./mock-direct-exchange";
 import { CLERK, KEYS, KIT } from "./mock-keys";
 import { ALLIANCE, INVITATION, MIGRATION_PAGE } from "./mock-network";
 

@@ -25,7 +25,7 @@ import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
 import { LoadingSkeleton } from "../components/Blocks";
-import { ErrorBanner } from "../shared/Problem";
+import { ErrorBanner } from "../shared/ErrorBanner";
 import { RepairSummary, useRepairResult } from "../shared/Repair";
 import { SessionProvider } from "../shared/session";
 import { SigningProvider } from "../shared/signing";

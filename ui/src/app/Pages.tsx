@@ -17,11 +17,11 @@ import { forms as networkForms } from "../features/network/forms";
 import { forms as orderForms } from "../features/orders/forms";
 import { forms as partyForms } from "../features/parties/forms";
 import { forms as goodsForms } from "../features/supply-chain/forms";
+import { ErrorBanner } from "../shared/ErrorBanner";
 import { withInternalNote } from "../shared/form/notes";
-import { type DetailProps, SubjectLoader } from "../shared/Opened";
-import { ErrorBanner } from "../shared/Problem";
+import { FormsContext } from "../shared/RecordBody";
 import { navigate, type Route, useRoute } from "../shared/route";
-import { FormsContext } from "../shared/Said";
+import { type DetailProps, SubjectLoader } from "../shared/SubjectLoader";
 import { LockedForm, WhenUnlocked } from "../shared/Unlock";
 
 // Home is loaded eagerly. Every other page is loaded when first opened, to save memory.
@@ -32,9 +32,9 @@ const RecordPage = lazy(async () => ({ default: (await import("../features/ledge
 const ShipmentDetail = lazy(async () => ({ default: (await import("../features/logistics/Detail")).ShipmentDetail }));
 const ShipmentsPage = lazy(async () => ({ default: (await import("../features/logistics/Page")).ShipmentsPage }));
 const DirectExchangePage = lazy(async () => ({
-  default: (await import("../features/network/Desks")).DirectExchangeScreen,
+  default: (await import("../features/network/DirectExchange")).DirectExchangeScreen,
 }));
-const MigrationPage = lazy(async () => ({ default: (await import("../features/network/Bring")).MigratePage }));
+const MigrationPage = lazy(async () => ({ default: (await import("../features/network/Migrate")).MigratePage }));
 const NetworkPage = lazy(async () => ({ default: (await import("../features/network/Page")).NetworkPage }));
 const ScanPage = lazy(async () => ({ default: (await import("../features/scan/Page")).ScanPage }));
 const SettingsPage = lazy(async () => ({ default: (await import("../features/settings/Page")).SettingsPage }));

@@ -6,7 +6,7 @@ import { useEffect, useReducer } from "react";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../api/hooks";
 import { shortId, useFormats } from "../shared/format";
-import { useImportState } from "../shared/imports";
+import { useImportState } from "../shared/importStore";
 import { syncStatus } from "../shared/network";
 import { routeUrl } from "../shared/route";
 import { useSession } from "../shared/session";

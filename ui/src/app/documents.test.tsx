@@ -4,7 +4,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/re
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { ENTRY, READY } from "../api/mock";
-import * as M from "../api/mock-desks";
+import * as M from "../api/mock-direct-exchange";
 import { OPERATORS, SOLO } from "../api/mock-network";
 import { i18next } from "./i18n";
 import { axeViolations, renderApp, requestsOf } from "./test-start";

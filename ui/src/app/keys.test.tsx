@@ -7,7 +7,7 @@ import type { KeysPage } from "../api/generated";
 import { FIRST_RUN, READY } from "../api/mock";
 import { CLERK, KEYS, KIT, ROOT } from "../api/mock-keys";
 import { INVITATION } from "../api/mock-network";
-import { countWords } from "../features/keys/WordsInput";
+import { countWords } from "../features/keys/RecoveryPhraseInput";
 import { axeViolations, renderApp, requestsOf } from "./test-start";
 
 const PAGE = "#/keys";

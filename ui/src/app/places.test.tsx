@@ -16,7 +16,7 @@ import { PlaceField } from "../shared/form/PlaceField";
 import { DateTimeField } from "../shared/form/pickers";
 import type { Field, FormValues } from "../shared/form/spec";
 import { useFormats } from "../shared/format";
-import { MemberValue } from "../shared/Said";
+import { MemberValue } from "../shared/RecordBody";
 import { samePlace } from "../shared/stops";
 import { offsetAtWallTime } from "../shared/zones";
 import { i18next } from "./i18n";

@@ -8,7 +8,7 @@ import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
 import { mockTransport, READY, VERDICT } from "../api/mock";
 import { payload } from "../shared/payload";
-import { FormsContext, RecordBody } from "../shared/Said";
+import { FormsContext, RecordBody } from "../shared/RecordBody";
 import { FORMS } from "./Pages";
 import { renderApp, requestsOf } from "./test-start";
 

@@ -1,8 +1,8 @@
 // Detects barcode scanner input outside text fields: characters in quick succession, followed by Enter.
 
 import { useEffect, useRef } from "react";
-import { isCharacter, isSeparator, MAX_SCAN_GAP_MS, SEPARATOR } from "../components/burst";
-import { isTyping } from "../components/keys";
+import { isCharacter, isSeparator, MAX_SCAN_GAP_MS, SEPARATOR } from "../components/scannerInput";
+import { isTyping } from "../components/shortcuts";
 
 /** Shorter input is not a label, but its Enter is still swallowed. */
 const MIN_LABEL_LENGTH = 4;

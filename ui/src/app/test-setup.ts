@@ -3,7 +3,7 @@
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import { afterEach, beforeEach } from "vitest";
-import { clearImport } from "../shared/imports";
+import { clearImport } from "../shared/importStore";
 import { i18next, loadAllLanguages } from "./i18n";
 
 // A busy machine needs more than the default timeout of one second.

@@ -5,7 +5,7 @@ import { IconArrowDown, IconArrowUp, IconColumns3 } from "@tabler/icons-react";
 import { useVirtualizer, type VirtualItem } from "@tanstack/react-virtual";
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { isFocusFree } from "./focus";
-import { useShortcuts } from "./keys";
+import { useShortcuts } from "./shortcuts";
 
 export interface Column<R> {
   key: string;

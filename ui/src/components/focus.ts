@@ -1,7 +1,7 @@
 // Focus management for keyboard and screen reader users when content appears or disappears.
 
 import { type RefObject, useEffect, useRef } from "react";
-import { isTyping } from "./keys";
+import { isTyping } from "./shortcuts";
 
 /** Focus is moved only after something has had it; a newly opened window starts at its top. */
 let hasHadFocus = false;

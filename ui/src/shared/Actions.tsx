@@ -7,12 +7,12 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type { Detail, HomeEntry, PdfKind } from "../api/generated";
 import { useCall } from "../api/hooks";
+import { useActionLabel } from "./actionLabel";
 import { ExportResult } from "./ExportDialog";
 import { openEdit, openForm, openTourStep, tourStepKind } from "./form/open";
 import { idOf } from "./format";
-import { PdfMenu } from "./Papers";
+import { PdfMenu } from "./PdfMenu";
 import { useSession } from "./session";
-import { useActionLabel } from "./stepName";
 import { useExport } from "./useExport";
 import { nextStatus } from "./versions";
 

@@ -5,8 +5,8 @@ import type { ReactNode } from "react";
 import { useTranslation } from "react-i18next";
 import type { DisclosedFirm, DisclosedGroup, Disclosure } from "../api/generated";
 import { DIALOG_HEADER_ATTRIBUTES, Facts, Section } from "../components/Blocks";
+import { ErrorBanner } from "./ErrorBanner";
 import { isReadableNumber, useFormats } from "./format";
-import { ErrorBanner } from "./Problem";
 import { type ExportCall, type ExportState, useExport } from "./useExport";
 
 /** These types come first. */

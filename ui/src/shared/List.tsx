@@ -10,11 +10,11 @@ import type { OfferFilter, Row, Table as TableName } from "../api/generated";
 import { call } from "../api/host";
 import { Empty, LoadingSkeleton } from "../components/Blocks";
 import { FilterChip } from "../components/Chip";
-import { useShortcuts } from "../components/keys";
+import { useShortcuts } from "../components/shortcuts";
 import { type Column, Table } from "../components/Table";
 import { EditButton } from "./EditButton";
+import { ErrorBanner } from "./ErrorBanner";
 import { displayNumber, type Formats, useFormats } from "./format";
-import { ErrorBanner } from "./Problem";
 import { navigate, replaceRoute, useRoute } from "./route";
 import { RowStates } from "./State";
 

@@ -4,8 +4,8 @@ import { useTranslation } from "react-i18next";
 import type { RecallView } from "../api/generated";
 import { Banner } from "../components/Blocks";
 import { useFormats } from "./format";
+import { SubjectLink, type SubjectNames } from "./RecordBody";
 import { recordUrl } from "./route";
-import { SubjectLink, type SubjectNames } from "./Said";
 
 /** Shows the active recalls of a subject, both its own and those inherited from its inputs. */
 export function RecallBanners(props: {

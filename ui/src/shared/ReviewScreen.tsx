@@ -16,14 +16,14 @@ import type {
   SigningEffect,
 } from "../api/generated";
 import { Banner, PageHead, Section } from "../components/Blocks";
-import { useShortcuts } from "../components/keys";
-import { AmendmentChanges } from "./Changes";
-import { PrivateFieldList, useAdoptedFields } from "./Confided";
+import { useShortcuts } from "../components/shortcuts";
+import { AmendmentChanges } from "./AmendmentChanges";
 import { AttachmentPreview } from "./Documents";
 import { displayNumber, useFormats } from "./format";
-import { ReferencedRecords } from "./Referred";
+import { PrivateFieldList, useAdoptedFields } from "./PrivateFields";
+import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
+import { ReferencedRecords } from "./ReferencedRecords";
 import { navigate, routeUrl } from "./route";
-import { RecordBody, type SubjectNames, useCodeText } from "./Said";
 import { useSession } from "./session";
 import { SIGN_KEY_QUIET_MS, useSigning } from "./signing";
 import { titleKey } from "./versions";

@@ -4,14 +4,14 @@ import type { TFunction } from "i18next";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { EventTime, Money, Payload, Place, Prices, TimelineEntry } from "../api/generated";
-import { AmendmentChanges } from "./Changes";
-import { PrivateFields, totalPrice } from "./Confided";
+import { AmendmentChanges } from "./AmendmentChanges";
 import { clockGap } from "./clock";
 import { shortId, useFormats } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
+import { PrivateFields, totalPrice } from "./PrivateFields";
 import { bodyOf, kindOf } from "./payload";
+import { RecordBody, type SubjectNames } from "./RecordBody";
 import { recordUrl } from "./route";
-import { RecordBody, type SubjectNames } from "./Said";
 import { RecordStateChip, SourceCount, StateChip } from "./State";
 import { isAmendment, previousVersions, titleKey } from "./versions";
 

@@ -7,7 +7,7 @@ import { useTranslation } from "react-i18next";
 import { asUserError, errorMessage } from "../api/errors";
 import type { SignResult, UserError } from "../api/generated";
 import { call } from "../api/host";
-import { useShortcuts } from "../components/keys";
+import { useShortcuts } from "../components/shortcuts";
 import { navigate, recordUrl } from "./route";
 
 /** Milliseconds without input required after a signing key, so that a slow scanner cannot trigger it. */

@@ -3,9 +3,9 @@
 import { hash, bytesEqual } from "./bytes";
 import { checkCertificate, type Genesis } from "./commit";
 import { checkOpening } from "./commitment";
-import { type Evidence, headerAt, recordsOf, type EvidenceRecord, type EvidenceSubject } from "./evidence-form";
+import { type Evidence, headerAt, recordsOf, type EvidenceRecord, type EvidenceSubject } from "./evidence-parser";
 import { historyRoot, isInHistory } from "./history";
-import { partySubject } from "./ids";
+import { partySubject } from "./schema";
 import { checkIndex } from "./index-proof";
 import { checkMandate } from "./mandate";
 import { checkInclusion, leafHash } from "./merkle";

@@ -3,7 +3,7 @@
 
 import { hash, toHex } from "./bytes";
 import { canonicalBytes, MAX_DEPTH, depthOf, type Json, parseCanonical } from "./canonical";
-import * as form from "./ids";
+import * as form from "./schema";
 import { isSignedBy } from "./keys";
 import { ensure } from "./refusal";
 

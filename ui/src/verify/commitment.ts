@@ -2,7 +2,7 @@
 
 import { hash, bytesEqual, toHex, utf8 } from "./bytes";
 import { canonicalBytes, depthOf, type Json } from "./canonical";
-import { array, ensureAscending, exactObject, hex32, member, textMatching } from "./ids";
+import { array, ensureAscending, exactObject, hex32, member, textMatching } from "./schema";
 import { ensure } from "./refusal";
 
 const FIELD_NAME_PATTERN = /^[a-z0-9_.-]{1,60}$/;

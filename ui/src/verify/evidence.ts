@@ -1,7 +1,7 @@
 // Verifies an evidence file: runs the checks of protocol section 10 in order and builds the report.
 
 import { CHECKS, type VerifyOptions } from "./checks";
-import { MAX_EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-form";
+import { MAX_EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-parser";
 import { Refusal } from "./refusal";
 import { setAt } from "./set-change";
 

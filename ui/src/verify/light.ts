@@ -14,7 +14,7 @@ import {
   readValidatorSet,
   type ValidatorSet,
 } from "./commit";
-import * as form from "./ids";
+import * as form from "./schema";
 import { ensure, Refusal } from "./refusal";
 
 /** How far a header's time may be ahead of the node's clock, in milliseconds. */

@@ -1,7 +1,7 @@
 // Checks that a record's signing key held a mandate of its party (protocol, section 3).
 
 import { isArray, isObject, type Json, type JsonObject } from "./canonical";
-import { isTime } from "./ids";
+import { isTime } from "./schema";
 import type { LedgerRecord } from "./record";
 import { ensure } from "./refusal";
 

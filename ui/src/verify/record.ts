@@ -3,7 +3,7 @@
 import { hash, concatBytes, toHex } from "./bytes";
 import { canonicalBytes, MAX_DEPTH, depthOf, type Json, type JsonObject, omitMember } from "./canonical";
 import { type Commitment, readCommitments } from "./commitment";
-import * as form from "./ids";
+import * as form from "./schema";
 import { fromBase58, isSignedBy } from "./keys";
 import { ensure } from "./refusal";
 

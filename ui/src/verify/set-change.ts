@@ -11,7 +11,7 @@ import {
   readValidatorSet,
   type ValidatorSet,
 } from "./commit";
-import * as form from "./ids";
+import * as form from "./schema";
 import { ensure } from "./refusal";
 
 /** A header that names another set for the next height, with its certificate and that set: protocol, section 6. */

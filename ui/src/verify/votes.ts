@@ -2,7 +2,7 @@
 
 import { toHex } from "./bytes";
 import { canonicalBytes, type Json } from "./canonical";
-import * as form from "./ids";
+import * as form from "./schema";
 import { isSignedBy } from "./keys";
 import { ensure, Refusal, type RefusalCode } from "./refusal";
 

@@ -8,10 +8,10 @@ import { assemble } from "../../shared/form/assemble";
 import type { CustomField, CustomFieldProps, Field, FormContext, FormValues } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
+import { useOrderValue } from "../../shared/orderValue";
 import { useSession } from "../../shared/session";
-import { useOrderValue } from "../../shared/value";
+import { availableActions, type ClauseAction } from "./actions";
 import { useShareFormatter } from "./Claim";
-import { availableActions, type ClauseAction } from "./steps";
 
 export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView | null =>
   from.detail?.view.type === "contract" ? from.detail.view : null;

@@ -4,9 +4,9 @@ import { useTranslation } from "react-i18next";
 import type { ClauseView, ContractClaimView, Money } from "../../api/generated";
 import { useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
+import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
-import { SubjectLink, type SubjectNames } from "../../shared/Said";
-import { Calculation } from "./Reckoning";
+import { Calculation } from "./Calculation";
 
 /** Formats a share, with its amount if the contract's value is known. */
 export function useShareFormatter(value: Money | null): (share: number) => string {

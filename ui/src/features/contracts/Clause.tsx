@@ -5,12 +5,12 @@ import { useTranslation } from "react-i18next";
 import type { ClauseView, Money } from "../../api/generated";
 import { openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import type { SubjectNames } from "../../shared/Said";
+import type { SubjectNames } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { type ClauseAction, isAwaited } from "./actions";
+import { Calculation } from "./Calculation";
 import { Claim, useShareFormatter } from "./Claim";
-import { Calculation } from "./Reckoning";
-import { type ClauseAction, isAwaited } from "./steps";
 
 /** The maximum share that a clause can yield. */
 function capOf({ clause }: ClauseView): number {

@@ -7,14 +7,14 @@ import { errorMessage } from "../../api/errors";
 import type { Detail, UserError } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { LoadingSkeleton } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { Fields } from "../../shared/form/Fields";
 import type { CustomFieldProps } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
-import { ErrorBanner } from "../../shared/Problem";
 import { useSession } from "../../shared/session";
+import { ClauseText } from "./ClauseText";
 import { type ClauseDraft, clauseOf, draftFromTemplate, fieldsOf, problemsOf } from "./clauses";
 import { Deposit } from "./Deposit";
-import { ClauseText } from "./Sentence";
 
 /** Clause types that may occur more than once, such as two certificates or two payments. */
 const REPEATABLE_CLAUSES = ["failed", "uncertified", "due"];

@@ -11,8 +11,8 @@ import { fill } from "../../shared/form/fill";
 import type { Field, FormValues } from "../../shared/form/spec";
 import { idOf, useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
+import { orderValue } from "../../shared/orderValue";
 import { routeUrl } from "../../shared/route";
-import { orderValue } from "../../shared/value";
 
 const SHARE: Field = { path: "share", type: "share" };
 const INPUT_FIELDS: Field[] = ["cost", "discount", "survival", "detection"].map((path) => ({ path, type: "share" }));

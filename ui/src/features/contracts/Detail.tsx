@@ -3,16 +3,16 @@
 import { useTranslation } from "react-i18next";
 import { PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
+import { AwaitingAction } from "../../shared/AwaitingAction";
 import { nameOf, useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
+import { useOrderValue } from "../../shared/orderValue";
 import { StateChip } from "../../shared/State";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { Timeline } from "../../shared/Timeline";
-import { AwaitingAction } from "../../shared/Turn";
-import { useOrderValue } from "../../shared/value";
+import { availableActions } from "./actions";
 import { ClauseItem } from "./Clause";
-import { ContractFacts } from "./Concluding";
-import { availableActions } from "./steps";
+import { ContractFacts } from "./ContractTerms";
 
 export function ContractsDetail(props: DetailProps) {
   const { t } = useTranslation();

@@ -4,9 +4,9 @@ import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { type ColumnName, SubjectList } from "../../shared/List";
-import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { OrderTabs } from "../../shared/PageTabs";
 import { navigate, replaceRoute } from "../../shared/route";
+import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { ContractsDetail } from "./Detail";
 
 const PATH = ["orders", "contracts"];

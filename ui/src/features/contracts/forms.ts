@@ -4,14 +4,14 @@
 import type { Clause, JsonValue, OrderView, PartyRef, Prices } from "../../api/generated";
 import { NOTE } from "../../shared/form/notes";
 import type { Form, FormContext } from "../../shared/form/spec";
+import { isProportional, orderPrices, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
-import { isProportional, orderPrices, withValueShares } from "../../shared/value";
+import { claimableEvaluation } from "./actions";
 import { actionsOfKind, contractViewOf, ShareAmount, targetField } from "./Choice";
 import { ClausesField } from "./ClausesField";
-import { ContractTerms } from "./Concluding";
+import { ClauseTextList } from "./ClauseText";
+import { ContractTerms } from "./ContractTerms";
 import { buildClauses, draftsFromClauses } from "./clauses";
-import { ClauseTextList } from "./Sentence";
-import { claimableEvaluation } from "./steps";
 
 const HOME = ["orders", "contracts"];
 

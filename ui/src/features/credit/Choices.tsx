@@ -9,11 +9,11 @@ import type { GuaranteeView } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Facts, LoadingSkeleton } from "../../components/Blocks";
 import { CreditReportView } from "../../shared/CreditReport";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
 import { nameOf, useFormats } from "../../shared/format";
-import { ErrorBanner } from "../../shared/Problem";
+import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./amounts";
 import type { Callable } from "./forms";
-import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./worth";
 
 interface Option {
   value: string;

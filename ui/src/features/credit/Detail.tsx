@@ -5,7 +5,7 @@ import type { CreditFileView } from "../../api/generated";
 import { Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { Timeline } from "../../shared/Timeline";
 import { Finance } from "./Finance";
 import { Guarantee } from "./Guarantee";

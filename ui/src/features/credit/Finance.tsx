@@ -6,10 +6,10 @@ import type { Detail, FinanceOfferView, FinanceView } from "../../api/generated"
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { idOf, nameOf, useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
-import { SubjectLink, SubjectLinks } from "../../shared/Said";
+import { SubjectLink, SubjectLinks } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
-import { invoiceAmountOf, useInvoiceShareFormatter } from "./worth";
+import type { DetailProps } from "../../shared/SubjectLoader";
+import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
 
 /** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
 function InvoiceEligibility(props: { view: FinanceView }) {

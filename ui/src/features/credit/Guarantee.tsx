@@ -6,12 +6,12 @@ import { Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
-import type { DetailProps } from "../../shared/Opened";
+import { useOrderValue } from "../../shared/orderValue";
+import { SubjectLink } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
-import { SubjectLink } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
-import { useOrderValue } from "../../shared/value";
-import { useContract } from "./worth";
+import type { DetailProps } from "../../shared/SubjectLoader";
+import { useContract } from "./amounts";
 
 function CapUsage(props: { view: GuaranteeView }) {
   const { t } = useTranslation();

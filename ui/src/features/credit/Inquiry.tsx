@@ -7,9 +7,9 @@ import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { CreditReportView, isCreditReport } from "../../shared/CreditReport";
 import { useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
-import { SubjectLink } from "../../shared/Said";
+import { SubjectLink } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 
 /** Compares a received report with one computed from our own records. */

@@ -5,11 +5,11 @@ import type { CreditFileView, CreditReport, Detail } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { LoadingSkeleton, Section } from "../../components/Blocks";
 import { CreditReportView } from "../../shared/CreditReport";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { useFormats } from "../../shared/format";
-import { PdfMenu } from "../../shared/Papers";
-import { ErrorBanner } from "../../shared/Problem";
+import { PdfMenu } from "../../shared/PdfMenu";
+import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
-import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 

@@ -6,13 +6,13 @@ import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
-import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate, replaceRoute } from "../../shared/route";
+import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { DepositCalculator } from "./DepositCalculator";
 import { CreditDetail } from "./Detail";
 import { OwnFile } from "./OwnFile";
-import { DepositCalculator } from "./PromiseModel";
 
 const LISTS = ["inquiries", "guarantees", "finance"] as const;
 type ListName = (typeof LISTS)[number];

@@ -4,8 +4,8 @@ import { useTranslation } from "react-i18next";
 import type { CaseCertificate, CaseFile, FilingVersionView, FilingView, Prices } from "../../api/generated";
 import { Facts, Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
+import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
-import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { formatTariffCode, TariffCode } from "../../shared/Tariff";
 import { translateCitation, useCellName, useHours } from "./names";
 

@@ -6,19 +6,19 @@ import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../ap
 import { useCall } from "../../api/hooks";
 import { LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
-import type { DetailProps } from "../../shared/Opened";
-import { ErrorBanner } from "../../shared/Problem";
-import { SubjectLink } from "../../shared/Said";
+import { AwaitingAction } from "../../shared/AwaitingAction";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { SubjectLink } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { Timeline } from "../../shared/Timeline";
-import { AwaitingAction } from "../../shared/Turn";
 import { CaseStatus, Certificates, DeclaredLines, Origins, Versions } from "./Case";
 import { DecisionButtons } from "./Decide";
+import { DocumentComparison } from "./DocumentComparison";
 import { CustomsFiles } from "./Files";
 import { AgreedAspects, RiskFindings } from "./Findings";
 import { Landed } from "./Landed";
-import { DocumentComparison } from "./Papers";
 import { ValuationSteps } from "./Valuation";
 
 /** The declared values, if they were disclosed to us. */

@@ -10,12 +10,12 @@ import type { Call, CebExport, CebParticulars, FilingView, UserError } from "../
 import { useCall, useCallMutation } from "../../api/hooks";
 import { LoadingSkeleton, Section } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { ExportResult } from "../../shared/ExportDialog";
 import { assemble } from "../../shared/form/assemble";
 import { Fields, problemAt } from "../../shared/form/Fields";
 import { fill } from "../../shared/form/fill";
 import type { Field } from "../../shared/form/spec";
-import { ErrorBanner } from "../../shared/Problem";
 import type { Body } from "../../shared/payload";
 import { useSession } from "../../shared/session";
 import { useExport } from "../../shared/useExport";

@@ -8,7 +8,7 @@ import { useCall } from "../../api/hooks";
 import { decimalToInput, parseDecimal } from "../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
-import { MemberValue } from "../../shared/Said";
+import { MemberValue } from "../../shared/RecordBody";
 
 export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null =>
   from.detail?.view.type === "filing" ? from.detail.view : null;

@@ -17,7 +17,7 @@ import {
   readOnlyField,
   recordChoiceField,
 } from "./fields";
-import { LiveChecks } from "./Looked";
+import { LiveChecks } from "./LiveChecks";
 import { valuationField } from "./Valuation";
 
 const HOME = ["customs"];

@@ -8,7 +8,7 @@ import { FileDrop } from "../../components/FileDrop";
 import { useStepFocus } from "../../components/focus";
 import { shortId, useFormats } from "../../shared/format";
 import { type Invitation, readInvitation } from "./invitation";
-import { JoinExisting } from "./Known";
+import { JoinExisting } from "./JoinExisting";
 import { SetUp } from "./SetUp";
 
 function InvitationSummary(props: {

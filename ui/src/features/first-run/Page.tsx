@@ -6,7 +6,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../api/hooks";
 import { useStepFocus } from "../../components/focus";
-import { ErrorBanner } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { Join } from "./Join";
 import { Restore } from "./Restore";
 import { SetUp, useEnterLedger } from "./SetUp";

@@ -5,7 +5,7 @@ import { type FormEvent, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCallMutation } from "../../api/hooks";
-import { ErrorBanner } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { useEnterLedger } from "./SetUp";
 
 export function Restore(props: { onBack(): void }) {

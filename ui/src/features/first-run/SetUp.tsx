@@ -7,10 +7,10 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import type { Profile, Session, UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
-import { ErrorBanner } from "../../shared/Problem";
 import type { Invitation } from "./invitation";
 
 const FIELDS: Field[] = [

@@ -8,14 +8,14 @@ import type { Call, ImportProgress } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { LoadingSkeleton, PageHead } from "../../components/Blocks";
 import { FileDrop, saveFile } from "../../components/FileDrop";
-import { clearEndedImport } from "../../shared/imports";
-import { ErrorBanner } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { clearEndedImport } from "../../shared/importStore";
 import { navigate } from "../../shared/route";
 import { LockedForm, WhenUnlocked } from "../../shared/Unlock";
-import { ReadOptions } from "./Choices";
 import { Preview } from "./Preview";
 import { affectedRows } from "./Problems";
-import { ImportProgressPanel, resultListFor } from "./Running";
+import { ImportProgressPanel, resultListFor } from "./ProgressPanel";
+import { ReadOptions } from "./ReadOptions";
 import { useImport } from "./useImport";
 
 const KINDS = ["epcis", "shipments", "products"] as const;

@@ -6,10 +6,10 @@ import { useTranslation } from "react-i18next";
 import type { CorrectedCell, ImportOptions, ImportPreview, Mapping, RowProblem } from "../../api/generated";
 import { Banner } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { ImportNotes } from "./Choices";
 import { MappingGrid } from "./Mapping";
 import { affectedRows, countCorrectedRows, ImportProblems } from "./Problems";
 import { ImportQuestions } from "./Questions";
+import { ImportNotes } from "./ReadOptions";
 import { Conflicts, equalRows, ImportValueTables } from "./Values";
 
 /** Whether a question or a note already covers this problem. */

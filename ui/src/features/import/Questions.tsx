@@ -5,7 +5,7 @@ import { Radio } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import type { ImportQuestion, ImportValue } from "../../api/generated";
 import { Section } from "../../components/Blocks";
-import { useFormatValue } from "./useValue";
+import { useFormatValue } from "./useFormatValue";
 
 export function ImportQuestions(props: { questions: ImportQuestion[]; onAnswer(field: string, format: string): void }) {
   const { t } = useTranslation();

@@ -6,7 +6,7 @@ import { useTranslation } from "react-i18next";
 import type { ImportChange, ImportOptions, ImportPreview, ImportRow, ImportValues } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { useFormats } from "../../shared/format";
-import { useFormatValue } from "./useValue";
+import { useFormatValue } from "./useFormatValue";
 
 const EMPTY = "—";
 const MAX_PARTNERS_SHOWN = 500;

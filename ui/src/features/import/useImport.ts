@@ -6,7 +6,7 @@ import { asUserError } from "../../api/errors";
 import type { Call, CorrectedCell, ImportOptions, Mapping } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { base64Of } from "../../components/FileDrop";
-import { clearImport, type ImportState, useImportState } from "../../shared/imports";
+import { clearImport, type ImportState, useImportState } from "../../shared/importStore";
 
 /** Sequence number of the latest preview request. Replies to older ones are ignored. */
 let latestRequest = 0;

@@ -6,17 +6,17 @@ import { useTranslation } from "react-i18next";
 import type { KeyLine, KeysPage as Keys } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { openForm, openPrefilled } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
-import { ErrorBanner } from "../../shared/Problem";
 import { navigate, recordUrl, routeUrl, useRoute } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
-import { RecoveryKit } from "./Kit";
-import { OwnKeyBanner } from "./Own";
+import { OwnKeyBanner } from "./OwnKeyBanner";
 import { RecoverPage } from "./Recover";
+import { RecoveryKit } from "./RecoveryKit";
 import { RenewPage } from "./Renew";
-import { RootKeySection } from "./Root";
+import { RootKeySection } from "./RootKey";
 
 /** Polling interval while a key record is pending, in milliseconds. */
 const POLL_INTERVAL_MS = 2_000;

@@ -9,14 +9,14 @@ import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { Banner, PageHead } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { assemble } from "../../shared/form/assemble";
 import { Fields } from "../../shared/form/Fields";
 import type { Field, FormValues } from "../../shared/form/spec";
-import { ErrorBanner } from "../../shared/Problem";
 import { ReviewScreen } from "../../shared/ReviewScreen";
 import { navigate } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { RecoveryPhraseInput } from "./WordsInput";
+import { RecoveryPhraseInput } from "./RecoveryPhraseInput";
 
 const SUSPECTED_SINCE_FIELDS: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
 const MIN_PASSPHRASE_LENGTH = 8;

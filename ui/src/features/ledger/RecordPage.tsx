@@ -7,17 +7,17 @@ import type { ProofStep, RecordDetail, Row, TimelineEntry } from "../../api/gene
 import { useCall } from "../../api/hooks";
 import { Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
 import { ExportMenu } from "../../shared/Actions";
-import { PrivateFields } from "../../shared/Confided";
 import { DocumentList } from "../../shared/Documents";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { useFormats } from "../../shared/format";
-import { ErrorBanner } from "../../shared/Problem";
+import { PrivateFields } from "../../shared/PrivateFields";
 import { bodyOf, kindOf } from "../../shared/payload";
+import { RecordBody, SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl, routeUrl } from "../../shared/route";
-import { RecordBody, SubjectLink, type SubjectNames } from "../../shared/Said";
 import { RecordStateChip, SourceCount, StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { awaitsConfirmation, ClockGap } from "../../shared/Timeline";
-import { RecordEffectsSection } from "./Moved";
+import { RecordEffectsSection } from "./RecordEffects";
 
 function ProofStepItem(props: { step: ProofStep }) {
   const { t } = useTranslation();

@@ -6,8 +6,8 @@ import { useTranslation } from "react-i18next";
 import type { PartyRef, ShipmentView } from "../../api/generated";
 import { Seal } from "../../components/Chip";
 import { idOf, nameOf, useFormats } from "../../shared/format";
+import type { SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
-import type { SubjectNames } from "../../shared/Said";
 import { SourceCount } from "../../shared/State";
 
 export function CustodyChain(props: { view: ShipmentView; names: SubjectNames }) {

@@ -4,8 +4,8 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Content, Package } from "../../api/generated";
 import { nameOf, shortId, useFormats } from "../../shared/format";
+import type { SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
-import type { SubjectNames } from "../../shared/Said";
 
 /** Serialised items listed before the rest are collapsed. */
 const MAX_ITEMS_SHOWN = 4;

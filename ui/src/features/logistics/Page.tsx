@@ -6,8 +6,8 @@ import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
-import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { replaceRoute } from "../../shared/route";
+import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { ShipmentDetail } from "./Detail";
 

@@ -14,7 +14,7 @@ import type { Claim, ClaimStatus, ClaimView } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
 import { useFormats } from "../../shared/format";
-import { SubjectLink, SubjectLinks, type SubjectNames } from "../../shared/Said";
+import { SubjectLink, SubjectLinks, type SubjectNames } from "../../shared/RecordBody";
 
 const CLAIM_STYLES: Record<ClaimStatus, [Tone, Icon]> = {
   backed: ["confirmed", IconRosetteDiscountCheck],

@@ -7,10 +7,10 @@ import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Chip, type Tone } from "../../components/Chip";
 import { Actions } from "../../shared/Actions";
 import { useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
-import { SubjectLink } from "../../shared/Said";
+import { SubjectLink } from "../../shared/RecordBody";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { Timeline } from "../../shared/Timeline";
-import { CompareDocument } from "./Document";
+import { CompareDocument } from "./CertificateDocument";
 import { ListingDetail } from "./Listing";
 import { ReviewCard } from "./Reviews";
 

@@ -7,8 +7,8 @@ import { Section } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import type { FormLayoutProps } from "../../shared/form/spec";
 import { shortId, useFormats } from "../../shared/format";
+import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
-import { SubjectLink, type SubjectNames } from "../../shared/Said";
 import { Stars } from "../../shared/State";
 
 const REPLY_KIND = "marketplace.review-answered";

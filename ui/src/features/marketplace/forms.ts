@@ -5,7 +5,7 @@ import { nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
-import { documentField } from "./Document";
+import { documentField } from "./CertificateDocument";
 import { picturesField } from "./Pictures";
 import { ReplyFormLayout } from "./Reviews";
 import { starsField } from "./Stars";

@@ -7,8 +7,8 @@ import { useCallMutation } from "../../api/hooks";
 import { DIALOG_HEADER_ATTRIBUTES } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { QrCode } from "../../components/QrCode";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { useFormats } from "../../shared/format";
-import { ErrorBanner } from "../../shared/Problem";
 
 /** The QR code's content: the invitation minified and without its checkpoint, which would not fit. */
 function toQrText(content: string): string {

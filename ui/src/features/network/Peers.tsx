@@ -5,7 +5,7 @@ import type { NetworkPage, PeerLine } from "../../api/generated";
 import { Section } from "../../components/Blocks";
 import { shortId, useFormats } from "../../shared/format";
 import { StateChip } from "../../shared/State";
-import { useDurationFormat } from "./span";
+import { useDurationFormat } from "./duration";
 
 function PeerRow(props: { peer: PeerLine }) {
   const { t } = useTranslation();

@@ -6,7 +6,7 @@ import { useTranslation } from "react-i18next";
 import type { NetworkPage } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { Banner } from "../../components/Blocks";
-import { ErrorBanner } from "../../shared/Problem";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 
 export function RulesUpgradeBanner(props: { page: NetworkPage }) {
   const { t } = useTranslation();

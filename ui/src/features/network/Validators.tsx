@@ -10,7 +10,7 @@ import { shortId, useFormats } from "../../shared/format";
 import { recordUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
-import type { ChangeAction } from "./changes";
+import type { ChangeAction } from "./validatorChanges";
 
 /** The changes an operator may propose for a current validator. */
 const PROPOSAL_ACTIONS: ChangeAction[] = ["weight", "replace", "remove"];

@@ -5,10 +5,10 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { useCall } from "../../api/hooks";
 import type { CustomField, CustomFieldProps, Field, Form, FormValues } from "../../shared/form/spec";
-import { ValidatorChangesField } from "./Changes";
-import { changesToEntries, parseChanges } from "./changes";
 import { usePartyName } from "./names";
 import { ProposalBody } from "./Proposals";
+import { ValidatorChangesField } from "./ValidatorChangesField";
+import { changesToEntries, parseChanges } from "./validatorChanges";
 
 const changesField: CustomField = { Input: ValidatorChangesField, parse: parseChanges, fill: changesToEntries };
 

@@ -1,6 +1,6 @@
 // Picks the detail view for an order or an invoice.
 
-import type { DetailProps } from "../../shared/Opened";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { InvoicePage } from "./Invoice";
 import { OrderPage } from "./Order";
 

@@ -4,15 +4,15 @@ import { useTranslation } from "react-i18next";
 import type { Detail, InvoiceView, Money, PaymentView } from "../../api/generated";
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
+import { AwaitingAction } from "../../shared/AwaitingAction";
 import { idOf, nameOf, useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
+import { PartyLink, SubjectLink } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
-import { PartyLink, SubjectLink } from "../../shared/Said";
 import { RowStates } from "../../shared/State";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { Timeline } from "../../shared/Timeline";
-import { AwaitingAction } from "../../shared/Turn";
-import { amountOutstanding, privateField } from "./start";
+import { amountOutstanding, privateField } from "./prefill";
 import { UnconfirmedNotice, useInvoiceAmount } from "./Terms";
 
 /** One payment, as reported by the buyer and as confirmed by the payee. */

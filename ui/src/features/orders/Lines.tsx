@@ -2,10 +2,10 @@
 
 import { useTranslation } from "react-i18next";
 import type { Detail, OrderView, Quantity } from "../../api/generated";
-import { totalPrice } from "../../shared/Confided";
 import { useFormats } from "../../shared/format";
-import { SubjectLink } from "../../shared/Said";
-import { pricesOf } from "./start";
+import { totalPrice } from "../../shared/PrivateFields";
+import { SubjectLink } from "../../shared/RecordBody";
+import { pricesOf } from "./prefill";
 
 type LineView = OrderView["lines"][number];
 

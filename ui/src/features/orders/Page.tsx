@@ -6,9 +6,9 @@ import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { type ColumnName, SubjectList } from "../../shared/List";
-import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { OrderTabs } from "../../shared/PageTabs";
 import { replaceRoute } from "../../shared/route";
+import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { OrdersDetail } from "./Detail";
 

@@ -4,13 +4,13 @@ import { useTranslation } from "react-i18next";
 import type { Delivery, Detail, JsonValue, Money, Periods } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Facts, Section } from "../../components/Blocks";
-import { PriceTable } from "../../shared/Confided";
 import { pricedLines } from "../../shared/form/prices";
 import type { FormLayoutProps } from "../../shared/form/spec";
 import { idOf, useFormats } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
-import { PartyLink, SubjectLink } from "../../shared/Said";
-import { invoiceOf, orderOf, pricesOf, privateField } from "./start";
+import { PriceTable } from "../../shared/PrivateFields";
+import { PartyLink, SubjectLink } from "../../shared/RecordBody";
+import { invoiceOf, orderOf, pricesOf, privateField } from "./prefill";
 
 /** Formats delivery terms: `DAP Duisburg (DEDUI)`. */
 export function useFormatDelivery(): (delivery: Delivery) => string {

@@ -6,13 +6,13 @@ import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/as
 import { fill } from "../../shared/form/fill";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
 import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { isProportional, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
-import { isProportional, withValueShares } from "../../shared/value";
-import { answerField, changeField, initialAnswer, initialChange } from "./Change";
-import { amountText, countedProducts, type LineQuantities, receiptField } from "./Counted";
 import { AT, DELIVERY, LINES, PERIODS, PRICES } from "./fields";
-import { forms as settling } from "./settling";
-import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./start";
+import { amountText, countedProducts, type LineQuantities, receiptField } from "./LineQuantities";
+import { answerField, changeField, initialAnswer, initialChange } from "./OrderChange";
+import { fieldCommitment, generateNumber, orderOf, partyKeyOf, pricesOf, quantityToNumber } from "./prefill";
+import { forms as settling } from "./settlementForms";
 import { TermsFormLayout } from "./Terms";
 
 const HOME = ["orders"];

@@ -8,12 +8,12 @@ import { openForm } from "../../shared/form/open";
 import { useFormats } from "../../shared/format";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { MandateList } from "../../shared/Mandates";
-import { type DetailProps, PanelControls, SubjectLoader } from "../../shared/Opened";
 import { replaceRoute } from "../../shared/route";
 import { RowStates } from "../../shared/State";
+import { type DetailProps, PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { Timeline } from "../../shared/Timeline";
 import { WhenUnlocked } from "../../shared/Unlock";
-import { PartyActivity } from "./Offered";
+import { PartyActivity } from "./PartyActivity";
 
 const COLUMNS: readonly ColumnName[] = ["name", "number", "status", "country", "at", "owner"];
 const ADD_PARTNER_KIND = "parties.partner-named";

@@ -7,10 +7,10 @@ import { useTranslation } from "react-i18next";
 import type { Row, SearchResults } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
-import { isSeparator, SEPARATOR } from "../../components/burst";
+import { isSeparator, SEPARATOR } from "../../components/scannerInput";
 import { useFormats } from "../../shared/format";
+import { SubjectLink } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
-import { SubjectLink } from "../../shared/Said";
 import { ScanWarnings } from "../../shared/ScanWarnings";
 import { playScanSound } from "./sound";
 

@@ -6,9 +6,9 @@ import type { EventGoodsView, EventNamedView, EventView } from "../../api/genera
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { formatDecimal, useFormats } from "../../shared/format";
-import type { DetailProps } from "../../shared/Opened";
+import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
-import { SubjectLink, type SubjectNames } from "../../shared/Said";
+import type { DetailProps } from "../../shared/SubjectLoader";
 import { Timeline } from "../../shared/Timeline";
 
 /** Translates a vocabulary term. A custom term is shown as the last segment of its URI. */

@@ -8,9 +8,9 @@ import { PageHead } from "../../components/Blocks";
 import { openForm } from "../../shared/form/open";
 import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
-import { PanelControls, SubjectLoader } from "../../shared/Opened";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate, replaceRoute } from "../../shared/route";
+import { PanelControls, SubjectLoader } from "../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { GoodsDetail } from "./Detail";
 

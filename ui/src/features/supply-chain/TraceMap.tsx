@@ -9,7 +9,7 @@ import { LoadingSkeleton } from "../../components/Blocks";
 import { WorldMap } from "../../components/WorldMap";
 import { useFormats } from "../../shared/format";
 import { useLocate } from "../../shared/LocalTime";
-import { placesOf, traceGeometry } from "./travel";
+import { placesOf, traceGeometry } from "./traceGeometry";
 
 /** Maximum number of trace nodes to locate, nearest first. */
 const MAX_NODES = 60;

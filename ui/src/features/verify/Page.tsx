@@ -10,14 +10,14 @@ import { asUserError } from "../../api/errors";
 import type { Call, Journey, PinnedNetwork, Verdict, VerifyReport } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { Banner, Facts, LoadingSkeleton, PageHead, Section } from "../../components/Blocks";
-import { isSeparator, SEPARATOR } from "../../components/burst";
 import { base64Of, FileDrop } from "../../components/FileDrop";
+import { isSeparator, SEPARATOR } from "../../components/scannerInput";
+import { ErrorBanner } from "../../shared/ErrorBanner";
 import { nameOf, useFormats } from "../../shared/format";
-import { ErrorBanner } from "../../shared/Problem";
 import { RecallBanners } from "../../shared/Recalls";
 import { subjectUrl } from "../../shared/route";
 import { Timeline } from "../../shared/Timeline";
-import { detectFileKind, type KnownFileKind } from "./known";
+import { detectFileKind, type KnownFileKind } from "./fileKind";
 
 type VerifyCheck = VerifyReport["checks"][number] & {
   /** For the network check when no network was required: whether the file matches a network known here. */

@@ -10,10 +10,11 @@ import { useListEntryFocus } from "../../components/focus";
 import { useFormats } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, payload } from "../payload";
-import { RecordMember } from "../Said";
+import { RecordMember } from "../RecordBody";
 import { countryChoices } from "./countries";
 import { FoldedFields, useFolding } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
+import { PartyField } from "./PartyField";
 import { PlaceField } from "./PlaceField";
 import {
   DateTimeField,
@@ -28,7 +29,6 @@ import { pricedLines } from "./prices";
 import { StopsField } from "./Stops";
 import { type Field, FieldHintsContext, type FormValues } from "./spec";
 import { TariffField } from "./TariffField";
-import { PartyField } from "./WhoField";
 
 export interface FieldsProps {
   kind: string;

@@ -9,7 +9,7 @@ import type { JsonValue } from "../../api/generated";
 import { Facts } from "../../components/Blocks";
 import { useStepFocus } from "../../components/focus";
 import type { Body } from "../payload";
-import { MemberValue } from "../Said";
+import { MemberValue } from "../RecordBody";
 import { assemble } from "./assemble";
 import { type FieldsProps, problemAt } from "./Fields";
 import { type Field, FieldHintsContext } from "./spec";

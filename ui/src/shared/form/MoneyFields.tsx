@@ -13,7 +13,7 @@ import {
   preferredCurrency,
   rememberCurrency,
 } from "../money";
-import type { SubjectNames } from "../Said";
+import type { SubjectNames } from "../RecordBody";
 import { useSession } from "../session";
 import { baseInputProps, type FieldControl } from "./pickers";
 import { lineTotal, type PricedOrderLine, type PriceInput, type PricesInput, unitPrice } from "./prices";

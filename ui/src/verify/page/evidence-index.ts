@@ -1,8 +1,8 @@
 // Indexes an evidence file for look-ups: states, records with their corrections, and the names of goods and companies.
 
 import type { Json } from "../canonical";
-import type { Evidence, IndexedState } from "../evidence-form";
-import { partySubject } from "../ids";
+import type { Evidence, IndexedState } from "../evidence-parser";
+import { partySubject } from "../schema";
 import type { LedgerRecord } from "../record";
 import { asLocalText, asText, get, type LocalText } from "./values";
 

@@ -3,7 +3,7 @@
 import { findTradePlace } from "../../shared/places";
 import type { SubjectLabel } from "./evidence-index";
 import type { LocalText, Moment, Place, Quantity } from "./values";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 /** Joins the non-empty parts into one line. */
 export const joinParts = (...parts: readonly (string | null | undefined)[]): string => parts.filter(Boolean).join(" · ");

@@ -4,7 +4,7 @@ import { element } from "./dom";
 import { companyName, joinParts, labelText, momentText, placeText } from "./format";
 import type { JourneyEvent } from "./journey";
 import type { EvidenceSummary } from "./summary";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 /** The journey section, oldest event first; empty if there are no events. */
 export function journeyView(i18n: Translator, { journey, label }: EvidenceSummary): readonly HTMLElement[] {

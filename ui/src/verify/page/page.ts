@@ -8,7 +8,7 @@ import { element } from "./dom";
 import { type KnownNetwork, readNetwork, saveNetworks, loadNetworks } from "./networks";
 import { evidenceInPdf, isPdf, MAX_PDF_BYTES } from "./pdf";
 import { type ChosenFile, resultView } from "./result-view";
-import { LANGUAGES, type Language, preferredLanguage, Translator } from "./words";
+import { LANGUAGES, type Language, preferredLanguage, Translator } from "./i18n";
 
 let i18n = new Translator(preferredLanguage(navigator.languages));
 let networks: readonly KnownNetwork[] = loadNetworks();

@@ -2,7 +2,7 @@
 // cross-reference table is needed. The result is verified like any other file.
 
 import { bytesEqual, utf8 } from "../bytes";
-import { MAX_EVIDENCE_BYTES } from "../evidence-form";
+import { MAX_EVIDENCE_BYTES } from "../evidence-parser";
 
 /** Maximum size of a PDF in bytes. */
 export const MAX_PDF_BYTES = 32 * 1024 * 1024;

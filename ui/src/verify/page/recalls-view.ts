@@ -3,7 +3,7 @@
 import { element, icon } from "./dom";
 import { joinParts, labelText, localText } from "./format";
 import type { RecallSummary } from "./summary";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 /** The section of recalls that concern the subject; empty if there are none. */
 export function recallsView(i18n: Translator, recalls: readonly RecallSummary[]): readonly HTMLElement[] {

@@ -1,11 +1,11 @@
 // Renders the subject's signed records in the verifier page's technical details.
 
 import { canonicalText } from "../canonical";
-import { type Evidence, headerAt, recordsOf, type EvidenceRecord } from "../evidence-form";
+import { type Evidence, headerAt, recordsOf, type EvidenceRecord } from "../evidence-parser";
 import { element } from "./dom";
 import { EvidenceIndex } from "./evidence-index";
 import { companyName } from "./format";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 /** The records about the subject as they were signed, with their ids and opened fields. Only for evidence that passed. */
 export function recordsView(i18n: Translator, evidence: Evidence): HTMLElement {

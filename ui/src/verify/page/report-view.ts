@@ -2,10 +2,10 @@
 
 import { CHECKS } from "../checks";
 import { certificationOf, type VerificationResult, FIRST_CHECK, type Report } from "../evidence";
-import type { Evidence } from "../evidence-form";
+import type { Evidence } from "../evidence-parser";
 import { element, type Icon, icon } from "./dom";
 import type { PdfProblem } from "./pdf";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 const CHECK_ORDER = [FIRST_CHECK, ...CHECKS.map(([name]) => name)];
 

@@ -9,7 +9,7 @@ import { recordsView } from "./records-view";
 import { reportView, verdictView } from "./report-view";
 import { summarize } from "./summary";
 import { summaryView } from "./summary-view";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 /** The file the reader chose. For a PDF, `bytes` is the embedded evidence, or empty if `pdf` names a problem. */
 export type ChosenFile = { readonly name: string; readonly bytes: Uint8Array; readonly pdf: PdfProblem | "found" | null };

@@ -5,7 +5,7 @@ import { countryName, dayText, companyName, joinParts, labelText, localText, mom
 import { numberText, placeText, quantityText } from "./format";
 import { eventTitle } from "./journey-view";
 import type { LotSummary, EvidenceSummary } from "./summary";
-import type { Translator } from "./words";
+import type { Translator } from "./i18n";
 
 /** Lots listed before the rest are collapsed. */
 const VISIBLE_LOTS = 3;

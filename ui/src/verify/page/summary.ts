@@ -2,7 +2,7 @@
 // language-independent.
 
 import { isObject } from "../canonical";
-import type { Evidence } from "../evidence-form";
+import type { Evidence } from "../evidence-parser";
 import { EvidenceIndex, kindOf, type SubjectLabel, ownerOf, typeOf } from "./evidence-index";
 import { eventOf, type JourneyEvent, journeyOf } from "./journey";
 import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, get } from "./values";

@@ -2,7 +2,7 @@
 // and never throws.
 
 import { isArray, isObject, type Json } from "../canonical";
-import { isTime } from "../ids";
+import { isTime } from "../schema";
 
 /** A text by language. */
 export type LocalText = Readonly<Record<string, string>>;

@@ -4,7 +4,7 @@ import { ed25519 } from "@noble/curves/ed25519.js";
 import { hash, concatBytes, bytesEqual, toHex, utf8 } from "../bytes";
 import { canonicalBytes, canonicalText, type Json, type JsonObject, parseCanonical } from "../canonical";
 import { historyRoot } from "../history";
-import { partySubject } from "../ids";
+import { partySubject } from "../schema";
 import { indexKey } from "../index-proof";
 import { leafHash, nodeHash, recordsRoot } from "../merkle";
 

@@ -4,7 +4,7 @@
 import { describe, expect, test } from "vitest";
 import { verifyEvidence } from "../evidence";
 import { reportView } from "../page/report-view";
-import { LANGUAGES, type Language, Translator } from "../page/words";
+import { LANGUAGES, type Language, Translator } from "../page/i18n";
 import { bytesOf, TestLedger, type PlainJson, Signer } from "./ledger";
 
 const signers = [..."abcd"].map((name) => new Signer(`validator ${name}`));

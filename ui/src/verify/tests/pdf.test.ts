@@ -4,7 +4,7 @@
 import { deflateSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { verifyEvidence } from "../evidence";
-import { MAX_EVIDENCE_BYTES } from "../evidence-form";
+import { MAX_EVIDENCE_BYTES } from "../evidence-parser";
 import { evidenceInPdf, isPdf, MAX_ATTACHMENTS, MAX_PDF_BYTES } from "../page/pdf";
 import { readSample } from "./samples";
 

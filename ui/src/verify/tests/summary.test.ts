@@ -3,7 +3,7 @@
 // @vitest-environment node
 import { expect, test } from "vitest";
 import { verifyEvidence } from "../evidence";
-import type { Evidence } from "../evidence-form";
+import type { Evidence } from "../evidence-parser";
 import { evidenceInPdf } from "../page/pdf";
 import { type EvidenceSummary, summarize } from "../page/summary";
 import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer } from "./ledger";

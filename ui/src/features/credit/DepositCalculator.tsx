@@ -1,0 +1,235 @@
+// The deposit calculator: five sliders, whether performing pays off with those values, and the deposit needed if not.
+
+import { type PointerEvent, useId, useRef, useState } from "react";
+import { useTranslation } from "react-i18next";
+import type { CurveParameter, DepositModelPage, DepositPoint } from "../../api/generated";
+import { useCall } from "../../api/hooks";
+import { LoadingSkeleton, Section } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { type Formats, useFormats } from "../../shared/format";
+
+/** The inputs: worth and cost in any unit, the others in percent. */
+type InputName = "worth" | CurveParameter;
+type Inputs = Record<InputName, number>;
+
+/** Range and step of each slider. */
+const RANGES: Record<InputName, { from: number; to: number; step: number }> = {
+  worth: { from: 1, to: 10, step: 0.1 },
+  cost: { from: 0, to: 10, step: 0.1 },
+  discount: { from: 1, to: 150, step: 1 },
+  survival: { from: 1, to: 100, step: 1 },
+  detection: { from: 10, to: 100, step: 1 },
+};
+const INPUT_NAMES = Object.keys(RANGES) as InputName[];
+/** The symbols that the founding paper uses. */
+const SYMBOLS: Record<InputName, string> = { worth: "U", cost: "C", discount: "δ", survival: "q", detection: "p" };
+/** Defaults: a trade worth three that costs two, with half of all breaches detected. */
+const DEFAULT_INPUTS: Inputs = { worth: 3, cost: 2, discount: 10, survival: 90, detection: 50 };
+/** The core uses integers; these are its scale factors for one unit and for one percent. */
+const UNIT = 1_000;
+const PERCENT = 10_000;
+
+const toCoreUnits = (name: InputName, value: number): number =>
+  Math.round(value * (name === "worth" || name === "cost" ? UNIT : PERCENT));
+
+function useDepositModel(numbers: Inputs, dragged: CurveParameter) {
+  const all = INPUT_NAMES.map((name) => [name, toCoreUnits(name, numbers[name])]);
+  const trade = Object.fromEntries(all) as Record<InputName, number>;
+  const { from, to } = RANGES[dragged];
+  return useCall(
+    { call: "promise", trade, dragged, from: toCoreUnits(dragged, from), to: toCoreUnits(dragged, to) },
+    { keep: true },
+  );
+}
+
+const formatInput = (name: InputName, value: number, f: Formats): string =>
+  name === "worth" || name === "cost" ? f.number(value) : f.share(value * 100);
+
+interface SliderProps {
+  name: InputName;
+  value: number;
+  set(value: number): void;
+}
+
+function Slider(props: SliderProps) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { name, value } = props;
+  const { from, to, step } = RANGES[name];
+  const id = useId();
+  return (
+    <div className="sr-slider">
+      <label htmlFor={id}>
+        {t(`promise.${name}`)} <i aria-hidden="true">{SYMBOLS[name]}</i>
+      </label>
+      <span className="sr-num" aria-hidden="true">
+        {formatInput(name, value, f)}
+      </span>
+      <input
+        id={id}
+        type="range"
+        min={from}
+        max={to}
+        step={step}
+        value={value}
+        aria-valuetext={formatInput(name, value, f)}
+        aria-describedby={`${id}-why`}
+        onChange={(e) => props.set(Number(e.currentTarget.value))}
+        data-testid={`slider-${name}`}
+      />
+      <small id={`${id}-why`} className="sr-soft">
+        {t(`promise.why.${name}`)}
+      </small>
+    </div>
+  );
+}
+
+const BOX = { width: 640, height: 280, left: 64, right: 12, top: 12, bottom: 40 };
+const INNER = { width: BOX.width - BOX.left - BOX.right, height: BOX.height - BOX.top - BOX.bottom };
+
+/** Rounds up to a round number for the top of the axis. */
+function axisMaximum(value: number): number {
+  const size = 10 ** Math.floor(Math.log10(Math.max(value, 0.1)));
+  return [1, 1.5, 2, 3, 4, 6, 8, 10].map((n) => n * size).find((n) => n >= value) ?? value;
+}
+
+interface ChartProps {
+  curve: DepositPoint[];
+  dragged: CurveParameter;
+  value: number;
+  deposit: number;
+  set(value: number): void;
+}
+
+/**
+ * Plots the deposit against the last changed input. The chart is draggable; the sliders are its keyboard equivalent.
+ */
+function Chart(props: ChartProps) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { curve, dragged, value, deposit } = props;
+  const { from, to, step } = RANGES[dragged];
+  const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT);
+  const x = (at: number) => BOX.left + ((at - from) / (to - from)) * INNER.width;
+  const y = (amount: number) => BOX.top + (1 - amount / top) * INNER.height;
+  const scale = dragged === "cost" ? UNIT : PERCENT;
+  const line = curve
+    .map((point) => `${x(point.at / scale).toFixed(1)},${y(point.deposit / UNIT).toFixed(1)}`)
+    .join(" ");
+  const end = x((curve.at(-1)?.at ?? 0) / scale).toFixed(1);
+  const drag = (event: PointerEvent<SVGSVGElement>) => {
+    if (event.buttons !== 1) return;
+    const box = event.currentTarget.getBoundingClientRect();
+    const part = (((event.clientX - box.left) / box.width) * BOX.width - BOX.left) / INNER.width;
+    const at = from + Math.min(1, Math.max(0, part)) * (to - from);
+    props.set(Math.round(at / step) * step);
+  };
+  const label = t("promise.chart", {
+    deposit: f.number(deposit),
+    what: t(`promise.${dragged}`),
+    at: formatInput(dragged, value, f),
+  });
+  return (
+    <svg
+      viewBox={`0 0 ${BOX.width} ${BOX.height}`}
+      className="sr-promise-chart"
+      role="img"
+      aria-label={label}
+      onPointerDown={drag}
+      onPointerMove={drag}
+      data-testid="promise-chart"
+    >
+      <polygon points={`${line} ${end},${BOX.top} ${x(from)},${BOX.top}`} className="sr-promise-kept" />
+      {[0, top / 2, top].map((amount) => (
+        <g key={amount}>
+          <line x1={BOX.left} x2={BOX.width - BOX.right} y1={y(amount)} y2={y(amount)} className="sr-promise-grid" />
+          <text x={BOX.left - 8} y={y(amount) + 4} textAnchor="end">
+            {f.number(amount)}
+          </text>
+        </g>
+      ))}
+      {[from, (from + to) / 2, to].map((at, n) => (
+        <text key={at} x={x(at)} y={BOX.height - 22} textAnchor={(["start", "middle", "end"] as const)[n]}>
+          {formatInput(dragged, at, f)}
+        </text>
+      ))}
+      <text x={BOX.left + INNER.width / 2} y={BOX.height - 5} textAnchor="middle" className="sr-promise-axis">
+        {t(`promise.${dragged}`)}
+      </text>
+      <polyline points={line} className="sr-promise-line" />
+      <line x1={x(value)} x2={x(value)} y1={BOX.top} y2={BOX.top + INNER.height} className="sr-promise-here" />
+      <circle cx={x(value)} cy={y(Math.min(deposit, top))} r="6" className="sr-promise-dot" />
+    </svg>
+  );
+}
+
+/** The result, as a headline and an explanation. */
+function Outcome(props: { page: DepositModelPage; worth: number }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { proposal } = props.page;
+  // The core returns the first integer above the required deposit. Round up, since less would not deter a breach.
+  const needed = proposal.deposit - 1;
+  const deposit = Math.ceil(needed / (UNIT / 100)) / 100;
+  const share = f.share(Math.ceil((needed * 1_000) / toCoreUnits("worth", props.worth)) * 10);
+  const below = proposal.threshold > 0;
+  return (
+    <div className="sr-explain" role="status" data-testid="promise-outcome">
+      <strong>
+        {proposal.deposit > 0 ? t("promise.deposit", { deposit: f.number(deposit), share }) : t("promise.keeps")}
+      </strong>{" "}
+      {f.text([
+        f.local(proposal.explanation),
+        below ? t("promise.threshold", { rate: f.share(Math.floor(proposal.threshold / 100)) }) : t("promise.never"),
+      ])}
+    </div>
+  );
+}
+
+export function DepositCalculator() {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const [numbers, setNumbers] = useState(DEFAULT_INPUTS);
+  const [dragged, setDragged] = useState<CurveParameter>("detection");
+  const page = useDepositModel(numbers, dragged);
+  // Until the new curve arrives, draw the old one against its own input.
+  const drawn = useRef(dragged);
+  if (!page.isPlaceholderData) drawn.current = dragged;
+  const set = (name: InputName, value: number) => {
+    setNumbers((before) => ({ ...before, [name]: Math.round(value * 10) / 10 }));
+    if (name !== "worth") setDragged(name);
+  };
+  return (
+    <div className="sr-promise" data-testid="promise">
+      <p className="sr-soft sr-lead">{t("promise.lead")}</p>
+      {page.isError && <ErrorBanner error={page.error} />}
+      {page.data ? (
+        <>
+          <Outcome page={page.data} worth={numbers.worth} />
+          <div className="sr-promise-both">
+            <div className="sr-sliders">
+              {INPUT_NAMES.map((name) => (
+                <Slider key={name} name={name} value={numbers[name]} set={(value) => set(name, value)} />
+              ))}
+            </div>
+            <figure>
+              <figcaption className="sr-soft">{t("promise.axis")}</figcaption>
+              <Chart
+                curve={page.data.curve}
+                dragged={drawn.current}
+                value={numbers[drawn.current]}
+                deposit={page.data.proposal.deposit / UNIT}
+                set={(value) => set(drawn.current, value)}
+              />
+            </figure>
+          </div>
+          <Section title={t("promise.paper")}>
+            <p className="sr-explain">{f.local(page.data.note)}</p>
+          </Section>
+        </>
+      ) : (
+        !page.isError && <LoadingSkeleton lines={8} label={t("common.loading")} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+// The form for joining as a firm that is already on the network, with a new key for this device: a clerk's key, or the
+// next root key via the recovery kit.
+
+import { Button, PasswordInput, TextInput } from "@mantine/core";
+import { type FormEvent, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import { useCallMutation } from "../../api/hooks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import type { Invitation } from "./invitation";
+import { useEnterLedger } from "./SetUp";
+
+const MIN_PASSPHRASE_LENGTH = 8;
+
+/**
+ * Extracts the party from the text of a recovery kit's QR code, so that it can be pasted whole. The recovery words are
+ * discarded.
+ */
+export function partyFromKitCode(text: string): string {
+  const [form, , party] = text.trim().split(/\s+/);
+  return form === "sealroad-kit.1" && party ? party : text;
+}
+
+export function JoinExisting(props: { invitation: Invitation; onBack(): void }) {
+  const { t } = useTranslation();
+  const enter = useEnterLedger("#/keys");
+  const [party, setParty] = useState("");
+  const [secret, setSecret] = useState("");
+  const [submitted, setSubmitted] = useState(false);
+  const mutation = useCallMutation<{ call: "join-firm"; invitation: string; party: string; passphrase: string | null }>(
+    enter,
+  );
+  const { invitation } = props;
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setSubmitted(true);
+    if (!party.trim() || secret.length < MIN_PASSPHRASE_LENGTH) return;
+    mutation.mutate({ call: "join-firm", invitation: invitation.content, party: party.trim(), passphrase: secret });
+  };
+  const refused = (field: string) => (mutation.error?.field === field ? errorMessage(t, mutation.error) : null);
+  return (
+    <form onSubmit={submit} className="sr-set-up" data-testid="form-known">
+      <h1>{t("first.join-as", { name: invitation.name })}</h1>
+      <p className="sr-soft sr-first-lead">{t("first.known-lead")}</p>
+      {mutation.isError && !["party", "passphrase"].includes(mutation.error.field ?? "") && (
+        <ErrorBanner error={mutation.error} />
+      )}
+      <TextInput
+        label={t("first.known-party")}
+        description={t("first.known-party-why")}
+        withAsterisk
+        placeholder="did:key:z6Mk…"
+        value={party}
+        error={refused("party") ?? (submitted && !party.trim() ? t("errors.required") : null)}
+        onChange={(e) => {
+          setParty(partyFromKitCode(e.currentTarget.value));
+          mutation.reset();
+        }}
+        data-testid="field-party"
+      />
+      <PasswordInput
+        visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+        mt={16}
+        label={t("first.passphrase")}
+        description={t("first.passphrase-why", { least: MIN_PASSPHRASE_LENGTH })}
+        withAsterisk
+        value={secret}
+        error={
+          refused("passphrase") ??
+          (submitted && secret.length < MIN_PASSPHRASE_LENGTH
+            ? t("errors.passphrase-short", { least: MIN_PASSPHRASE_LENGTH })
+            : null)
+        }
+        onChange={(e) => setSecret(e.currentTarget.value)}
+        data-testid="field-passphrase"
+        autoComplete="new-password"
+      />
+      <div className="sr-form-foot">
+        <Button type="submit" loading={mutation.isPending} data-testid="known-do">
+          {t("first.join-do")}
+        </Button>
+        <Button variant="subtle" color="gray" onClick={props.onBack}>
+          {t("common.back")}
+        </Button>
+      </div>
+    </form>
+  );
+}

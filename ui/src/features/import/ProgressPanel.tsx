@@ -1,0 +1,106 @@
+// Shows the progress of a running import, with a cancel button. The import continues when the user leaves the page.
+
+import { Button, Progress } from "@mantine/core";
+import { useEffect, useRef } from "react";
+import { useTranslation } from "react-i18next";
+import type { ImportProgress } from "../../api/generated";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { useFormats } from "../../shared/format";
+import { routeUrl } from "../../shared/route";
+import { ImportProblems } from "./Problems";
+
+/** The list that shows each import type. Other companies' events appear in the ledger, not in a goods table. */
+const RESULT_LISTS: Record<string, [words: string, path: string[]]> = {
+  epcis: ["ledger", ["ledger"]],
+  shipments: ["shipments", ["shipments"]],
+  products: ["goods", ["goods", "products"]],
+};
+
+/** The i18n key prefix and path of the list that shows the imported records. */
+export const resultListFor = (importType: string) =>
+  RESULT_LISTS[importType] ?? (["ledger", ["ledger"]] as [string, string[]]);
+
+export function ImportProgressPanel(props: {
+  import: string;
+  initialProgress: ImportProgress;
+  /** The import type: `epcis`, `shipments` or `products`. */
+  importType: string;
+  onChooseAnotherFile(): void;
+  onDone(last: ImportProgress): void;
+}) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const hasEnded = (state: string) => state !== "running";
+  const progressQuery = useCall(
+    { call: "import-progress", import: props.import },
+    { every: 500, until: (progress) => hasEnded(progress.state), enabled: !hasEnded(props.initialProgress.state) },
+  );
+  const current = progressQuery.data ?? props.initialProgress;
+  const cancel = useCallMutation<{ call: "import-cancel"; import: string }>(() => progressQuery.refetch());
+  const { onDone } = props;
+  const finished = hasEnded(current.state);
+  const [keyPrefix, listPath] = resultListFor(props.importType);
+  const onDoneRef = useRef(onDone);
+  onDoneRef.current = onDone;
+  useEffect(() => {
+    if (finished) onDoneRef.current(current);
+  }, [finished, current]);
+  return (
+    <div className="sr-running" data-testid={`import-${current.state}`}>
+      <p role="status">
+        {t(`import.${props.importType === "epcis" ? "events-states" : "states"}.${current.state}`, {
+          done: f.number(current.done),
+          of: f.number(current.of),
+          accepted: f.number(current.report.accepted),
+        })}
+      </p>
+      <Progress value={current.of ? (current.done / current.of) * 100 : 0} aria-label={t("import.title")} />
+      {current.error && <ErrorBanner error={current.error} />}
+      {progressQuery.isError && <ErrorBanner error={progressQuery.error} />}
+      <div className="sr-actions">
+        {progressQuery.isError && (
+          <Button variant="default" onClick={props.onChooseAnotherFile}>
+            {t("import.other")}
+          </Button>
+        )}
+        {!finished && !progressQuery.isError && (
+          <Button
+            variant="default"
+            onClick={() => cancel.mutate({ call: "import-cancel", import: props.import })}
+            loading={cancel.isPending}
+            data-testid="import-cancel"
+          >
+            {t("import.cancel")}
+          </Button>
+        )}
+        {finished && (
+          <Button component="a" href={routeUrl(listPath)} data-testid="import-see">
+            {t(`${keyPrefix}.title`)}
+          </Button>
+        )}
+      </div>
+      {finished && current.report.refused.length > 0 && (
+        <ImportProblems
+          title={t("import.left")}
+          problems={current.report.refused}
+          importType={props.importType}
+          fields={[]}
+          corrections={[]}
+          onCorrect={null}
+        />
+      )}
+      {finished && current.report.doubtful.length > 0 && (
+        <ImportProblems
+          title={t("import.to-look")}
+          problems={current.report.doubtful}
+          warnings
+          importType={props.importType}
+          fields={[]}
+          corrections={[]}
+          onCorrect={null}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,218 @@
+// Guides the user through the printed recovery kit: create it, test it, register it on the ledger and delete its file.
+
+import { Button, TextInput } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { type FormEvent, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { KeysPage, KitLine, UserError } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
+import { Banner, Facts, Section } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { openPrefilled } from "../../shared/form/open";
+import { useFormats } from "../../shared/format";
+import { StateChip } from "../../shared/State";
+import { RecoveryPhraseInput } from "./RecoveryPhraseInput";
+
+function useInvalidateKeys() {
+  const client = useQueryClient();
+  return () => {
+    for (const name of ["keys", "home"]) client.invalidateQueries({ queryKey: [name] });
+  };
+}
+
+function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreated(): void }) {
+  const { t, i18n } = useTranslation();
+  const invalidate = useInvalidateKeys();
+  const [folder, setFolder] = useState(props.folder);
+  const mutation = useCallMutation<{ call: "kit-make"; to: string | null; language: string }>(() => {
+    invalidate();
+    props.onCreated();
+  });
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    mutation.mutate({ call: "kit-make", to: folder.trim() || null, language: i18n.language });
+  };
+  return (
+    <form onSubmit={submit} className="sr-kit-make" data-testid="kit-make-form">
+      <TextInput
+        label={t("keyring.kit-folder")}
+        description={t("keyring.kit-folder-why")}
+        value={folder}
+        error={mutation.isError ? errorMessage(t, mutation.error) : null}
+        onChange={(e) => setFolder(e.currentTarget.value)}
+        data-testid="kit-folder"
+      />
+      <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-make">
+        {t(props.isReplacement ? "keyring.kit-make-new" : "keyring.kit-make")}
+      </Button>
+    </form>
+  );
+}
+
+/** Tests a kit by having its recovery phrase typed back. The input is cleared only once it is correct. */
+function TestKitForm(props: { kit: KitLine }) {
+  const { t } = useTranslation();
+  const invalidate = useInvalidateKeys();
+  const [phrase, setPhrase] = useState("");
+  const [passed, setPassed] = useState(false);
+  const mutation = useCallMutation<{ call: "kit-try"; words: string }>(() => {
+    setPhrase("");
+    setPassed(true);
+    invalidate();
+  });
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (phrase.trim()) mutation.mutate({ call: "kit-try", words: phrase });
+  };
+  if (passed) {
+    return (
+      <p role="status" data-testid="kit-good">
+        {t("keyring.kit-good", { fingerprint: props.kit.fingerprint })}
+      </p>
+    );
+  }
+  return (
+    <form onSubmit={submit} data-testid="kit-try-form">
+      <RecoveryPhraseInput
+        value={phrase}
+        error={mutation.isError ? mutation.error : null}
+        onChange={(next) => {
+          setPhrase(next);
+          mutation.reset();
+        }}
+      />
+      <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-try">
+        {t("keyring.kit-try")}
+      </Button>
+    </form>
+  );
+}
+
+/** Warns that the kit's file is still on disk: anyone who copies it can take over the company's identity. */
+function KitFileWarning(props: { kit: KitLine }) {
+  const { t } = useTranslation();
+  const invalidate = useInvalidateKeys();
+  const mutation = useCallMutation<{ call: "kit-forget" }>(invalidate);
+  const { file, tried } = props.kit;
+  if (!file) return null;
+  return (
+    <Banner tone={tried ? "refused" : "signed"} title={t("keyring.kit-file", { path: file })} id="kit-file">
+      <p className="sr-tight">{t(tried ? "keyring.kit-file-delete" : "keyring.kit-file-print")}</p>
+      <Button
+        size="compact-sm"
+        variant="default"
+        loading={mutation.isPending}
+        onClick={() => mutation.mutate({ call: "kit-forget" })}
+        data-testid="kit-forget"
+      >
+        {t("keyring.kit-forget")}
+      </Button>
+      {mutation.isError && <ErrorBanner error={mutation.error as UserError} />}
+    </Banner>
+  );
+}
+
+/** The kit registered on the ledger. */
+function RegisteredKit(props: { kit: KitLine; canManage: boolean }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { kit } = props;
+  const [testing, setTesting] = useState(!kit.tried);
+  return (
+    <div data-testid="kit-standing">
+      <Facts
+        items={[
+          [
+            t("keyring.fingerprint"),
+            <span key="f">
+              <span className="sr-mono">{kit.fingerprint}</span>{" "}
+              <StateChip state={kit.tried ? "kit-tried" : "kit-untried"} />
+            </span>,
+          ],
+          [t("keyring.kit-named"), kit.named && f.time(kit.named)],
+          [t("keyring.kit-tried"), kit.tried ? f.time(kit.tried) : t("settings.never")],
+        ]}
+      />
+      {kit.doubtful && (
+        <p className="sr-key-suspected" data-testid="kit-doubtful">
+          {t("keyring.kit-doubtful")}
+        </p>
+      )}
+      {!kit.tried && <p>{t("keyring.kit-untried-why")}</p>}
+      <KitFileWarning kit={kit} />
+      {testing ? (
+        <TestKitForm kit={kit} />
+      ) : (
+        <Button size="compact-sm" variant="subtle" onClick={() => setTesting(true)} data-testid="kit-try-again">
+          {t("keyring.kit-try-again")}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** A kit that is created but not yet registered: print, test, register. */
+function UnregisteredKit(props: { kit: KitLine; isPending: boolean }) {
+  const { t } = useTranslation();
+  const { kit } = props;
+  return (
+    <div className="sr-kit-new" data-testid="kit-new">
+      <h3>
+        {t("keyring.kit-new")} <span className="sr-mono">{kit.fingerprint}</span>
+      </h3>
+      <KitFileWarning kit={kit} />
+      {!kit.tried && <p>{t("keyring.kit-type-back")}</p>}
+      {!kit.tried && <TestKitForm kit={kit} />}
+      {kit.tried && (
+        <>
+          <p role="status" data-testid="kit-to-name">
+            {t(props.isPending ? "keyring.kit-waits" : "keyring.kit-good-name")}
+          </p>
+          {!props.isPending && (
+            <Button
+              size="sm"
+              onClick={() => openPrefilled("parties.recovery-named", { key: kit.key })}
+              data-testid="kit-name"
+            >
+              {t("actions.parties.recovery-named")}
+            </Button>
+          )}
+        </>
+      )}
+    </div>
+  );
+}
+
+export function RecoveryKit(props: { page: KeysPage; canManage: boolean }) {
+  const { t } = useTranslation();
+  const { page, canManage } = props;
+  const [creating, setCreating] = useState(false);
+  const isPending = page.pending.some((one) => one.key === page.new_kit?.key);
+  const showCreateForm = canManage && !page.new_kit && (creating || !page.kit);
+  return (
+    <Section title={t("keyring.kit")} id="kit">
+      <p className="sr-soft sr-key-why">{t("keyring.kit-why")}</p>
+      {!page.kit && !page.new_kit && (
+        <Banner tone="late" title={t("keyring.kit-none")} id="kit-none">
+          {t("keyring.kit-none-why")}
+        </Banner>
+      )}
+      {page.kit && <RegisteredKit key={page.kit.key} kit={page.kit} canManage={canManage} />}
+      {page.new_kit && canManage && <UnregisteredKit key={page.new_kit.key} kit={page.new_kit} isPending={isPending} />}
+      {showCreateForm && (
+        <CreateKitForm folder={page.folder} isReplacement={page.kit !== null} onCreated={() => setCreating(false)} />
+      )}
+      {canManage && !showCreateForm && !isPending && !creating && (
+        <div className="sr-kit-foot">
+          <Button size="compact-sm" variant="subtle" onClick={() => setCreating(true)} data-testid="kit-another">
+            {t("keyring.kit-make-new")}
+          </Button>
+        </div>
+      )}
+      {canManage && creating && page.new_kit && !isPending && (
+        <CreateKitForm folder={page.folder} isReplacement onCreated={() => setCreating(false)} />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,284 @@
+// Manages contacts for direct exchange: lists known peers, adds and removes them, and shows our own contact card.
+
+import { Button, CopyButton, TextInput } from "@mantine/core";
+import { IconCheck, IconCopy, IconQrcode } from "@tabler/icons-react";
+import { type FormEvent, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { ContactLine, DirectExchangeOverview } from "../../api/generated";
+import { Section } from "../../components/Blocks";
+import { QrCode } from "../../components/QrCode";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { shortId, useFormats } from "../../shared/format";
+import { StateChip } from "../../shared/State";
+import { useDurationFormat } from "./duration";
+import { useExchangeMutation } from "./exchangeHelpers";
+
+/** Our contact card, as text to copy and as a QR code. */
+function OwnContactCard(props: { page: DirectExchangeOverview; card: string }) {
+  const { t } = useTranslation();
+  const [shown, setShown] = useState(false);
+  const { page, card } = props;
+  return (
+    <section className="sr-card sr-desk-card" aria-label={t("desks.own")}>
+      <strong>{t("desks.own")}</strong>
+      <p className="sr-soft sr-tight">{t("desks.own-why")}</p>
+      <p className="sr-mono sr-desk-code" data-testid="own-card">
+        {card}
+      </p>
+      <p className="sr-soft sr-tight">
+        {page.listening ? t("desks.own-address", { address: page.listening }) : t("desks.own-no-address")}
+      </p>
+      <div className="sr-actions">
+        <CopyButton value={card}>
+          {({ copied, copy }) => (
+            <Button
+              size="sm"
+              onClick={copy}
+              leftSection={copied ? <IconCheck size={14} /> : <IconCopy size={14} />}
+              data-testid="own-card-copy"
+            >
+              {t(copied ? "admission.copied" : "desks.copy")}
+            </Button>
+          )}
+        </CopyButton>
+        <Button
+          size="sm"
+          variant="default"
+          aria-expanded={shown}
+          onClick={() => setShown(!shown)}
+          leftSection={<IconQrcode size={14} />}
+          data-testid="own-card-qr"
+        >
+          {t(shown ? "desks.qr-hide" : "desks.qr-show")}
+        </Button>
+      </div>
+      {shown && <QrCode text={card} label={t("desks.qr")} fallback={t("desks.qr-too-long")} />}
+    </section>
+  );
+}
+
+/** Shows and changes whether this installation accepts connections, and on which port. */
+function ListenerSettings(props: { page: DirectExchangeOverview }) {
+  const { t } = useTranslation();
+  const [port, setPort] = useState("");
+  const [invalid, setInvalid] = useState(false);
+  const mutation = useExchangeMutation<"desk-listen">();
+  const { listening } = props.page;
+  const start = (event: FormEvent) => {
+    event.preventDefault();
+    const text = port.trim();
+    const portNumber = Number(text || "0");
+    const isValid = /^\d{0,5}$/.test(text) && portNumber <= 65_535;
+    setInvalid(!isValid);
+    if (isValid) mutation.mutate({ call: "desk-listen", port: portNumber });
+  };
+  const errorText = mutation.isError ? errorMessage(t, mutation.error) : undefined;
+  return (
+    <section className="sr-card sr-desk-card" aria-label={t("desks.listen")}>
+      <strong>{t("desks.listen")}</strong>
+      <p className="sr-soft sr-tight" data-testid="listening">
+        {listening ? t("desks.listen-on", { address: listening }) : t("desks.listen-off")}
+      </p>
+      {listening ? (
+        <>
+          {errorText && <ErrorBanner error={mutation.error} />}
+          <div className="sr-actions">
+            <Button
+              size="sm"
+              variant="default"
+              loading={mutation.isPending}
+              onClick={() => mutation.mutate({ call: "desk-listen", port: null })}
+              data-testid="listen-stop"
+            >
+              {t("desks.listen-stop")}
+            </Button>
+          </div>
+        </>
+      ) : (
+        <form className="sr-desk-form" onSubmit={start} noValidate>
+          <TextInput
+            label={t("desks.port")}
+            description={t("desks.port-hint")}
+            inputMode="numeric"
+            value={port}
+            error={invalid ? errorMessage(t, { code: "not-a-port" }) : errorText}
+            onChange={(event) => setPort(event.currentTarget.value)}
+            data-testid="listen-port"
+          />
+          <Button type="submit" size="sm" variant="default" loading={mutation.isPending} data-testid="listen-start">
+            {t("desks.listen-start")}
+          </Button>
+        </form>
+      )}
+    </section>
+  );
+}
+
+/** Adds a peer from its contact card, pasted or entered by a scanner that ends with Enter. */
+function AddContactForm(props: { page: DirectExchangeOverview }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const [card, setCard] = useState("");
+  const [addedName, setAddedName] = useState<string | null>(null);
+  const knownNodes = props.page.desks.map((contact) => contact.node);
+  const mutation = useExchangeMutation<"desk-meet">((page) => {
+    const found = page.desks.find((contact) => !knownNodes.includes(contact.node));
+    setAddedName(found ? f.local(found.name) : "");
+    setCard("");
+  });
+  const send = (event: FormEvent) => {
+    event.preventDefault();
+    if (card.trim()) mutation.mutate({ call: "desk-meet", card: card.trim() });
+  };
+  return (
+    <section className="sr-card sr-desk-card" aria-label={t("desks.meet")}>
+      <strong>{t("desks.meet")}</strong>
+      <p className="sr-soft sr-tight">{t("desks.meet-why")}</p>
+      <form className="sr-desk-form" onSubmit={send} noValidate>
+        <TextInput
+          label={t("desks.meet-card")}
+          placeholder="sealroad-desk:…"
+          autoComplete="off"
+          spellCheck={false}
+          className="sr-desk-wide"
+          value={card}
+          error={mutation.isError ? errorMessage(t, mutation.error) : undefined}
+          onChange={(event) => {
+            setCard(event.currentTarget.value);
+            setAddedName(null);
+            mutation.reset();
+          }}
+          data-testid="meet-card"
+        />
+        <Button type="submit" size="sm" disabled={!card.trim()} loading={mutation.isPending} data-testid="meet">
+          {t("desks.meet-do")}
+        </Button>
+      </form>
+      {addedName !== null && (
+        <p className="sr-net-well" role="status" data-testid="met">
+          {addedName ? t("desks.met", { name: addedName }) : t("desks.met-again")}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function RemoveContactButton(props: { contact: ContactLine; name: string }) {
+  const { t } = useTranslation();
+  const { contact, name } = props;
+  const [confirming, setConfirming] = useState(false);
+  const mutation = useExchangeMutation<"desk-forget">();
+  if (!confirming) {
+    return (
+      <Button
+        size="compact-sm"
+        variant="default"
+        onClick={() => setConfirming(true)}
+        aria-label={t("desks.forget-name", { name })}
+        data-testid={`forget-${contact.node}`}
+      >
+        {t("desks.forget")}
+      </Button>
+    );
+  }
+  return (
+    <div className="sr-desk-sure">
+      <p className="sr-tight">{t("desks.forget-why")}</p>
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      <div className="sr-actions">
+        <Button
+          size="compact-sm"
+          variant="light"
+          color="red"
+          autoFocus
+          loading={mutation.isPending}
+          onClick={() => mutation.mutate({ call: "desk-forget", node: contact.node })}
+          data-testid={`forget-sure-${contact.node}`}
+        >
+          {t("desks.forget-sure", { name })}
+        </Button>
+        <Button size="compact-sm" variant="subtle" color="gray" onClick={() => setConfirming(false)}>
+          {t("desks.forget-not")}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+function ContactRow(props: { contact: ContactLine }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const duration = useDurationFormat();
+  const { contact } = props;
+  const name = f.local(contact.name) || shortId(contact.party);
+  const state = contact.failed !== null ? "unreached" : contact.heard === null ? "not-heard" : "heard";
+  return (
+    <tr data-testid={`desk-${contact.node}`}>
+      <th scope="row">
+        {name}
+        <small className={`sr-soft sr-block${contact.addresses.length ? " sr-mono" : ""}`} title={contact.node}>
+          {contact.addresses.join(", ") || t("desks.no-address")}
+        </small>
+      </th>
+      <td>
+        {contact.heard === null ? <span className="sr-soft">{t("network.never")}</span> : duration.ago(contact.heard)}
+      </td>
+      <td>
+        <StateChip state={state} />
+        {!contact.reads && <small className="sr-soft sr-block">{t("documents.reads-not")}</small>}
+        {contact.failed !== null && (
+          <small className="sr-soft sr-block">
+            {t("desks.failed", { why: t([`refusals.${contact.failed}`, `errors.${contact.failed}`], contact.failed) })}
+          </small>
+        )}
+      </td>
+      <td className="sr-right">
+        <RemoveContactButton contact={contact} name={name} />
+      </td>
+    </tr>
+  );
+}
+
+function ContactTable(props: { contacts: ContactLine[] }) {
+  const { t } = useTranslation();
+  if (!props.contacts.length) return <p className="sr-soft">{t("desks.none")}</p>;
+  return (
+    <div className="sr-net-scroll">
+      <table className="sr-net-table">
+        <thead>
+          <tr>
+            <th scope="col">{t("network.member")}</th>
+            <th scope="col">{t("network.last-contact")}</th>
+            <th scope="col">{t("network.stands")}</th>
+            <td />
+          </tr>
+        </thead>
+        <tbody>
+          {props.contacts.map((contact) => (
+            <ContactRow key={contact.node} contact={contact} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+export function ContactsSection(props: { page: DirectExchangeOverview }) {
+  const { t } = useTranslation();
+  const { page } = props;
+  return (
+    <div data-part="desktops" tabIndex={-1}>
+      <Section title={t("desks.desktops")} id="desktops">
+        <ContactTable contacts={page.desks} />
+      </Section>
+      <div className="sr-desk-own">
+        <div className="sr-stack">
+          <AddContactForm page={page} />
+          <ListenerSettings page={page} />
+        </div>
+        {page.card !== null && <OwnContactCard page={page} card={page.card} />}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,203 @@
+// Migrates products and lots from a company's solo ledger to an alliance: choose the folder, select the goods, see the
+// result.
+
+import { Button, Checkbox, TextInput } from "@mantine/core";
+import { type FormEvent, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { MigrationLine, MigrationResult, MigrationPreview as Page } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
+import { Banner, Empty, PageHead, Section } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { useFormats } from "../../shared/format";
+import { routeUrl } from "../../shared/route";
+import { WhenUnlocked } from "../../shared/Unlock";
+
+interface MigrationRowProps {
+  line: MigrationLine;
+  chosen: boolean;
+  choose(chosen: boolean): void;
+}
+
+function MigrationRow(props: MigrationRowProps) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { line, chosen } = props;
+  const { row, along } = line;
+  const ready = line.state === "ready";
+  return (
+    <tr data-testid={`bring-${row.number}`}>
+      <td>
+        <Checkbox
+          checked={chosen && ready}
+          disabled={!ready}
+          aria-label={row.number}
+          onChange={(e) => props.choose(e.currentTarget.checked)}
+        />
+      </td>
+      <th scope="row">
+        {row.number}
+        <small className="sr-soft sr-block">{f.local(row.name)}</small>
+      </th>
+      <td>{t(`bring.type.${row.type}`)}</td>
+      <td className="sr-right">{ready && line.amount && f.quantity(line.amount)}</td>
+      <td>
+        {t(`bring.state.${line.state}`)}
+        {along.length > 0 && (
+          <small className="sr-soft sr-block">{t("bring.along", { numbers: along.join(", ") })}</small>
+        )}
+      </td>
+    </tr>
+  );
+}
+
+function GoodsSelection(props: { page: Page; busy: boolean; onMigrate(subjects: string[]): void }) {
+  const { t } = useTranslation();
+  const { page } = props;
+  const ready = page.lines.filter((line) => line.state === "ready").map((line) => line.row.subject);
+  const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
+  const chosen = ready.filter((subject) => !excluded.has(subject));
+  const choose = (subjects: string[], include: boolean) => {
+    const next = new Set(excluded);
+    for (const subject of subjects) include ? next.delete(subject) : next.add(subject);
+    setExcluded(next);
+  };
+  if (!page.lines.length) return <Empty>{t("bring.nothing")}</Empty>;
+  return (
+    <Section title={t("bring.goods", { name: page.network })} id="bring-goods">
+      <div className="sr-net-scroll">
+        <table className="sr-net-table">
+          <thead>
+            <tr>
+              <th scope="col" className="sr-bring-box">
+                <Checkbox
+                  checked={ready.length > 0 && chosen.length === ready.length}
+                  indeterminate={chosen.length > 0 && chosen.length < ready.length}
+                  disabled={!ready.length}
+                  aria-label={t("bring.all")}
+                  onChange={(e) => choose(ready, e.currentTarget.checked)}
+                />
+              </th>
+              <th scope="col">{t("bring.number")}</th>
+              <th scope="col">{t("bring.what")}</th>
+              <th scope="col" className="sr-right">
+                {t("bring.amount")}
+              </th>
+              <th scope="col">{t("bring.stands")}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {page.lines.map((line) => (
+              <MigrationRow
+                key={line.row.subject}
+                line={line}
+                chosen={!excluded.has(line.row.subject)}
+                choose={(include) => choose([line.row.subject], include)}
+              />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <div className="sr-form-foot">
+        <Button
+          loading={props.busy}
+          disabled={!chosen.length}
+          onClick={() => props.onMigrate(chosen)}
+          data-testid="bring-do"
+        >
+          {t("bring.do", { count: chosen.length })}
+        </Button>
+      </div>
+    </Section>
+  );
+}
+
+/** Reports how many records were signed and which goods the alliance's rules rejected. */
+function MigrationSummary(props: { result: MigrationResult }) {
+  const { t } = useTranslation();
+  const { records, refused } = props.result;
+  return (
+    <>
+      <p className="sr-net-well" role="status" data-testid="brought">
+        {t("bring.done", { count: records })}
+      </p>
+      {refused.length > 0 && (
+        <Banner tone="refused" title={t("bring.refused")} id="bring-refused">
+          <ul className="sr-plain">
+            {refused.map((one) => (
+              <li key={one.number}>
+                {one.number}: {errorMessage(t, one.why)}
+              </li>
+            ))}
+          </ul>
+        </Banner>
+      )}
+    </>
+  );
+}
+
+function MigrationSteps() {
+  const { t } = useTranslation();
+  const [folder, setFolder] = useState("");
+  const [page, setPage] = useState<Page | null>(null);
+  const preview = useCallMutation<{ call: "bring-look"; folder: string }>(setPage);
+  const migrate = useCallMutation<{ call: "bring"; folder: string; subjects: string[] }>((done) => setPage(done.page));
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    migrate.reset();
+    preview.mutate({ call: "bring-look", folder: folder.trim() });
+  };
+  const refused = preview.error?.field === "folder" ? errorMessage(t, preview.error) : null;
+  return (
+    <>
+      <form onSubmit={submit} className="sr-bring-from" data-testid="bring-from">
+        <TextInput
+          label={t("bring.folder")}
+          description={t("bring.folder-why")}
+          value={folder}
+          error={refused}
+          onChange={(e) => {
+            setFolder(e.currentTarget.value);
+            setPage(null);
+            preview.reset();
+          }}
+          data-testid="field-folder"
+        />
+        <Button
+          type="submit"
+          variant={page ? "default" : "filled"}
+          loading={preview.isPending}
+          disabled={!folder.trim()}
+        >
+          {t("bring.look")}
+        </Button>
+      </form>
+      {preview.isError && !refused && <ErrorBanner error={preview.error} />}
+      {migrate.isError && <ErrorBanner error={migrate.error} />}
+      {migrate.data && <MigrationSummary result={migrate.data} />}
+      {page && (
+        <GoodsSelection
+          page={page}
+          busy={migrate.isPending}
+          onMigrate={(subjects) => migrate.mutate({ call: "bring", folder: folder.trim(), subjects })}
+        />
+      )}
+    </>
+  );
+}
+
+export function MigratePage() {
+  const { t } = useTranslation();
+  return (
+    <div className="sr-page sr-page-wide" data-testid="bring-page">
+      <a className="sr-link sr-desk-up" href={routeUrl(["network"])}>
+        {t("network.title")}
+      </a>
+      <PageHead title={t("bring.title")} />
+      <p className="sr-soft sr-bring-lead">{t("bring.lead")}</p>
+      <WhenUnlocked>
+        <MigrationSteps />
+      </WhenUnlocked>
+    </div>
+  );
+}

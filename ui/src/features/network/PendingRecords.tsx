@@ -1,0 +1,139 @@
+// Lists our own and peers' signed records that await the validators, with their progress and any action required of us.
+
+import { Button } from "@mantine/core";
+import { useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { PendingRecordLine } from "../../api/generated";
+import { DocumentList } from "../../shared/Documents";
+import { openPrefilled } from "../../shared/form/open";
+import { useFormats } from "../../shared/format";
+import { type Body, bodyOf, kindOf } from "../../shared/payload";
+import { RecordBody, SubjectLink } from "../../shared/RecordBody";
+import { recordUrl, subjectUrl } from "../../shared/route";
+import { StateChip } from "../../shared/State";
+import { ConfirmActions } from "./ConfirmActions";
+import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useRecordTitles } from "./exchangeHelpers";
+
+/** The record's progress from our side: one that a peer shared with us counts as received. */
+const progressState = (line: PendingRecordLine): string =>
+  line.progress === "shared" && !line.mine ? "received" : line.progress;
+
+function useProgressText(): (line: PendingRecordLine) => string {
+  const { t } = useTranslation();
+  const f = useFormats();
+  return (line) => {
+    const others = line.held_by.map((name) => f.local(name)).filter(Boolean);
+    const names = new Intl.ListFormat(f.language, { type: "conjunction" }).format(others);
+    const state = progressState(line);
+    if (state === "shared" && names) return t("desks.progress.shared-with", { names });
+    return t(`desks.progress.${state}`, { name: f.local(line.name) });
+  };
+}
+
+/** Accepts or declines an offer by opening its form directly, since the shipment may not be on the ledger yet. */
+function OfferActions(props: { line: PendingRecordLine }) {
+  const { t } = useTranslation();
+  const titles = useRecordTitles();
+  const { line } = props;
+  const { shipment, packages } = bodyOf(line.payload);
+  if (kindOf(line.payload) !== "logistics.handover-offered")
+    return (
+      <div className="sr-actions">
+        <Button size="sm" component="a" href={subjectUrl(line.subject.subject)} data-testid={`desk-answer-${line.id}`}>
+          {t("desks.answer")}
+        </Button>
+      </div>
+    );
+  const answer = (kind: string, more: Body) => () => {
+    const about = typeof shipment === "string" ? shipment : line.subject.subject;
+    openPrefilled(kind, { shipment: about, offer: line.id, ...more }, { about, back: DIRECT_EXCHANGE_ROUTE });
+  };
+  const about = titles.subject(line.subject);
+  return (
+    <div className="sr-actions">
+      <Button
+        size="sm"
+        onClick={answer("logistics.handover-accepted", { packages })}
+        aria-label={t("desks.accept-name", { name: about })}
+        data-testid={`desk-accept-${line.id}`}
+      >
+        {t("desks.accept")}
+      </Button>
+      <Button
+        size="sm"
+        variant="default"
+        onClick={answer("logistics.handover-ended", {})}
+        aria-label={t("desks.decline-name", { name: about })}
+        data-testid={`desk-decline-${line.id}`}
+      >
+        {t("desks.decline")}
+      </Button>
+    </div>
+  );
+}
+
+function PendingRecordCard(props: { line: PendingRecordLine }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const titles = useRecordTitles();
+  const progress = useProgressText();
+  const { line } = props;
+  const [open, setOpen] = useState(line.to_answer);
+  const names = { [line.subject.subject]: line.subject };
+  const kind = titles.kind(line.payload);
+  const signer = line.mine ? t("desks.by-us") : t("desks.by", { name: f.local(line.name) });
+  return (
+    <article className="sr-card sr-desk-card" aria-label={kind} data-testid={`waiting-${line.id}`}>
+      <div className="sr-desk-head">
+        <div className="sr-desk-words">
+          <strong>{kind}</strong>
+          <span>
+            {isOnLedger(line.subject) ? (
+              <SubjectLink id={line.subject.subject} names={names} />
+            ) : (
+              titles.subject(line.subject)
+            )}
+          </span>
+        </div>
+        <StateChip state={progressState(line)} />
+      </div>
+      <p className="sr-soft sr-tight">
+        {signer}
+        {" · "}
+        <time dateTime={line.claimed} title={line.claimed}>
+          {f.stamp(line.claimed)}
+        </time>
+        {" · "}
+        {progress(line)}
+      </p>
+      {line.not_kept && (
+        <p className="sr-warn" data-testid="not-kept">
+          {t("desks.not-kept", { why: errorMessage(t, line.not_kept) })}
+        </p>
+      )}
+      <div className="sr-desk-foot">
+        <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+          {t("records.says")}
+        </button>
+        <a className="sr-link" href={recordUrl(line.id)}>
+          {t("network.see-record")}
+        </a>
+      </div>
+      {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
+      {line.documents.length > 0 && <DocumentList documents={line.documents} />}
+      {line.to_confirm && <ConfirmActions line={line} confirmation={line.to_confirm} />}
+      {line.to_answer && !line.to_confirm && <OfferActions line={line} />}
+    </article>
+  );
+}
+
+export function PendingRecords(props: { lines: PendingRecordLine[] }) {
+  return (
+    <div className="sr-stack">
+      {props.lines.map((line) => (
+        <PendingRecordCard key={line.id} line={line} />
+      ))}
+    </div>
+  );
+}

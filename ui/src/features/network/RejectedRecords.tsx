@@ -1,0 +1,139 @@
+// Lists records signed here that can never be confirmed, with the reason, the record that prevailed and a way to
+// resubmit.
+
+import { Button } from "@mantine/core";
+import { useContext, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { RejectedRecordLine } from "../../api/generated";
+import { Section } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { openPrefilled } from "../../shared/form/open";
+import { useFormats } from "../../shared/format";
+import { type Body, bodyOf, kindOf } from "../../shared/payload";
+import { FormsContext, RecordBody, SubjectLink } from "../../shared/RecordBody";
+import { recordUrl } from "../../shared/route";
+import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useExchangeMutation, useRecordTitles } from "./exchangeHelpers";
+
+/** Dismisses a rejected record after one confirmation. */
+function DismissButton(props: { line: RejectedRecordLine; title: string }) {
+  const { t } = useTranslation();
+  const { line, title } = props;
+  const [confirming, setConfirming] = useState(false);
+  const mutation = useExchangeMutation<"aside-done">();
+  if (!confirming) {
+    return (
+      <Button
+        size="sm"
+        variant="default"
+        onClick={() => setConfirming(true)}
+        aria-label={`${t("desks.let-go")}: ${title}`}
+        data-testid={`let-go-${line.id}`}
+      >
+        {t("desks.let-go")}
+      </Button>
+    );
+  }
+  return (
+    <fieldset className="sr-desk-sure" aria-label={t("desks.let-go")}>
+      <p className="sr-tight">{t("desks.let-go-why", { what: title })}</p>
+      {mutation.isError && <ErrorBanner error={mutation.error} />}
+      <div className="sr-actions">
+        <Button
+          size="sm"
+          variant="light"
+          color="red"
+          autoFocus
+          loading={mutation.isPending}
+          onClick={() => mutation.mutate({ call: "aside-done", id: line.id })}
+          data-testid={`let-go-sure-${line.id}`}
+        >
+          {t("desks.let-go-sure")}
+        </Button>
+        <Button size="sm" variant="subtle" color="gray" onClick={() => setConfirming(false)}>
+          {t("desks.let-go-not")}
+        </Button>
+      </div>
+    </fieldset>
+  );
+}
+
+function RejectedRecordCard(props: { line: RejectedRecordLine }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const titles = useRecordTitles();
+  const { line } = props;
+  const [open, setOpen] = useState(false);
+  const kind = kindOf(line.payload);
+  const hasForm = useContext(FormsContext).some((form) => form.kind === kind);
+  const names = { [line.subject.subject]: line.subject };
+  const title = `${titles.kind(line.payload)}, ${titles.subject(line.subject)}`;
+  const resubmit = () => {
+    const privateValues = line.private as Body | undefined;
+    openPrefilled(kind, bodyOf(line.payload), {
+      about: line.subject.subject,
+      again: line.id,
+      back: DIRECT_EXCHANGE_ROUTE,
+      confided: privateValues,
+    });
+  };
+  return (
+    <article className="sr-card sr-desk-card" aria-label={title} data-testid={`aside-${line.id}`}>
+      <div className="sr-desk-head">
+        <div className="sr-desk-words">
+          <strong>{titles.kind(line.payload)}</strong>
+          <span>
+            {isOnLedger(line.subject) ? (
+              <SubjectLink id={line.subject.subject} names={names} />
+            ) : (
+              titles.subject(line.subject)
+            )}
+          </span>
+        </div>
+        <time className="sr-soft" dateTime={line.at} title={f.stamp(line.at)}>
+          {f.ago(line.at)}
+        </time>
+      </div>
+      <p className="sr-warn">{errorMessage(t, line.why)}</p>
+      <div className="sr-desk-foot">
+        {line.instead && (
+          <a className="sr-link" href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
+            {t("desks.instead")}
+          </a>
+        )}
+        <button type="button" className="sr-unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+          {t("desks.said")}
+        </button>
+      </div>
+      {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
+      <div className="sr-actions">
+        {hasForm && (
+          <Button
+            size="sm"
+            onClick={resubmit}
+            aria-label={`${t("desks.again")}: ${title}`}
+            data-testid={`again-${line.id}`}
+          >
+            {t("desks.again")}
+          </Button>
+        )}
+        <DismissButton line={line} title={title} />
+      </div>
+    </article>
+  );
+}
+
+export function RejectedRecords(props: { lines: RejectedRecordLine[] }) {
+  const { t } = useTranslation();
+  if (!props.lines.length) return null;
+  return (
+    <Section title={t("desks.aside")} id="desk-aside">
+      <p className="sr-soft sr-tight">{t("desks.aside-why")}</p>
+      <div className="sr-stack">
+        {props.lines.map((line) => (
+          <RejectedRecordCard key={line.id} line={line} />
+        ))}
+      </div>
+    </Section>
+  );
+}

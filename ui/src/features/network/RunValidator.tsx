@@ -1,0 +1,178 @@
+// Sections for sharing a ledger: open a solo ledger to other companies, or run a validator in an alliance.
+
+import { Button, TextInput } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { type FormEvent, useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../api/errors";
+import type { NetworkPage, UserError } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
+import { Banner, Section } from "../../components/Blocks";
+import { saveFile } from "../../components/FileDrop";
+import { ErrorBanner } from "../../shared/ErrorBanner";
+import { useFormats } from "../../shared/format";
+import { useSession } from "../../shared/session";
+
+/** Message keys for the consequences of opening a ledger. */
+const OPENING_CONSEQUENCES = ["listens", "reads", "kit", "stays"];
+
+/** Input for the address at which peers reach this computer, with its error. */
+function AddressInput(props: { address: string; error: UserError | null; set(address: string): void }) {
+  const { t } = useTranslation();
+  const { error } = props;
+  const isAddressError = error?.field === "address";
+  return (
+    <>
+      <TextInput
+        label={t("network.reached-at")}
+        description={t("network.reached-at-why")}
+        autoComplete="off"
+        spellCheck={false}
+        value={props.address}
+        error={isAddressError ? errorMessage(t, error) : undefined}
+        onChange={(event) => props.set(event.currentTarget.value)}
+        data-testid="field-address"
+      />
+      {error && !isAddressError && <ErrorBanner error={error} />}
+    </>
+  );
+}
+
+function OpenLedgerForm() {
+  const { t } = useTranslation();
+  const client = useQueryClient();
+  const [address, setAddress] = useState("");
+  const mutation = useCallMutation<{ call: "open-to-others"; address: string }>(() => client.invalidateQueries());
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (address.trim()) mutation.mutate({ call: "open-to-others", address: address.trim() });
+  };
+  return (
+    <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="open-form">
+      <p className="sr-tight">{t("network.open-lead")}</p>
+      <ul className="sr-means">
+        {OPENING_CONSEQUENCES.map((what) => (
+          <li key={what}>{t(`network.open-means.${what}`)}</li>
+        ))}
+      </ul>
+      <AddressInput address={address} error={mutation.error} set={setAddress} />
+      <div className="sr-actions">
+        <Button type="submit" size="sm" disabled={!address.trim()} loading={mutation.isPending} data-testid="open-do">
+          {t("network.open-do")}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+/** Explains what a solo ledger is and what an alliance would change, and offers to open the ledger. */
+export function SoloLedgerSection() {
+  const { t } = useTranslation();
+  const { locked, sample } = useSession();
+  const [shown, setShown] = useState(false);
+  return (
+    <Section title={t("network.alone")} id="alone">
+      <div className="sr-card">
+        <p className="sr-tight">{t("network.alone-why")}</p>
+        <p className="sr-tight">{t("network.alliance-why")}</p>
+        {!locked && !sample && (
+          <Button
+            size="sm"
+            variant="default"
+            mt={8}
+            aria-expanded={shown}
+            onClick={() => setShown(!shown)}
+            data-testid="open-ledger"
+          >
+            {t("network.make")}
+          </Button>
+        )}
+        {shown && <OpenLedgerForm />}
+        {!sample && <p className="sr-soft sr-note">{t("network.join-another")}</p>}
+      </div>
+    </Section>
+  );
+}
+
+/** Creates a validator file, either for a new validator (`keep`) or for one whose address changed (`moved`). */
+function ValidatorFileForm(props: { purpose: "keep" | "moved" }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { party_view } = useSession();
+  const [name, setName] = useState(f.local(party_view?.profile.name));
+  const [address, setAddress] = useState("");
+  const mutation = useCallMutation<{ call: "seat-make"; name: string; address: string }>();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    mutation.mutate({ call: "seat-make", name: name.trim(), address: address.trim() });
+  };
+  const file = mutation.data;
+  return (
+    <form className="sr-stack sr-above" onSubmit={submit} noValidate data-testid="keep-form">
+      <TextInput
+        label={t("network.keep-name")}
+        maxLength={100}
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+        data-testid="field-name"
+      />
+      <AddressInput address={address} error={mutation.error} set={setAddress} />
+      {file && <p role="status">{t(`network.${props.purpose}-next`)}</p>}
+      <div className="sr-actions">
+        <Button
+          type="submit"
+          size="sm"
+          variant={file ? "default" : "filled"}
+          disabled={!name.trim() || !address.trim()}
+          loading={mutation.isPending}
+          data-testid="keep-make"
+        >
+          {t("network.keep-make")}
+        </Button>
+        {file && (
+          <Button size="sm" onClick={() => saveFile(file.name, file.content)} data-testid="keep-save">
+            {t("network.keep-save")}
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+/**
+ * Lets a member become a validator by creating a validator file. An active validator must be reachable, so it can
+ * announce a new address here.
+ */
+export function RunValidatorSection(props: { page: NetworkPage }) {
+  const { t } = useTranslation();
+  const { locked } = useSession();
+  const [shown, setShown] = useState(false);
+  const { halted, listen, operator, seated } = props.page;
+  // A halt must be resolved first, and a company that validates elsewhere needs no second validator.
+  if (locked || halted !== null || (operator && !seated)) return null;
+  const purpose = seated ? "moved" : "keep";
+  return (
+    <>
+      {seated && listen === null && (
+        <Banner tone="late" title={t("network.unreached")} id="unreached">
+          {t("network.unreached-why")}
+        </Banner>
+      )}
+      <Section title={t(`network.${purpose}`)} id={purpose}>
+        <div className="sr-card">
+          <p className="sr-tight">{t(`network.${purpose}-why`)}</p>
+          <Button
+            size="sm"
+            variant="default"
+            aria-expanded={shown}
+            onClick={() => setShown(!shown)}
+            data-testid="keep-open"
+          >
+            {t(`network.${purpose}`)}
+          </Button>
+          {shown && <ValidatorFileForm purpose={purpose} />}
+        </div>
+      </Section>
+    </>
+  );
+}

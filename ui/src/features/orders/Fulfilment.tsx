@@ -1,0 +1,177 @@
+// The fulfilment sections of an order: its shipments, contract, invoices and returns.
+
+import { Button } from "@mantine/core";
+import { useTranslation } from "react-i18next";
+import type { Detail, InvoiceView, Money, OrderShipmentView, OrderView, ReturnView } from "../../api/generated";
+import { useCall } from "../../api/hooks";
+import { Section } from "../../components/Blocks";
+import { openPrefilled } from "../../shared/form/open";
+import { useFormats } from "../../shared/format";
+import { applyBasisPoints } from "../../shared/money";
+import { orderValue } from "../../shared/orderValue";
+import { SubjectLink } from "../../shared/RecordBody";
+import { lateness, RowStates, StateChip } from "../../shared/State";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { privateField } from "./prefill";
+
+const RECEIPT_KIND = "marketplace.received";
+
+function ShipmentItem(props: { detail: Detail; shipment: OrderShipmentView }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { detail, shipment } = props;
+  const row = detail.names[shipment.subject];
+  const eta = row?.expected ?? row?.due;
+  // Hide the button when the goods receipt action is refused for this user.
+  const mayCount = detail.actions.some((action) => action.kind === RECEIPT_KIND && action.refused === null);
+  const openReceiptForm = () =>
+    openPrefilled(RECEIPT_KIND, { shipment: shipment.subject }, { about: detail.row.subject });
+  return (
+    <li data-testid={`sent-${row?.number ?? shipment.subject}`}>
+      <SubjectLink id={shipment.subject} names={detail.names} />
+      {row && <RowStates row={row} />}
+      {shipment.late && !(row && lateness(row) === "late") && <StateChip state="late" id="shipment-late" />}
+      <span className="sr-soft">
+        {shipment.arrived
+          ? t("orders.there-since", { time: f.zoned(shipment.arrived) })
+          : eta && t("orders.expected", { time: f.zoned(eta) })}
+      </span>
+      {mayCount && (
+        <WhenUnlocked>
+          <Button
+            size="compact-sm"
+            variant={shipment.counted ? "subtle" : "default"}
+            onClick={openReceiptForm}
+            data-testid="count"
+          >
+            {t(shipment.counted ? "orders.count-anew" : `actions.${RECEIPT_KIND}`)}
+          </Button>
+        </WhenUnlocked>
+      )}
+    </li>
+  );
+}
+
+export function OrderShipments(props: { detail: Detail; view: OrderView }) {
+  const { t } = useTranslation();
+  const { detail, view } = props;
+  if (!view.shipments.length) return null;
+  return (
+    <Section title={t("shipments.title")} id="order-shipments">
+      <ul className="sr-plain sr-trade-list">
+        {view.shipments.map((one) => (
+          <ShipmentItem key={one.subject} detail={detail} shipment={one} />
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+/** The order's contract, with the amounts its clauses have accrued so far. */
+export function OrderContract(props: { detail: Detail; view: OrderView }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { detail, view } = props;
+  const contract = useCall({ call: "open", subject: view.contract ?? "" }, { enabled: view.contract !== null });
+  if (!view.contract) return null;
+  const contractView = contract.data?.view;
+  const clauses = contractView?.type === "contract" ? contractView.clauses : [];
+  const accruing = clauses.filter((clause) => clause.met > 0 || clause.now.outcome.share > 0);
+  const value = orderValue(detail);
+  return (
+    <Section title={t("types.contract")} id="order-contract">
+      <ul className="sr-plain sr-trade-list">
+        <li>
+          <SubjectLink id={view.contract} names={detail.names} />
+          {contract.data && <RowStates row={contract.data.row} />}
+        </li>
+        {accruing.map((clause, n) => {
+          const share = clause.now.outcome.share || clause.met;
+          return (
+            <li key={n}>
+              <span>{f.local(clause.title)}</span>
+              <span className="sr-num">
+                {[f.share(share), value && f.money(applyBasisPoints(value, share))].filter(Boolean).join(" · ")}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </Section>
+  );
+}
+
+function InvoiceItem(props: { detail: Detail; invoice: InvoiceView }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { detail, invoice } = props;
+  const amount = privateField<Money>(detail, invoice.record, "amount");
+  return (
+    <li>
+      <SubjectLink id={invoice.subject} names={detail.names} />
+      <StateChip state={invoice.standing} />
+      {invoice.overdue && <StateChip state="late" of="invoice" />}
+      {invoice.standing !== "settled" && (
+        <span className="sr-soft">{t("orders.due", { time: f.zoned(invoice.due) })}</span>
+      )}
+      {amount && <span className="sr-num">{f.money(amount)}</span>}
+    </li>
+  );
+}
+
+export function OrderInvoices(props: { detail: Detail; view: OrderView }) {
+  const { t } = useTranslation();
+  if (!props.view.invoices.length) return null;
+  return (
+    <Section title={t("tables.invoices")} id="order-invoices">
+      <ul className="sr-plain sr-trade-list">
+        {props.view.invoices.map((one) => (
+          <InvoiceItem key={one.subject} detail={props.detail} invoice={one} />
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function ReturnItem(props: { detail: Detail; goodsReturn: ReturnView }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { detail, goodsReturn } = props;
+  return (
+    <li>
+      <span>
+        {goodsReturn.lines.map((line, n) => (
+          <span key={line.product}>
+            {n > 0 && ", "}
+            {f.quantity(line.quantity)} <SubjectLink id={line.product} names={detail.names} />
+          </span>
+        ))}
+      </span>
+      <StateChip state={`return-${goodsReturn.standing}`} />
+      <span className="sr-soft">
+        {[t(`values.reason.${goodsReturn.reason}`), f.zoned(goodsReturn.asked)].join(" · ")}
+        {goodsReturn.refund !== null && ` · ${t("orders.refunded", { share: f.share(goodsReturn.refund) })}`}
+      </span>
+      {goodsReturn.shipment && <SubjectLink id={goodsReturn.shipment} names={detail.names} />}
+    </li>
+  );
+}
+
+export function OrderReturns(props: { detail: Detail; view: OrderView }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const { detail, view } = props;
+  if (!view.returns.length && !view.withdrawal_until) return null;
+  return (
+    <Section title={t("orders.returns")} id="order-returns">
+      {view.withdrawal_until && (
+        <p className="sr-soft sr-tight">{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</p>
+      )}
+      <ul className="sr-plain sr-trade-list">
+        {view.returns.map((one) => (
+          <ReturnItem key={one.record} detail={detail} goodsReturn={one} />
+        ))}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,48 @@
+// Shows the fields that an amendment changes, each with its old and new value.
+
+import type { ReactNode } from "react";
+import { useTranslation } from "react-i18next";
+import type { JsonValue, Leg, Payload } from "../api/generated";
+import { Facts } from "../components/Blocks";
+import { useFormats } from "./format";
+import { bodyOf, kindOf } from "./payload";
+import { MemberValue, type SubjectNames } from "./RecordBody";
+import { diffVersions } from "./versions";
+import "./changes.css";
+
+/** A route in one line, with the mode and times of each leg. */
+function RouteText({ legs }: { legs: Leg[] }) {
+  const { t } = useTranslation();
+  const f = useFormats();
+  const stops = legs.map((leg) => {
+    const times = [leg.departs, leg.arrives].filter(Boolean).map((time) => f.zoned(time));
+    return `${f.town(leg.to)} (${[t(`values.mode.${leg.mode}`), times.join(" – ")].filter(Boolean).join(", ")})`;
+  });
+  return <>{[legs[0] && f.town(legs[0].from), ...stops].join(" › ")}</>;
+}
+
+export function AmendmentChanges(props: { previous: Payload; amendment: Payload; names: SubjectNames }) {
+  const { t } = useTranslation();
+  const kind = kindOf(props.amendment);
+  const renderValue = (name: string, value: JsonValue | undefined): ReactNode => {
+    if (value === undefined) return t("common.none");
+    if (name === "legs") return <RouteText legs={value as unknown as Leg[]} />;
+    return <MemberValue name={name} value={value} names={props.names} kind={kind} field={undefined} />;
+  };
+  const changes = diffVersions(props.previous, props.amendment).map(({ path, before, after }): [string, ReactNode] => {
+    const name = path.at(-1) ?? "";
+    return [
+      t([`fields.${path.join(".")}`, `fields.${name}`]),
+      <div key={name} className="sr-change">
+        {before !== undefined && <del>{renderValue(name, before)}</del>}
+        <ins>{renderValue(name, after)}</ins>
+      </div>,
+    ];
+  });
+  const reason = bodyOf(props.amendment).reason as string | undefined;
+  return (
+    <div data-testid="changes">
+      <Facts items={[...changes, [t("fields.reason"), reason]]} />
+    </div>
+  );
+}

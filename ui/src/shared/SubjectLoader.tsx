@@ -1,0 +1,53 @@
+// Loads a subject's detail and passes it to its children, showing a placeholder or the error until then.
+
+import { ActionIcon } from "@mantine/core";
+import { IconArrowsMaximize, IconX } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { useTranslation } from "react-i18next";
+import type { Detail } from "../api/generated";
+import { useCall } from "../api/hooks";
+import { LoadingSkeleton } from "../components/Blocks";
+import { ErrorBanner } from "./ErrorBanner";
+import { subjectUrl } from "./route";
+
+export interface DetailProps {
+  detail: Detail;
+  /** Rendered as a full page rather than as a panel beside a list. */
+  full: boolean;
+}
+
+export function SubjectLoader(props: { subject: string; children(detail: Detail): ReactNode }) {
+  const { t } = useTranslation();
+  const detail = useCall({ call: "open", subject: props.subject });
+  if (detail.isError) return <ErrorBanner error={detail.error} onRetry={() => detail.refetch()} />;
+  if (!detail.data) return <LoadingSkeleton lines={8} label={t("common.loading")} />;
+  return props.children(detail.data);
+}
+
+/** A detail panel's buttons: open as a full page, and close. */
+export function PanelControls(props: { subject: string; onClose(): void }) {
+  const { t } = useTranslation();
+  return (
+    <div className="sr-corner">
+      <ActionIcon
+        component="a"
+        href={subjectUrl(props.subject)}
+        variant="subtle"
+        color="gray"
+        aria-label={t("common.full-page")}
+        title={t("common.full-page")}
+      >
+        <IconArrowsMaximize size={16} />
+      </ActionIcon>
+      <ActionIcon
+        variant="subtle"
+        color="gray"
+        onClick={props.onClose}
+        aria-label={t("common.close")}
+        title={t("common.close")}
+      >
+        <IconX size={16} />
+      </ActionIcon>
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+// Computes an order's value from its private prices. Users without the prices see a contract's amounts only as shares.
+
+import type { Clause, Detail, Line, Money, Prices } from "../api/generated";
+import { useCall } from "../api/hooks";
+import { totalPrice } from "./PrivateFields";
+
+/** The order's prices, if disclosed to us. */
+export function orderPrices(order: Detail | null | undefined): Prices | undefined {
+  if (order?.view.type !== "order") return undefined;
+  const pricesRecord = order.view.prices;
+  return order.timeline.find((entry) => entry.id === pricesRecord)?.private?.prices as Prices | undefined;
+}
+
+/** The order's total value, if its prices are disclosed to us. */
+export function orderValue(order: Detail | null | undefined): Money | null {
+  const prices = orderPrices(order);
+  return prices ? { amount: totalPrice(prices), currency: prices.currency } : null;
+}
+
+/** Whether a clause's amount is proportional to the value of missing or rejected goods. */
+export const isProportional = (clause: Clause): boolean => "in-proportion" in clause.owes;
+
+/**
+ * Adds each line's share of the value in basis points: at least 1 each, 10,000 in total. The most expensive line
+ * absorbs the rounding.
+ */
+export function withValueShares(lines: Line[], prices: Prices | undefined): Line[] {
+  const goods = prices?.lines.reduce((sum, price) => sum + price, 0);
+  if (!prices || !goods || lines.length < 2) return lines;
+  const shares = prices.lines.map((price) => Math.max(1, Math.round((price / goods) * 10_000)));
+  const [largest, remainder] = [
+    shares.indexOf(Math.max(...shares)),
+    shares.reduce((rest, share) => rest - share, 10_000),
+  ];
+  return lines.map((line, n) => ({ ...line, share: (shares[n] ?? 0) + (n === largest ? remainder : 0) }));
+}
+
+/** Loads an order's value; null while it is unknown. */
+export function useOrderValue(order: string): Money | null {
+  return orderValue(useCall({ call: "open", subject: order }, { enabled: order !== "" }).data);
+}

@@ -1,0 +1,104 @@
+// Tests what the verifier page shows a buyer for sample evidence files.
+
+// @vitest-environment jsdom
+import { expect, test, vi } from "vitest";
+import { verifyEvidence } from "../evidence";
+import { momentText, placeText, quantityText } from "../page/format";
+import { recallsView } from "../page/recalls-view";
+import { resultView } from "../page/result-view";
+import { LANGUAGES, type Language, Translator } from "../page/i18n";
+import { readSample } from "./samples";
+
+function renderResult(bytes: Uint8Array, language: Language): HTMLElement {
+  const root = document.createElement("div");
+  root.append(...resultView(new Translator(language), { name: "a.json", bytes, pdf: null }, verifyEvidence(bytes, {})));
+  return root;
+}
+
+const texts = (root: ParentNode, selector: string) =>
+  [...root.querySelectorAll(selector)].map((one) => one.textContent);
+
+test("shows a German summary with the factory's local date", () => {
+  expect(texts(renderResult(readSample("lot.json"), "de"), ".summary :is(h2, p, dd)").slice(0, 6)).toEqual([
+    "LED-Schreibtischleuchte",
+    "Charge 2026/03 · 1.200\u00a0Stück",
+    "Kein Rückruf der Charge, Stand 26. Dezember 2026. Nummerierte Stücke können einzeln zurückgerufen sein.",
+    "Ningbo Minghui Lighting Co., Ltd.",
+    "Ningbo, China",
+    "10. Oktober 2026",
+  ]);
+});
+
+test("shows the product description when a lot has no inputs", () => {
+  const root = renderResult(readSample("described-lot.json"), "en");
+  expect(texts(root, ".summary :is(dt, dd)").slice(-2)).toEqual(["Material and use", "铝+玻璃"]);
+});
+
+test("adds no second full stop after a name", () => {
+  expect(new Translator("de").translate("verdict.accepted", { network: "Minghui Co., Ltd." })).toMatch(/Co\., Ltd\.$/);
+});
+
+test("shows an input's recall and instruction above the summary", () => {
+  const root = renderResult(readSample("piece.json"), "en");
+  expect(texts(root, ".verdict + .recalls :is(h2, p)")).toEqual([
+    "Made from recalled goods",
+    "LED driver · Lot D-77",
+    "Serious risk · The driver can overheat.",
+    "Stop using it and return it to the seller.",
+  ]);
+  expect(root.querySelector(".no-recall")).toBeNull();
+});
+
+test("shows a recall as plain text in any available language", () => {
+  const i18n = new Translator("zh");
+  const recall = { hazard: null, reason: null, instruction: { en: "<b>Stop</b>" }, scope: "own", goods: [] } as const;
+  const [view] = recallsView(i18n, [recall]);
+  expect(texts(view as HTMLElement, "h2, p")).toEqual([
+    "已召回",
+    "",
+    `风险 · ${i18n.translate("recalls.unshown")}`,
+    "<b>Stop</b>",
+    "处理指示没有您所用语言的版本。使用或销售前请先询问供应商。",
+  ]);
+});
+
+test.each(Object.keys(LANGUAGES) as Language[])("shows no key, hash or missing message outside the details: %s", (language) => {
+  const root = renderResult(readSample("piece.json"), language);
+  expect(root.querySelector<HTMLDetailsElement>(".technical")?.open).toBe(false);
+  root.querySelector(".technical")?.remove();
+  expect(root.textContent).not.toMatch(/z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|recalls|journey)\./);
+  expect(root.querySelector("#verdict")?.textContent).toBe(new Translator(language).translate("verdict.consistent"));
+});
+
+test("shows none of a refused file's contents", () => {
+  const changed = new TextDecoder().decode(readSample("piece.json")).replace("LED desk lamp", "LED desk lump");
+  const root = renderResult(Uint8Array.from(Buffer.from(changed)), "en");
+  expect(texts(root, ".verdict .word")).toEqual(["Check failed"]);
+  expect(root.textContent).not.toMatch(/LED|Ningbo|SN0001|D-77|[Rr]ecall(ed|\sas)/);
+});
+
+test("formats places, times and quantities exactly and localised", () => {
+  const [en, de] = [new Translator("en"), new Translator("de")];
+  expect(placeText(en, { name: "三号仓库", locode: "CNNBO", country: "CN" })).toBe("三号仓库, Ningbo, China");
+  expect(placeText(de, { name: "Hof 3", locode: null, country: null })).toBe("Hof 3");
+  expect(momentText(de, { time: "2026-10-01T00:00:00.000Z", offset: -210 })).toBe("30.09.2026, 20:30 UTC−3:30");
+  expect(quantityText(de, { millionths: 9_007_199_254_740_991n, unit: "KGM" })).toBe("9.007.199.254,740991\u00a0kg");
+});
+
+test("opens a PDF and reports one without evidence", async () => {
+  await import("../page/page");
+  const chooseFile = (bytes: Uint8Array) => {
+    const input = document.querySelector("#choose + input") as HTMLInputElement;
+    // jsdom's File objects cannot be read.
+    const file = { name: "a.pdf", slice: () => ({ arrayBuffer: async () => bytes }) };
+    Object.defineProperty(input, "files", { configurable: true, value: [file] });
+    input.dispatchEvent(new Event("change"));
+  };
+  const i18n = new Translator("en");
+  chooseFile(readSample("packing-list.pdf"));
+  await vi.waitFor(() => expect(texts(document, ".summary h2")).toEqual(["Shipment NB-1"]), 20_000);
+  expect(texts(document, ".notice")).toContain(i18n.translate("pdf.found"));
+  chooseFile(Uint8Array.from(Buffer.from("%PDF-1.7\n%%EOF")));
+  await vi.waitFor(() => expect(texts(document, "#verdict")).toEqual([i18n.translate("pdf.none")]), 20_000);
+  expect(document.querySelector(".summary")).toBeNull();
+}, 60_000);
