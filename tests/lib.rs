@@ -2,9 +2,9 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+pub mod fuzz_targets;
 pub mod ports;
-pub mod stepped;
-pub mod strangers;
+pub mod sim_alliance;
 
 #[cfg(test)]
 mod tests {

@@ -7,15 +7,12 @@ mod tidy {
     pub mod purity;
     pub mod rust;
     pub mod shape;
+    pub mod translations;
     pub mod tree;
-    pub mod words;
 }
 
-use tidy::{
-    architecture, paths, purity, shape,
-    tree::{Example, Offence, Tree},
-    words,
-};
+use tidy::tree::{Example, Offence, Tree};
+use tidy::{architecture, paths, purity, shape, translations};
 
 fn assert_holds(rule: fn(&Tree) -> Vec<Offence>) {
     let offences = rule(Tree::repository());
@@ -72,7 +69,7 @@ rules! {
     architecture::ui_imports,
     paths::named_paths_exist,
     paths::no_machine_paths,
-    words::same_guide,
-    words::same_keys,
-    words::translated,
+    translations::same_guide,
+    translations::same_keys,
+    translations::translated,
 }

@@ -12,13 +12,11 @@ use std::{
 use serde_json::json;
 use tokio::time;
 
-use crate::{
-    Outcome,
-    alliance::Alliance,
-    desktop::Desktop,
-    processes::Folder,
-    windows::{admission_party, fill_company_form, open_invitation, wait_until_registered},
-};
+use crate::Outcome;
+use crate::alliance::Alliance;
+use crate::desktop::Desktop;
+use crate::processes::Folder;
+use crate::two_windows::{admission_party, fill_company_form, open_invitation, wait_until_registered};
 
 /// Warm-up before measuring, while caches fill and rendering memory is released.
 const WARM_UP: Duration = Duration::from_secs(15);

@@ -8,14 +8,14 @@ mod desktop;
 mod idle;
 mod journey;
 mod keyboard;
-mod looks;
-mod own_files;
 mod processes;
 mod scanner;
+mod scenario;
 mod screen;
-mod story;
-mod tour;
-mod windows;
+mod screen_audit;
+mod screenshots;
+mod spreadsheet_workflows;
+mod two_windows;
 
 use std::error::Error;
 

@@ -1,8 +1,8 @@
 //! Test harness that runs real validators, each with its own data folder and threads, over HTTPS on loopback.
 
-use app::terminal::bench::traffic::Traffic;
+use app::cli::bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Profile, Record, SecretKey, Validator, ValidatorSet};
-use node::net::{Address, Limits};
+use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Invitation, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
 use std::path::PathBuf;
 use std::sync::Arc;

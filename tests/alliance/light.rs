@@ -2,9 +2,9 @@
 //! never rolls back.
 
 use crate::common::{Alliance, POLL_INTERVAL, RunningNode};
-use app::terminal::bench::traffic::PER_SHIPMENT;
+use app::cli::bench::traffic::PER_SHIPMENT;
 use ledger::{Checkpoint, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
-use node::net::Limits;
+use node::transport::Limits;
 use node::{Clock, DataFolder, Halt, Network, NetworkConfig, Node, Options, Outcome, SimulatedClock, SystemClock};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

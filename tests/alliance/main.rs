@@ -2,20 +2,20 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod alone;
-mod behind;
+mod bit_flips;
 mod common;
-mod flips;
+mod lag_and_overload;
 mod light;
+mod light_polling;
 mod market;
-mod pages;
-mod plans;
+mod preproposal;
 mod rebuild;
 mod repair;
 mod rule_sets;
-mod watched;
+mod solo_repair;
+mod sqlite_pages;
 
-use app::terminal::bench::traffic::Traffic;
+use app::cli::bench::traffic::Traffic;
 use common::{Alliance, POLL_INTERVAL};
 use ledger::{Hash, Trust, Verdict};
 use node::{Clock, SystemClock};

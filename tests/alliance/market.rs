@@ -1,12 +1,12 @@
 //! Tests that a light node syncs its own party's subjects first, then the listings of all sellers.
 
-use crate::plans::{confirm_batches, prepare_validators};
-use app::terminal::bench::traffic::FIRMS;
+use crate::preproposal::{confirm_batches, prepare_validators};
+use app::cli::bench::traffic::FIRMS;
 use ledger::light::page::{OFFERS, Offer};
 use ledger::{Anchor, Record, SecretKey, Subject, Trusted};
 use node::SimulatedClock;
-use node::stepped::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
-use sealroad_tests::stepped::{Alliance, VALIDATORS, genesis, vote_key};
+use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
+use sealroad_tests::sim_alliance::{Alliance, VALIDATORS, genesis, vote_key};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

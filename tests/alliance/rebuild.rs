@@ -2,7 +2,7 @@
 
 use crate::common::{Alliance, POLL_INTERVAL, vote_key};
 use crate::{assert_ledgers_consistent, assert_same_block, start_alliance, start_alliance_of};
-use node::stepped::{BftEvent, Driver, DriverConfig, Timeouts};
+use node::sans_io::{BftEvent, Driver, DriverConfig, Timeouts};
 use node::{DataFolder, Halt, SystemClock};
 use std::path::Path;
 use std::sync::Arc;

@@ -4,8 +4,8 @@ use crate::common::{Alliance, node_key};
 use crate::rebuild::{delete_database, dump_table, with_one_stopped};
 use crate::start_alliance;
 use ledger::Hash;
-use node::net::{Limits, Path as Asked, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig};
-use node::stepped::PeerMessage;
+use node::sans_io::PeerMessage;
+use node::transport::{Limits, Path as Asked, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig};
 use node::{DataFolder, RepairFailure, RepairReport};
 use rusqlite::{Connection, params};
 use std::path::Path;
@@ -253,7 +253,7 @@ impl PeerService for ByzantinePeer {
                 .honest
                 .records_between(None, None, Some(height), 0, 10_000)
                 .unwrap();
-            let mut message = PeerMessage::Block(Box::new(node::stepped::DecidedBlock {
+            let mut message = PeerMessage::Block(Box::new(node::sans_io::DecidedBlock {
                 header: block.header,
                 certificate: block.certificate.unwrap(),
                 records: records.into_iter().rev().map(|stored| stored.record).collect(),
@@ -261,11 +261,11 @@ impl PeerService for ByzantinePeer {
             (self.tamper)(&mut message);
             frames.push(message.to_bytes().into());
         }
-        Reply::whole(node::net::encode_frames(frames.iter()))
+        Reply::whole(node::transport::encode_frames(frames.iter()))
     }
 }
 
-fn block_of(message: &mut PeerMessage) -> &mut node::stepped::DecidedBlock {
+fn block_of(message: &mut PeerMessage) -> &mut node::sans_io::DecidedBlock {
     match message {
         PeerMessage::Block(decided) => decided,
         other => panic!("{other:?}"),

@@ -1,12 +1,12 @@
 //! Tests the switch between rule sets among four validators, in simulated time.
 
 use crate::common::Folder;
-use crate::plans::{confirm_batches, prepare_validators};
+use crate::preproposal::{confirm_batches, prepare_validators};
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::{CommitCertificate, Hash, Header};
 use node::Halt;
-use node::stepped::{BftAction, BftEvent, Driver, PeerMessage};
-use sealroad_tests::stepped::{self, Alliance, SimEvent, VALIDATORS, vote_key};
+use node::sans_io::{BftAction, BftEvent, Driver, PeerMessage};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS, vote_key};
 use std::cell::Cell;
 use std::time::Duration;
 use systems::RuleSet;
@@ -16,7 +16,7 @@ fn under_set_1<'a>(name: &str, seen: impl FnMut(SimEvent<'_>) + 'a) -> (Folder, 
     let (folder, _, founding) = prepare_validators(name);
     let mut alliance = Alliance::new(&folder.0, 0, seen);
     for at in 0..VALIDATORS {
-        let ledger = rusqlite::Connection::open(folder.0.join(stepped::folder(at)).join("ledger.db")).unwrap();
+        let ledger = rusqlite::Connection::open(folder.0.join(sim_alliance::folder(at)).join("ledger.db")).unwrap();
         let as_released = "DELETE FROM meta WHERE key = 'initial-rules'";
         assert_eq!(ledger.execute(as_released, []).unwrap(), 1);
         drop(ledger);
@@ -93,7 +93,7 @@ fn new_network_starts_under_newest_rule_set() {
 fn switch_is_proposed_only_after_quorum_approves() {
     let proposed = Cell::new(0);
     let (_folder, mut alliance) = under_set_1("approvals", |seen| {
-        if let SimEvent::MessageSent(_, PeerMessage::Engine(node::stepped::Message::Proposal(proposal))) = seen {
+        if let SimEvent::MessageSent(_, PeerMessage::Engine(node::sans_io::Message::Proposal(proposal))) = seen {
             proposed.set(proposed.get() + usize::from(proposal.header.rules == RuleSet::Two.hash()));
         }
     });

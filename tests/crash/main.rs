@@ -9,7 +9,7 @@ mod clock;
 mod common;
 mod damage;
 mod disk;
-mod frozen;
+mod format_compat;
 mod kill;
 mod locks;
 mod save_points;

@@ -4,16 +4,16 @@
 //! The TypeScript verifier is `ui/dist-verify/cli.js` and the page is `ui/dist/verify.html`, both made by `npm --prefix ui run build`; a
 //! missing one is a failure.
 
-mod brought;
+mod bit_flips;
 mod browser;
 mod demo;
-mod flips;
-mod lies;
-mod page;
+mod forgeries;
+mod migrated;
 #[expect(dead_code, reason = "the window's own tests need more of it")]
 #[path = "../../src-tauri/e2e/processes.rs"]
 mod processes;
 mod trade;
+mod verify_page;
 
 use serde_json::{Value, json};
 use std::io::Write;

@@ -2,20 +2,20 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod again;
-mod builds;
+mod clock_skew;
 #[path = "../crash/common.rs"]
 mod common;
-mod named;
+mod compat;
+mod docs_check;
+mod duplicates;
+mod fault_threshold;
+mod fuzz_regression;
+mod mixed_builds;
 mod namespaces;
 mod paused;
 mod processes;
-mod released;
-mod strangers;
 #[path = "../crash/support.rs"]
 #[allow(dead_code)]
 mod support;
 mod system_calls;
-mod too_many;
-mod wrong_clocks;
 mod wycheproof;

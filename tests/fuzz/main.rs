@@ -4,8 +4,8 @@
 
 #![no_main]
 
-use sealroad_tests::strangers::world::World;
-use sealroad_tests::strangers::{TARGETS, Target, seeds};
+use sealroad_tests::fuzz_targets::fixture::FuzzFixture;
+use sealroad_tests::fuzz_targets::{TARGETS, Target, seeds};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::path::Path;
 use std::sync::OnceLock;
@@ -20,17 +20,17 @@ static ALLOCATED_BYTES: AtomicUsize = AtomicUsize::new(0);
 static MAX_ALLOCATED_BYTES: AtomicUsize = AtomicUsize::new(usize::MAX);
 
 #[global_allocator]
-static ALLOCATOR: Counted = Counted;
+static ALLOCATOR: CountingAllocator = CountingAllocator;
 
 // SAFETY: all allocation is delegated to the system allocator; this only adds counting.
-unsafe impl GlobalAlloc for Counted {
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        let allocated = HELD
+        let allocated = ALLOCATED_BYTES
             .fetch_add(layout.size(), Ordering::Relaxed)
             .wrapping_add(layout.size());
-        let limit = MOST.load(Ordering::Relaxed);
+        let limit = MAX_ALLOCATED_BYTES.load(Ordering::Relaxed);
         if allocated > limit && allocated < usize::MAX / 2 {
-            MOST.store(usize::MAX, Ordering::Relaxed);
+            MAX_ALLOCATED_BYTES.store(usize::MAX, Ordering::Relaxed);
             eprintln!("reading holds more than {limit} bytes of memory");
             std::process::abort();
         }
@@ -39,7 +39,7 @@ unsafe impl GlobalAlloc for Counted {
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        HELD.fetch_sub(layout.size(), Ordering::Relaxed);
+        ALLOCATED_BYTES.fetch_sub(layout.size(), Ordering::Relaxed);
         // SAFETY: pointer and layout are the caller's.
         unsafe { System.dealloc(pointer, layout) }
     }
@@ -61,14 +61,14 @@ fn install_panic_filter() {
 }
 
 fn init_fuzzer() {
-    abort_unless_borne();
+    install_panic_filter();
     if std::env::var_os("SEALROAD_FUZZ_LIST").is_some() {
-        list();
+        list_targets();
         std::process::exit(0);
     }
     let name = std::env::var("SEALROAD_FUZZ_TARGET").unwrap_or_default();
-    let target = Target::named(&name).unwrap_or_else(|| panic!("SEALROAD_FUZZ_TARGET names no target: {name:?}"));
-    let _world = World::get();
+    let target = Target::by_name(&name).unwrap_or_else(|| panic!("SEALROAD_FUZZ_TARGET names no target: {name:?}"));
+    let _fixture = FuzzFixture::get();
     if let Ok(folder) = std::env::var("SEALROAD_FUZZ_SEEDS") {
         write_seeds(Path::new(&folder), target);
         std::process::exit(0);
@@ -79,30 +79,30 @@ fn init_fuzzer() {
 /// Prints one line of JSON per target.
 fn list_targets() {
     for Target {
-        name, reads, longest, ..
+        name, description, max_len, ..
     } in TARGETS
     {
-        println!(r#"{{"name":"{name}","reads":"{reads}","longest":{longest}}}"#);
+        println!(r#"{{"name":"{name}","reads":"{description}","longest":{max_len}}}"#);
     }
 }
 
 fn write_seeds(folder: &Path, target: &Target) {
     let corpus = folder.join("seeds");
     std::fs::create_dir_all(&corpus).expect("a folder for the seeds");
-    for (at, seed) in seeds::of(target.name).iter().enumerate() {
+    for (at, seed) in seeds::for_target(target.name).iter().enumerate() {
         std::fs::write(corpus.join(format!("{at:03}")), seed).expect("a seed is written");
     }
-    let tokens = seeds::words(target.name);
+    let tokens = seeds::dictionary(target.name);
     let lines: Vec<String> = tokens.iter().map(|token| format!("{token:?}\n")).collect();
     std::fs::write(folder.join("words"), lines.concat()).expect("the words are written");
 }
 
 libfuzzer_sys::fuzz_target!(
-    init: start(),
+    init: init_fuzzer(),
     |bytes: &[u8]| {
         let Some(target) = TARGET.get() else { return };
-        MOST.store(HELD.load(Ordering::Relaxed).saturating_add(target.memory), Ordering::Relaxed);
-        target.read(bytes);
-        MOST.store(usize::MAX, Ordering::Relaxed);
+        MAX_ALLOCATED_BYTES.store(ALLOCATED_BYTES.load(Ordering::Relaxed).saturating_add(target.max_memory), Ordering::Relaxed);
+        target.run(bytes);
+        MAX_ALLOCATED_BYTES.store(usize::MAX, Ordering::Relaxed);
     }
 );

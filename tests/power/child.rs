@@ -13,7 +13,7 @@ use ledger::{Clock as GenesisClock, Hash};
 use log::ExternalEvent;
 use node::{Clock, DataFolder, LocalStore, Node, Options, Outcome, Receipt, SystemClock};
 use recorder::{Recorder, RecordingLog};
-use sealroad_tests::stepped::{self, Alliance, SimEvent, VALIDATORS};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS};
 use serde_json::{Value, json};
 use std::cell::Cell;
 use std::path::Path;
@@ -142,9 +142,9 @@ fn run_with_failing_sync(root: &Path, log: &RecordingLog, arm: impl FnOnce()) {
 
 /// Four validators found an alliance and commit some shipments, each submitted to a different one.
 fn run_alliance(root: &Path, log: &RecordingLog) {
-    let genesis = stepped::genesis();
+    let genesis = sim_alliance::genesis();
     for at in 0..VALIDATORS {
-        let folder = DataFolder::open(root.join(stepped::folder(at))).unwrap();
+        let folder = DataFolder::open(root.join(sim_alliance::folder(at))).unwrap();
         Node::prepare(&folder, &genesis).unwrap();
     }
     log.record_event(ExternalEvent::Founded);
@@ -160,7 +160,7 @@ fn run_alliance(root: &Path, log: &RecordingLog) {
         }
     });
     (0..VALIDATORS).for_each(|at| alliance.start(at));
-    let mut traffic = stepped::traffic(genesis.network());
+    let mut traffic = sim_alliance::traffic(genesis.network());
     let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
     batches.extend((0..4).map(|number| traffic.shipment(number).unwrap()));
     for (number, batch) in batches.iter().enumerate() {

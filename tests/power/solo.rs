@@ -35,7 +35,7 @@ impl Acknowledged {
                     acknowledged.records.push((*record, *height, *block));
                 }
                 Step::Told(ExternalEvent::OnDesk { key, value }) => {
-                    drop(acknowledged.drafts.insert(key.clone(), *value))
+                    acknowledged.drafts.insert(key.clone(), *value);
                 }
                 _ => {}
             }

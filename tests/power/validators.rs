@@ -4,8 +4,8 @@ use crate::disk::{self, Files, IgnoredSyncs, PowerCut, SeededRng, Survival};
 use crate::log::{ExternalEvent, Step};
 use crate::{SURVIVALS, Scratch, is_long_run, record_task, run_parallel, scratch_dir, seed};
 use ledger::{Hash, PublicKey, Record, VoteKind};
-use node::stepped::{Message, PeerMessage};
-use sealroad_tests::stepped::{self, Alliance, SimEvent, VALIDATORS, vote_key};
+use node::sans_io::{Message, PeerMessage};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS, vote_key};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -62,8 +62,8 @@ struct Recording {
 
 impl Recording {
     fn new() -> Self {
-        let network = stepped::genesis().network();
-        let mut traffic = stepped::traffic(network);
+        let network = sim_alliance::genesis().network();
+        let mut traffic = sim_alliance::traffic(network);
         let mut batches = traffic.alliance_setup_records(VALIDATORS).unwrap();
         batches.extend((0..4).map(|number| traffic.shipment(number).unwrap()));
         Self {
@@ -93,7 +93,7 @@ impl Recording {
                     signed.observe(*by, &PeerMessage::parse(bytes).unwrap())
                 }
                 Step::Told(ExternalEvent::Kept { by, height, block }) => {
-                    drop(newest_blocks.insert(*by, (*height, *block)))
+                    newest_blocks.insert(*by, (*height, *block));
                 }
                 _ => {}
             }
@@ -109,8 +109,8 @@ impl Recording {
             let cut = PowerCut::new(&self.steps, loss.end, loss.ignored_syncs);
             let rng = &mut SeededRng::new(loss.seed + at as u64, loss.end, loss.survival);
             match loss.victim.is_none_or(|victim| victim == at) {
-                true => cut.after_power_loss(&stepped::folder(at), loss.survival, rng),
-                false => cut.after_process_exit(&stepped::folder(at)),
+                true => cut.after_power_loss(&sim_alliance::folder(at), loss.survival, rng),
+                false => cut.after_process_exit(&sim_alliance::folder(at)),
             }
         })
     }
@@ -130,7 +130,7 @@ struct PowerLoss {
 fn restore(recording: &Recording, loss: &PowerLoss) -> Scratch {
     let scratch = scratch_dir("validators");
     for (at, files) in recording.files_after(loss).iter().enumerate() {
-        disk::write_files(files, &scratch.join(&stepped::folder(at)));
+        disk::write_files(files, &scratch.join(&sim_alliance::folder(at)));
     }
     scratch
 }
@@ -187,7 +187,7 @@ fn restart_and_run(recording: &Recording, loss: &PowerLoss, is_honest: bool) -> 
     }
     alliance.stop();
     drop(alliance);
-    let reports = (0..VALIDATORS).map(|at| node::fsck(&scratch.join(&stepped::folder(at))).unwrap());
+    let reports = (0..VALIDATORS).map(|at| node::fsck(&scratch.join(&sim_alliance::folder(at))).unwrap());
     for (at, report) in reports.enumerate() {
         assert!(report.clean, "{loss:?}: validator {at}: {:?}", report.faults);
     }

@@ -7,12 +7,12 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod mutants;
-mod rest;
+mod negative_controls;
+mod quiescence;
 mod seeds;
-mod too_many;
-mod two_faced;
+mod two_signatures;
 
-use app::terminal::sim::{Plan, SimReport, run};
+use app::cli::sim::{Plan, SimReport, run};
 
 /// Reads a number from an environment variable.
 fn env_number(name: &str) -> Option<u64> {

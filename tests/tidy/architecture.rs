@@ -239,7 +239,7 @@ pub mod nobody_lists_the_rooms {
     /// Composes the systems' states.
     const STATES_FILE: &str = "src-tauri/systems/src/state.rs";
     /// Computes a record's effects.
-    const EFFECTS_FILE: &str = "src-tauri/app/src/consequences.rs";
+    const EFFECTS_FILE: &str = "src-tauri/app/src/record_effects.rs";
     /// Renders them.
     const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/RecordEffects.tsx";
     const STATES_EXAMPLE: (&str, &str) = (

@@ -9,7 +9,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> std::process::ExitCode {
     #[cfg(unix)]
     reexec_with_purge_delay();
-    app::terminal::run()
+    app::cli::run()
 }
 
 /// Re-executes the process with a longer mimalloc purge delay, which is read only once, before `main`. By default

@@ -1,11 +1,11 @@
 //! Builds the initial amendment for an edit form, and views of a subject as it was before later amendments.
 
-use crate::ahead::PendingView;
 use crate::call::View;
 use crate::detail;
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::pending::PendingView;
 use crate::timeline::DecodedRecord;
+use crate::workspace::Workspace;
 use ledger::{Subject, Time};
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::Amendment;

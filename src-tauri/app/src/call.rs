@@ -8,7 +8,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::contracts::records::Clause;
-use systems::credit::promise::{CurveParameter, Trade};
+use systems::credit::deposit_model::{CurveParameter, Trade};
 use systems::customs::formats::ceb::Particulars;
 use systems::customs::records::Regime;
 use systems::marketplace::view::OfferFilter;

@@ -1,8 +1,8 @@
 //! Turns payloads into record drafts and signs them.
 
 use crate::error::UserError;
-use crate::firm::{Identity, Workspace};
 use crate::private;
+use crate::workspace::{Identity, Workspace};
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::{Clock, Keystore, Node};
 use serde_json::Value;

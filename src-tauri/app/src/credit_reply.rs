@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use systems::contracts::records::Side;
-use systems::credit::promise::{DepositPoint, DepositProposal};
+use systems::credit::deposit_model::{DepositPoint, DepositProposal};
 use systems::credit::score::{CreditFacts, Score};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;

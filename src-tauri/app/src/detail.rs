@@ -1,19 +1,19 @@
 //! Builds a subject's detail page: its view, history and available actions.
 
 use crate::App;
-use crate::ahead::{PendingSubject, PendingView};
+use crate::business::marketplace;
 use crate::call::{Action, Detail, View};
 use crate::error::UserError;
-use crate::firm::Workspace;
-use crate::rooms::marketplace;
+use crate::pending::{PendingSubject, PendingView};
 use crate::timeline::{self, DecodedRecord};
-use crate::{import, names, private, recalls, rooms};
+use crate::workspace::Workspace;
+use crate::{business, import, names, private, recalls};
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use systems::logistics::view::{ShipmentView, Stage};
 use systems::parties::view::PartyView;
 use systems::shared::goods::PartyRef;
-use systems::shared::standing::PendingConfirmation;
+use systems::shared::state_parts::PendingConfirmation;
 use systems::{Entry, RuleSet, State, view};
 
 /// Maximum parties in a pick list.
@@ -44,7 +44,7 @@ pub(crate) fn open(app: &App, subject: &str) -> Result<Detail, UserError> {
     } = found;
     let mut view = build_view(&pending, &subject, &entry, &records)?.ok_or_else(unknown)?;
     if let View::Order(order) = &mut view {
-        rooms::orders::fill_packed_quantities(&workspace, order)?;
+        business::orders::fill_packed_quantities(&workspace, order)?;
     }
     let mut timeline = timeline::entries(&workspace, records.get(..confirmed).unwrap_or_default())?;
     timeline.extend(timeline::pending_entries(&workspace, pending.outbox()?, &subject)?);
@@ -73,9 +73,9 @@ pub(crate) fn open(app: &App, subject: &str) -> Result<Detail, UserError> {
         row,
         names,
         actions: actions(&workspace, &subject, &view, &entry.state),
-        owed: rooms::pending_actions(&view)
+        owed: business::pending_actions(&view)
             .into_iter()
-            .map(rooms::PendingAction::into_reply)
+            .map(business::PendingAction::into_reply)
             .collect(),
         inherited_recalls,
         source: match &view {
@@ -221,7 +221,7 @@ fn actions(workspace: &Workspace, subject: &Subject, view: &View, state: &State)
         View::Event(_) => vec![],
         View::Partner(_) => vec![("parties.partner-linked", owner_only)],
         View::Listing(listing) => marketplace::listing_actions(workspace, listing, &us),
-        _ => rooms::actions(view, &us),
+        _ => business::actions(view, &us),
     };
     let action = |(kind, refused): (&str, Option<&str>)| Action {
         kind: kind.to_owned(),

@@ -59,12 +59,12 @@ impl UserError {
 
     /// The localised message.
     #[must_use]
-    pub fn message(&self, language: crate::words::Language) -> String {
+    pub fn message(&self, language: crate::i18n::Language) -> String {
         let mut values = self.values.clone();
         if let Some(field) = &self.field {
             values.entry("field".to_owned()).or_insert_with(|| field.clone());
         }
-        crate::words::format_message(language, &self.code, &values)
+        crate::i18n::format_message(language, &self.code, &values)
     }
 }
 

@@ -9,10 +9,10 @@ pub(crate) use disclosure::DisclosureScan;
 use crate::App;
 use crate::call::{ExportReply, GeneratedFile};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
-use crate::{names, private, rooms, settings};
+use crate::workspace::Workspace;
+use crate::{business, names, private, settings};
 use ledger::{Hash, Opening, Subject, Trust, Verdict};
 use node::{BlobStore, Node};
 use std::collections::BTreeSet;
@@ -126,7 +126,7 @@ fn build_file(
                 credential::for_subject(workspace, &subject)?,
             )
         }
-        ("customs-data", filing, None) => rooms::customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
+        ("customs-data", filing, None) => business::customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
         ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
             return Err(UserError::new("export-one").at("subject"));
         }

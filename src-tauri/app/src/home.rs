@@ -3,13 +3,13 @@
 mod goods;
 
 use crate::App;
-use crate::ahead::PendingView;
+use crate::business::HomeColumn;
 use crate::call::{Home, HomeEntry, KeyAuthority, View};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::keys::{self, kit};
-use crate::rooms::HomeColumn;
-use crate::{desks, drafts, names, rooms, sample};
+use crate::pending::PendingView;
+use crate::workspace::Workspace;
+use crate::{business, direct_exchange, drafts, names, sample};
 use ledger::{Subject, Time};
 use node::{RowPage, RowQuery};
 use std::collections::BTreeMap;
@@ -61,7 +61,8 @@ pub(crate) fn home(app: &App) -> Result<Home, UserError> {
     add_shipments(&workspace, now, &mut home)?;
     add_answers(&workspace, MAX_OPEN_SUBJECTS, &mut home)?;
     goods::add_entries(&workspace, now, &mut home)?;
-    home.watch.extend(rooms::marketplace::home_warnings(&workspace, now)?);
+    home.watch
+        .extend(business::marketplace::home_warnings(&workspace, now)?);
     add_expiring_keys(&workspace, now, &mut home)?;
     add_recovery_tasks(&workspace, &mut home)?;
     for draft in drafts::all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
@@ -69,7 +70,7 @@ pub(crate) fn home(app: &App) -> Result<Home, UserError> {
         line.draft = Some(draft.id);
         home.now.push(line);
     }
-    for (code, count) in desks::action_counts(&workspace)? {
+    for (code, count) in direct_exchange::action_counts(&workspace)? {
         home.now.push(entry(code, None, None, &[("count", count.to_string())]));
     }
     let unsent = workspace.node.outbox()?;
@@ -129,7 +130,7 @@ pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) ->
         subjects.extend(view.map(|view| (row, view)));
     }
     for (row, view) in subjects {
-        for owed in rooms::pending_actions(&view) {
+        for owed in business::pending_actions(&view) {
             let (code, other, column) = match (owed.by == us, owed.to == us) {
                 (true, _) => ("answer-owed", &owed.to, &mut home.now),
                 (_, true) => ("answer-awaited", &owed.by, &mut home.waiting),
@@ -140,7 +141,7 @@ pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) ->
             line.values.insert("kind".to_owned(), owed.kind.to_owned());
             column.push(line);
         }
-        for note in rooms::home_notes(&view, &party) {
+        for note in business::home_notes(&view, &party) {
             let mut line = entry_with_party(
                 note.code,
                 &row,

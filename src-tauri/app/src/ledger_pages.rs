@@ -3,10 +3,10 @@
 use crate::App;
 use crate::call::{BlockRow, Blocks, ProofStep, RecordDetail, Records};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::search::check_limit;
 use crate::session::saturating_u32;
 use crate::timeline::{self, decode};
+use crate::workspace::Workspace;
 use crate::{documents, names};
 use ledger::{CommitCertificate, Hash, Header, Record, Subject, Time, Trust, Verdict};
 use node::StoredRecord;

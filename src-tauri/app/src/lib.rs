@@ -3,50 +3,51 @@
 //! Every front end (the desktop window, a browser on `sealroad serve`, the CLI) sends a [`call::Call`] and gets the
 //! reply documented there. Sockets and SQL belong to `node`, not to this crate.
 
-mod ahead;
 mod alliance;
 mod amendment;
-mod bring;
+mod business;
 pub mod call;
-mod carrying;
+pub mod cli;
 mod compose;
-mod confirming;
-mod consequences;
+mod confirmations;
 mod contracts_reply;
 mod credit_reply;
 mod customs_reply;
-mod desks;
-mod desks_reply;
 mod detail;
+mod direct_exchange;
+mod direct_exchange_reply;
+mod dispatch;
 mod documents;
 mod documents_reply;
 mod drafts;
 pub mod error;
 mod export;
 mod export_reply;
-mod firm;
-pub mod foreign;
+pub mod fuzzing;
 mod gazetteer;
 mod goods_reply;
-mod handle;
 mod home;
+mod i18n;
 mod import;
 mod import_reply;
 mod keys;
 mod keys_reply;
 mod ledger_pages;
 mod market_reply;
-mod mend;
+mod migrate;
 mod names;
 mod network_reply;
+mod offline_evidence;
 mod package_marks;
-pub mod papers;
+pub mod pdf;
+mod pending;
 mod private;
 mod recalls;
+mod record_effects;
 mod record_reply;
+mod repair;
 mod replies;
 mod reply;
-mod rooms;
 mod sample;
 mod scan;
 mod search;
@@ -56,12 +57,11 @@ mod sign;
 mod spelling;
 mod storage;
 pub mod tariff;
-pub mod terminal;
 mod timeline;
 mod trace;
 mod upgrade;
 mod verify;
-mod words;
+mod workspace;
 
 #[cfg(test)]
 mod bindings_tests;
@@ -69,14 +69,14 @@ mod bindings_tests;
 mod tests;
 
 pub use error::UserError;
-pub use words::Language;
+pub use i18n::Language;
 
 use alliance::NodeOptions;
-use firm::Workspace;
 use node::{DataFolder, LocalStore};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use workspace::Workspace;
 
 /// Options for opening the application.
 #[derive(Clone, Debug, Default)]
@@ -184,7 +184,7 @@ impl App {
     /// # Errors
     /// A [`UserError`] as JSON.
     pub fn call(&self, request: Value) -> Result<Value, Value> {
-        handle::call(self, request).map_err(|error| json!(error))
+        dispatch::call(self, request).map_err(|error| json!(error))
     }
 
     /// Calls `listener` with an object after every change: `{"event":"touched","height":…,"subjects":[…]}`,

@@ -1,9 +1,9 @@
 //! Resolves subjects and parties to display names and table rows.
 
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::i18n::Language;
 use crate::search;
-use crate::words::Language;
+use crate::workspace::Workspace;
 use ledger::{Party, Subject, SubjectParts};
 use node::{NodeError, Tables};
 use std::collections::{BTreeMap, BTreeSet};

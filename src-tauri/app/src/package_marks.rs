@@ -4,8 +4,8 @@
 //! are therefore compared here, before signing.
 
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::timeline;
+use crate::workspace::Workspace;
 use ledger::{Record, Subject};
 use std::collections::BTreeSet;
 use systems::Payload;

@@ -3,10 +3,10 @@
 
 use crate::call::ReviewPrivateFields;
 use crate::compose::{self, PrivateValues, SaltedFields};
-use crate::desks;
+use crate::direct_exchange;
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::sign;
+use crate::workspace::Workspace;
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
 use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde_json::{Value, json};
@@ -194,10 +194,10 @@ pub(crate) fn review_fields(
     let shared: BTreeSet<Party> = shared.flat_map(|private_value| private_value.readers).collect();
     let internal = openings.iter().filter(|opening| is_internal(opening));
     let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
-    let cards = desks::contact_cards(workspace)?;
+    let cards = direct_exchange::contact_cards(workspace)?;
     let (mut readers, mut unknown) = (Vec::new(), Vec::new());
     for party in shared.iter().filter(|party| *party != record.party()) {
-        let name = desks::party_name(workspace, &cards, party)?;
+        let name = direct_exchange::party_name(workspace, &cards, party)?;
         if workspace.is_alliance() && cards.iter().all(|card| card.party != *party) {
             unknown.push(name.clone());
         }

@@ -2,7 +2,7 @@
 
 use crate::call::View;
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::workspace::Workspace;
 use crate::{detail, trace};
 use ledger::Subject;
 use std::collections::BTreeSet;

@@ -3,7 +3,7 @@
 pub use crate::contracts_reply::*;
 pub use crate::credit_reply::*;
 pub use crate::customs_reply::*;
-pub use crate::desks_reply::*;
+pub use crate::direct_exchange_reply::*;
 pub use crate::documents_reply::*;
 pub use crate::export_reply::*;
 pub use crate::gazetteer::calls::{PlaceList, PlaceLocation, PlaceMatch, PlaceQuery};

@@ -3,20 +3,20 @@
 //! The story is data (`assets/sample`). Steps up to yesterday are replayed day by day on loading; the rest is the
 //! guided tour.
 
+mod script;
 mod story;
-mod teller;
-mod thread;
+mod tour;
 
+pub(crate) use script::ScriptResolver;
 pub(crate) use story::{MINUTE, Step, midnight, root_key_names, story};
-pub(crate) use teller::ScriptResolver;
-pub(crate) use thread::next_step;
+pub(crate) use tour::next_step;
 
 use crate::Listeners;
+use crate::business;
 use crate::compose::{Composer, Signer};
 use crate::error::UserError;
-use crate::firm::{Identity, LedgerFolder, NewLedger, Workspace};
 use crate::private;
-use crate::rooms;
+use crate::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
 use ledger::{Hash, Party, Record, Subject, Time};
 use node::{Clock as _, DataFolder, KeyLock, LocalStore, Outcome, SimulatedClock, SystemClock};
 use serde::{Deserialize, Serialize};
@@ -76,7 +76,7 @@ pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Work
     let particulars = include_str!("../../../assets/sample/particulars.json");
     let particulars = serde_json::from_str(&particulars.replace("@jilin", &workspace.party().to_string()));
     let particulars = particulars.map_err(|error| UserError::new("bad-reply").with("what", error))?;
-    rooms::customs::save_particulars(&workspace, &particulars)?;
+    business::customs::save_particulars(&workspace, &particulars)?;
     workspace.node.wait_for_views();
     Ok(workspace)
 }
@@ -96,7 +96,7 @@ fn play_day(workspace: &Workspace, resolver: &mut ScriptResolver<'_>, steps: &[S
         let at = resolver.step_time(step, now)?;
         now = now.max(at.plus_millis(MINUTE));
         let (payload, mut fields) = resolver.build_payload(step, at)?;
-        fields.extend(rooms::derived_private_fields(workspace, &payload)?);
+        fields.extend(business::derived_private_fields(workspace, &payload)?);
         let identity = Identity {
             party: resolver.party(&step.r#as)?,
             key: step.r#as.clone(),

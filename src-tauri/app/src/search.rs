@@ -3,9 +3,9 @@
 use crate::App;
 use crate::call::{Rows, SearchResults, Table};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::scan::{self, Label, ResolvedCode};
-use crate::{names, papers};
+use crate::workspace::Workspace;
+use crate::{names, pdf};
 use ledger::{Hash, Subject};
 use node::RowQuery;
 use std::collections::BTreeSet;
@@ -105,7 +105,7 @@ struct ParsedQuery {
 /// Trims a search text and, for the code printed on a PDF, extracts its record id or subject.
 fn normalize_query(text: &str) -> &str {
     let text = text.trim();
-    let code = scan::without_symbology(text).strip_prefix(papers::CODE_PREFIX);
+    let code = scan::without_symbology(text).strip_prefix(pdf::CODE_PREFIX);
     code.map_or(text, |code| code.split('?').next().unwrap_or(code))
 }
 

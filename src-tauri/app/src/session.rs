@@ -1,10 +1,10 @@
 //! Manages the session: first run, unlocking, the sample company, and the state shown in the status bar.
 
-use crate::alliance::founding::{self, JoinAs};
+use crate::alliance::setup::{self, JoinAs};
 use crate::alliance::{self, NodeOptions};
 use crate::call::{PinnedNetwork, Session};
 use crate::error::UserError;
-use crate::firm::{Identity, LedgerFolder, NewLedger, Workspace};
+use crate::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
 use crate::{App, Listeners, Stage, compose, drafts, keys, names, sample, settings, sign};
 use ledger::{Party, Subject};
 use node::{Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, SimulatedClock, SystemClock};
@@ -96,7 +96,7 @@ fn join_by_invitation(
     join_as: JoinAs<'_>,
 ) -> Result<(), UserError> {
     let invitation = Invitation::parse(&settings::decode_base64(invitation, "invitation")?)?;
-    founding::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
+    setup::join(&app.folder, &app.local_store, &lock, &invitation, join_as)?;
     let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
     *stage = Stage::Ready(Workspace::open(
         folder,

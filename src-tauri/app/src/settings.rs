@@ -3,7 +3,7 @@
 use crate::App;
 use crate::call::{PinnedNetwork, Settings};
 use crate::error::UserError;
-use crate::words::Language;
+use crate::i18n::Language;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::{Anchor, Time};

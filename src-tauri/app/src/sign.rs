@@ -1,13 +1,13 @@
 //! The check, review and sign flow. It signs exactly the bytes that the review showed.
 
-use crate::alliance::opening;
+use crate::alliance::validator_setup;
+use crate::business;
 use crate::call::{CheckResult, Review, ReviewRecord, SignResult, SigningEffect};
 use crate::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use crate::documents::attach::{self, ReviewAttachments};
 use crate::error::UserError;
-use crate::firm::{Identity, Workspace};
 use crate::keys::kit;
-use crate::rooms;
+use crate::workspace::{Identity, Workspace};
 use crate::{App, drafts, names, private};
 use ledger::{Hash, Record, RecordDraft, SecretKey, Subject};
 use node::{Outcome, Receipt};
@@ -67,7 +67,7 @@ fn compose_all(
     let private = private.iter().chain(std::iter::repeat(&none));
     let composed = payloads.iter().zip(private).map(|(payload, private)| {
         let mut private = private.clone();
-        private.extend(rooms::derived_private_fields(workspace, payload)?);
+        private.extend(business::derived_private_fields(workspace, payload)?);
         composer.draft_with_private(&identity.party, payload, &private, now)
     });
     Ok(composed.collect::<Result<Vec<_>, _>>()?.into_iter().unzip())
@@ -87,7 +87,7 @@ pub(crate) fn problems(workspace: &Workspace, records: &[Record]) -> Result<Vec<
     for (i, (record, outcome)) in records.iter().zip(checked).enumerate() {
         let problem = match outcome {
             Ok(()) => crate::package_marks::find_duplicate(workspace, record, &records[..i])?
-                .or(rooms::unread_amount_error(workspace, record)?),
+                .or(business::unread_amount_error(workspace, record)?),
             Err(violation) => Some(UserError::from(violation)),
         };
         problems.extend(problem.map(|error| if many { error.with("record", i + 1) } else { error }));
@@ -219,7 +219,7 @@ fn review_record(
     let private_fields = private::review_fields(workspace, record, salted)?;
     let mut consequences = general_effects(workspace, record.party(), &payload)?;
     let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
-    consequences.extend(rooms::preview_effects(workspace, record.party(), &payload, fields)?);
+    consequences.extend(business::preview_effects(workspace, record.party(), &payload, fields)?);
     Ok(ReviewRecord {
         payload,
         text: unsigned,
@@ -318,7 +318,7 @@ fn general_effects(
         }
         Payload::Processed(_) => list.push(one("consequence.inputs-used", &[])),
         Payload::ValidatorsProposed(proposed)
-            if opening::quorum_needs_new_validators(workspace, &proposed.changes)? =>
+            if validator_setup::quorum_needs_new_validators(workspace, &proposed.changes)? =>
         {
             list.push(one("consequence.new-needed", &[]));
         }

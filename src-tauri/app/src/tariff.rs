@@ -5,13 +5,13 @@
 //! looked up whole, without its features, and by suffix; the features then rank the lines of a heading. Results are
 //! suggestions: the declarant remains responsible for the code.
 
-mod list;
+mod nomenclature;
 mod spelling;
 #[cfg(test)]
 mod tests;
 
 use crate::Language;
-use list::{Line, NOMENCLATURE};
+use nomenclature::{Line, NOMENCLATURE};
 use serde::Serialize;
 use spelling::{stem, tokenize};
 use std::cmp::Reverse;

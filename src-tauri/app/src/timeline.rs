@@ -3,7 +3,7 @@
 use crate::call::TimelineEntry;
 use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::workspace::Workspace;
 use crate::{keys, names, private, session};
 use ledger::{Hash, Record, Subject};
 use node::{ATTACHMENT_PREFIX, StoredRecord};

@@ -3,10 +3,10 @@
 use crate::App;
 use crate::call::{SharedInput, Trace, TraceEdge, TraceNode};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::names;
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
+use crate::workspace::Workspace;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::Payload;

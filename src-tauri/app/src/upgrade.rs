@@ -2,8 +2,8 @@
 
 use crate::call::RuleSetStatus;
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::session::saturating_u32;
+use crate::workspace::Workspace;
 use crate::{alliance, storage};
 use systems::RuleSet;
 

@@ -3,9 +3,9 @@
 use crate::App;
 use crate::call::{Journey, TimelineEntry, Verdict};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::session::saturating_u32;
 use crate::timeline::{self, Backlinks};
+use crate::workspace::Workspace;
 use crate::{names, private, scan, search, settings};
 use ledger::evidence::ShownRecord;
 use ledger::{Anchor, Evidence, Hash, Report, Subject, Time, Trust};

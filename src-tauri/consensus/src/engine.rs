@@ -3,10 +3,10 @@
 //! The algorithm is Tendermint as implemented by Malachite's core (Apache-2.0, pinned). Its requests that need no I/O
 //! (signing, signature verification) are handled here; the rest become an [`Effect`].
 
-use crate::answers::EffectInterpreter;
-use crate::checks::ValidationQueue;
 use crate::context::{Address, Height, Members, Tendermint, Timeouts};
+use crate::effect_interpreter::EffectInterpreter;
 use crate::message::{Message, ProposedHeader, Step, WalEntry, validated_value};
+use crate::validation_queue::ValidationQueue;
 use ledger::vote::DoubleVote;
 use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey, ValidatorSet};
 use malachite::{

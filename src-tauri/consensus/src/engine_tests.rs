@@ -9,7 +9,7 @@ use ledger::{CommitCertificate, Hash, Header, Party, SecretKey, Time, Validator,
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-#[path = "checks_tests.rs"]
+#[path = "validation_queue_tests.rs"]
 mod checks;
 
 /// xorshift64*: good enough for scheduling, and identical on every platform.

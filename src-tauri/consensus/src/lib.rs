@@ -8,14 +8,14 @@
 // Tests may unwrap their own fixtures.
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-mod answers;
-mod checks;
 mod context;
+mod effect_interpreter;
 mod engine;
+mod mempool;
 mod message;
-mod pool;
+mod validation_queue;
 
 pub use context::Timeouts;
 pub use engine::{Effect, Engine, Input, Timer, ValidationRequest};
+pub use mempool::{Mempool, MempoolError, MempoolLimits};
 pub use message::{Message, Polka, PolkaVote, ProposedHeader, RoundVotes, Step, WalEntry};
-pub use pool::{Mempool, MempoolError, MempoolLimits};

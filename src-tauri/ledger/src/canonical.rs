@@ -115,7 +115,7 @@ pub fn to_bytes<T: Serialize>(value: &T) -> Result<Vec<u8>, CanonicalError> {
 /// # Errors
 /// As [`to_bytes`].
 pub fn to_bytes_within<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, CanonicalError> {
-    let Some(text) = direct::write(value, max_depth) else {
+    let Some(text) = fast_writer::write(value, max_depth) else {
         return to_bytes_slow(value, max_depth);
     };
     debug_assert_eq!(check(text.as_bytes(), max_depth), Ok(()));
@@ -132,7 +132,7 @@ fn to_bytes_slow<T: Serialize>(value: &T, max_depth: usize) -> Result<Vec<u8>, C
     Ok(bytes)
 }
 
-mod direct;
+mod fast_writer;
 
 /// One member of a canonical object.
 #[derive(Clone, Debug, PartialEq, Eq)]

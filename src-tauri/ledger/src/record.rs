@@ -20,7 +20,7 @@ use crate::limits;
 use crate::text::is_strictly_ascending;
 
 mod draft;
-mod plain;
+mod fast_parse;
 pub use draft::RecordDraft;
 
 /// Why bytes are not a well-formed, validly signed record.
@@ -138,7 +138,7 @@ impl Record {
             return Err(RecordError::TooLong(bytes.len()));
         }
         let text = canonical::check_to_str(bytes, limits::DEPTH)?;
-        let wire = match plain::wire(text) {
+        let wire = match fast_parse::wire(text) {
             Some(wire) => wire,
             None => serde_json::from_str(text).map_err(structure_error)?,
         };
@@ -369,7 +369,7 @@ fn split_around_key<'a>(text: &'a str, key: &str, value: &Range<usize>) -> Optio
 
 /// Returns the key, the signature and `H(P)` of a proof.
 fn parse_proof(text: &str) -> Result<(PublicKey, [u8; 64], Hash), RecordError> {
-    let proof = match plain::proof(text) {
+    let proof = match fast_parse::proof(text) {
         Some(proof) => proof,
         None => serde_json::from_str(text).map_err(structure_error)?,
     };

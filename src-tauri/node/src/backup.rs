@@ -1,10 +1,10 @@
 //! Writes and restores backups of the ledger.
 
-use crate::desk::LocalStore;
-use crate::documents::BlobStore;
+use crate::blob_store::BlobStore;
 use crate::error::NodeError;
 use crate::folder::rename;
-use crate::network::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
+use crate::local_store::LocalStore;
+use crate::p2p::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::repair::remove_logs;
 use crate::store::{LEDGER, Store, flush_drive_cache};
 use rusqlite::Connection;
@@ -134,7 +134,7 @@ fn stage_restore(
     local_store
         .map(|local_store| local_store.restore_from(backup))
         .transpose()?;
-    crate::desk::note_restored(folder)?;
+    crate::local_store::note_restored(folder)?;
     copy_documents(backup, folder)?;
     // Views of another ledger would be wrong; they are rebuilt.
     let _absent = std::fs::remove_file(folder.join("views.db"));

@@ -1,23 +1,23 @@
 //! The stored chain and its current state: builds blocks, validates those of other nodes and commits decided ones. It
 //! is independent of how blocks are decided.
 
-mod ahead;
-mod fallen;
+mod invalidation;
+mod light_import;
 mod members;
-mod placing;
+mod pending_state;
 mod rule_sets;
 mod validation;
 mod voted;
 
-pub use ahead::{AwaitedConfirmation, PeerRecordVerdict, encode_violation};
-pub use fallen::InvalidatedRecords;
+pub use invalidation::InvalidatedRecords;
+pub use pending_state::{AwaitedConfirmation, PeerRecordVerdict, encode_violation};
 pub use rule_sets::{RuleStatus, begin_with_newest};
 
 use crate::error::NodeError;
 use crate::execute::{BlockChanges, Candidate, ChangedSubject, Overlay, marking_records, number_by_name};
+use crate::failpoint::{Failpoint, SavePoint};
 use crate::hashing::{HashedSubject, hash_changed};
 use crate::node::Head;
-use crate::probe::{Failpoint, SavePoint};
 use crate::receipt::Outcome;
 use crate::store::{LEDGER, Store, TreeCache};
 use ledger::index::UpdateBatch;

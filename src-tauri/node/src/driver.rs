@@ -3,15 +3,15 @@
 //! Its [`Mode`] determines where blocks come from: a sole validator, BFT consensus, or proofs from full nodes. This
 //! module holds what the modes share and the transitions between them.
 
-use crate::agreement::{BftAction, BftEvent, BftNode, Now, PeerHeights};
-use crate::alone::SoloVoter;
+use crate::bft::{BftAction, BftEvent, BftNode, Now, PeerHeights};
 use crate::chain::{Chain, begin_with_newest};
 use crate::clock::Clock;
 use crate::error::{Halt, NodeError};
 use crate::execute::{Candidate, violation};
+use crate::failpoint::Failpoint;
 use crate::light::LightClient;
-use crate::probe::Failpoint;
 use crate::receipt::Outcome;
+use crate::solo::SoloVoter;
 use crate::store::{REFETCHED, Store, StoredBlock, VoteStore};
 use consensus::Timeouts;
 use ledger::{Genesis, Hash, Party, Record, SecretKey, ValidatorSet};

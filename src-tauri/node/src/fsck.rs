@@ -1,17 +1,17 @@
 //! Verifies all stored data, from the record bytes up to the index root, and reports each fault.
 
-mod beside;
 mod history;
 mod light;
 mod records;
 mod schema;
+mod side_files;
 mod tables;
 
-pub use beside::fsck_keys;
 pub use records::{RecordChunk, record_chunks};
+pub use side_files::fsck_keys;
 
 use crate::error::NodeError;
-use crate::network::Invitation;
+use crate::p2p::Invitation;
 use crate::store::{BlockRow, LEDGER, Store, TreeCache, VOTES};
 use ledger::history::Frontier;
 use ledger::{Genesis, Hash, Header, Record, Subject, ValidatorSet};

@@ -1,21 +1,21 @@
 //! [`Node`], the public interface to a ledger: start, stop, submit and read.
 
-use crate::agreement::said::PeerMessage;
-use crate::asked::ReceiptWaiters;
+use crate::bft::message::PeerMessage;
 use crate::clock::Clock;
 use crate::driver::{Driver, DriverConfig};
 use crate::error::{Halt, NodeError};
 use crate::exchange::{EvidenceCache, reload_proved_states};
+use crate::failpoint::Failpoint;
 use crate::folder::DataFolder;
-use crate::left::RetryQueue;
-use crate::loops::{
+use crate::receipt::{BatchTicket, SubmitResult, Ticket};
+use crate::retry::RetryQueue;
+use crate::store::Store;
+use crate::views::{RowPage, RowQuery, Views};
+use crate::waiters::ReceiptWaiters;
+use crate::workers::{
     Broadcast, DeferredReply, Origin, ProofProvider, SharedState, Submission, Work, Writer, checkpoint_loop,
     into_submission, publish, verify_loop,
 };
-use crate::probe::Failpoint;
-use crate::receipt::{BatchTicket, SubmitResult, Ticket};
-use crate::store::Store;
-use crate::views::{RowPage, RowQuery, Views};
 use consensus::Timeouts;
 use ledger::{Anchor, Genesis, Hash, PublicKey, Record, SecretKey, Subject, Time};
 use rand::SeedableRng;

@@ -4,9 +4,9 @@
 //! Their openings are in the local store, for every kind of ledger, and are read on demand, since a firm may have a
 //! hundred thousand orders.
 
-use crate::desk::LocalStore;
 use crate::error::NodeError;
 use crate::exchange::{Contact, OpeningVerdict};
+use crate::local_store::LocalStore;
 use crate::node::Node;
 use crate::openings::{MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_known_record, verify_openings};
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};

@@ -1,13 +1,13 @@
 //! Maintains `views.db`: tables and a search index that a background thread derives from the ledger. The file can be
 //! deleted at any time.
 
-mod folded;
 mod offers;
 mod outbox;
 mod query;
 mod recalls;
 mod rows;
 mod short;
+mod snapshots;
 mod terms;
 
 pub use outbox::Tables;

@@ -36,7 +36,7 @@ pub use rules::{ValidatedPayload, authority_subjects, check, rules};
 pub use shared::context::{
     Access, AccessSet, Alliance, BlockContext, CommittedRecord, Context, Entry, Lookup, Rule, Violation, Write,
 };
-pub use shared::hearing::{is_optional_subscriber, is_sink};
+pub use shared::propagation::{is_optional_subscriber, is_sink};
 pub use state::{State, StateError, apply, preview};
 
 pub(crate) use payload::covers_a_kind;

@@ -1,12 +1,12 @@
 //! The `Payload` enum: the typed body of a record, with one variant per record kind.
 
 use crate::shared::amendment::Amendment;
-use crate::shared::brought::Provenance;
-use crate::shared::confiding;
 use crate::shared::context::{AccessSet, Lookup, Violation};
+use crate::shared::disclosure;
 use crate::shared::goods::EventTime;
-use crate::shared::hearing::{is_optional_subscriber, transitive_subscribers};
-use crate::shared::statement::RecordBody;
+use crate::shared::propagation::{is_optional_subscriber, transitive_subscribers};
+use crate::shared::provenance::Provenance;
+use crate::shared::record_body::RecordBody;
 use crate::{alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
 use ledger::{Kind, Party, Subject};
 use serde::{Deserialize, Serialize};
@@ -224,7 +224,7 @@ impl Payload {
         let recipients = self.record_body().readers(author, lookup);
         let parties = recipients
             .iter()
-            .filter_map(|who| confiding::resolve_party(who, lookup));
+            .filter_map(|who| disclosure::resolve_party(who, lookup));
         parties.chain([*author]).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Rule, Violation};
 use crate::shared::rules as common;
-use crate::shared::{amendment, brought, hearing};
+use crate::shared::{amendment, propagation, provenance};
 use crate::{Payload, alliance, contracts, credit, customs, logistics, marketplace, parties, supply_chain};
 use ledger::{Party, Record, Subject};
 
@@ -82,9 +82,9 @@ pub fn check(record: &Record, validated: &ValidatedPayload, ctx: &Context<'_>) -
     parties::rules::require_mandate(record, &author, payload, ctx)?;
     common::check_existence(record, accesses, ctx)?;
     common::check_turns(record, accesses, ctx)?;
-    hearing::check(record, accesses, payload.propagates(), ctx)?;
+    propagation::check(record, accesses, payload.propagates(), ctx)?;
     common::check_event_time(payload, ctx)?;
-    brought::check(record, payload)?;
+    provenance::check(record, payload)?;
     parties::rules::check(&meta, payload, ctx)?;
     supply_chain::rules::check(&meta, payload, ctx)?;
     logistics::rules::check(&meta, payload, ctx)?;

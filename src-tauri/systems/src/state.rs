@@ -14,8 +14,8 @@ use crate::shared::context::{BlockContext, RecordMeta};
 use crate::shared::facts::{
     CertificateFacts, ContractFacts, FilingFacts, GoodsFacts, InvoiceFacts, OrderFacts, ProductFacts, ShipmentFacts,
 };
-use crate::shared::stand::SubjectState;
-use crate::shared::standing::PendingConfirmation;
+use crate::shared::state_parts::PendingConfirmation;
+use crate::shared::subject_state::SubjectState;
 use crate::supply_chain::captured::EventState;
 use crate::supply_chain::state::{LotState, ProductState, SerialState};
 use ledger::{Hash, Party, Record, Subject, Time};

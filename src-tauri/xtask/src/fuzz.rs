@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// What is planted to see that it is found.
-const PLANTED: &str = "tests/strangers/planted.json";
+const PLANTED: &str = "tests/fuzz_targets/planted.json";
 /// Inputs that once did harm, a folder for each target.
 const FINDS: &str = "tests/strangers/finds";
 /// The versions of what the readers are built with.

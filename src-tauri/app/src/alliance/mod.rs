@@ -1,20 +1,20 @@
 //! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
 
-mod attendant;
-pub(crate) mod founding;
-mod newcomers;
-pub(crate) mod opening;
+mod background;
 pub(crate) mod page;
+pub(crate) mod setup;
+pub(crate) mod validator_setup;
+mod validator_watch;
 
-pub(crate) use attendant::BackgroundTask;
+pub(crate) use background::BackgroundTask;
 
 use crate::App;
 use crate::error::UserError;
-use crate::firm::{VOTE_KEY, Workspace};
-use crate::mend;
+use crate::repair;
 use crate::session::{ROOT, saturating_u32};
+use crate::workspace::{VOTE_KEY, Workspace};
 use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet};
-use node::net::{Address, Limits, Presence};
+use node::transport::{Address, Limits, Presence};
 use node::{
     BadInvitation, Clock, DataFolder, Halt, Invitation, KeyLock, KeyState, Keystore, LocalStore, Network,
     NetworkConfig, Node, NodeError, Options, ValidatorDescriptor,
@@ -301,7 +301,7 @@ pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<(), UserE
         }
         invitation.save(&workspace.path)?;
     }
-    mend::restart_after_fork(app)
+    repair::restart_after_fork(app)
 }
 
 /// The validator set that certifies the next block.

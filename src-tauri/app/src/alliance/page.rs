@@ -6,12 +6,12 @@ use crate::call::{
     GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
+use crate::workspace::Workspace;
 use crate::{names, settings};
 use ledger::{Checkpoint, CommitCertificate, Party, Subject, Time, Validator, ValidatorSet};
-use node::net::{BanStatus, PeerView};
+use node::transport::{BanStatus, PeerView};
 use node::{Clock as _, Invitation, LightStatus, RowQuery, SystemClock, ValidatorDescriptor};
 use qrcode::render::unicode;
 use qrcode::{EcLevel, QrCode};

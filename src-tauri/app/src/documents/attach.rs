@@ -5,16 +5,16 @@ use super::{DECRYPTION_KEY, attachment_index, decrypt, decryption_key};
 use crate::App;
 use crate::call::{AttachedFile, Done, ReviewDocument};
 use crate::compose::{PrivateValues, SaltedFields, commit_private_fields, openings};
-use crate::desks;
+use crate::direct_exchange;
 use crate::drafts;
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::names;
 use crate::session::saturating_u32;
 use crate::settings;
+use crate::workspace::Workspace;
 use ledger::sealing::SealError;
 use ledger::{Hash, Party, Record, RecordDraft};
-use node::net::MAX_DOCUMENT_BYTES;
+use node::transport::MAX_DOCUMENT_BYTES;
 use node::{
     ATTACHMENT_PREFIX, AttachmentIndex, DocumentMetadata, LocalStore, normalize_media_type, sanitize_file_name,
 };
@@ -200,9 +200,9 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards.
 fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>), UserError> {
     let other = counterparty(workspace, us, payload)?.ok_or_else(|| UserError::new("documents.one-sided"))?;
-    let cards = desks::contact_cards(workspace)?;
+    let cards = direct_exchange::contact_cards(workspace)?;
     let named = |code: &str| -> Result<UserError, UserError> {
-        let name = desks::party_name(workspace, &cards, &other)?;
+        let name = direct_exchange::party_name(workspace, &cards, &other)?;
         Ok(UserError::new(code).with("value", names::any_language(&name)))
     };
     let their_cards: Vec<_> = cards.iter().filter(|card| card.party == other).collect();
@@ -280,7 +280,7 @@ pub(crate) fn prepare_for_review(
 impl ReviewAttachments {
     /// The attachments as the review lists them.
     pub(crate) fn summaries(&self, workspace: &Workspace, us: &Party) -> Result<Vec<ReviewDocument>, UserError> {
-        let cards = desks::contact_cards(workspace)?;
+        let cards = direct_exchange::contact_cards(workspace)?;
         let mut summaries = Vec::with_capacity(self.documents.len());
         for named in &self.documents {
             let others = named.readers.iter().filter(|party| *party != us);
@@ -289,7 +289,7 @@ impl ReviewAttachments {
                 media_type: named.media_type.clone(),
                 size: saturating_u32(named.size),
                 readers: others
-                    .map(|party| desks::party_name(workspace, &cards, party))
+                    .map(|party| direct_exchange::party_name(workspace, &cards, party))
                     .collect::<Result<_, _>>()?,
             });
         }

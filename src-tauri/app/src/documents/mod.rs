@@ -5,11 +5,11 @@ pub(crate) mod attach;
 
 use crate::App;
 use crate::call::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
-use crate::desks::{self, ContactCard};
+use crate::direct_exchange::{self, ContactCard};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::keys::kit;
 use crate::session::saturating_u32;
+use crate::workspace::Workspace;
 use ledger::sealing::{RecipientSecret, SealError};
 use ledger::{Hash, Party};
 use node::{Attachment, AttachmentIndex};
@@ -77,7 +77,7 @@ fn lines(
     if all.peek().is_none() {
         return Ok(Vec::new());
     }
-    let (us, cards) = (workspace.identity().party, desks::contact_cards(workspace)?);
+    let (us, cards) = (workspace.identity().party, direct_exchange::contact_cards(workspace)?);
     all.map(|attachment| line(workspace, attachments, (&us, &cards), &attachment))
         .collect()
 }
@@ -98,7 +98,7 @@ fn line(
     let names = |parties: Vec<Party>| -> Result<Vec<LocalText>, UserError> {
         parties
             .iter()
-            .map(|party| desks::party_name(workspace, cards, party))
+            .map(|party| direct_exchange::party_name(workspace, cards, party))
             .collect()
     };
     let parties_with_status = |fetched: bool| -> Vec<Party> {
@@ -129,7 +129,7 @@ fn line(
         name: document.name.clone(),
         media_type: document.media_type.clone(),
         size: saturating_u32(document.size),
-        author: desks::party_name(workspace, cards, &attachment.author)?,
+        author: direct_exchange::party_name(workspace, cards, &attachment.author)?,
         mine: attachment.author == *us,
         at: attachment.at.to_string(),
         readers: names(document.readers.iter().filter(|party| *party != us).copied().collect())?,

@@ -5,8 +5,8 @@
 
 use crate::compose::Signer;
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::timeline::{self, DecodedRecord};
+use crate::workspace::Workspace;
 use crate::{detail, keys, settings};
 use ledger::{Hash, Party, PublicKey, Subject, canonical};
 use serde_json::{Value, json};

@@ -5,9 +5,9 @@ mod pdf;
 
 use crate::call::{DisclosedFirm, DisclosedGroup, DisclosedSubject, Disclosure};
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::names;
 use crate::session::saturating_u32;
+use crate::workspace::Workspace;
 use ledger::{Subject, SubjectParts};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::LocalText;

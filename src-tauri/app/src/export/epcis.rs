@@ -1,9 +1,9 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
 use crate::error::UserError;
-use crate::firm::Workspace;
 use crate::scan::escape;
 use crate::timeline::DecodedRecord;
+use crate::workspace::Workspace;
 use ledger::{Subject, SubjectParts};
 use serde_json::{Value, json};
 use systems::logistics::records::{Package, Packed};

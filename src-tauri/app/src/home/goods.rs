@@ -3,8 +3,8 @@
 use super::{MAX_OPEN_SUBJECTS, MAX_ROWS, entry, open_subjects};
 use crate::call::{Home, HomeEntry, View};
 use crate::error::UserError;
-use crate::firm::Workspace;
-use crate::{carrying, detail, names, recalls, timeline};
+use crate::workspace::Workspace;
+use crate::{detail, names, offline_evidence, recalls, timeline};
 use ledger::{Subject, Time};
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
@@ -20,7 +20,7 @@ const MAX_RECALLED: u32 = 500;
 
 /// Adds the entries about goods.
 pub(super) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<(), UserError> {
-    let lots = carrying::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
+    let lots = offline_evidence::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
     add_recalls(workspace, &lots, home)?;
     for row in lots {
         let subject = names::parse_subject(&row.subject)?;
@@ -40,8 +40,8 @@ pub(super) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
 
 /// Adds our recalled goods, and our lots made from recalled goods.
 fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(), UserError> {
-    let direct = carrying::newest_rows(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
-    let derived = carrying::newest_rows(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
+    let direct = offline_evidence::newest_rows(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
+    let derived = offline_evidence::newest_rows(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
     if direct.len().max(derived.len()) >= MAX_RECALLED as usize {
         home.watch.push(entry("more-recalls", None, None, &[]));
     }

@@ -5,7 +5,7 @@ use super::values::{self, CodeWarning, Decimal, DecimalMark};
 use super::vocabulary::{self, GRAM, KILOGRAM};
 use super::{dates, notes, zones};
 use crate::gazetteer::days;
-use crate::words::Language;
+use crate::i18n::Language;
 use chrono::NaiveTime;
 use ledger::Time;
 use systems::shared::goods::{Place, Unit};

@@ -8,7 +8,7 @@ use super::values::{self, DecimalMark};
 use super::years::YearInference;
 use super::{places, questions};
 use crate::call::{ImportOptions, ImportQuestion};
-use crate::words::Language;
+use crate::i18n::Language;
 use chrono::NaiveDate;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Mode;

@@ -4,13 +4,13 @@
 //! with its document's JSON-LD context, so exporting it gives an event with the same hash.
 
 use super::rows::{Remark, ValidRow};
-use crate::ahead::PendingView;
 use crate::call::ImportReport;
 use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::i18n::Language;
+use crate::pending::PendingView;
 use crate::sign;
-use crate::words::Language;
+use crate::workspace::Workspace;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::supply_chain::captured;

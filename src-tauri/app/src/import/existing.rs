@@ -8,11 +8,11 @@ use super::matching::PartnerDirectory;
 use super::partners::COUNTRY_NEEDED;
 use super::rows::{Remark, ValidRow};
 use super::{ImportFile, amend, notes, row_problem};
-use crate::ahead::{PendingSubject, PendingView};
 use crate::call::{ImportChange, ImportNote, ImportOptions, ImportReport, ImportValue};
 use crate::error::UserError;
-use crate::firm::Workspace;
-use crate::words::{self, Language};
+use crate::i18n::{self, Language};
+use crate::pending::{PendingSubject, PendingView};
+use crate::workspace::Workspace;
 use crate::{amendment, sign};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
@@ -193,7 +193,7 @@ fn value_field(column: &str) -> &str {
 
 /// The localised name of a field.
 pub(super) fn label(field: &str, language: Language) -> String {
-    words::translate(language, &["import", "field", field].join("."), &[])
+    i18n::translate(language, &["import", "field", field].join("."), &[])
 }
 
 /// The names of the fields that are applied, or of those that are not; none if there are none.

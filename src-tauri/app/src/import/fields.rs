@@ -1,11 +1,11 @@
 //! Defines the fields that a sheet can fill, and maps columns to them from headers in three languages.
 
+mod definitions;
 mod headers;
-mod known;
 
 use crate::call::Mapping;
+use definitions::{PRODUCTS, SHIPMENTS};
 pub(crate) use headers::{language, mass_unit};
-use known::{PRODUCTS, SHIPMENTS};
 
 /// The type of a sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 
 use super::field_values::{self, FieldValues};
 use super::{legs, source};
-use crate::ahead::PendingSubject;
 use crate::call::ImportValue;
 use crate::compose::PrivateValues;
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::pending::PendingSubject;
 use crate::private;
+use crate::workspace::Workspace;
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::logistics::plan::plan_of;

@@ -4,8 +4,8 @@ use super::partners::{COUNTRY_NEEDED, SIDES};
 use super::rows::ValidRow;
 use crate::call::RowProblem;
 use crate::error::UserError;
-use crate::firm::Workspace;
-use crate::words::{self, Language};
+use crate::i18n::{self, Language};
+use crate::workspace::Workspace;
 use crate::{names, spelling};
 use ledger::Subject;
 use node::RowQuery;
@@ -104,11 +104,7 @@ impl PartnerDirectory {
                         field: side.name_field.to_owned(),
                         value: name.to_owned(),
                         code: AMBIGUOUS.to_owned(),
-                        reason: words::translate(
-                            language,
-                            AMBIGUOUS,
-                            &[("value", name), ("firms", &labels.join("; "))],
-                        ),
+                        reason: i18n::translate(language, AMBIGUOUS, &[("value", name), ("firms", &labels.join("; "))]),
                     });
                 }
             }

@@ -6,13 +6,13 @@ mod container;
 mod conventions;
 mod countries;
 mod dates;
+mod detect;
 mod epcis;
 mod existing;
 mod field_values;
 mod fields;
-mod fixed;
 mod history;
-mod kind;
+mod immutable_fields;
 mod legs;
 mod matching;
 mod notes;
@@ -37,14 +37,14 @@ use crate::call::{
     CorrectedCell, ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, RowProblem, SourceFile,
 };
 use crate::error::UserError;
-use crate::firm::Workspace;
-use crate::foreign::ParsedImport;
+use crate::fuzzing::ParsedImport;
+use crate::i18n::{self, Language};
 use crate::timeline::DecodedRecord;
-use crate::words::{self, Language};
+use crate::workspace::Workspace;
 use crate::{detail, settings};
 use chrono::{DateTime, NaiveDate};
+use detect::DetectedFile;
 use fields::SheetKind;
-use kind::DetectedFile;
 use ledger::{Hash, Party, Subject};
 use node::LocalStore;
 use rows::{Importer, Remark};
@@ -167,7 +167,7 @@ pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImpor
     if bytes.len() > MAX_FILE_BYTES {
         return Err(UserError::new("import.too-large").with("expected", MAX_FILE_BYTES));
     }
-    let (sheet, table) = match kind::detect("", bytes, &ReadOptions::default())? {
+    let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
         DetectedFile::Table(sheet, table) => (sheet, table),
         DetectedFile::Epcis => {
             let read = epcis::read(bytes);
@@ -206,7 +206,7 @@ fn parse_file(
     options: ImportOptions,
 ) -> Result<ImportFile, UserError> {
     let hash = Hash::of(&bytes);
-    let (sheet, table) = match kind::detect(&name, &bytes, choices)? {
+    let (sheet, table) = match detect::detect(&name, &bytes, choices)? {
         DetectedFile::Table(sheet, table) => (sheet, table),
         DetectedFile::Epcis => {
             return Ok(ImportFile {
@@ -223,7 +223,7 @@ fn parse_file(
         None => match saved_mapping(local_store, sheet, &table.headers)? {
             Some(mapping) => mapping,
             None => {
-                kind::check_sheet_kind(sheet, &table.headers)?;
+                detect::check_sheet_kind(sheet, &table.headers)?;
                 sheet.mapping(&table.headers)
             }
         },
@@ -454,7 +454,7 @@ fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
 /// Converts a remark into a localised report entry.
 fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
     // A column has a display name; a path in a document is shown unchanged.
-    let label = words::catalog(language).get(&["import", "field", &remark.field].join("."));
+    let label = i18n::catalog(language).get(&["import", "field", &remark.field].join("."));
     let values = BTreeMap::from([
         ("value".to_owned(), remark.value.clone()),
         ("field".to_owned(), label.unwrap_or(&remark.field).clone()),
@@ -468,6 +468,6 @@ fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowPr
             cells::NEGATIVE => "import.not-a-number".to_owned(),
             code => code.to_owned(),
         },
-        reason: words::format_message(language, remark.code, &values),
+        reason: i18n::format_message(language, remark.code, &values),
     }
 }

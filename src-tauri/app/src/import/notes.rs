@@ -5,7 +5,7 @@ use super::run::{ALREADY_EXISTS, ImportPlan};
 use super::table::{self, Table};
 use super::{Content, ImportFile};
 use crate::call::{CorrectedCell, ImportNote, ImportReport, Mapping, RowProblem};
-use crate::words::{self, Language};
+use crate::i18n::{self, Language};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A missing year was inferred; the value is `text → year-month-day`.
@@ -32,7 +32,7 @@ pub(super) fn add(file: &ImportFile, corrections: &[CorrectedCell], language: La
     let sheet = table.source.sheet.as_deref().unwrap_or_default();
     report.notes.extend(notes.map(|(code, value)| ImportNote {
         code: code.to_owned(),
-        reason: words::translate(language, code, &[("value", &value), ("sheet", sheet)]),
+        reason: i18n::translate(language, code, &[("value", &value), ("sheet", sheet)]),
         value,
     }));
     let number = (0..table.headers.len()).find(|column| field(*column).is_some_and(|field| field == "number"));
@@ -51,7 +51,7 @@ pub(super) fn add(file: &ImportFile, corrections: &[CorrectedCell], language: La
             field: field.clone(),
             value: String::new(),
             code: code.to_owned(),
-            reason: words::translate(language, code, &[("cell", name)]),
+            reason: i18n::translate(language, code, &[("cell", name)]),
         });
     }
 }
@@ -75,7 +75,7 @@ pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language:
         let value = table::join_names(examples.into_values());
         ImportNote {
             code: YEAR_ASSUMED.to_owned(),
-            reason: words::translate(language, YEAR_ASSUMED, &[("column", column), ("value", &value)]),
+            reason: i18n::translate(language, YEAR_ASSUMED, &[("column", column), ("value", &value)]),
             value,
         }
     });
@@ -98,7 +98,7 @@ pub(super) fn explain_duplicates(plan: &mut ImportPlan, language: Language) {
     {
         if let Some(row) = first.get(problem.id.as_str()).filter(|row| **row != problem.row) {
             let row = row.to_string();
-            problem.reason = words::translate(
+            problem.reason = i18n::translate(
                 language,
                 "import.number-twice",
                 &[("value", &problem.id), ("row", &row)],
@@ -112,7 +112,7 @@ pub(super) fn note(code: &str, value: &str, language: Language) -> ImportNote {
     ImportNote {
         code: code.to_owned(),
         value: value.to_owned(),
-        reason: words::translate(language, code, &[("value", value)]),
+        reason: i18n::translate(language, code, &[("value", value)]),
     }
 }
 

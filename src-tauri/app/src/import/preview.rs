@@ -4,7 +4,7 @@ use super::field_values;
 use super::run::ImportPlan;
 use crate::call::{ImportRow, ImportValue, ImportValues};
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::workspace::Workspace;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;

@@ -2,7 +2,7 @@
 
 use super::rows::RowParser;
 use super::vocabulary::{self, GRAM, is_han, is_placeholder};
-use crate::words::Language;
+use crate::i18n::Language;
 use systems::Payload;
 use systems::shared::codes::Gtin;
 use systems::shared::goods::{LocalText, Unit};

@@ -6,7 +6,7 @@ use super::values::{self, DecimalMark};
 use super::vocabulary;
 use crate::call::{ImportOptions, ImportQuestion, ImportReport, ImportValue, RowProblem};
 use crate::error::UserError;
-use crate::words::{self, Language};
+use crate::i18n::{self, Language};
 use systems::shared::goods::Mode;
 
 const DECIMAL_MARKS: [(&str, DecimalMark); 2] = [("point", DecimalMark::Dot), ("comma", DecimalMark::Comma)];
@@ -162,7 +162,7 @@ pub(super) fn explain(questions: &[ImportQuestion], language: Language, warnings
                 ("value", &problem.value),
                 ("flags", &flags),
             ];
-            problem.reason = words::translate(language, "import.format-needed", &values);
+            problem.reason = i18n::translate(language, "import.format-needed", &values);
         }
     }
 }

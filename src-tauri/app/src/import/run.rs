@@ -3,15 +3,15 @@
 use super::existing::ExistingRow;
 use super::rows::{self, Remark, ValidRow};
 use super::{
-    Content, ImportFile, epcis, existing, fixed, importer, mark_imported, notes, previous_import, questions,
+    Content, ImportFile, epcis, existing, immutable_fields, importer, mark_imported, notes, previous_import, questions,
     row_problem, save_source,
 };
 use crate::call::{CorrectedCell, ImportProgress, ImportQuestion, ImportReport, Mapping, RowProblem};
 use crate::compose::{Composer, PrivateValues, Signer};
 use crate::error::UserError;
-use crate::firm::{Identity, Workspace};
+use crate::i18n::{self, Language};
 use crate::session::saturating_u32;
-use crate::words::{self, Language};
+use crate::workspace::{Identity, Workspace};
 use crate::{private, sign};
 use ledger::{Record, Subject};
 use node::Outcome;
@@ -193,7 +193,7 @@ pub(super) fn plan(
         let mode = questions::mode_question(&mut plan.report, &file.options);
         plan.questions.extend(mode);
     }
-    fixed::explain(workspace, &plan.existing, language, &mut plan.report.refused)?;
+    immutable_fields::explain(workspace, &plan.existing, language, &mut plan.report.refused)?;
     if matches!(file.content, Content::Epcis(_)) && epcis::roll_back(&mut plan.report, language) {
         plan.ready.clear();
     }
@@ -318,7 +318,7 @@ fn violation_problem((row, id, payload): (u32, &str, &Payload), error: &UserErro
         field,
         value: value.or_else(|| value_at(payload, path)).unwrap_or_default(),
         code: error.code.clone(),
-        reason: words::format_message(language, &error.code, &error.values),
+        reason: i18n::format_message(language, &error.code, &error.values),
     }
 }
 

@@ -4,9 +4,9 @@ use super::fields::{CellType, SheetKind};
 use super::vocabulary;
 use crate::call::GeneratedFile;
 use crate::error::UserError;
+use crate::i18n::{self, Language};
 use crate::session::saturating_u32;
 use crate::settings;
-use crate::words::{self, Language};
 use rust_xlsxwriter::{DataValidation, Format, Workbook, XlsxError};
 
 /// Number of rows with a drop-down list of units or modes.
@@ -31,7 +31,7 @@ pub(crate) fn bytes(kind: &str, language: Language) -> Result<Vec<u8>, UserError
 }
 
 fn text(name: &str, language: Language) -> String {
-    words::translate(language, &["import", "template", name].join("."), &[])
+    i18n::translate(language, &["import", "template", name].join("."), &[])
 }
 
 fn workbook(sheet: SheetKind, language: Language) -> Result<Vec<u8>, XlsxError> {

@@ -1,14 +1,14 @@
 //! Creates and tests the printed recovery kit, and deletes its file (docs/decisions/0011-recovery-kit.md).
 
-use super::{fingerprint, paper, phrase, require_root};
+use super::{fingerprint, phrase, recovery_sheet, require_root};
 use crate::App;
 use crate::alliance::NODE_KEY;
 use crate::call::{CreatedKit, GeneratedFile, KeysPage, KitLine, KitTestResult};
 use crate::documents::DECRYPTION_KEY;
 use crate::error::UserError;
-use crate::firm::{VOTE_KEY, Workspace};
+use crate::i18n::Language;
 use crate::session::saturating_u32;
-use crate::words::Language;
+use crate::workspace::{VOTE_KEY, Workspace};
 use ledger::{Hash, PublicKey, SecretKey, Time};
 use node::Keystore;
 use serde::{Deserialize, Serialize};
@@ -190,7 +190,7 @@ pub(crate) fn create(app: &App, to: Option<&str>, language: Language) -> Result<
     let key = SecretKey::from_seed(&seed).public();
     let path = output_path(app, to, &key)?;
     let now = workspace.clock.now().to_string();
-    let page = paper::render(&workspace, &seed, &key, language)?;
+    let page = recovery_sheet::render(&workspace, &seed, &key, language)?;
     if !workspace.is_sample() {
         prune_escrow(&workspace, &[state.kit_key().copied()])?;
         escrow_keys(&workspace, &key, &seed)?;

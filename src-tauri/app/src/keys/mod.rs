@@ -1,16 +1,16 @@
 //! Manages a firm's keys: mandates and their expiry, the printed recovery kit, and recovery after a loss.
 
 pub(crate) mod kit;
-mod paper;
 pub(crate) mod phrase;
 pub(crate) mod recover;
+mod recovery_sheet;
 
 use crate::App;
 use crate::call::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
 use crate::documents::DECRYPTION_KEY;
 use crate::error::UserError;
-use crate::firm::{VOTE_KEY, Workspace};
 use crate::session::{ROOT, saturating_u32};
+use crate::workspace::{VOTE_KEY, Workspace};
 use crate::{alliance, sign, timeline};
 use ledger::{Party, PublicKey, Subject, Time};
 use std::collections::BTreeMap;

@@ -3,12 +3,12 @@
 use super::{fingerprint, kit, phrase, unused_root_key};
 use crate::App;
 use crate::Stage;
-use crate::alliance::{self, NODE_KEY, founding};
+use crate::alliance::{self, NODE_KEY, setup};
 use crate::call::Review;
 use crate::error::UserError;
-use crate::firm::{LedgerFolder, VOTE_KEY, Workspace};
 use crate::session::{self, ROOT};
 use crate::sign;
+use crate::workspace::{LedgerFolder, VOTE_KEY, Workspace};
 use ledger::{SecretKey, Time};
 use node::Keystore;
 use std::sync::{Arc, PoisonError};
@@ -124,7 +124,7 @@ fn reopen_with_new_keystore(
         if let Some(descriptor) = descriptor {
             // A kit from before the ledger was opened to others has no node key, so the validator file is rewritten
             // with the new one.
-            founding::create_validator_with(
+            setup::create_validator_with(
                 &locked.path,
                 &locked.local_store,
                 &mut keys,

@@ -3,7 +3,7 @@
 use super::label::{Label, escape};
 use crate::call::UnknownGoods;
 use crate::error::UserError;
-use crate::firm::Workspace;
+use crate::workspace::Workspace;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;

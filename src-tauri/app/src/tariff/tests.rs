@@ -1,6 +1,6 @@
 //! Tests tariff search: for typical queries the expected HS code must be among the first five results.
 
-use super::list::NOMENCLATURE;
+use super::nomenclature::NOMENCLATURE;
 use super::*;
 use crate::Language::{De, En, Zh};
 use serde_json::json;

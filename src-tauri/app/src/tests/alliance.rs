@@ -1,7 +1,7 @@
 //! Tests joining and using an alliance ledger from one installation.
 
 use super::calls::{TestFolder, app_with_firm, call_error_code, call_ok, product, profile};
-use crate::alliance::{founding, page};
+use crate::alliance::{page, setup};
 use crate::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 pub fn invitation(folder: &TestFolder) -> String {
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     let folder = DataFolder::open(&folder.0).unwrap();
-    let descriptor = founding::create_validator(&folder, &lock, "Elsewhere", "127.0.0.1:1").unwrap();
-    let invitation = founding::create_network("Rail lane", vec![descriptor]).unwrap();
+    let descriptor = setup::create_validator(&folder, &lock, "Elsewhere", "127.0.0.1:1").unwrap();
+    let invitation = setup::create_network("Rail lane", vec![descriptor]).unwrap();
     STANDARD.encode(invitation.to_text())
 }
 
@@ -147,13 +147,13 @@ fn record_without_quorum_is_signed_and_stays_in_outbox() {
     let lock = KeyLock::Passphrase("correct horse".to_owned());
     // An operator may submit before the network runs. Its record stays pending, because the other validator is offline.
     let other = DataFolder::open(&folder.0).unwrap();
-    let second = founding::create_validator(&other, &lock, "Second", "127.0.0.1:2").unwrap();
+    let second = setup::create_validator(&other, &lock, "Second", "127.0.0.1:2").unwrap();
     drop(other);
-    let invitation = founding::create_network("Pair", vec![invitation.seats[0].clone(), second]).unwrap();
+    let invitation = setup::create_network("Pair", vec![invitation.seats[0].clone(), second]).unwrap();
     let own = DataFolder::open(&validator.0).unwrap();
     let local_store = node::LocalStore::open(&own).unwrap();
     let profile = serde_json::from_value(profile()).unwrap();
-    founding::join(&own, &local_store, &lock, &invitation, founding::JoinAs::New(&profile)).unwrap();
+    setup::join(&own, &local_store, &lock, &invitation, setup::JoinAs::New(&profile)).unwrap();
     drop((own, local_store));
     let node_options = crate::alliance::NodeOptions {
         port: Some(0),

@@ -4,7 +4,7 @@ use super::calls::{TestFolder, app_with_firm, call_ok};
 use super::trade::{pieces, place};
 use crate::App;
 use crate::call::View;
-use crate::papers::PdfContent;
+use crate::pdf::PdfContent;
 use serde_json::{Value, json};
 
 const AT: &str = "2026-01-10T04:00:00.000Z";
@@ -140,7 +140,7 @@ fn issued_document_keeps_names_as_of_issue() {
         let Some(View::Order(order)) = crate::detail::view(&firm, &order).unwrap() else {
             panic!()
         };
-        let filled = crate::rooms::orders::paper::confirmation(&firm, &order).unwrap();
+        let filled = crate::business::orders::pdf::confirmation(&firm, &order).unwrap();
         let PdfContent::OrderConfirmation(document) = filled.content else {
             panic!()
         };

@@ -1,9 +1,9 @@
 //! Tests a contract between two sample firms: offer, delay, claim, dispute, settlement, fulfilment and replay.
 
 use super::calls::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
+use crate::business::contracts::pdf;
 use crate::call::View;
-use crate::papers::{ClaimStatus, PdfContent};
-use crate::rooms::contracts::paper;
+use crate::pdf::{ClaimStatus, PdfContent};
 use crate::{App, detail};
 use serde_json::{Value, json};
 use systems::contracts::view::{ClaimStage, ContractClaimView};
@@ -274,7 +274,7 @@ fn assert_penalty_continues_after_claim(deal: &ContractFixture) {
         offer: None,
         reckoned: late.now.clone(),
     });
-    let PdfContent::Penalties(pdf) = paper::penalties(&firm, &view).unwrap().content else {
+    let PdfContent::Penalties(pdf) = pdf::penalties(&firm, &view).unwrap().content else {
         panic!("no penalties")
     };
     let lines = pdf.claims.iter().filter(|claim| claim.clause == 1);

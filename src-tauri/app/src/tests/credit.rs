@@ -1,9 +1,9 @@
 //! Tests credit reports, which only the inquirer can read and recompute, and invoice financing at the invoiced amount.
 
 use super::calls::{TestFolder, app_with_sample, call_error_code, call_ok, table};
+use crate::business::orders;
 use crate::call::View;
-use crate::papers::PdfContent;
-use crate::rooms::orders;
+use crate::pdf::PdfContent;
 use crate::{App, detail};
 use serde_json::{Value, json};
 
@@ -216,7 +216,7 @@ fn invoice_pdf_summary(firms: &CreditFixture, invoice: &str) -> (bool, Vec<i64>)
     let Some(View::Invoice(view)) = view else {
         panic!("{invoice}")
     };
-    let PdfContent::Invoice(pdf) = orders::paper::invoice(&firm, &view).unwrap().content else {
+    let PdfContent::Invoice(pdf) = orders::pdf::invoice(&firm, &view).unwrap().content else {
         panic!("no invoice")
     };
     assert_eq!(pdf.amount.unwrap().amount, 45_000);

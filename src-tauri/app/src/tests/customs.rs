@@ -1,6 +1,6 @@
 //! Tests drafting a declaration from the ledger, its findings, and the officer's view, using the sample's container.
 
-mod checked;
+mod findings;
 
 use super::calls::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
 use super::trade::{Trade, pieces, place};

@@ -8,7 +8,7 @@ use ledger::{
     Anchor, Clock, CommitCertificate, Genesis, Hash, Header, Party, Profile, Record, RecordDraft, SecretKey, Trusted,
     Validator, ValidatorSet,
 };
-use node::stepped::{Candidate, Driver, DriverConfig, SyncRound, Timeouts};
+use node::sans_io::{Candidate, Driver, DriverConfig, SyncRound, Timeouts};
 use node::{Clock as _, Halt, SystemClock};
 use serde_json::json;
 use std::collections::BTreeMap;

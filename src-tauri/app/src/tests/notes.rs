@@ -3,8 +3,8 @@
 use super::calls::call_ok;
 use super::trade::{Trade, create_goods, pieces, place};
 use crate::call::View;
-use crate::papers::PdfContent;
-use crate::{detail, rooms};
+use crate::pdf::PdfContent;
+use crate::{business, detail};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -34,8 +34,8 @@ fn review_private_fields(trade: &Trade, kind: &str, body: &Value, private: &Valu
 fn printed_note(trade: &Trade, subject: &str) -> Option<String> {
     let firm = trade.app.workspace().unwrap();
     let filled = match detail::view(&firm, &subject.parse().unwrap()).unwrap() {
-        Some(View::Order(order)) => rooms::orders::paper::confirmation(&firm, &order),
-        Some(View::Invoice(invoice)) => rooms::orders::paper::invoice(&firm, &invoice),
+        Some(View::Order(order)) => business::orders::pdf::confirmation(&firm, &order),
+        Some(View::Invoice(invoice)) => business::orders::pdf::invoice(&firm, &invoice),
         _ => panic!("{subject}"),
     };
     match filled.unwrap().content {

@@ -2,7 +2,7 @@
 
 use super::calls::{TestFolder, app_with_firm, call_ok, product, profile, table};
 use crate::compose::{Composer, Signer};
-use crate::firm::Workspace;
+use crate::workspace::Workspace;
 use serde_json::{Value, json};
 use std::sync::Mutex;
 use std::sync::mpsc::channel;

@@ -2,7 +2,7 @@
 //! after `kill -9`.
 
 use crate::common::{Alliance, NodeProcess, has_name, json, sealroad, wait_for_status};
-use crate::wire::ThrottlingProxy;
+use crate::proxy::ThrottlingProxy;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use ledger::Subject;

@@ -13,8 +13,8 @@ use crate::limits::EVIDENCE_DEPTH;
 use crate::record::Record;
 use crate::validators::Clock;
 
+mod cases;
 pub mod sets;
-mod told;
 
 /// One forged evidence file.
 pub struct Lie {
@@ -173,13 +173,13 @@ pub fn all() -> Vec<Lie> {
         good: &good,
         value: serde_json::from_slice(&bytes).unwrap(),
     };
-    let mut forgeries = told::form_cases(&valid, &bytes);
-    forgeries.extend(told::record_cases(&valid));
-    forgeries.extend(told::inclusion_cases(&valid));
-    forgeries.extend(told::block_cases(&valid));
-    forgeries.extend(told::completeness_cases(&valid));
-    forgeries.extend(told::closure_cases(&valid));
-    forgeries.extend(told::other_cases(&valid));
+    let mut forgeries = cases::form_cases(&valid, &bytes);
+    forgeries.extend(cases::record_cases(&valid));
+    forgeries.extend(cases::inclusion_cases(&valid));
+    forgeries.extend(cases::block_cases(&valid));
+    forgeries.extend(cases::completeness_cases(&valid));
+    forgeries.extend(cases::closure_cases(&valid));
+    forgeries.extend(cases::other_cases(&valid));
     forgeries
 }
 

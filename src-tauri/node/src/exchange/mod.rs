@@ -1,23 +1,23 @@
 //! Direct exchange of unconfirmed records between two firms' desktops, before any validator has seen them. Both sides
 //! validate with the same rules; the records become final once they are confirmed.
 
-mod carried;
-mod judge;
+mod evidence_cache;
+mod import;
 mod message;
 
-pub use carried::{EvidenceCache, is_valid_evidence, is_valid_state_proof};
+pub use evidence_cache::{EvidenceCache, is_valid_evidence, is_valid_state_proof};
 pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdict, PeerRefusal};
 
 use crate::chain::{InvalidatedRecords, encode_violation};
 use crate::driver::Driver;
 use crate::error::NodeError;
 use crate::execute::{Candidate, violation};
-use crate::loops::ProofProvider;
-use crate::net::Address;
-use crate::network::with_openings;
 use crate::node::Node;
+use crate::p2p::with_openings;
 use crate::store::{ConflictingRecord, RejectedRecord, Store};
-use judge::RecordSender;
+use crate::transport::Address;
+use crate::workers::ProofProvider;
+use import::RecordSender;
 use ledger::{Evidence, Hash, Opening, Party, PublicKey, Record, Subject, Time, record};
 use message::{MAX_EVIDENCE_BYTES, MAX_EVIDENCE_FILES, MAX_LIST_ITEMS, MAX_RECORDS};
 use rand::SeedableRng;
@@ -205,9 +205,9 @@ impl Node {
         let have = message.have;
         let (imported, held) = self.with_driver(move |driver| {
             let now = driver.time();
-            judge::adopt_proved_states(driver, &proved)?;
-            let held = judge::note_peer_copies(driver, &from.node, &have, now)?;
-            let mut imported = judge::import_records(driver, &from, candidates)?;
+            import::adopt_proved_states(driver, &proved)?;
+            let held = import::note_peer_copies(driver, &from.node, &have, now)?;
+            let mut imported = import::import_records(driver, &from, candidates)?;
             if driver.light().is_some() {
                 imported
                     .wanted
@@ -239,7 +239,7 @@ impl Node {
         let (mut verified, mut has_invalid) = (Vec::new(), false);
         for bytes in files {
             match Evidence::parse(bytes) {
-                Ok(file) if carried::is_valid_proof(bytes, &file.about, &anchor) => {
+                Ok(file) if evidence_cache::is_valid_proof(bytes, &file.about, &anchor) => {
                     // Never replace full evidence, which third parties can verify, with a state-only proof.
                     if !file.records.is_empty() || self.evidence_cache().full_evidence(&file.about, &anchor).is_none() {
                         self.evidence_cache().store(bytes, &anchor)?;
@@ -295,7 +295,7 @@ impl Node {
         let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
         let cached = self.evidence_cache().full_evidence(subject, &self.anchor());
         let cached = cached
-            .filter(|cached| !carried::is_outdated(cached, count))
+            .filter(|cached| !evidence_cache::is_outdated(cached, count))
             .ok_or(NodeError::Unreachable)?;
         with_openings(&cached, openings)
     }
@@ -355,7 +355,7 @@ impl Node {
 /// Fetches a subject's evidence, or a state-only proof if its history is too long to cache.
 fn fetch_for_cache(provider: &dyn ProofProvider, subject: &Subject) -> Result<Vec<u8>, NodeError> {
     match provider.evidence(subject, Vec::new()) {
-        Ok(file) if file.len() > carried::MAX_FILE_BYTES => provider.state_proof(subject),
+        Ok(file) if file.len() > evidence_cache::MAX_FILE_BYTES => provider.state_proof(subject),
         Err(NodeError::Unknown(_)) => provider.state_proof(subject),
         fetched => fetched,
     }
@@ -401,7 +401,7 @@ fn resolve_conflict(driver: &mut Driver, conflicting: &Hash, accept_peer: bool) 
             party: *found.record.party(),
             node: found.node,
         };
-        judge::import_records(driver, &from, vec![candidate])?;
+        import::import_records(driver, &from, vec![candidate])?;
     }
     Ok(true)
 }
@@ -418,7 +418,7 @@ pub fn reload_proved_states(driver: &mut Driver, cache: &EvidenceCache) -> Resul
         if proved.insert(subject.clone()) {
             let file = cache.get(&subject, &anchor);
             if let Some(file) = file.and_then(|bytes| Evidence::parse(&bytes).ok()) {
-                judge::adopt_proved_states(driver, &[file])?;
+                import::adopt_proved_states(driver, &[file])?;
             }
             // Follow-up records also write to the subject's subscribers.
             named.extend(driver.chain.subscribers_of(&subject)?);

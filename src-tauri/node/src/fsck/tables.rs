@@ -1,6 +1,6 @@
 //! Checks that the views (`views.db`) agree with the ledger.
 
-use super::beside::has_no_schema;
+use super::side_files::has_no_schema;
 use super::{Checker, SubjectHistory, describe_fault};
 use crate::error::NodeError;
 use crate::store::{LEDGER, Store, open_reader, unsigned};

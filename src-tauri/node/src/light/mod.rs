@@ -2,24 +2,24 @@
 //!
 //! Sans-IO. Peers' responses are verified by [`ledger::light`] before they are stored; no peer is trusted.
 
-mod answer;
-mod asking;
-mod floor;
-mod keeping;
-mod look;
+mod apply;
+mod client;
+mod high_water_mark;
 mod offers;
-mod passed;
+mod quorum_height;
+mod server;
+mod sync;
 
-pub use answer::{MAX_PAGE_BYTES, headers, page};
-pub use asking::LightStatus;
-pub use floor::HighWaterMark;
-pub use look::{SyncRequest, SyncRound, SyncStep, UNREADABLE_PENALTY};
+pub use client::LightStatus;
+pub use high_water_mark::HighWaterMark;
+pub use server::{MAX_PAGE_BYTES, headers, page};
+pub use sync::{SyncRequest, SyncRound, SyncStep, UNREADABLE_PENALTY};
 
 use crate::chain::Chain;
 use crate::driver::Driver;
 use crate::error::{Halt, NodeError};
-use crate::network::BadInvitation;
 use crate::node::Head;
+use crate::p2p::BadInvitation;
 use crate::receipt::Outcome;
 use crate::store::{LEDGER, RecordPosition, Store};
 use ledger::history::Frontier;

@@ -1,7 +1,7 @@
 //! Syncs marketplace offers to a light node: all sellers' listings and the subjects they link to, at lower priority
 //! than the firm's own subjects.
 
-use super::look::DriverAccess;
+use super::sync::DriverAccess;
 use super::{LightClient, MAX_FOLLOWED};
 use crate::error::NodeError;
 use crate::store::Store;

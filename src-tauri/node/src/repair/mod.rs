@@ -7,8 +7,8 @@
 //! check. Until then the folder is unchanged, and the damaged file is quarantined until a check of the whole folder is
 //! clean.
 
-mod givers;
 mod salvage;
+mod sources;
 mod swap;
 
 use crate::chain::Chain;
@@ -19,13 +19,13 @@ use crate::execute::Candidate;
 use crate::folder::DataFolder;
 use crate::fsck::{FsckFault, FsckReport};
 use crate::light::{HighWaterMark, LightClient};
-use crate::network::Invitation;
+use crate::p2p::Invitation;
 use crate::store::{LEDGER, Store, VOTES, VoteStore};
-use givers::{BlockSources, FetchedBlock};
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, PublicKey, Record};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use salvage::Salvage;
+use sources::{BlockSources, FetchedBlock};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 pub(crate) use swap::remove_logs;

@@ -1,7 +1,7 @@
 //! Reads whatever is still readable from a damaged ledger. Nothing is trusted: the caller validates each block.
 
 use crate::fsck::{RecordChunk, record_chunks};
-use crate::network::Invitation;
+use crate::p2p::Invitation;
 use crate::store::{LEDGER, RejectedRecord, VoteStore};
 use ledger::commit::CommitSignature;
 use ledger::{CommitCertificate, Genesis, Hash, Header, Party, Record, Subject, Time, ValidatorSet};

@@ -1,17 +1,17 @@
 //! SQLite storage: opens and migrates the databases, and wraps `ledger.db` as [`Store`].
 
 mod blocks;
+mod bloom;
 mod exchange;
-mod finding;
+mod hash_index;
 mod history;
 mod light;
 mod offers;
 mod pending;
 mod rule_sets;
-mod sets;
-mod sieve;
 mod subjects;
 mod tree;
+mod validator_sets;
 mod votes;
 
 pub use blocks::{BlockRow, StoredBlock, StoredRecord, lines};
@@ -22,7 +22,7 @@ pub use tree::TreeCache;
 pub use votes::{Vote, VoteStore};
 
 use crate::error::NodeError;
-use finding::HashIndex;
+use hash_index::HashIndex;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};

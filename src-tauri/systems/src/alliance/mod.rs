@@ -34,11 +34,11 @@
 
 pub mod records;
 pub mod rules;
-mod stand;
 pub mod state;
+mod subject_state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub(crate) mod validation;
 pub mod view;
 
 pub use state::decided_validator_set;

@@ -3,7 +3,7 @@
 mod members;
 mod model;
 mod offences;
-mod room;
+mod size_and_views;
 mod validators;
 
 use crate::testing::{Scenario, Step, World, key, profile, run_scenario_in};

@@ -4,7 +4,7 @@
 //! amount claimed; a statement by the debtor alone disputes it instead of lowering it. Once it is due, only the
 //! claimant can report an earlier arrival. A later, higher claim preserves the amount already due.
 
-use super::reckon::{TrustLevel, evaluate_clause};
+use super::evaluate::{TrustLevel, evaluate_clause};
 use super::state::{ContractState, Term};
 use crate::shared::facts::Due;
 use crate::shared::money::Bps;

@@ -2,8 +2,8 @@
 //!
 //! An authority's decision is never rejected because of a contract, so a full list is condensed instead.
 
-use super::heard::fingerprint;
-use super::reckon::{Step, TrustLevel, evaluate_clause};
+use super::evaluate::{Step, TrustLevel, evaluate_clause};
+use super::observations::fingerprint;
 use super::state::ContractState;
 use crate::RuleSet;
 use crate::customs::records::{CustomsDecided, Decision};

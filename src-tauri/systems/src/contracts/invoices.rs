@@ -1,14 +1,14 @@
 //! Tracks a contract's invoices and their payments, for clauses on late payment.
 
-use super::heard::fingerprint;
-use super::reckon::TrustLevel;
+use super::evaluate::TrustLevel;
+use super::observations::fingerprint;
 use super::records::Condition;
 use super::state::{ContractState, Term};
-use super::touches::MAX_CLAUSES;
+use super::validation::MAX_CLAUSES;
 use crate::RuleSet;
 use crate::marketplace::records::Invoiced;
 use crate::shared::context::RecordMeta;
-use crate::shared::statement::own_subject;
+use crate::shared::record_body::own_subject;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

@@ -48,18 +48,18 @@
 //! China, Article 585; German Civil Code, sections 339 to 345; Directive 2011/7/EU; requirements R36 and R44.
 
 pub mod claims;
-pub mod heard;
+pub mod evaluate;
 pub mod holds;
 pub mod invoices;
+pub mod observations;
 mod packed;
-pub mod reckon;
 pub mod records;
 pub mod rules;
-mod stand;
 pub mod state;
+mod subject_state;
 pub mod templates;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub(crate) mod validation;
 pub mod view;
 pub mod wording;

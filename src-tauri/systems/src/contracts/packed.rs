@@ -3,9 +3,9 @@
 //! As JSON the four lists would exceed the state size limit, so they become one binary member, `packed`. All other
 //! contracts are plain JSON.
 
-use super::heard::{EventReport, FailedInspection, TrackedShipment, failure_limit};
 use super::holds::{Hold, hold_limit};
 use super::invoices::{Invoice, Payment, invoice_limit};
+use super::observations::{EventReport, FailedInspection, TrackedShipment, failure_limit};
 use super::state::ContractState;
 use crate::RuleSet;
 use ledger::bytes::{from_base64, to_base64};

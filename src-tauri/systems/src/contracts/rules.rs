@@ -1,8 +1,8 @@
 //! Validates contract records against the current state.
 
-use super::heard::{Goods, failure_limit, fingerprint};
+use super::evaluate::{TrustLevel, evaluate_clause};
 use super::invoices::MAX_OPEN_INVOICES;
-use super::reckon::{TrustLevel, evaluate_clause};
+use super::observations::{Goods, failure_limit, fingerprint};
 use super::records::{
     CertificateShown, ClaimDisputed, Clause, Condition, ContractAccepted, ContractClaimed, ContractOffered,
     ObligationMet, SettlementAccepted, SettlementOffered, Side,

@@ -1,12 +1,12 @@
 //! The ledger state of a contract, with its clauses and claims.
 
-use super::heard::{FailedInspection, Goods, TrackedShipment};
 use super::holds::Hold;
 use super::invoices::Invoice;
+use super::observations::{FailedInspection, Goods, TrackedShipment};
 use super::records::{Clause, ContractOffered, Side};
 use crate::marketplace::records::Incoterm;
 use crate::shared::money::Bps;
-use crate::shared::standing::{StoredPlace, insert_link};
+use crate::shared::state_parts::{StoredPlace, insert_link};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 

@@ -1,25 +1,25 @@
 //! Tests of the contracts system.
 
-mod abused;
-mod chain;
-mod changed;
+mod abuse;
+mod clause_text;
 mod due;
-mod heard;
-mod late;
+mod harness;
+mod late_delivery;
+mod lifecycle;
 mod limits;
-mod listed;
-mod owed;
-mod parts;
-mod same;
+mod order_changes;
+mod order_status;
+mod other_clauses;
+mod partial_delivery;
+mod propagation;
+mod properties;
 mod size;
-mod told;
-mod words;
 
 /// All contract scenarios.
 pub(crate) fn scenarios() -> Vec<crate::testing::Scenario> {
-    let mut all = told::scenarios();
-    all.extend(abused::scenarios());
-    all.extend(changed::scenarios());
+    let mut all = lifecycle::scenarios();
+    all.extend(abuse::scenarios());
+    all.extend(order_changes::scenarios());
     all.extend(limits::scenarios());
     all
 }

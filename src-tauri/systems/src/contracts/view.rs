@@ -1,7 +1,7 @@
 //! Builds the UI views of contracts, their clauses and their claims.
 
-use super::heard::fingerprint;
-use super::reckon::{Outcome, Step, TrustLevel, evaluate_clause, outcome};
+use super::evaluate::{Outcome, Step, TrustLevel, evaluate_clause, outcome};
+use super::observations::fingerprint;
 use super::records::{Clause, Condition, ContractOffered, DisputeReason};
 use super::state::{ContractState, Stage, Term};
 use super::wording::{self, Delivery};
@@ -9,8 +9,8 @@ use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use crate::shared::places;
-use crate::shared::standing::{number, owner};
-use crate::shared::statement::own_subject;
+use crate::shared::record_body::own_subject;
+use crate::shared::state_parts::{number, owner};
 use crate::view::Row;
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};

@@ -1,12 +1,12 @@
 //! Renders clauses and calculation steps as text in three languages, shared by the UI, PDFs and the CLI.
 
-use super::reckon::Step;
+use super::evaluate::Step;
 use super::records::{Clause, ClauseAmount, Condition, Side};
 use crate::shared::context::Lookup;
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use crate::shared::places;
-use crate::shared::standing::StoredPlace;
+use crate::shared::state_parts::StoredPlace;
 use crate::view::name_of;
 use ledger::{Party, Subject, Time};
 

@@ -41,7 +41,7 @@
 //! Articles 681–702 (guarantee), 545–549 and 761–769 (assignment, factoring); UN Convention on the Assignment of
 //! Receivables in International Trade (New York, 2001), Articles 17 to 20; requirements R20 to R30.
 
-pub mod promise;
+pub mod deposit_model;
 pub mod rank;
 pub mod records;
 pub mod rules;
@@ -49,7 +49,7 @@ pub mod score;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub(crate) mod validation;
 pub mod view;
 
 /// `amount × part ÷ whole`, rounded towards 0.

@@ -7,9 +7,9 @@ use super::records::{
 use super::state::{FinanceStage, FinanceState, GuaranteeStage, GuaranteeState, InquiryStage, InquiryState};
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::facts::{ContractFacts, Due, InvoiceFacts};
+use crate::shared::record_body::own_subject;
 use crate::shared::rules::rule;
-use crate::shared::standing::is_party;
-use crate::shared::statement::own_subject;
+use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
 use ledger::{Subject, Time};
 

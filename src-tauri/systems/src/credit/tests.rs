@@ -1,6 +1,6 @@
 //! Tests of credit inquiries, guarantees and invoice financing.
 
-mod later;
+mod guarantees_and_loans;
 
 use super::records::GuaranteeCalled;
 use super::rules::{check_callable, check_lendable};
@@ -183,7 +183,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
 
 /// The scenarios that need contracts and invoices.
 pub(crate) fn cross_system_scenarios() -> Vec<Scenario> {
-    later::scenarios()
+    guarantees_and_loans::scenarios()
 }
 
 #[test]

@@ -8,6 +8,7 @@
 mod certificates;
 mod compare;
 mod coverage;
+mod descriptions;
 mod earlier;
 mod goods;
 mod law;
@@ -19,13 +20,12 @@ mod sums;
 mod tests;
 mod text;
 mod valuation;
-mod words;
 
 pub use coverage::verified_aspects;
 
 use super::packs::Packs;
-use super::papers::{Day, Declared, Papers};
 use super::records::Regime;
+use super::trade_documents::{Day, Declared, Papers};
 use crate::shared::goods::LocalText;
 use crate::shared::places;
 use ledger::Hash;
@@ -140,7 +140,7 @@ fn run_checks(documents: &Papers, packs: &Packs, source: Source) -> Vec<FindingD
     compare::check(&mut checker);
     money::check(&mut checker);
     goods::check(&mut checker);
-    words::check(&mut checker);
+    descriptions::check(&mut checker);
     law::check(&mut checker);
     earlier::check(&mut checker);
     if source == Source::Ledger {

@@ -8,7 +8,7 @@ pub mod modes;
 mod tests;
 
 use super::packs::{Confidence, Duty, DutyCalculation, Fee, FeeUnit, Packs, RuleInfo, VatRate, VatScheme};
-use super::papers::{Day, Decimal, Papers};
+use super::trade_documents::{Day, Decimal, Papers};
 use super::valuation::Cost;
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;

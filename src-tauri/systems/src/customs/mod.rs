@@ -39,12 +39,12 @@ pub mod checks;
 pub mod duty;
 pub mod formats;
 pub mod packs;
-pub mod papers;
 pub mod records;
 pub mod rules;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub mod trade_documents;
+pub(crate) mod validation;
 pub mod valuation;
 pub mod view;

@@ -3,8 +3,8 @@
 //! The bundled packs are `assets/rules/*.json`. Law changes faster than releases, so users can edit a copy and pass it
 //! to [`check_with_packs`](super::checks::check_with_packs) and [`landed_cost`](super::duty::landed_cost).
 
-use super::papers::Day;
 use super::records::{Decision, Regime};
+use super::trade_documents::Day;
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
 use serde::{Deserialize, Serialize};

@@ -7,7 +7,7 @@ use super::records::{
 use super::state::{DecisionEntry, FilingState, FilingStatus};
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require, type_of};
 use crate::shared::rules::rule;
-use crate::shared::standing::is_party;
+use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 
 mod cases;
 mod filing;
-mod room;
+mod views_and_limits;
 
 use crate::supply_chain::tests::with_field;
 use crate::testing::trade::{self, SHIPMENT};

@@ -9,8 +9,8 @@
 #[cfg(test)]
 mod tests;
 
-use super::papers::{Decimal, Declared};
 use super::records::Regime;
+use super::trade_documents::{Decimal, Declared};
 use crate::marketplace::records::Incoterm;
 use crate::shared::money::minor_digits;
 use serde::{Deserialize, Serialize};

@@ -6,7 +6,7 @@ use super::state::{FilingState, referenced_filing};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use crate::shared::places;
-use crate::shared::standing::{number, owner};
+use crate::shared::state_parts::{number, owner};
 use crate::view::Row;
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};

@@ -26,10 +26,10 @@ mod packing;
 pub mod plan;
 pub mod records;
 pub mod rules;
-mod stand;
 pub mod state;
+mod subject_state;
 pub mod summary;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub(crate) mod validation;
 pub mod view;

@@ -7,7 +7,7 @@ use crate::shared::check::MILLION;
 use crate::shared::context::{Context, RecordMeta, Violation, owned_by, require};
 use crate::shared::facts::GoodsFacts;
 use crate::shared::goods::{PartyRef, Quantity};
-use crate::shared::standing::is_party;
+use crate::shared::state_parts::is_party;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 

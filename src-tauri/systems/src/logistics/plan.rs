@@ -2,12 +2,12 @@
 
 use super::records::ShipmentPlanned;
 use super::state::{ShipmentState, Stage};
-use super::touches::{MAX_PACKAGE_GRAMS, MAX_PACKAGES};
+use super::validation::{MAX_PACKAGE_GRAMS, MAX_PACKAGES};
 use crate::shared::amendment::{Amendable, Amendment, Lifecycle, require_unchanged};
 use crate::shared::check;
 use crate::shared::codes::ContainerNumber;
 use crate::shared::context::{Context, RecordMeta, Violation, require};
-use crate::shared::standing::StoredPlace;
+use crate::shared::state_parts::StoredPlace;
 use crate::{Payload, State};
 use ledger::Subject;
 

@@ -9,7 +9,7 @@ use super::state::{MAX_AWAITING, MAX_OPEN_EXCEPTIONS, Offer, ShipmentState, Stag
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Place};
 use crate::shared::rules::rule;
-use crate::shared::standing::is_party;
+use crate::shared::state_parts::is_party;
 use crate::{Payload, RuleSet, State};
 use ledger::{Hash, Party, Subject, Time};
 use std::collections::BTreeSet;

@@ -1,6 +1,6 @@
 //! Scenario tests for the logistics rules.
 
-mod mended;
+mod corrections;
 
 use crate::supply_chain::tests::{goods_setup, lot, serial, with_field};
 use crate::testing::{Scenario, Step, amount, day, place, run_scenario};
@@ -465,7 +465,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         keyless_partner_custody(),
         exceptions(),
         received_goods(),
-        mended::correction_by_former_holder(),
+        corrections::correction_by_former_holder(),
     ]
 }
 

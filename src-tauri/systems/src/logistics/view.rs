@@ -6,7 +6,7 @@ use super::state::ShipmentState;
 pub use super::state::Stage;
 use crate::shared::context::{CommittedRecord, Entry};
 use crate::shared::goods::{EventTime, Mode, PartyRef, Place};
-use crate::shared::standing::{number, owner};
+use crate::shared::state_parts::{number, owner};
 use crate::{Payload, State};
 use ledger::{Hash, Subject};
 use serde::Serialize;

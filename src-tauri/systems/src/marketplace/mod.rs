@@ -39,5 +39,5 @@ pub mod rules;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub(crate) mod validation;
 pub mod view;

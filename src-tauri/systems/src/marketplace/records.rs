@@ -5,8 +5,8 @@
 
 mod listing;
 mod order;
-mod settling;
+mod settlement;
 
 pub use listing::*;
 pub use order::*;
-pub use settling::*;
+pub use settlement::*;

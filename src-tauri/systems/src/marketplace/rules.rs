@@ -2,7 +2,7 @@
 
 mod listing;
 mod order;
-mod settling;
+mod settlement;
 
 use crate::Payload;
 use crate::shared::context::{Context, RecordMeta, Rule, Violation};
@@ -11,8 +11,8 @@ use crate::shared::context::{Context, RecordMeta, Rule, Violation};
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
     order::check(meta, payload, ctx)?;
     listing::check(meta, payload, ctx)?;
-    settling::check(meta, payload, ctx)
+    settlement::check(meta, payload, ctx)
 }
 
 /// The catalogue of marketplace rules: orders; invoices, payments and returns; listings.
-pub const RULES: [&[Rule]; 3] = [order::RULES, settling::RULES, listing::RULES];
+pub const RULES: [&[Rule]; 3] = [order::RULES, settlement::RULES, listing::RULES];

@@ -1,12 +1,12 @@
 //! States of listings, certificates, orders and invoices.
 
-mod carried;
+mod fulfilment;
 mod invoice;
 mod listing;
 mod order;
 mod returns;
 
-pub use carried::OrderShipment;
+pub use fulfilment::OrderShipment;
 pub use invoice::{InvoiceState, Pledge};
 pub use listing::{CertificateState, ClaimRef, ListingState, ReviewState, Validity};
 pub use order::{OpenChange, OrderStage, OrderState, Terms};

@@ -1,12 +1,12 @@
 //! Scenario tests for the marketplace rules, and their shared helpers.
 
-mod carried;
-mod chance;
-mod fullest;
+mod fulfilment;
 pub(crate) mod listing;
 mod order;
+mod properties;
 mod returns;
-mod settling;
+mod settlement;
+mod size_limits;
 mod views;
 
 use super::rules::RULES;
@@ -19,8 +19,8 @@ use std::collections::BTreeSet;
 pub(crate) fn scenarios() -> Vec<Scenario> {
     let parts = [
         order::scenarios(),
-        carried::scenarios(),
-        settling::scenarios(),
+        fulfilment::scenarios(),
+        settlement::scenarios(),
         returns::scenarios(),
         listing::scenarios(),
     ];

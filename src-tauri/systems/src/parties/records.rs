@@ -1,7 +1,7 @@
 //! Record bodies for parties, partners, keys and mandates.
 
-use crate::shared::brought::Provenance;
 use crate::shared::goods::LocalText;
+use crate::shared::provenance::Provenance;
 use ledger::{Party, PublicKey, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

@@ -5,8 +5,8 @@
 
 use super::check;
 use super::context::{AccessSet, Context, RecordMeta, Rule, Violation, require, type_of};
+use super::record_body::{RecordBody, own_subject};
 use super::rules::rule;
-use super::statement::{RecordBody, own_subject};
 use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

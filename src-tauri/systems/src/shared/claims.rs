@@ -3,8 +3,8 @@
 
 use super::amendment::{Amendable, Amendment};
 use super::context::{BlockContext, RecordMeta, type_of};
-use super::stand::SubjectState;
-use super::statement::own_subject;
+use super::record_body::own_subject;
+use super::subject_state::SubjectState;
 use crate::{Payload, RuleSet};
 use ledger::{Party, Subject, SubjectParts};
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use super::goods::{LocalText, PartyRef, Unit};
 use super::money::Bps;
-use super::standing::{Inspection, StoredPlace};
+use super::state_parts::{Inspection, StoredPlace};
 use crate::marketplace::records::{Incoterm, Line};
 use ledger::{Hash, Party, Subject, Time};
 

@@ -1,18 +1,18 @@
 //! Types, traits and checks shared by all business systems.
 
 pub mod amendment;
-pub mod brought;
 pub(crate) mod check;
 pub mod claims;
 pub mod codes;
-pub(crate) mod confiding;
 pub mod context;
+pub(crate) mod disclosure;
 pub mod facts;
 pub mod goods;
-pub(crate) mod hearing;
 pub mod money;
 pub mod places;
+pub(crate) mod propagation;
+pub mod provenance;
+pub(crate) mod record_body;
 pub mod rules;
-pub(crate) mod stand;
-pub mod standing;
-pub(crate) mod statement;
+pub mod state_parts;
+pub(crate) mod subject_state;

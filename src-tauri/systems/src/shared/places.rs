@@ -5,7 +5,7 @@
 //! (`assets/reference/SOURCES.md`).
 
 use super::goods::LocalText;
-use super::standing::StoredPlace;
+use super::state_parts::StoredPlace;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

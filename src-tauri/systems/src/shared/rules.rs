@@ -1,7 +1,7 @@
 //! Validation rules that apply to every record, regardless of its kind.
 
 use super::context::{Access, AccessSet, Context, Rule, Violation, owned_by, require};
-use super::hearing::is_sink;
+use super::propagation::is_sink;
 use crate::Payload;
 use ledger::{Record, Subject};
 

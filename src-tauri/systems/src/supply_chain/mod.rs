@@ -28,9 +28,9 @@ pub mod captured;
 pub mod formats;
 pub mod records;
 pub mod rules;
-mod stand;
 pub mod state;
+mod subject_state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod touches;
+pub(crate) mod validation;
 pub mod view;

@@ -1,8 +1,8 @@
 //! Record bodies of the supply-chain system: products, lots, items, processing, inspections and recalls.
 
 use crate::rule_set::deserialize_later_member;
-use crate::shared::brought::Provenance;
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
+use crate::shared::provenance::Provenance;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

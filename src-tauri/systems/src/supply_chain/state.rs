@@ -4,7 +4,7 @@ use super::records::{CorrectionReason, Hazard, LotMade, Outcome, Processed, Prod
 use crate::shared::amendment::Version;
 use crate::shared::context::{RecordMeta, type_of};
 use crate::shared::goods::{LocalText, PartyRef, Quantity, Unit};
-use crate::shared::standing::{Inspection, PendingConfirmation, StoredPlace, insert_link, subject_of};
+use crate::shared::state_parts::{Inspection, PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::{Payload, RuleSet};
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -250,7 +250,7 @@ impl ProductState {
         let gtin = record
             .gtin
             .as_ref()
-            .and_then(|text| super::touches::parse_gtin(text, "").ok());
+            .and_then(|text| super::validation::parse_gtin(text, "").ok());
         let gtin = gtin.map(|gtin| gtin.as_str().to_owned());
         let code = gtin.as_ref().and_then(|gtin| format!("gs1:01/{gtin}").parse().ok());
         Self {

@@ -4,7 +4,7 @@ use super::records::{CertificateReference, CorrectionReason, Hazard, Outcome};
 use super::state::{GoodsStatus, first_link};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{EventTime, LocalText, PartyRef, Place, Quantity, Unit};
-use crate::shared::standing::{number, owner};
+use crate::shared::state_parts::{number, owner};
 use crate::{Payload, State};
 use ledger::Subject;
 use serde::Serialize;
@@ -178,7 +178,7 @@ pub fn product(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'_
     let gtin = record
         .gtin
         .as_ref()
-        .and_then(|text| super::touches::parse_gtin(text, "").ok());
+        .and_then(|text| super::validation::parse_gtin(text, "").ok());
     Some(ProductView {
         subject: subject.to_string(),
         number: record.number.clone(),

@@ -1,7 +1,7 @@
 //! Scans the data model of an exported PDF for disclosed information.
 
 use super::DisclosureScan;
-use crate::papers::{CustomsCase, Deal, Invoice, Letterhead, PackingList, PdfContent, PdfDocument};
+use crate::pdf::{CustomsCase, Deal, Invoice, Letterhead, PackingList, PdfContent, PdfDocument};
 use systems::shared::goods::LocalText;
 
 impl DisclosureScan {

@@ -2,8 +2,8 @@
 
 use super::{CellType, SheetKind};
 use crate::call::Mapping;
+use crate::i18n::Language;
 use crate::import::vocabulary::{self, GRAM, is_han, key, tokens};
-use crate::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 

@@ -1,12 +1,12 @@
 //! Tests that an amount due stays due despite later claims, or corrections by a colluding or mistaken carrier or
 //! inspector.
 
-use super::abused::goods_receipt;
-use super::told::{
+use super::abuse::goods_receipt;
+use super::lifecycle::{
     CONTRACT, accepted_contract, advance_days, arrival_correction, carried_by_c, claim, contract, dispute, late, once,
     run_contract_scenario, scenario_from_parts, step,
 };
-use crate::shared::stand::SubjectState;
+use crate::shared::subject_state::SubjectState;
 use crate::testing::{Step, day};
 use serde_json::{Value, json};
 

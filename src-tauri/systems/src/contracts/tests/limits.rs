@@ -1,12 +1,12 @@
 //! Tests a contract's lists of invoices, holds, inspections and shipments at and beyond their limits, under both rule
 //! sets.
 
-use super::heard::{
+use super::harness::{
     self, ContractHarness, arrival_events, hold_events, invoice_event, payment_confirmed_event, plan_event, test_event,
     time,
 };
-use super::told::{CONTRACT, accepted_contract, late, once, step};
-use crate::contracts::reckon::Step as Calculation;
+use super::lifecycle::{CONTRACT, accepted_contract, late, once, step};
+use crate::contracts::evaluate::Step as Calculation;
 use crate::contracts::state::ContractState;
 use crate::testing::trade::ORDER;
 use crate::testing::{Scenario, Step, World, day, run_scenario_in};
@@ -143,7 +143,7 @@ fn evicting_paid_invoices_preserves_penalty_and_claim() {
 
 /// A contract with this many excused customs holds of six hours each. The goods arrive eleven days late.
 fn after_holds(count: u32, rules: RuleSet) -> ContractHarness {
-    let mut harness = ContractHarness::with_clause(&heard::late_delivery_clause(0, true));
+    let mut harness = ContractHarness::with_clause(&harness::late_delivery_clause(0, true));
     harness.world.alliance.rules = rules;
     for number in 0..count {
         let (day, hour) = (1 + number / 2, number % 2 * 12);

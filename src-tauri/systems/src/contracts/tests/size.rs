@@ -1,15 +1,15 @@
 //! Tests that a contract's state stays below 16 KiB for any records, and that its packed form is canonical.
 
-use super::heard::{ContractHarness, late_delivery_clause};
-use crate::contracts::heard::{EventReport, FailedInspection, Goods, TrackedShipment, failure_limit};
+use super::harness::{ContractHarness, late_delivery_clause};
 use crate::contracts::holds::{Hold, hold_limit};
 use crate::contracts::invoices::{Invoice, Payment, invoice_limit};
+use crate::contracts::observations::{EventReport, FailedInspection, Goods, TrackedShipment, failure_limit};
 use crate::contracts::records::{Clause, Condition, Side};
 use crate::contracts::rules::check_size;
 use crate::contracts::state::{Claim, ContractState, SettlementProposal, Term};
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::money::Bps;
-use crate::shared::standing::StoredPlace;
+use crate::shared::state_parts::StoredPlace;
 use crate::testing::{World, party};
 use crate::{RuleSet, State};
 use ledger::bytes::{from_base64, to_base64};
@@ -159,7 +159,7 @@ fn rejects_non_canonical_packed_form() {
 /// The fuzzer seed was written from the protocol's table, independently of this code.
 #[test]
 fn packed_form_matches_protocol() {
-    let bytes = include_bytes!("../../../../../tests/strangers/packed-contract.json").trim_ascii_end();
+    let bytes = include_bytes!("../../../../../tests/fuzz_targets/packed-contract.json").trim_ascii_end();
     let state = State::parse(bytes).unwrap();
     assert_eq!(state.to_canonical(), bytes);
     let State::Contract(contract) = state else {

@@ -8,16 +8,16 @@ use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
 use crate::marketplace::records::{Change, Delivery, Incoterm, ReturnReason};
 use crate::shared::context::CommittedRecord;
 use crate::shared::goods::{PartyRef, Place};
-use crate::shared::standing::StoredPlace;
-use crate::shared::statement::own_subject;
+use crate::shared::record_body::own_subject;
+use crate::shared::state_parts::StoredPlace;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-mod bill;
-mod border;
+mod customs_hold;
+mod dispute;
 mod goods;
-mod quarrel;
+mod invoice;
 mod verdict;
 
 pub(super) use verdict::{DealMark, Mark, MarkEffect};

@@ -55,10 +55,10 @@ pub fn code_hash() -> String {
         env!("CARGO_PKG_VERSION"),
         include_str!("profile.rs"),
         include_str!("deal.rs"),
-        include_str!("deal/bill.rs"),
-        include_str!("deal/border.rs"),
+        include_str!("deal/invoice.rs"),
+        include_str!("deal/customs_hold.rs"),
         include_str!("deal/goods.rs"),
-        include_str!("deal/quarrel.rs"),
+        include_str!("deal/dispute.rs"),
         include_str!("deal/verdict.rs"),
     );
     Hash::of(code.as_bytes()).to_string()

@@ -1,16 +1,16 @@
 //! Tests of credit scores and profiles for honest and dishonest firms.
 
 mod attacks;
-mod border;
-mod nothing;
+mod customs_holds;
+mod empty_receipts;
 
-mod stories;
-mod told;
-mod town;
-mod ways;
+mod cases;
+mod disjoint_paths;
+mod market;
+mod propagation;
 
 use super::{MODEL, Side};
-use town::{Market, day};
+use market::{Market, day};
 
 #[test]
 fn points_add_up_and_reasons_have_three_languages() {

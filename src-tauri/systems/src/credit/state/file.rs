@@ -2,7 +2,7 @@
 
 use crate::Payload;
 use crate::shared::context::{BlockContext, RecordMeta, owned_by, type_of};
-use crate::shared::stand::SubjectState;
+use crate::shared::subject_state::SubjectState;
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 

@@ -3,8 +3,8 @@
 use crate::Payload;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::money::Bps;
-use crate::shared::stand::SubjectState;
-use crate::shared::standing::insert_link;
+use crate::shared::state_parts::insert_link;
+use crate::shared::subject_state::SubjectState;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

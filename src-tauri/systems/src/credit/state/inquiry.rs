@@ -2,8 +2,8 @@
 
 use crate::Payload;
 use crate::shared::context::{BlockContext, RecordMeta, owned_by, type_of};
-use crate::shared::stand::SubjectState;
-use crate::shared::statement::own_subject;
+use crate::shared::record_body::own_subject;
+use crate::shared::subject_state::SubjectState;
 use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

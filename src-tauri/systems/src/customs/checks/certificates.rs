@@ -4,7 +4,7 @@ use super::pairs::line_number;
 use super::text::{contains_phrase, tokenize};
 use super::{Checker, DeclarationContext};
 use crate::customs::packs::CertificateNeeded;
-use crate::customs::papers::{Certificate, Day, DeclaredLine};
+use crate::customs::trade_documents::{Certificate, Day, DeclaredLine};
 
 /// Reports certificates that a line's tariff code requires and that are missing.
 pub(super) fn check_required(

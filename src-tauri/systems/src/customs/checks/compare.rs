@@ -2,8 +2,8 @@
 
 use super::text::{NameMatch, compare_names, same_number};
 use super::{Checker, FindingLevel};
-use crate::customs::papers::Named;
 use crate::customs::records::Regime;
+use crate::customs::trade_documents::Named;
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     check_references(checker);

@@ -3,7 +3,7 @@
 
 use super::pairs::{amounts, convert_quantity, line_number, sum_quantities};
 use super::{Checker, Finding};
-use crate::customs::papers::{Declared, Papers};
+use crate::customs::trade_documents::{Declared, Papers};
 
 /// Each compared aspect, with the checks that compare it.
 const ASPECTS: [(&str, &[&str]); 6] = [

@@ -4,7 +4,7 @@ use super::Checker;
 use super::compare::{compare_parties, is_chinese_regime};
 use super::money::{declared_currency, declared_value};
 use super::text::{NameMatch, compare_names, same_number};
-use crate::customs::papers::{Decimal, Declared, Earlier, Named};
+use crate::customs::trade_documents::{Decimal, Declared, Earlier, Named};
 
 /// A transport document number may be reused after half a year (China: six months; postal numbers: a year).
 const REUSE_AFTER_DAYS: u64 = 183;

@@ -3,7 +3,7 @@
 use super::Checker;
 use super::compare::is_chinese_regime;
 use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
-use crate::customs::papers::{Decimal, Declared};
+use crate::customs::trade_documents::{Decimal, Declared};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(declaration) = &checker.documents.declaration else {

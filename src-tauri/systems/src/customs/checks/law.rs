@@ -6,8 +6,8 @@ use super::money::{declared_currency, declared_value};
 use super::pairs::line_number;
 use super::{Checker, DeclarationContext, certificates};
 use crate::customs::packs::{Digits, ProductNumbers, SupportingDocument};
-use crate::customs::papers::{Decimal, Declared, DeclaredLine};
 use crate::customs::records::Regime;
+use crate::customs::trade_documents::{Decimal, Declared, DeclaredLine};
 use crate::shared::codes::Gtin;
 
 pub(super) fn check(checker: &mut Checker<'_>) {

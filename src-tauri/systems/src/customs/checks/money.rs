@@ -4,7 +4,7 @@ use super::compare::is_chinese_regime;
 use super::pairs::{LineMatch, amounts, convert_quantity, line_number, sum_quantities};
 use super::sums::{currency_code, minor_unit};
 use super::{Checker, FindingDraft};
-use crate::customs::papers::{Decimal, Declared, Order, Papers};
+use crate::customs::trade_documents::{Decimal, Declared, Order, Papers};
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     if checker.documents.orders.is_empty() {

@@ -1,6 +1,6 @@
 //! Matches the lines of declaration, orders and packing list that refer to the same goods.
 
-use crate::customs::papers::{Decimal, DeclaredLine, Order, OrderLine, Papers};
+use crate::customs::trade_documents::{Decimal, DeclaredLine, Order, OrderLine, Papers};
 use crate::shared::goods::Unit;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,7 +2,7 @@
 
 use super::Checker;
 use super::pairs::line_number;
-use crate::customs::papers::{Decimal, Papers};
+use crate::customs::trade_documents::{Decimal, Papers};
 use crate::shared::money::minor_digits;
 
 /// The amounts that orders and declarations have in common.

@@ -7,13 +7,13 @@ macro_rules! check_cases {
     };
 }
 
+mod defects;
 mod filings;
 mod honest;
-mod lies;
 
 use super::*;
 use crate::customs::packs;
-use crate::customs::papers::Decimal;
+use crate::customs::trade_documents::Decimal;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -95,7 +95,7 @@ fn truthful_filings_have_no_findings() {
 fn each_defect_is_found_by_its_check() {
     let mut failures = Vec::new();
     let mut found = BTreeSet::new();
-    for (cases, source) in [(lies::cases(), Source::Files), (filings::cases(), Source::Ledger)] {
+    for (cases, source) in [(defects::cases(), Source::Files), (filings::cases(), Source::Ledger)] {
         found.extend(cases.iter().flat_map(|case| run_case(case, source, &mut failures)));
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -190,17 +190,17 @@ fn long_filings_are_checked_line_by_line() {
         let (order, declaration) = (&mut documents.orders[0], documents.declaration.as_mut().unwrap());
         for at in 2..200 {
             let item = Some(format!("TS-{at}"));
-            order.lines.push(crate::customs::papers::OrderLine {
+            order.lines.push(crate::customs::trade_documents::OrderLine {
                 item: item.clone(),
                 number: Some(at + 1),
                 ..order.lines[0].clone()
             });
-            declaration.lines.push(crate::customs::papers::DeclaredLine {
+            declaration.lines.push(crate::customs::trade_documents::DeclaredLine {
                 item: item.clone(),
                 number: Some(at + 1),
                 ..declaration.lines[0].clone()
             });
-            documents.packed.push(crate::customs::papers::Packed {
+            documents.packed.push(crate::customs::trade_documents::Packed {
                 item,
                 ..documents.packed[0].clone()
             });

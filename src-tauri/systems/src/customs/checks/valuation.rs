@@ -1,7 +1,7 @@
 //! Checks that the customs value can be calculated from the invoice, its Incoterm and the stated costs.
 
 use super::Checker;
-use crate::customs::papers::Declared;
+use crate::customs::trade_documents::Declared;
 use crate::customs::valuation::{Basis, Cost, Valuation};
 
 pub(super) fn check(checker: &mut Checker<'_>) {

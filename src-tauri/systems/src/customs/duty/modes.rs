@@ -1,7 +1,7 @@
 //! Selects the Chinese export modes (customs supervision codes) that fit a sale.
 
 use crate::customs::packs::{Buyer, ExportMode, Packs};
-use crate::customs::papers::Day;
+use crate::customs::trade_documents::Day;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 

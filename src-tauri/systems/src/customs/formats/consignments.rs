@@ -1,6 +1,6 @@
 //! Groups imported documents into consignments by their reference numbers.
 
-use crate::customs::papers::{Declared, Order, Papers, Payment, Waybill};
+use crate::customs::trade_documents::{Declared, Order, Papers, Payment, Waybill};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The documents read so far, of any number of consignments.

@@ -4,11 +4,11 @@
 //! declarant copies from it into the national system. Elements are numbered as in Annex B of Delegated Regulation (EU)
 //! 2015/2446. Fields without a data element are included unnumbered, because the checks need them.
 
-use super::cells::{field_at, set_field};
 use super::consignments::CollectedDocuments;
+use super::field_paths::{field_at, set_field};
 use super::{FormatError, excerpt};
-use crate::customs::papers::{Declared, DeclaredLine, Papers};
 use crate::customs::records::Regime;
+use crate::customs::trade_documents::{Declared, DeclaredLine, Papers};
 use ledger::Hash;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

@@ -12,14 +12,14 @@
 //! Files are untrusted input: external references are rejected, and size, depth and number of elements are limited.
 
 pub mod ceb;
-mod cells;
 mod consignments;
 pub mod eu;
+mod field_paths;
 #[cfg(test)]
 mod tests;
 
-use super::papers::Papers;
 use super::records::Regime;
+use super::trade_documents::Papers;
 use crate::Violation;
 use consignments::CollectedDocuments;
 

@@ -4,7 +4,7 @@ use crate::marketplace::records::{Page, ReviewAnswered, Reviewed};
 use crate::marketplace::state::ListingState;
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
-use crate::shared::standing::is_party;
+use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
 use ledger::Subject;
 

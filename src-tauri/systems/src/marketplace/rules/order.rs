@@ -8,9 +8,9 @@ use crate::marketplace::records::{
 use crate::marketplace::state::{OrderStage, OrderState, change_hash, line_bytes, stored_terms};
 use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
 use crate::shared::goods::{PartyRef, Quantity, Unit};
+use crate::shared::record_body::own_subject;
 use crate::shared::rules::rule;
-use crate::shared::standing::{StoredPlace, is_party};
-use crate::shared::statement::own_subject;
+use crate::shared::state_parts::{StoredPlace, is_party};
 use crate::{Payload, State};
 use ledger::{Party, Subject};
 

@@ -4,7 +4,7 @@ use crate::marketplace::records::{Invoiced, PaymentConfirmed};
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::InvoiceFacts;
 use crate::shared::goods::PartyRef;
-use crate::shared::stand::SubjectState;
+use crate::shared::subject_state::SubjectState;
 use crate::{Payload, RuleSet};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! The state of an order and its transitions. Shipment events reach it by propagation.
 
-use super::carried::OrderShipment;
+use super::fulfilment::OrderShipment;
 use super::returns::OpenReturn;
 use crate::Payload;
 use crate::marketplace::records::{Change, Delivery, Incoterm, Line, Periods};
@@ -8,9 +8,9 @@ use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::OrderFacts;
 use crate::shared::goods::PartyRef;
-use crate::shared::stand::SubjectState;
-use crate::shared::standing::{PendingConfirmation, StoredPlace, insert_link, subject_of};
-use crate::shared::statement::own_subject;
+use crate::shared::record_body::own_subject;
+use crate::shared::state_parts::{PendingConfirmation, StoredPlace, insert_link, subject_of};
+use crate::shared::subject_state::SubjectState;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;

@@ -1,7 +1,7 @@
 //! Tests the views and list rows of orders, invoices and certificates.
 
 use super::listing::{CERTIFICATE, certified};
-use super::settling::{INVOICE, steps_to_loan};
+use super::settlement::{INVOICE, steps_to_loan};
 use super::{override_step, receipt, step};
 use crate::CommittedRecord;
 use crate::marketplace::view::{self, InvoiceStatus, OrderView, ReturnStatus};

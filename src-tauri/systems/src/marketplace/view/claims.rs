@@ -6,7 +6,7 @@ use crate::marketplace::records::ClaimAbout;
 use crate::marketplace::state::{CertificateState, ClaimRef, ListingState, Validity};
 use crate::shared::context::Lookup;
 use crate::shared::facts::GoodsFacts;
-use crate::shared::standing::{Inspection, owner};
+use crate::shared::state_parts::{Inspection, owner};
 use crate::supply_chain::records::Outcome;
 use ledger::{Subject, Time};
 use serde::Serialize;

@@ -3,8 +3,8 @@
 use crate::marketplace::state::InvoiceState;
 use crate::shared::context::{CommittedRecord, Lookup, RecordMeta};
 use crate::shared::goods::{EventTime, PartyRef};
-use crate::shared::standing::{number, owner, subject_of};
-use crate::shared::statement::own_subject;
+use crate::shared::record_body::own_subject;
+use crate::shared::state_parts::{number, owner, subject_of};
 use crate::view::Row;
 use crate::{Payload, RuleSet};
 use ledger::{Subject, Time};

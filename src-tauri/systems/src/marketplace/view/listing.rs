@@ -1,12 +1,12 @@
 //! Builds the views of listings, certificates and reviews.
 
 use super::claims::{ClaimView, claims};
-use super::missing::{MissingInfo, missing_info};
+use super::compliance::{MissingInfo, missing_info};
 use crate::marketplace::records::{ClaimAbout, Identifiers, Page};
 use crate::marketplace::state::{CertificateState, ListingState, ReviewState, Validity};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
-use crate::shared::standing::{number, owner};
+use crate::shared::state_parts::{number, owner};
 use crate::view::{Row, name_of};
 use crate::{Payload, State};
 use ledger::{Subject, Time};

@@ -7,7 +7,7 @@ use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::{LocalText, PartyRef, Quantity};
 use crate::shared::money::Bps;
 use crate::shared::places;
-use crate::shared::standing::{number, owner, subject_of};
+use crate::shared::state_parts::{number, owner, subject_of};
 use crate::view::{Row, name_of};
 use crate::{Payload, State};
 use ledger::{Hash, Subject, Time};

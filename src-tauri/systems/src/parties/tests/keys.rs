@@ -1,6 +1,6 @@
 //! Tests the key lifecycle: root rotation, marking of stolen keys and recovery with the kit.
 
-mod ends;
+mod expiry;
 
 use super::{grant, profile_with};
 use crate::State;
@@ -345,7 +345,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         theft(),
         recovery(),
         kits(),
-        ends::scenarios(),
+        expiry::scenarios(),
     ]
     .into_iter()
     .flatten()

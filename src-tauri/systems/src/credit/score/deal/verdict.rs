@@ -1,8 +1,8 @@
 //! Turns a deal into marks: the promises that a side honoured, broke or is in dispute over.
 
 use super::super::Side;
-use super::bill::InvoiceHistory;
-use super::quarrel::Disputes;
+use super::dispute::Disputes;
+use super::invoice::InvoiceHistory;
 use super::{Deal, DealEvent};
 use ledger::{Hash, Party, Time};
 

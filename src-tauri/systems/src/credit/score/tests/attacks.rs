@@ -2,7 +2,7 @@
 
 use super::super::Side::{Buyer, Seller};
 use super::super::{MAX_PARTNER_WEIGHT, points};
-use super::town::Market;
+use super::market::Market;
 
 /// Firms that trade with each other only, as often as they like.
 fn ring(market: &mut Market, members: usize) -> Vec<String> {

@@ -17,7 +17,7 @@
 //! Source: 海关跨境电子商务统一版系统企业对接报文规范 (202205) with its XML schemas, General Administration of Customs of China.
 
 mod codes;
-mod papers;
+mod mapping;
 mod schema;
 mod units;
 mod write;
@@ -34,9 +34,9 @@ const NAMESPACE: &str = "http://www.chinaport.gov.cn/ceb";
 /// The element of the declaration list for a field of the declaration or of one of its lines.
 pub(super) fn element_name(is_line: bool, name: &str) -> Option<&'static str> {
     let rows = if is_line {
-        papers::DECLARED_LINE
+        mapping::DECLARED_LINE
     } else {
-        papers::DECLARATION
+        mapping::DECLARATION
     };
     rows.iter().find(|row| row.1 == name).map(|row| row.0)
 }
@@ -45,7 +45,7 @@ pub(super) fn element_name(is_line: bool, name: &str) -> Option<&'static str> {
 pub(super) fn read(text: &str, collected: &mut CollectedDocuments) -> Result<Vec<FormatError>, FormatError> {
     let message = xml::parse(text)?;
     let mut deviations = schema::deviations(&message);
-    if !papers::collect(&message, collected) {
+    if !mapping::collect(&message, collected) {
         deviations.push(FormatError::new("format.reply", "").with("message", excerpt(&message.name)));
     }
     Ok(deviations)

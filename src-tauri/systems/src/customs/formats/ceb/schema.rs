@@ -3,7 +3,7 @@
 use super::NAMESPACE;
 use super::xml::Element;
 use crate::customs::formats::{FormatError, excerpt};
-use crate::customs::papers::Decimal;
+use crate::customs::trade_documents::Decimal;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

@@ -4,7 +4,7 @@
 //! The tariff is not bundled, so the user enters the units. Source of the codes: JGS-20 海关业务代码集, 计量单位代码.
 
 use crate::customs::formats::FormatError;
-use crate::customs::papers::{Decimal, DeclaredLine, Measure};
+use crate::customs::trade_documents::{Decimal, DeclaredLine, Measure};
 use crate::shared::goods::{LocalText, Unit};
 use serde::{Deserialize, Serialize};
 use std::sync::LazyLock;

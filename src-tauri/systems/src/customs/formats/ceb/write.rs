@@ -2,15 +2,15 @@
 
 use super::NAMESPACE;
 use super::codes::CURRENCIES;
-use super::papers::{
+use super::mapping::{
     DECLARATION, DECLARED_LINE, DESTINATION, FieldMapping, Kind, MEASURES, ORDER, ORDER_LINE, WAYBILL,
 };
 use super::schema;
 use super::units::StatutoryUnits;
 use crate::customs::formats::FormatError;
-use crate::customs::formats::cells::field_at;
-use crate::customs::papers::{Day, Named, Papers};
+use crate::customs::formats::field_paths::field_at;
 use crate::customs::records::Regime;
+use crate::customs::trade_documents::{Day, Named, Papers};
 use crate::shared::goods::Mode;
 use ledger::{Hash, Time};
 use quick_xml::escape::escape;

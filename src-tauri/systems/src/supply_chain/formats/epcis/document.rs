@@ -8,7 +8,7 @@ use super::context::Context;
 use super::error::{EpcisError, Expected, truncated};
 use super::event::{Event, EventType};
 use super::json::{Json, JsonRule, write_string};
-use super::normal::Instant;
+use super::normalise::Instant;
 use super::validate::is_extension;
 
 /// The type of an EPCIS document.

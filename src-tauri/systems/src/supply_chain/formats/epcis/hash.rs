@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 use super::context::Context;
 use super::event::Event;
 use super::json::Json;
-use super::normal::{Instant, decimal};
+use super::normalise::{Instant, decimal};
 use super::vocabulary::{Vocabulary, web_address};
 use crate::shared::codes;
 

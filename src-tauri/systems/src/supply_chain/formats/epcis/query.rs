@@ -6,7 +6,7 @@ use super::document::read_object;
 use super::error::{EpcisError, Expected, truncated};
 use super::event::EventType;
 use super::json::Json;
-use super::normal::Instant;
+use super::normalise::Instant;
 use super::validate::is_extension;
 
 /// The value type of a query parameter.

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::context::Context;
 use super::event::{Event, EventType};
 use super::json::Json;
-use super::normal::{Instant, decimal};
+use super::normalise::{Instant, decimal};
 use super::vocabulary::Vocabulary;
 use crate::shared::codes::DigitalLink;
 

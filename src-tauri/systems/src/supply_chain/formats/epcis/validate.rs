@@ -6,7 +6,7 @@
 use super::error::{EpcisError, Expected, truncated};
 use super::event::EventType;
 use super::json::Json;
-use super::normal::{Instant, decimal, zone_minutes};
+use super::normalise::{Instant, decimal, zone_minutes};
 use super::vocabulary::Vocabulary;
 
 /// The constraint on a member's value.

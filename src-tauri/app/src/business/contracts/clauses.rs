@@ -1,0 +1,50 @@
+//! Provides clause templates and clause text previews for drafting a contract.
+
+use crate::error::UserError;
+use crate::workspace::Workspace;
+use crate::{App, detail, names};
+use ledger::{Party, Subject};
+use systems::contracts::records::Clause;
+use systems::contracts::templates::{self, Template};
+use systems::contracts::wording::{self, Delivery};
+use systems::parties::records::Role;
+use systems::shared::facts::OrderFacts;
+use systems::shared::goods::{LocalText, PartyRef};
+
+/// Reads an order, also one that is signed and not confirmed yet.
+fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFacts<'_>) -> T) -> Result<T, UserError> {
+    let subject = names::parse_subject(order)?;
+    let entry = workspace.node.pending_entry(&subject)?;
+    let facts = entry.as_ref().and_then(|entry| entry.state.order());
+    let unknown = || UserError::new("unknown-subject").at("order").with("value", &subject);
+    facts.map(|facts| read(&facts)).ok_or_else(unknown)
+}
+
+/// The clause templates for a contract on an order.
+pub(crate) fn templates(app: &App, order: &str) -> Result<Vec<Template>, UserError> {
+    let workspace = app.workspace()?;
+    let (by, sides) = with_order(&workspace, order, |order| {
+        (order.deadline, [order.buyer.clone(), order.seller.clone()])
+    })?;
+    let mut inspectors = detail::parties(app)?
+        .into_iter()
+        .filter(|party| party.profile.roles.contains(&Role::Inspector))
+        .filter_map(|party| party.party?.parse::<Party>().ok());
+    // A party cannot inspect its own goods. If no inspector is known, the buyer is a placeholder to be changed.
+    let third_party = inspectors.find(|party| !sides.contains(&PartyRef::Party(*party)));
+    let inspector = third_party.unwrap_or_else(|| match sides[0] {
+        PartyRef::Party(buyer) => buyer,
+        PartyRef::Partner(_) => workspace.party(),
+    });
+    Ok(templates::templates(workspace.clock.now(), by, inspector))
+}
+
+/// Renders a clause of a contract on this order as text.
+pub(crate) fn clause_text(app: &App, order: &str, clause: &Clause) -> Result<LocalText, UserError> {
+    let workspace = app.workspace()?;
+    let lookup = |subject: &Subject| workspace.state(subject);
+    with_order(&workspace, order, |order| {
+        let (by, place) = (order.deadline, order.place);
+        wording::clause(clause, &Delivery { by, place }, &lookup)
+    })
+}

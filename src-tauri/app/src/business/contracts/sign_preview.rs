@@ -1,0 +1,280 @@
+//! Previews what signing a contract, or a record under it, can cost or earn.
+
+use super::weights;
+use crate::business::pdf::read_private_field;
+use crate::business::sign_preview::{effect_message, entered_prices, load_order, order_total_by_subject};
+use crate::call::SigningEffect;
+use crate::compose::PrivateValues;
+use crate::error::UserError;
+use crate::names;
+use crate::pdf::values;
+use crate::workspace::Workspace;
+use ledger::{Party, Subject, Time};
+use systems::contracts::evaluate::outcome;
+use systems::contracts::records::{Clause, ClauseAmount, Condition, ContractClaimed, Side};
+use systems::contracts::state::{ContractState, Term};
+use systems::contracts::wording;
+use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered};
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::money::{Bps, Money};
+use systems::{Payload, State};
+
+/// Maximum clauses listed individually; the others appear only in the total.
+const MAX_LISTED_CLAUSES: usize = 3;
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+
+pub(crate) fn signing_effects(
+    workspace: &Workspace,
+    us: &Party,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>, UserError> {
+    let subject = match payload {
+        Payload::ContractOffered(record) => {
+            let perspective = ContractPerspective::new(workspace, us, &record.order, [&record.buyer, &record.seller])?;
+            let mut lines = perspective.obligations(record.clauses.iter(), record.by);
+            let (counts, priced) = (
+                weights::line_weights(&record.lines),
+                weights::order_prices(workspace, &record.order)?,
+            );
+            lines.extend(weights::weight_effect(record.clauses.iter(), &counts, priced));
+            return Ok(lines);
+        }
+        Payload::ContractAccepted(record) => record.contract.clone(),
+        Payload::ContractClaimed(record) => record.contract.clone(),
+        Payload::ObligationMet(record) => record.contract.clone(),
+        Payload::SettlementOffered(record) => record.contract.clone(),
+        Payload::SettlementAccepted(record) => record.contract.clone(),
+        _ => {
+            let of = order_change(payload)
+                .map(|(subject, _)| load_order(workspace, subject))
+                .transpose()?;
+            let contract = of.flatten().and_then(|order| order.contract?.parse().ok());
+            let Some(contract) = contract else {
+                return Ok(Vec::new());
+            };
+            contract
+        }
+    };
+    let entry = workspace.node.pending_entry(&subject)?;
+    let Some(State::Contract(contract)) = entry.as_ref().map(|entry| &*entry.state) else {
+        return Ok(Vec::new());
+    };
+    let Some(order) = contract.order() else {
+        return Ok(Vec::new());
+    };
+    let perspective = ContractPerspective::new(workspace, us, order, [&contract.buyer, &contract.seller])?;
+    let clauses = || contract.terms.iter().map(|term| &term.clause);
+    let effect = match payload {
+        Payload::ContractClaimed(record) => perspective.claim_effect(contract, record, workspace.clock.now()),
+        Payload::ObligationMet(record) => perspective.payment_effect(contract, record.clause, workspace.clock.now()),
+        Payload::SettlementOffered(record) => contract.terms.iter().find_map(|term| {
+            let claim = term.claim.as_ref().filter(|claim| claim.record == record.claim);
+            claim.map(|_| perspective.settlement_offer_effect(term, record.share))
+        }),
+        Payload::SettlementAccepted(record) => contract.terms.iter().find_map(|term| {
+            let offer = term.claim.as_ref()?.offer.as_ref();
+            let offer = offer.filter(|offer| offer.record == record.offer)?;
+            Some(perspective.settlement_effect(term, offer.share))
+        }),
+        Payload::ChangeAnswered(ChangeAnswered {
+            offer,
+            agreed: Some(Change::Lines(lines)),
+            ..
+        }) => weights::weight_effect(
+            clauses(),
+            &weights::line_weights(lines),
+            read_private_field(workspace, offer, "prices")?,
+        ),
+        Payload::ChangeOffered(ChangeOffered {
+            change: Change::Lines(lines),
+            ..
+        }) => weights::weight_effect(clauses(), &weights::line_weights(lines), entered_prices(private)),
+        Payload::ChangeOffered(_) | Payload::ChangeAnswered(_) => match order_change(payload) {
+            Some((_, Change::Delivery(next))) => {
+                perspective.postponement_effect(contract, next.by, workspace.clock.now())
+            }
+            _ => None,
+        },
+        _ => {
+            let (mut lines, priced) = (
+                perspective.obligations(clauses(), contract.by),
+                weights::order_prices(workspace, order)?,
+            );
+            lines.extend(weights::weight_effect(clauses(), &contract.goods.shares, priced));
+            return Ok(lines);
+        }
+    };
+    Ok(effect.into_iter().collect())
+}
+
+/// The order that is to change, and how.
+const fn order_change(payload: &Payload) -> Option<(&Subject, &Change)> {
+    match payload {
+        Payload::ChangeOffered(ChangeOffered { order, change })
+        | Payload::ChangeAnswered(ChangeAnswered {
+            order,
+            agreed: Some(change),
+            ..
+        }) => Some((order, change)),
+        _ => None,
+    }
+}
+
+/// The maximum owed under a clause.
+const fn max_share(clause: &Clause) -> Bps {
+    match clause.owes {
+        ClauseAmount::Once { share } => share,
+        ClauseAmount::PerDay { cap, .. } | ClauseAmount::InProportion { cap, .. } => cap,
+    }
+}
+
+/// The share that remains to be paid after a settlement.
+const fn outstanding(term: &Term, share: Bps) -> Bps {
+    Bps(share.0.saturating_sub(term.met.0))
+}
+
+/// A contract from the perspective of one side.
+struct ContractPerspective {
+    own_side: Side,
+    /// The name of the other side.
+    counterparty: LocalText,
+    /// The contract's value, if the prices are disclosed to us.
+    value: Option<Money>,
+}
+
+impl ContractPerspective {
+    fn new(
+        workspace: &Workspace,
+        us: &Party,
+        subject: &Subject,
+        [buyer, seller]: [&Party; 2],
+    ) -> Result<Self, UserError> {
+        let (us, other) = match us == buyer {
+            true => (Side::Buyer, seller),
+            false => (Side::Seller, buyer),
+        };
+        Ok(Self {
+            own_side: us,
+            counterparty: names::display_name(workspace, &PartyRef::Party(*other))?,
+            value: order_total_by_subject(workspace, subject)?,
+        })
+    }
+
+    fn amount_of(&self, share: Bps) -> LocalText {
+        values::share_of_value(share, self.value.as_ref())
+    }
+
+    /// The obligations of both sides. `by` is the delivery deadline.
+    fn obligations<'a>(&self, clauses: impl Iterator<Item = &'a Clause>, by: Time) -> Vec<SigningEffect> {
+        let (ours, theirs): (Vec<&Clause>, Vec<&Clause>) = clauses.partition(|clause| clause.debtor() == self.own_side);
+        let sum = |clauses: &[&Clause]| self.amount_of(Bps(clauses.iter().map(|clause| max_share(clause).0).sum()));
+        let mut lines: Vec<SigningEffect> = ours
+            .iter()
+            .take(MAX_LISTED_CLAUSES)
+            .map(|clause| self.own_obligation(clause, by))
+            .collect();
+        if ours.len() > 1 {
+            lines.push(effect_message("consequence.contract-costs", [("amount", sum(&ours))]));
+        }
+        if !theirs.is_empty() {
+            let values = [("party", self.counterparty.clone()), ("amount", sum(&theirs))];
+            lines.push(effect_message("consequence.contract-brings", values));
+        }
+        lines
+    }
+
+    /// Our obligation under a clause, and its deadline.
+    fn own_obligation(&self, clause: &Clause, by: Time) -> SigningEffect {
+        let title = ("clause", wording::title(&clause.when));
+        let whole = ("amount", self.amount_of(max_share(clause)));
+        match (&clause.when, &clause.owes) {
+            (Condition::Due { by, .. }, _) => {
+                effect_message("consequence.clause-due", [title, whole]).with_time("by", *by)
+            }
+            (Condition::Uncertified { by, .. }, _) => {
+                effect_message("consequence.clause-shown", [title, whole]).with_time("by", *by)
+            }
+            (Condition::Late { grace, .. }, ClauseAmount::PerDay { share, cap }) => {
+                let free = by.plus_millis(i64::from(*grace) * DAY_MILLIS);
+                let each = ("amount", self.amount_of(*share));
+                effect_message("consequence.clause-late", [title, each, ("most", self.amount_of(*cap))])
+                    .with_time("by", free)
+            }
+            (_, ClauseAmount::PerDay { share, cap }) => {
+                let values = [
+                    title,
+                    ("amount", self.amount_of(*share)),
+                    ("most", self.amount_of(*cap)),
+                ];
+                effect_message("consequence.clause-day", values)
+            }
+            (_, ClauseAmount::InProportion { .. }) => effect_message("consequence.clause-part", [title, whole]),
+            (_, ClauseAmount::Once { .. }) => effect_message("consequence.clause-once", [title, whole]),
+        }
+    }
+
+    fn claim_effect(&self, contract: &ContractState, record: &ContractClaimed, now: Time) -> Option<SigningEffect> {
+        let term = contract.terms.get(usize::from(record.clause))?;
+        let (party, amount) = (
+            ("party", self.counterparty.clone()),
+            ("amount", self.amount_of(record.share)),
+        );
+        // A claim is disputed from the start if it exceeds the amount by the debtor's own assertions.
+        if outcome(term, contract, record.as_of).share < record.share {
+            return Some(effect_message("consequence.claim-disputed", [party, amount]));
+        }
+        let until = now.plus_millis(i64::from(contract.dispute_days) * DAY_MILLIS);
+        Some(effect_message("consequence.claim-open", [party, amount]).with_time("until", until))
+    }
+
+    /// The amount that we declare received or waive.
+    fn payment_effect(&self, contract: &ContractState, clause: u8, now: Time) -> Option<SigningEffect> {
+        let term = contract.terms.get(usize::from(clause))?;
+        let amount = self.amount_of(outstanding(term, contract.met_if_confirmed(clause, now)?));
+        let values = [
+            ("clause", wording::title(&term.clause.when)),
+            ("party", self.counterparty.clone()),
+            ("amount", amount),
+        ];
+        Some(effect_message("consequence.clause-met", values))
+    }
+
+    /// A later deadline also cancels the delay accrued so far, except for amounts that both sides have settled.
+    fn postponement_effect(&self, contract: &ContractState, by: Time, now: Time) -> Option<SigningEffect> {
+        let open = |term: &&Term| {
+            let settled = term.claim.as_ref().is_some_and(|claim| claim.settled.is_some());
+            matches!(term.clause.when, Condition::Late { .. }) && !settled
+        };
+        let late = contract.terms.iter().filter(open);
+        let accrued = Bps(late
+            .map(|term| outstanding(term, outcome(term, contract, now).share).0)
+            .sum());
+        let is_forgiven = by > contract.by && accrued > Bps(0);
+        is_forgiven.then(|| effect_message("consequence.delay-forgiven", [("amount", self.amount_of(accrued))]))
+    }
+
+    fn settlement_offer_effect(&self, term: &Term, share: Bps) -> SigningEffect {
+        let party = ("party", self.counterparty.clone());
+        match outstanding(term, share) {
+            Bps(0) => effect_message("consequence.settlement-nothing", [party]),
+            remaining => effect_message(
+                "consequence.settlement-offered",
+                [party, ("amount", self.amount_of(remaining))],
+            ),
+        }
+    }
+
+    fn settlement_effect(&self, term: &Term, share: Bps) -> SigningEffect {
+        let remaining = outstanding(term, share);
+        let values = [
+            ("party", self.counterparty.clone()),
+            ("amount", self.amount_of(remaining)),
+        ];
+        match term.clause.debtor() == self.own_side {
+            _ if remaining == Bps(0) => effect_message("consequence.settlement-ends", []),
+            true => effect_message("consequence.settlement-costs", values),
+            false => effect_message("consequence.settlement-brings", values),
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! Checks the line weights by which a shortage is valued against the prices. Validators cannot see the prices, so the
+//! signer is shown whether the two match.
+
+use crate::business::pdf::read_private_field;
+use crate::business::sign_preview::{effect_message, load_order};
+use crate::call::SigningEffect;
+use crate::error::UserError;
+use crate::workspace::Workspace;
+use ledger::{Hash, Subject};
+use systems::contracts::records::{Clause, ClauseAmount};
+use systems::marketplace::records::Line;
+use systems::shared::money::Prices;
+
+/// The weights that the contract will use for these lines.
+pub(super) fn line_weights(lines: &[Line]) -> Vec<u32> {
+    lines.iter().map(Line::weight).collect()
+}
+
+/// The prices of an order, if they are disclosed to us.
+pub(super) fn order_prices(workspace: &Workspace, subject: &Subject) -> Result<Option<Prices>, UserError> {
+    let record = load_order(workspace, subject)?.and_then(|order| order.prices?.parse::<Hash>().ok());
+    record.map_or(Ok(None), |record| read_private_field(workspace, &record, "prices"))
+}
+
+/// Reports whether the weights match the prices; `None` if no clause uses them.
+pub(super) fn weight_effect<'a>(
+    mut clauses: impl Iterator<Item = &'a Clause>,
+    weights: &[u32],
+    prices: Option<Prices>,
+) -> Option<SigningEffect> {
+    if weights.len() < 2 || !clauses.any(|clause| matches!(clause.owes, ClauseAmount::InProportion { .. })) {
+        return None;
+    }
+    Some(match prices.is_some_and(|prices| match_prices(weights, &prices)) {
+        true => effect_message("consequence.lines-weighed", []),
+        false => effect_message("consequence.lines-misweighed", []),
+    })
+}
+
+/// Whether each weight is proportional to its price, within one basis point per line.
+fn match_prices(weights: &[u32], prices: &Prices) -> bool {
+    let whole: i128 = weights.iter().copied().map(i128::from).sum();
+    let goods = i128::from(prices.goods());
+    let near = |(weight, price): (&u32, &i64)| {
+        let counts = i128::from(*weight) * 10_000 / whole.max(1);
+        counts.abs_diff(i128::from(*price) * 10_000 / goods.max(1)) <= weights.len() as u128
+    };
+    weights.len() == prices.lines.len() && weights.iter().zip(&prices.lines).all(near)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn weights_must_be_proportional_to_prices() {
+        for (weights, lines, fits) in [
+            (vec![6_991, 3_009], vec![406_120, 174_800], true),
+            (vec![3_009, 6_991], vec![406_120, 174_800], false),
+            (vec![1, 1], vec![406_120, 174_800], false),
+            (vec![1, 1, 1], vec![500, 500, 500], true),
+            (vec![9_999, 1], vec![500, 0], true),
+            (vec![9_999, 1], vec![500], false),
+        ] {
+            let (currency, freight) = ("EUR".to_owned(), 38_640);
+            let prices = Prices {
+                currency,
+                freight,
+                lines,
+            };
+            assert_eq!(match_prices(&weights, &prices), fits, "{weights:?} {prices:?}");
+        }
+    }
+}

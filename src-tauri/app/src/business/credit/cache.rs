@@ -1,0 +1,295 @@
+//! Caches credit files, folded incrementally and snapshotted with the views, so that a credit page opens quickly
+//! however long the file is.
+
+use crate::error::UserError;
+use crate::timeline::{self, DecodedRecord};
+use crate::workspace::Workspace;
+use ledger::{Hash, Party, Subject};
+use node::{CommitEvent, Node};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::sync::{Arc, Mutex, PoisonError};
+use systems::Payload;
+use systems::credit::score::{MissingRecord, Profile, code_hash};
+
+/// Records read per page.
+const PAGE_SIZE: u32 = 500;
+/// Minimum new records for writing a snapshot; fewer are replayed at the next start.
+const SNAPSHOT_INTERVAL: u64 = 100;
+/// Maximum files prefetched into memory, as many as a light node follows. A validator sees every firm's file.
+const MAX_PREFETCHED: usize = 64;
+
+/// The credit files loaded since the ledger was opened.
+#[derive(Default)]
+pub(crate) struct CreditFileCache(Mutex<BTreeMap<Party, Arc<CreditFile>>>);
+
+impl CreditFileCache {
+    /// Creates a cache that updates long files on every commit, so that the first access is as fast as later ones.
+    pub(crate) fn subscribed_to(node: &Arc<Node>) -> Arc<Self> {
+        let files = Arc::new(Self::default());
+        let (cache, weak) = (Arc::clone(&files), Arc::downgrade(node));
+        node.on_commit(Box::new(move |committed: &CommitEvent| {
+            let Some(node) = weak.upgrade() else { return };
+            for subject in committed
+                .subjects
+                .iter()
+                .filter(|one| one.as_str().starts_with("credit:"))
+            {
+                // On failure the file is read, or the error reported, on first access.
+                let _later = cache.prefetch(&node, subject);
+            }
+        }));
+        files
+    }
+
+    fn prefetch(&self, node: &Node, subject: &Subject) -> Result<(), UserError> {
+        let (Some(party), Some(head)) = (subject.owner(), node.head()) else {
+            return Ok(());
+        };
+        let has_capacity = {
+            let files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            files.len() < MAX_PREFETCHED || files.contains_key(&party)
+        };
+        if has_capacity
+            && node
+                .entry(subject)?
+                .is_some_and(|entry| entry.count >= SNAPSHOT_INTERVAL)
+        {
+            self.read(node, &party, head.height)?;
+        }
+        Ok(())
+    }
+
+    /// A party's file, read at least up to a height.
+    fn read(&self, node: &Node, party: &Party, height: u64) -> Result<Arc<CreditFile>, UserError> {
+        let mut files = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let cached = match files.entry(*party) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(Arc::new(CreditFile::open(node, *party)?)),
+        };
+        if cached.is_outdated(node)? {
+            *cached = Arc::new(CreditFile::new(*party));
+        }
+        if cached.height <= height {
+            let file = Arc::make_mut(cached);
+            file.catch_up(node, height)?;
+            file.save_snapshot(node, &file_subject(party)?);
+        }
+        Ok(Arc::clone(cached))
+    }
+}
+
+/// A credit file folded up to some record.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct CreditFile {
+    pub(super) profile: Profile,
+    /// The number of records folded.
+    count: u64,
+    /// The height of the last folded record.
+    height: u64,
+    /// Referenced records that are not held locally, each with the subject that has it. Without them some deals are
+    /// omitted.
+    missing: BTreeMap<Hash, Subject>,
+    /// The number of records in the stored snapshot.
+    #[serde(skip)]
+    kept: u64,
+}
+
+/// The subject of a party's credit file.
+pub(super) fn file_subject(party: &Party) -> Result<Subject, UserError> {
+    Subject::owned("credit", party, "self").map_err(|_| UserError::new("bad-subject").with("value", party))
+}
+
+impl CreditFile {
+    const fn new(party: Party) -> Self {
+        Self {
+            profile: Profile::new(party),
+            count: 0,
+            height: 0,
+            missing: BTreeMap::new(),
+            kept: 0,
+        }
+    }
+
+    /// Loads the snapshot, or starts empty if there is none or it belongs to another ledger.
+    fn open(node: &Node, party: Party) -> Result<Self, UserError> {
+        let subject = file_subject(&party)?;
+        let cached = node.snapshot(&subject, &code_hash()).unwrap_or_default();
+        let Some(mut cached) = cached.and_then(|body| serde_json::from_str::<Self>(str::from_utf8(&body).ok()?).ok())
+        else {
+            return Ok(Self::new(party));
+        };
+        let last = node.history(&subject, cached.count.saturating_sub(1), 1)?;
+        cached.kept = cached.count;
+        let fits = last.first().is_some_and(|last| last.height == cached.height);
+        Ok(if fits { cached } else { Self::new(party) })
+    }
+
+    /// Stores a snapshot if enough records are new. If that fails, they are replayed at the next start.
+    fn save_snapshot(&mut self, node: &Node, subject: &Subject) {
+        if self.count >= self.kept + SNAPSHOT_INTERVAL
+            && let Ok(body) = serde_json::to_vec(self)
+            && node.save_snapshot(subject, &code_hash(), &body).is_ok()
+        {
+            self.kept = self.count;
+        }
+    }
+
+    /// Folds the remaining records up to a height.
+    fn catch_up(&mut self, node: &Node, height: u64) -> Result<(), UserError> {
+        let subject = file_subject(self.profile.party())?;
+        loop {
+            let page = node.history(&subject, self.count, PAGE_SIZE)?;
+            let last = page.len() < PAGE_SIZE as usize;
+            for stored in page {
+                if stored.height > height {
+                    return Ok(());
+                }
+                self.add(node, &timeline::decode(stored)?);
+            }
+            if last {
+                return Ok(());
+            }
+        }
+    }
+
+    fn add(&mut self, node: &Node, decoded: &DecodedRecord) {
+        let lookup = |id: &Hash| {
+            let stored = node.record(id).ok().flatten()?;
+            Payload::parse(stored.record.kind(), stored.record.body_json()).ok()
+        };
+        if let Err(MissingRecord(id)) = self.profile.add(&decoded.as_committed(), lookup) {
+            self.missing.extend(holding_subject(decoded).map(|holder| (id, holder)));
+        }
+        self.count += 1;
+        self.height = decoded.stored.height;
+    }
+
+    /// Whether a missing record has arrived since.
+    fn is_outdated(&self, node: &Node) -> Result<bool, UserError> {
+        for id in self.missing.keys() {
+            if node.record(id)?.is_some() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}
+
+/// The subject that has the record this one refers to: the contract, or the credit file of the order's creator.
+fn holding_subject(decoded: &DecodedRecord) -> Option<Subject> {
+    let mut subjects = decoded.stored.record.subjects().iter();
+    match decoded.payload {
+        Payload::SettlementAccepted(_) => subjects
+            .find(|subject| subject.as_str().starts_with("contract:"))
+            .cloned(),
+        _ => {
+            let order = subjects.find(|subject| subject.as_str().starts_with("order:"))?;
+            file_subject(&order.owner()?).ok()
+        }
+    }
+}
+
+/// A view of all credit files at a block height.
+pub(super) struct FilesAtHeight<'a> {
+    workspace: &'a Workspace,
+    height: u64,
+    /// On a light node only the files that concern our firm are held.
+    light: bool,
+    /// Subjects that were needed and are not held, each with the order in which it was needed.
+    missing: RefCell<BTreeMap<Subject, usize>>,
+    /// Cached trading partners per party, needed once for the seller's score and again for the buyer's.
+    partners: RefCell<BTreeMap<Party, Vec<Party>>>,
+    /// A read error from a callback that could not return it.
+    error: RefCell<Option<UserError>>,
+}
+
+impl<'a> FilesAtHeight<'a> {
+    pub(super) fn new(workspace: &'a Workspace, height: u64) -> Result<Self, UserError> {
+        Ok(Self {
+            workspace,
+            height,
+            light: workspace.node.is_light()?,
+            missing: RefCell::default(),
+            partners: RefCell::default(),
+            error: RefCell::default(),
+        })
+    }
+
+    /// A party's file; an empty one if it has none.
+    pub(super) fn file(&self, party: &Party) -> Result<Arc<CreditFile>, UserError> {
+        let file = match self.workspace.credit.read(&self.workspace.node, party, self.height)? {
+            // The cached file is past this height and cannot be rewound.
+            further if further.height > self.height => {
+                let mut earlier = CreditFile::new(*party);
+                earlier.catch_up(&self.workspace.node, self.height)?;
+                Arc::new(earlier)
+            }
+            file => file,
+        };
+        file.missing
+            .values()
+            .cloned()
+            .for_each(|holder| self.mark_missing(holder));
+        // Our own firm's file is always complete.
+        if self.light && file.count == 0 && *party != self.workspace.party() {
+            self.mark_missing(file_subject(party)?);
+        }
+        Ok(file)
+    }
+
+    fn mark_missing(&self, subject: Subject) {
+        let mut missing = self.missing.borrow_mut();
+        let next = missing.len();
+        missing.entry(subject).or_insert(next);
+    }
+
+    /// The parties with which a party has settled trades.
+    pub(super) fn partners(&self, party: &Party) -> Vec<Party> {
+        if let Some(known) = self.partners.borrow().get(party) {
+            return known.clone();
+        }
+        let partners = self.settled_with(party).unwrap_or_else(|error| {
+            self.error.borrow_mut().get_or_insert(error);
+            Vec::new()
+        });
+        self.partners.borrow_mut().insert(*party, partners.clone());
+        partners
+    }
+
+    /// A score needs only the partners of other firms, so they are cached separately under the party; a long file is
+    /// reopened only when it has grown.
+    fn settled_with(&self, party: &Party) -> Result<Vec<Party>, UserError> {
+        let (node, key) = (&self.workspace.node, Subject::party(party));
+        let entry = node.entry(&file_subject(party)?)?;
+        let Some(entry) = entry.filter(|entry| entry.count >= SNAPSHOT_INTERVAL && entry.changed <= self.height) else {
+            return Ok(self.file(party)?.profile.partners());
+        };
+        let code = format!("{} {} {}", code_hash(), entry.count, entry.changed);
+        let cached = node.snapshot(&key, &code).unwrap_or_default();
+        if let Some(partners) = cached.and_then(|body| serde_json::from_slice(&body).ok()) {
+            return Ok(partners);
+        }
+        let file = self.file(party)?;
+        let partners = file.profile.partners();
+        if file.missing.is_empty() && file.count == entry.count {
+            // If storing fails, it is recomputed.
+            let _saved = node.save_snapshot(&key, &code, json!(partners).to_string().as_bytes());
+        }
+        Ok(partners)
+    }
+
+    /// The missing subjects, in the order in which they were needed.
+    pub(super) fn missing(self) -> Result<Vec<Subject>, UserError> {
+        if let Some(error) = self.error.into_inner() {
+            return Err(error);
+        }
+        let mut missing: Vec<(Subject, usize)> = self.missing.into_inner().into_iter().collect();
+        missing.sort_unstable_by_key(|(_, place)| *place);
+        Ok(missing.into_iter().map(|(subject, _)| subject).collect())
+    }
+}

@@ -1,0 +1,108 @@
+//! Collects the data for a credit report PDF: the answer to an inquiry, or our own report.
+
+use super::report::{complete_report, inquiry_page, latest_block, require_complete, truncate_citations};
+use super::{cache, parse_party};
+use crate::business::pdf::{PdfData, ShownFields, letterhead, too_early_error};
+use crate::call::{CreditReport, CreditRole, ReportCheck, View};
+use crate::error::UserError;
+use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
+use crate::workspace::Workspace;
+use crate::{detail, names};
+use ledger::{Hash, Time};
+use systems::credit::records::Purpose;
+use systems::shared::goods::LocalText;
+use systems::view::{CreditFileView, InquiryView};
+
+/// Maximum records cited per reason; each is listed at the end.
+const MAX_CITED_RECORDS: usize = 8;
+
+/// The report that answered an inquiry, provided our own records give the same one. A firm's own claim is unverified,
+/// and a PDF would be taken as fact.
+pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Result<PdfData, UserError> {
+    let answer: Option<Hash> = view.report.as_ref().and_then(|record| record.parse().ok());
+    let answer = answer.ok_or_else(too_early_error)?;
+    let page = inquiry_page(workspace, view)?;
+    let report = match page.answer.ok_or_else(too_early_error)? {
+        ReportCheck::Same => page.report,
+        ReportCheck::Unsure => require_complete(page.report, page.missing)?,
+        ReportCheck::Differs | ReportCheck::OtherBlock => return Err(UserError::new("report-differs")),
+    };
+    let by = parse_party(&view.by).ok_or_else(too_early_error)?;
+    let inquirer = Some((names::display_name(workspace, &by)?, view.purpose));
+    let mut filled = build(workspace, report, inquirer)?;
+    filled.record = Some(answer);
+    filled.source_records.insert(0, (answer, vec!["report"]));
+    Ok(filled)
+}
+
+/// Our own report at the newest block. Another firm's report needs its consent.
+pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result<PdfData, UserError> {
+    let us = workspace.party();
+    if view.party != us.to_string() {
+        return Err(UserError::new("paper-of-another").at("subject"));
+    }
+    build(
+        workspace,
+        complete_report(workspace, &us, latest_block(workspace))?,
+        None,
+    )
+}
+
+fn build(
+    workspace: &Workspace,
+    report: CreditReport,
+    inquirer: Option<(LocalText, Purpose)>,
+) -> Result<PdfData, UserError> {
+    let report = truncate_citations(report, MAX_CITED_RECORDS);
+    let about = parse_party(&report.party).ok_or_else(too_early_error)?;
+    let as_of: Option<Time> = report.time.parse().ok();
+    let file = match report.party.parse() {
+        Ok(party) => detail::view(workspace, &cache::file_subject(&party)?)?,
+        Err(_) => None,
+    };
+    // The file is as of now, the report may be older.
+    let since: Option<Time> = match file {
+        Some(View::Credit(file)) => file.since.and_then(|since| since.parse().ok()),
+        _ => None,
+    };
+    let roles = [
+        (ScoredRole::Merchant, report.merchant),
+        (ScoredRole::Buyer, report.buyer),
+    ];
+    let scores = roles.map(|(scored_role, role)| score(scored_role, role));
+    let named = scores.iter().flat_map(|score| &score.reasons);
+    let mut sources: ShownFields = named
+        .flat_map(|reason| &reason.records)
+        .map(|record| (*record, Vec::new()))
+        .collect();
+    sources.sort();
+    sources.dedup();
+    let as_of = as_of.ok_or_else(too_early_error)?;
+    Ok(PdfData {
+        content: PdfContent::CreditReport(pdf::CreditReport {
+            about: letterhead(workspace, &about)?,
+            as_of,
+            inquirer,
+            since: since.filter(|since| *since <= as_of),
+            scores: scores.into(),
+        }),
+        record: None,
+        source_records: sources,
+    })
+}
+
+fn score(scored_role: ScoredRole, role: CreditRole) -> Score {
+    let reason = |part: systems::credit::score::ScoreComponent| Reason {
+        text: part.reason,
+        points: part.points,
+        records: part.records,
+    };
+    Score {
+        role: scored_role,
+        points: role.score.score,
+        model: role.score.model,
+        faults: role.score.faults,
+        facts: role.facts,
+        reasons: role.score.parts.into_iter().map(reason).collect(),
+    }
+}

@@ -1,0 +1,261 @@
+//! Calculates credit reports from the records alone, so that any recipient can reproduce them.
+
+use super::cache::{self, FilesAtHeight};
+use crate::App;
+use crate::call::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
+use crate::compose::PrivateValues;
+use crate::error::UserError;
+use crate::timeline::{self, DecodedRecord};
+use crate::workspace::Workspace;
+use crate::{detail, names, private};
+use ledger::{Hash, Party, Record, Subject};
+use node::StoredRecord;
+use serde_json::json;
+use systems::Payload;
+use systems::alliance::state::is_operator;
+use systems::contracts::records::Side;
+use systems::credit::deposit_model::{CurveParameter, Trade, curve, note, propose};
+use systems::credit::records::{CreditAnswered, FinanceRequested};
+use systems::credit::score::{AsOf, TradeGraph, overall_side, score};
+use systems::view::InquiryView;
+
+/// Maximum records cited per reason on screen.
+const MAX_CITED_ON_SCREEN: usize = 500;
+/// Maximum records cited per reason in a sent report, which must be short. The recipient finds the others in the credit
+/// file.
+const MAX_CITED_IN_REPORT: usize = 20;
+/// Maximum credit files that a light node follows. Each covers all of a firm's trade and stays in sync once requested.
+/// Each partner's contribution is capped, so more files hardly change a score.
+const MAX_FOLLOWED_FILES: u32 = 64;
+/// Points of the curve of deposits: one for every few pixels of the chart.
+const CURVE_POINTS: u16 = 120;
+
+/// The credit page of a firm or, for an inquiry, of the report that answers it.
+pub(crate) fn credit_page(app: &App, about: &str) -> Result<CreditPage, UserError> {
+    let workspace = app.workspace()?;
+    if let Ok(party) = about.parse::<Party>() {
+        return page(&workspace, &party, latest_block(&workspace));
+    }
+    match detail::view(&workspace, &names::parse_subject(about)?)? {
+        Some(View::Inquiry(view)) => inquiry_page(&workspace, &view),
+        _ => Err(UserError::new("unknown-subject").at("about").with("value", about)),
+    }
+}
+
+/// The report at the inquiry's block, which both sides know and neither can choose in its favour.
+pub(super) fn inquiry_page(workspace: &Workspace, view: &InquiryView) -> Result<CreditPage, UserError> {
+    let (about, as_of) = inquiry_target(workspace, &names::parse_subject(&view.subject)?)?;
+    let answer = view.report.as_ref().and_then(|record| record.parse::<Hash>().ok());
+    let received = answer
+        .map(|answer| private::readable_fields(workspace, &answer))
+        .transpose()?;
+    let received = received.and_then(|mut private| private.remove("report"));
+    let mut page = page(workspace, &about, as_of)?;
+    let expected = json!(truncate_citations(page.report.clone(), MAX_CITED_IN_REPORT));
+    page.answer = received.map(|received| match (received == expected, page.missing) {
+        _ if view.as_of != Some(as_of.height) => ReportCheck::OtherBlock,
+        (true, _) => ReportCheck::Same,
+        (false, 0) => ReportCheck::Differs,
+        (false, _) => ReportCheck::Unsure,
+    });
+    Ok(page)
+}
+
+fn page(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditPage, UserError> {
+    let (report, missing) = calculate(workspace, party, as_of)?;
+    let page = CreditPage {
+        report: truncate_citations(report, MAX_CITED_ON_SCREEN),
+        missing: u32::try_from(missing.len()).unwrap_or(u32::MAX),
+        answer: None,
+    };
+    if !missing.is_empty() {
+        let followed = workspace.node.relevant_subjects("credit", MAX_FOLLOWED_FILES)?.len();
+        workspace.request_subjects(subjects_to_request(missing, &cache::file_subject(party)?, followed))?;
+    }
+    Ok(page)
+}
+
+/// The missing subjects to request: the file being viewed, and as many others as the limit on followed files allows.
+fn subjects_to_request(missing: Vec<Subject>, file: &Subject, followed: usize) -> Vec<Subject> {
+    let capacity = (MAX_FOLLOWED_FILES as usize).saturating_sub(followed);
+    let missing = missing.into_iter().enumerate();
+    let wanted = missing.filter(|(index, subject)| *index < capacity || subject == file);
+    wanted.map(|(_, subject)| subject).collect()
+}
+
+/// The newest block.
+pub(super) fn latest_block(workspace: &Workspace) -> AsOf {
+    let head = workspace.node.head();
+    AsOf {
+        height: head.map_or(0, |head| head.height),
+        time: head.map_or_else(|| workspace.clock.now(), |head| head.time),
+    }
+}
+
+/// The firm that an inquiry is about, and the inquiry's block.
+fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, AsOf), UserError> {
+    let first = workspace.node.history(inquiry, 0, 1)?.into_iter().next();
+    match first.map(timeline::decode).transpose()? {
+        Some(DecodedRecord {
+            payload: Payload::CreditInquired(record),
+            stored: StoredRecord { height, time, .. },
+        }) => Ok((record.about, AsOf { height, time })),
+        _ => Err(UserError::new("unknown-subject").with("value", inquiry)),
+    }
+}
+
+/// A complete report for a third party. It cannot be retracted, so this fails while dependencies are missing; they are
+/// requested in batches.
+pub(crate) fn complete_report(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<CreditReport, UserError> {
+    let (report, mut missing) = calculate(workspace, party, as_of)?;
+    let count = u32::try_from(missing.len()).unwrap_or(u32::MAX);
+    missing.truncate(MAX_FOLLOWED_FILES as usize);
+    workspace.request_subjects(missing)?;
+    require_complete(report, count)
+}
+
+pub(super) fn require_complete<T>(report: T, missing: u32) -> Result<T, UserError> {
+    match missing {
+        0 => Ok(report),
+        _ => Err(UserError {
+            retry: true,
+            ..UserError::new("report-incomplete")
+        }),
+    }
+}
+
+/// Whether a file that is synced up to `seen` may still receive records up to `height`. A lender that never traded has
+/// no file.
+const fn may_be_incomplete(seen: u64, is_held: bool, height: u64) -> bool {
+    seen == 0 || (is_held && seen < height)
+}
+
+/// Calculates the full report and lists its dependencies that have not arrived yet.
+fn calculate(workspace: &Workspace, party: &Party, as_of: AsOf) -> Result<(CreditReport, Vec<Subject>), UserError> {
+    let validators = workspace.node.validators_of(as_of.height)?;
+    let files = FilesAtHeight::new(workspace, as_of.height)?;
+    let file = files.file(party)?;
+    let around = TradeGraph {
+        is_operator: &|party| is_operator(party, &validators),
+        partners: &|party| files.partners(party),
+    };
+    let role = |side| CreditRole {
+        score: score(&file.profile, side, &around, as_of),
+        facts: file.profile.facts(side, as_of.time),
+    };
+    let (merchant, buyer) = (role(Side::Seller), role(Side::Buyer));
+    let report = CreditReport {
+        party: party.to_string(),
+        height: as_of.height,
+        time: as_of.time.to_string(),
+        overall: overall_side(&merchant.score, &buyer.score),
+        merchant,
+        buyer,
+    };
+    let mut missing = Vec::new();
+    for subject in files.missing()? {
+        let seen = workspace.node.synced_height(&subject)?.unwrap_or(0);
+        if may_be_incomplete(seen, workspace.node.entry(&subject)?.is_some(), as_of.height) {
+            missing.push(subject);
+        }
+    }
+    Ok((report, missing))
+}
+
+/// Truncates the records cited per reason.
+pub(super) fn truncate_citations(mut report: CreditReport, limit: usize) -> CreditReport {
+    for role in [&mut report.merchant, &mut report.buyer] {
+        role.score
+            .parts
+            .iter_mut()
+            .for_each(|part| part.records.truncate(limit));
+    }
+    report
+}
+
+/// Derives the private fields that must not be forged: the report that accompanies consent, and the invoice amount for
+/// lenders.
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues, UserError> {
+    let none = PrivateValues::new();
+    let (name, value) = match payload {
+        Payload::CreditAnswered(CreditAnswered {
+            inquiry, consent: true, ..
+        }) => {
+            let (about, as_of) = inquiry_target(workspace, inquiry)?;
+            (
+                "report",
+                json!(truncate_citations(
+                    complete_report(workspace, &about, as_of)?,
+                    MAX_CITED_IN_REPORT
+                )),
+            )
+        }
+        Payload::FinanceAsked(FinanceRequested { invoice, .. }) => {
+            // The rules check that the invoice exists.
+            let Some(record) = creating_record(workspace, invoice)? else {
+                return Ok(none);
+            };
+            let mut openings = private::openings(workspace, &record.id())?.into_iter();
+            let amount = openings.find(|opening| opening.name == "amount");
+            let amount = amount.ok_or_else(|| UserError::new("amount-not-here").at("invoice"))?;
+            ("amount", json!(amount))
+        }
+        _ => return Ok(none),
+    };
+    Ok(PrivateValues::from([(name.to_owned(), value)]))
+}
+
+/// The record that created a subject, confirmed or pending.
+pub(crate) fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Option<Record>, UserError> {
+    if let Some(first) = workspace.node.history(subject, 0, 1)?.into_iter().next() {
+        return Ok(Some(first.record));
+    }
+    let mut waiting = workspace.node.outbox()?.into_iter();
+    Ok(waiting.find(|record| record.subjects().contains(subject)))
+}
+
+/// Runs the deposit model: whether a party will perform, and how a deposit changes that.
+pub(crate) fn deposit_model(
+    trade: &Trade,
+    dragged: CurveParameter,
+    (from, to): (i64, i64),
+) -> Result<DepositModelPage, UserError> {
+    Ok(DepositModelPage {
+        proposal: propose(trade).ok_or_else(|| UserError::new("promise-range"))?,
+        curve: curve(trade, dragged, (from, to), CURVE_POINTS),
+        note: note(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::SecretKey;
+
+    #[test]
+    fn report_waits_only_for_dependencies_that_can_arrive() {
+        assert_eq!(require_complete("report", 0), Ok("report"));
+        let error = require_complete("report", 1).unwrap_err();
+        assert_eq!((error.code.as_str(), error.retry), ("report-incomplete", true));
+        for (seen, is_held, expected) in [
+            (0, false, true),
+            (0, true, true),
+            (9, true, true),
+            (10, true, false),
+            (9, false, false),
+        ] {
+            assert_eq!(may_be_incomplete(seen, is_held, 10), expected, "{seen} {is_held}");
+        }
+    }
+
+    #[test]
+    fn followed_files_are_capped_but_viewed_file_is_requested() {
+        let file = |of: u8| cache::file_subject(&Party::of(SecretKey::from_seed(&[of; 32]).public())).unwrap();
+        let missing: Vec<Subject> = (0..100).map(file).collect();
+        let requested = |about: u8, followed: usize| subjects_to_request(missing.clone(), &file(about), followed);
+        assert_eq!(requested(0, 1), missing[..63]);
+        assert_eq!(requested(80, 62), [file(0), file(1), file(80)]);
+        assert_eq!(requested(80, 64), [file(80)]);
+        assert!(requested(100, 64).is_empty());
+    }
+}

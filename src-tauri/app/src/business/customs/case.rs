@@ -1,0 +1,437 @@
+//! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
+
+use super::ceb;
+use super::enclosed::EnclosedFields;
+use super::filings::{earlier_declarations, newest_filings, undecided};
+use super::trade_documents::{self, BorderSide, Cargo};
+use crate::App;
+use crate::call::{
+    CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
+    SigningEffect, View,
+};
+use crate::compose::PrivateValues;
+use crate::error::UserError;
+use crate::workspace::Workspace;
+use crate::{detail, names, timeline, trace};
+use ledger::{Subject, Time};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::customs::checks::{self, FindingLevel};
+use systems::customs::duty::{self, Consignment, LandedCost};
+use systems::customs::packs::Packs;
+use systems::customs::records::{Decision, Regime};
+use systems::customs::trade_documents::{Day, Declared, Papers};
+use systems::customs::valuation::Valuation;
+use systems::customs::view::FilingView;
+use systems::marketplace::state::Validity;
+
+/// Risk points for each recent hold that was the declarant's fault.
+const HOLD_POINTS: u32 = 10;
+/// How long such a hold counts: one year, in milliseconds.
+const HOLD_WINDOW_MILLIS: i64 = 365 * 24 * 60 * 60 * 1000;
+/// Maximum holds listed, and maximum origin lots.
+const MAX_HOLDS: usize = 20;
+const MAX_ORIGINS: usize = 60;
+
+const fn risk_points(level: FindingLevel) -> u32 {
+    match level {
+        FindingLevel::Contradiction => 20,
+        FindingLevel::Missing => 8,
+        FindingLevel::Look => 3,
+    }
+}
+
+/// The trade documents and risk findings of a draft declaration, of a filing, or of all filings that await us.
+pub(crate) fn check(
+    app: &App,
+    input: Option<&FilingInput>,
+    filing: Option<&str>,
+) -> Result<Vec<CustomsCase>, UserError> {
+    let workspace = app.workspace()?;
+    match (input, filing) {
+        (Some(input), _) => Ok(vec![draft_case(&workspace, input)?]),
+        (None, Some(filing)) => {
+            let view = super::find_filing(&workspace, filing)?;
+            let declarant_filings = newest_filings(&workspace, &view.owner)?;
+            Ok(vec![filing_case(&workspace, &view, &declarant_filings, true)?])
+        }
+        (None, None) => pending_cases(&workspace, &newest_filings(&workspace, "")?),
+    }
+}
+
+/// The cases that await our decision, by risk points and then by waiting time. `newest` supplies the same firms'
+/// earlier declarations.
+fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>, UserError> {
+    let us = workspace.identity().party;
+    let mut cases = Vec::new();
+    for view in &undecided(workspace, &us)? {
+        cases.push(filing_case(workspace, view, newest, false)?);
+    }
+    let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
+    cases.sort_by_key(|case| std::cmp::Reverse((case.points, waited(case))));
+    Ok(cases)
+}
+
+fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase, UserError> {
+    let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
+    let (values, persons) = (
+        serde_json::from_value(member("values")).ok(),
+        serde_json::from_value(member("persons")).ok(),
+    );
+    let mut declared = Declared::from_json(&input.declaration)
+        .with_private_fields(values.as_ref(), persons.as_ref())
+        .with_terms(serde_json::from_value(member("valuation")).ok());
+    let today = Day::from_time(workspace.clock.now());
+    declared.number.clone_from(&input.number);
+    declared.date = Some(today);
+    let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
+    let us = workspace.identity().party.to_string();
+    let own_filings = newest_filings(workspace, &us)?;
+    let earlier = earlier_declarations(workspace, &declared, &own_filings, &us, None)?;
+    let cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
+    let documents = Papers {
+        earlier,
+        ..cargo.documents_with_declaration(workspace, declared)?
+    };
+    let findings = declarant_findings(workspace, &cargo, &documents)?;
+    let options = input.landing.clone().unwrap_or_default();
+    Ok(CustomsCase {
+        row: None,
+        clock: None,
+        appeals: Vec::new(),
+        points: findings.iter().map(|finding| finding.points).sum(),
+        agreed: checks::verified_aspects(&documents, findings.iter().map(|found| &found.finding)),
+        findings,
+        holds: Vec::new(),
+        file: Some(Box::new(CaseFile {
+            valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
+            landed: landed_cost(&documents, &options, today),
+            certificates: Vec::new(),
+            origins: Vec::new(),
+            bases: Vec::new(),
+            names: names::mentioned_rows(workspace, &[json!(documents)])?,
+            papers: documents,
+        })),
+    })
+}
+
+/// Warns before signing if the trade documents contradict a declaration. It never blocks signing; unreadable input is
+/// left to the rules.
+pub(super) fn contradiction_warning(
+    workspace: &Workspace,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Option<SigningEffect> {
+    let (shipment, number, declaration) = match payload {
+        Payload::FilingMade(record) => (record.shipment.clone(), record.number.clone(), &record.declaration),
+        Payload::FilingAmended(record) => {
+            let view = super::find_filing(workspace, record.filing.as_str()).ok()?;
+            (view.shipment.parse().ok()?, view.number, &record.declaration)
+        }
+        _ => return None,
+    };
+    let case = draft_case(
+        workspace,
+        &FilingInput {
+            shipment,
+            number: Some(number),
+            declaration: json!(declaration),
+            private: private.cloned().unwrap_or_default(),
+            landing: None,
+        },
+    )
+    .ok()?;
+    let levels = case.findings.iter().map(|found| found.finding.level);
+    let count = levels.filter(|level| *level == FindingLevel::Contradiction).count();
+    (count > 0).then(|| SigningEffect {
+        code: "consequence.contradicted".to_owned(),
+        values: BTreeMap::from([("count".to_owned(), count.to_string())]),
+        names: BTreeMap::new(),
+    })
+}
+
+/// The trade documents of a filing, with the same firm's earlier declarations.
+pub(super) fn trade_documents(
+    workspace: &Workspace,
+    view: &FilingView,
+    all: &[FilingView],
+) -> Result<(Cargo, Papers), UserError> {
+    let side = BorderSide::from_regime(view.declaration.regime);
+    let cargo = Cargo::find(
+        workspace,
+        &view.shipment,
+        side,
+        &EnclosedFields::for_filing(workspace, view)?,
+    )?;
+    let (declared, latest) = (
+        trade_documents::declaration_document(workspace, view)?,
+        view.versions.last(),
+    );
+    let earlier = earlier_declarations(
+        workspace,
+        &declared,
+        all,
+        &view.owner,
+        latest.map(|version| version.at.as_str()),
+    )?;
+    let documents = cargo.documents_with_declaration(workspace, declared)?;
+    Ok((cargo, Papers { earlier, ..documents }))
+}
+
+fn filing_case(
+    workspace: &Workspace,
+    view: &FilingView,
+    all: &[FilingView],
+    with_file: bool,
+) -> Result<CustomsCase, UserError> {
+    let (cargo, documents) = trade_documents(workspace, view, all)?;
+    let findings = match view.owner == workspace.identity().party.to_string() {
+        true => declarant_findings(workspace, &cargo, &documents)?,
+        false => findings(&documents),
+    };
+    let holds = holds(workspace, view, all);
+    let found = findings.iter().map(|finding| finding.points);
+    Ok(CustomsCase {
+        row: Some(names::row(workspace, &names::parse_subject(&view.subject)?)?),
+        clock: view.clock.clone(),
+        appeals: super::open_appeals(view)
+            .into_iter()
+            .map(|appeal| appeal.grounds.clone())
+            .collect(),
+        points: found.chain(holds.iter().map(|hold| hold.points)).sum(),
+        agreed: checks::verified_aspects(&documents, findings.iter().map(|found| &found.finding)),
+        findings,
+        holds,
+        file: match with_file {
+            true => Some(Box::new(case_file(workspace, view, &cargo, documents)?)),
+            false => None,
+        },
+    })
+}
+
+pub(super) fn findings(documents: &Papers) -> Vec<CaseFinding> {
+    let weighed = |finding: checks::Finding| CaseFinding {
+        points: risk_points(finding.level),
+        finding,
+    };
+    checks::check_filing(documents).into_iter().map(weighed).collect()
+}
+
+/// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
+/// goods.
+fn declarant_findings(workspace: &Workspace, cargo: &Cargo, documents: &Papers) -> Result<Vec<CaseFinding>, UserError> {
+    let mut found = findings(documents);
+    let obstacles = ceb::obstacles(workspace, cargo, documents)?.into_iter();
+    found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
+    found.sort_by_key(|found| found.finding.level);
+    Ok(found)
+}
+
+/// The holds of the same declarant's other goods.
+fn holds(workspace: &Workspace, view: &FilingView, all: &[FilingView]) -> Vec<CaseHold> {
+    let since = workspace.clock.now().plus_millis(-HOLD_WINDOW_MILLIS);
+    let others = all
+        .iter()
+        .filter(|other| other.owner == view.owner && other.subject != view.subject);
+    let held = others.flat_map(|other| other.decisions.iter().map(move |decision| (other, decision)));
+    let held = held.filter(|(_, decision)| !matches!(decision.decision, Decision::Release | Decision::Inspect));
+    let held = held.filter(|(_, decision)| {
+        decision
+            .appeal
+            .as_ref()
+            .is_none_or(|appeal| appeal.upheld != Some(true))
+    });
+    let hold = held.map(|(other, decision)| CaseHold {
+        points: if decision.at_fault && decision.at.time >= since {
+            HOLD_POINTS
+        } else {
+            0
+        },
+        filing: other.subject.clone(),
+        record: decision.record.clone(),
+        decision: decision.decision,
+        reason: decision.reason.clone(),
+        at: decision.at.clone(),
+    });
+    let mut holds: Vec<CaseHold> = hold.collect();
+    holds.sort_by_key(|hold| std::cmp::Reverse(hold.at.time));
+    holds.truncate(MAX_HOLDS);
+    holds
+}
+
+fn case_file(
+    workspace: &Workspace,
+    view: &FilingView,
+    cargo: &Cargo,
+    documents: Papers,
+) -> Result<CaseFile, UserError> {
+    let today = Day::from_time(workspace.clock.now());
+    let day = documents.declaration.as_ref().and_then(|declared| declared.date);
+    let filed = view.versions.first().and_then(|version| version.at.parse().ok());
+    let mut certificates = Vec::new();
+    for document in &documents.certificates {
+        let subject = document.number.as_deref().and_then(|number| number.parse().ok());
+        if let (Some(subject), Some(filed)) = (subject, filed) {
+            certificates.extend(certificate(workspace, &subject, filed)?);
+        }
+    }
+    let bases = Packs::bundled().bases.iter();
+    let bases = bases.filter(|basis| basis.rule.is_in_force(today) && basis.regimes.contains(&view.declaration.regime));
+    let origins = origins(workspace, cargo)?;
+    Ok(CaseFile {
+        valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
+        landed: landed_cost(&documents, &LandedCostOptions::default(), day.unwrap_or(today)),
+        names: names::mentioned_rows(workspace, &[json!(documents), json!(certificates), json!(origins)])?,
+        bases: bases.cloned().collect(),
+        certificates,
+        origins,
+        papers: documents,
+    })
+}
+
+/// The landed cost, with the user's overrides.
+fn landed_cost(documents: &Papers, options: &LandedCostOptions, day: Day) -> Option<LandedCost> {
+    let mut documents = documents.clone();
+    let declaration = documents.declaration.as_mut()?;
+    if let Some(rate) = declaration.in_euros(1.into()) {
+        let totals = declaration.lines.iter_mut().map(|line| &mut line.total);
+        for amount in totals.chain([
+            &mut declaration.goods,
+            &mut declaration.freight,
+            &mut declaration.customs_value,
+        ]) {
+            *amount = amount.map(|amount| amount.times(rate));
+        }
+        for step in declaration.adjustments.iter_mut().flatten() {
+            step.amount = step.amount.times(rate);
+        }
+        declaration.currency = Some("EUR".to_owned());
+    }
+    let estimated = declaration.regime == Some(Regime::EuH1) && declaration.customs_value.is_none();
+    let mut consignment = Consignment::from_documents(&documents)?;
+    if let Some(vat) = &options.vat {
+        consignment.vat.clone_from(vat);
+    }
+    if let Some(destination) = &options.destination {
+        consignment.destination.clone_from(destination);
+    }
+    for line in &mut consignment.goods {
+        line.rate = options.rates.get(&line.tariff).copied();
+    }
+    let packs = Packs::bundled();
+    let mut landed = consignment
+        .enters_eu(packs)
+        .then(|| duty::landed_cost(&consignment, day, packs))?;
+    landed.complete &= !estimated;
+    Some(landed)
+}
+
+/// The validity of a certificate on this ledger when the goods were declared, and now.
+fn certificate(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<Option<CaseCertificate>, UserError> {
+    let Some(entry) = workspace.node.entry(subject)? else {
+        return Ok(None);
+    };
+    let (Some(facts), Some(issuer)) = (entry.state.certificate(), subject.owner()) else {
+        return Ok(None);
+    };
+    let history = timeline::history(workspace, subject)?;
+    let mut revoked = history
+        .iter()
+        .filter(|decoded| matches!(decoded.payload, Payload::CertificateRevoked(_)));
+    let revoked = revoked.next().map(|decoded| decoded.stored.time);
+    let at = |time: Time| match revoked {
+        Some(revoked) if revoked <= time => Validity::Revoked,
+        _ if time < facts.valid_from => Validity::Early,
+        _ if facts.valid_until < time => Validity::Expired,
+        _ => Validity::Valid,
+    };
+    Ok(Some(CaseCertificate {
+        subject: subject.to_string(),
+        standard: facts.standard.to_owned(),
+        issuer: issuer.to_string(),
+        declared: at(filed),
+        today: at(workspace.clock.now()),
+    }))
+}
+
+/// The packed lots and their origins, each with its production record.
+pub(super) fn origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>, UserError> {
+    let mut found: BTreeMap<Subject, usize> = BTreeMap::new();
+    for lot in cargo.goods.iter().flat_map(|line| &line.lots) {
+        let next = found.len();
+        found.entry(lot.clone()).or_insert(next);
+        for origin in trace::origins(workspace, lot)? {
+            let next = found.len();
+            found.entry(origin).or_insert(next);
+        }
+    }
+    let mut lots: Vec<(usize, Subject)> = found.into_iter().map(|(lot, place)| (place, lot)).collect();
+    lots.sort_unstable();
+    let mut origins = Vec::new();
+    for (_, lot) in lots {
+        if origins.len() == MAX_ORIGINS {
+            break;
+        }
+        if let Some(View::Lot(view)) = detail::view(workspace, &lot)?
+            && let Some(record) = super::goods::creating_record_id(workspace, &lot)?
+        {
+            origins.push(CaseOrigin {
+                lot: view.subject,
+                record: record.to_string(),
+                place: view.place,
+                at: view.at,
+                origin: view.origin,
+            });
+        }
+    }
+    Ok(origins)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::pending_cases;
+    use crate::tests::calls::{TestFolder, app_with_sample, call_ok, party_with_role};
+    use serde_json::json;
+
+    #[test]
+    fn pending_case_is_listed_despite_newer_filings() {
+        let folder = TestFolder::new();
+        let app = app_with_sample(&folder);
+        let [exporter, importer, authority] =
+            ["manufacturer", "buyer", "authority"].map(|role| party_with_role(&app, role));
+        let step_into = |party: &String| call_ok(&app, json!({ "call": "step-into", "party": party }));
+        step_into(&importer);
+        let shipment = format!("shipment:{exporter}:JL-0117");
+        let draft = call_ok(
+            &app,
+            json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" }),
+        );
+        let payload = json!({ "kind": "customs.filed.1", "body": draft["body"] });
+        let review = json!({ "call": "review", "payloads": [payload], "private": [draft["private"]] });
+        let review = call_ok(&app, review);
+        assert_eq!(review["problems"], json!([]), "{review:#}");
+        call_ok(
+            &app,
+            json!({ "call": "sign", "review": review["review"], "draft": null }),
+        );
+        step_into(&authority);
+        // The case is not among the newest filings.
+        let cases = pending_cases(&app.workspace().unwrap(), &[]).unwrap();
+        let rows = cases.iter().flat_map(|case| &case.row);
+        let numbers: Vec<&str> = rows.map(|row| row.number.as_str()).collect();
+        assert_eq!(
+            json!(numbers),
+            json!([draft["body"]["number"], "RB-0117"]),
+            "the second is appealed"
+        );
+        // Nor is the earlier filing with the same waybill, which is not flagged for it.
+        let again = |at: usize| {
+            cases[at]
+                .findings
+                .iter()
+                .any(|found| found.finding.check == "transport")
+        };
+        assert_eq!([again(0), again(1)], [true, false]);
+    }
+}

@@ -1,0 +1,261 @@
+//! Exports a filing as CEB messages for China's customs client. Particulars that are the same for all of a firm's
+//! consignments are saved in the local store.
+
+use super::case::trade_documents;
+use super::goods::Goods;
+use super::trade_documents::{BorderSide, Cargo, party_details};
+use super::{fob, units};
+use crate::App;
+use crate::business::pdf::subject_number;
+use crate::call::{CebExport, GeneratedFile};
+use crate::error::UserError;
+use crate::i18n::Language;
+use crate::workspace::Workspace;
+use crate::{session, settings};
+use serde_json::json;
+use systems::customs::checks::{Finding, FindingLevel};
+use systems::customs::formats::ceb::{Document, Message, Particulars, known_units, write};
+use systems::customs::trade_documents::{Day, Decimal, DeclaredLine, Measure, Named, Papers};
+use systems::shared::goods::{LocalText, Mode, PartyRef};
+
+const NAMESPACE: &str = "customs";
+const PARTICULARS_KEY: &str = "ceb";
+/// Maximum characters of the goods description on the waybill.
+const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;
+
+/// Builds the messages. Given particulars are saved; without them the last ones are used.
+pub(crate) fn export(app: &App, filing: &str, entered: Option<Particulars>) -> Result<CebExport, UserError> {
+    let workspace = app.workspace()?;
+    let (cargo, trade_documents) = trade_documents(&workspace, &super::find_filing(&workspace, filing)?, &[])?;
+    let particulars = match entered {
+        Some(entered) => {
+            let at = workspace.clock.now();
+            let entered = Particulars { at, ..entered };
+            save_particulars(&workspace, &entered)?;
+            Particulars {
+                units: Some(units::load(&workspace, &trade_documents)?),
+                ..entered
+            }
+        }
+        None => default_particulars(&workspace, &cargo, &trade_documents)?,
+    };
+    let built = build_messages(&cargo, trade_documents, &particulars)?;
+    Ok(CebExport {
+        particulars,
+        known_units: known_units().to_vec(),
+        measures: built.measures,
+        problems: [built.fob_errors, built.problems].concat(),
+        files: built.documents.into_iter().map(generated_file).collect(),
+    })
+}
+
+/// Finds the problems that would block exporting a declaration to China, by building the messages. An incomplete FOB
+/// value is already a finding.
+pub(super) fn obstacles(
+    workspace: &Workspace,
+    cargo: &Cargo,
+    trade_documents: &Papers,
+) -> Result<Vec<Finding>, UserError> {
+    let regime = trade_documents
+        .declaration
+        .as_ref()
+        .and_then(|declared| declared.regime);
+    if regime.map(BorderSide::from_regime) != Some(BorderSide::China) {
+        return Ok(Vec::new());
+    }
+    let built = build_messages(
+        cargo,
+        trade_documents.clone(),
+        &default_particulars(workspace, cargo, trade_documents)?,
+    )?;
+    let finding = |problem: UserError| Finding {
+        check: "form",
+        level: FindingLevel::Missing,
+        reason: LocalText {
+            en: Some(problem.message(Language::En)),
+            zh: Some(problem.message(Language::Zh)),
+            de: Some(problem.message(Language::De)),
+        },
+        field: problem.field.unwrap_or_default(),
+        against: None,
+        records: Vec::new(),
+        rule: None,
+    };
+    Ok(built.problems.into_iter().map(finding).collect())
+}
+
+/// The messages that could be built, and the errors of the others.
+struct BuiltMessages {
+    documents: Vec<Document>,
+    measures: Vec<Vec<Measure>>,
+    /// Missing inputs of the FOB value; no message falls back to invoice prices.
+    fob_errors: Vec<UserError>,
+    problems: Vec<UserError>,
+}
+
+fn build_messages(
+    cargo: &Cargo,
+    mut trade_documents: Papers,
+    particulars: &Particulars,
+) -> Result<BuiltMessages, UserError> {
+    let fob_errors = fob::convert(&mut trade_documents);
+    let (mut found, mut measures) = (Vec::new(), Vec::new());
+    if let Some(declared) = &mut trade_documents.declaration {
+        found = units::fill_statutory_quantities(declared, particulars.units.as_deref().unwrap_or_default());
+        measures = declared.lines.iter().map(|line| line.measures.clone()).collect();
+    }
+    let unmeasured = !found.is_empty();
+    let trade_documents = adapt_for_ceb(cargo, trade_documents)?;
+    let mut documents = Vec::new();
+    for message in [Message::Order, Message::Waybill, Message::Declaration] {
+        match write(message, &trade_documents, particulars) {
+            Ok(document) => documents.extend(fob_errors.is_empty().then_some(document)),
+            Err(errors) => {
+                // Missing statutory units are reported where they are entered.
+                let errors = errors
+                    .into_iter()
+                    .filter(|error| !(unmeasured && error.field.contains(".measures.")));
+                found.extend(errors.map(UserError::from));
+            }
+        }
+    }
+    let mut problems = Vec::new();
+    for problem in found {
+        if !problems.contains(&problem) {
+            problems.push(problem);
+        }
+    }
+    Ok(BuiltMessages {
+        documents,
+        measures,
+        fob_errors,
+        problems,
+    })
+}
+
+/// Saves the particulars as defaults for the next export.
+pub(crate) fn save_particulars(workspace: &Workspace, particulars: &Particulars) -> Result<(), UserError> {
+    let mut common = particulars.clone();
+    units::save(workspace, &common.units.take().unwrap_or_default())?;
+    Ok(workspace.local_store.put(NAMESPACE, PARTICULARS_KEY, &json!(common))?)
+}
+
+fn generated_file(document: Document) -> GeneratedFile {
+    GeneratedFile {
+        name: document.name,
+        content: settings::encode_base64(document.text.as_bytes()),
+        path: None,
+        size: session::saturating_u32(document.text.len() as u64),
+    }
+}
+
+/// The default particulars: the last ones used, updated from this consignment.
+fn default_particulars(
+    workspace: &Workspace,
+    cargo: &Cargo,
+    trade_documents: &Papers,
+) -> Result<Particulars, UserError> {
+    let us = party_details(
+        workspace,
+        &PartyRef::Party(workspace.identity().party),
+        BorderSide::China,
+    )?;
+    let saved = workspace.local_store.get(NAMESPACE, PARTICULARS_KEY)?;
+    let saved: Option<Particulars> = saved.and_then(|saved| serde_json::from_value(saved).ok());
+    let saved = saved.unwrap_or_else(|| Particulars {
+        at: workspace.clock.now(),
+        sender: us.clone(),
+        exchange: String::new(),
+        platform: us.clone(),
+        carrier: Named::default(),
+        agent: us.clone(),
+        producer: us,
+        office: String::new(),
+        border: String::new(),
+        leaves: Day::from_time(workspace.clock.now()),
+        transport: Mode::Rail,
+        port: String::new(),
+        simplified: true,
+        models: Vec::new(),
+        units: None,
+    });
+    let leg = cargo.shipment.legs.first();
+    let movements = &cargo.shipment.movements;
+    let departure = movements.iter().find(|movement| movement.event == "departed");
+    let leaves = departure
+        .map(|departure| departure.at.time)
+        .or(leg.and_then(|leg| leg.departs));
+    let declared = trade_documents.declaration.iter().flat_map(|declared| &declared.lines);
+    let goods = |line: &DeclaredLine| {
+        let same = |goods: &&Goods| line.item.as_ref() == Some(&goods.product.view.subject);
+        cargo.goods.iter().find(same).map(model).unwrap_or_default()
+    };
+    Ok(Particulars {
+        at: workspace.clock.now(),
+        leaves: Day::from_time(leaves.unwrap_or_else(|| workspace.clock.now())),
+        transport: leg.map_or(saved.transport, |leg| leg.mode),
+        models: declared.map(goods).collect(),
+        units: Some(units::load(workspace, trade_documents)?),
+        ..saved
+    })
+}
+
+/// Brand and materials, as the tariff of China asks for them.
+fn model(goods: &Goods) -> String {
+    let page = goods.product.listing_page.as_ref().map(|(_, page)| page);
+    let brand = page
+        .and_then(|page| page.brand.clone())
+        .unwrap_or_else(|| "无品牌".to_owned());
+    let materials = page.into_iter().flat_map(|page| &page.materials);
+    let material = materials.map(|material| {
+        let name = crate::names::in_language(&material.name, BorderSide::China.language());
+        format!("{}%{name}", material.percent)
+    });
+    std::iter::once(brand).chain(material).collect::<Vec<_>>().join("|")
+}
+
+/// Adapts the trade documents for these messages: article numbers instead of subjects, unit prices, and the waybill's
+/// goods description.
+fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: Papers) -> Result<Papers, UserError> {
+    let own = |item: &mut Option<String>| -> Result<(), UserError> {
+        *item = item.as_deref().map(subject_number).transpose()?;
+        Ok(())
+    };
+    for line in trade_documents.orders.iter_mut().flat_map(|order| &mut order.lines) {
+        own(&mut line.item)?;
+        line.price = unit_price(line.total, line.quantity);
+    }
+    let Some(declared) = &mut trade_documents.declaration else {
+        return Ok(trade_documents);
+    };
+    // The stated freight includes insurance.
+    declared.insurance = declared.insurance.or(declared.freight.map(|_| Decimal::ZERO));
+    for line in &mut declared.lines {
+        own(&mut line.item)?;
+        line.price = unit_price(line.total, line.quantity);
+    }
+    if let Some(waybill) = &mut trade_documents.waybill {
+        let names = cargo.goods.iter().map(|goods| {
+            let name = &goods.product.view.name;
+            crate::names::in_language(name, BorderSide::China.language())
+        });
+        let description: String = names
+            .collect::<Vec<_>>()
+            .join("、")
+            .chars()
+            .take(MAX_WAYBILL_DESCRIPTION_CHARS)
+            .collect();
+        waybill.description = Some(description).filter(|description| !description.is_empty());
+        waybill.number = waybill.number.take().or_else(|| declared.transport_document.clone());
+        waybill.gross = waybill.gross.or(declared.gross);
+        waybill.packages = waybill.packages.or(declared.packages);
+        (waybill.freight, waybill.insurance) = (declared.freight, declared.insurance);
+        waybill.currency.clone_from(&declared.currency);
+    }
+    Ok(trade_documents)
+}
+
+/// The unit price, to the five decimals that customs accept.
+fn unit_price(total: Option<Decimal>, quantity: Option<Decimal>) -> Option<Decimal> {
+    Some(total?.share(1.into(), quantity?).rounded(5))
+}

@@ -1,0 +1,163 @@
+//! Queries filings: those that await an authority, and those that a declaration is compared with.
+
+use super::trade_documents::{BorderSide, declaration_document};
+use crate::business::pdf::subject_number;
+use crate::call::View;
+use crate::error::UserError;
+use crate::workspace::Workspace;
+use crate::{detail, names};
+use ledger::{Party, Subject};
+use node::RowQuery;
+use systems::State;
+use systems::customs::trade_documents::{Declared, Earlier};
+use systems::customs::view::{FilingStatus, FilingView};
+
+/// Filings read per page, and the maximum number of earlier ones compared.
+const PAGE_SIZE: u32 = 200;
+const MAX_COMPARED: usize = 50;
+/// Statuses in which the authority's decision is not final.
+const OPEN_STATUSES: [FilingStatus; 5] = [
+    FilingStatus::Waiting,
+    FilingStatus::Requested,
+    FilingStatus::Inspected,
+    FilingStatus::Held,
+    FilingStatus::Detained,
+];
+/// Final statuses, which only an appeal reopens.
+const FINAL_STATUSES: [FilingStatus; 3] = [FilingStatus::Released, FilingStatus::Refused, FilingStatus::Withdrawn];
+/// Maximum cases listed per status.
+const MAX_CASES_PER_STATUS: usize = 100;
+
+/// A page of filings, sorted by last change.
+fn page(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>, UserError> {
+    let query = RowQuery {
+        type_filter: vec!["filing".to_owned()],
+        sort: "at".to_owned(),
+        limit: PAGE_SIZE,
+        now: workspace.clock.now().to_string(),
+        ..query
+    };
+    let rows = workspace.node.rows(&query)?.rows;
+    rows.iter().map(|row| names::parse_subject(&row.subject)).collect()
+}
+
+fn filing(workspace: &Workspace, subject: &Subject) -> Result<Option<FilingView>, UserError> {
+    Ok(match detail::view(workspace, subject)? {
+        Some(View::Filing(view)) => Some(*view),
+        _ => None,
+    })
+}
+
+/// The newest filings of a party (did:key), or of all where it is empty.
+pub(super) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<FilingView>, UserError> {
+    let newest = RowQuery {
+        by: by.to_owned(),
+        descending: true,
+        ..RowQuery::default()
+    };
+    let mut found = Vec::new();
+    for subject in page(workspace, newest)? {
+        found.extend(filing(workspace, &subject)?);
+    }
+    Ok(found)
+}
+
+/// Filings that await an authority, least recently changed first, so that none is starved by newer activity.
+pub(super) fn undecided(workspace: &Workspace, authority: &Party) -> Result<Vec<FilingView>, UserError> {
+    let mut found = Vec::new();
+    for status in OPEN_STATUSES.into_iter().chain(FINAL_STATUSES) {
+        let ended = FINAL_STATUSES.contains(&status);
+        let (mut offset, limit) = (0, found.len() + MAX_CASES_PER_STATUS);
+        loop {
+            let oldest_first = RowQuery {
+                chip: status.wire_name(),
+                offset,
+                // Of ended filings, only those that are still open.
+                open: ended,
+                reader: Some(*authority),
+                ..RowQuery::default()
+            };
+            let subjects = page(workspace, oldest_first)?;
+            for subject in &subjects {
+                // A full node holds the cases of every authority.
+                let is_assigned = workspace.state(subject).is_some_and(|state| match &*state {
+                    State::Filing(filing) => filing.authority == Some(*authority) && (!ended || filing.is_appealed()),
+                    _ => false,
+                });
+                if is_assigned && found.len() < limit {
+                    found.extend(filing(workspace, subject)?);
+                }
+            }
+            if found.len() == limit || subjects.len() < PAGE_SIZE as usize {
+                break;
+            }
+            offset += PAGE_SIZE;
+        }
+    }
+    Ok(found)
+}
+
+/// Earlier declarations at the same border up to a time (RFC 3339) or now, newest first: those with the same transport
+/// document, then the same firm's among `newest`.
+pub(super) fn earlier_declarations(
+    workspace: &Workspace,
+    current: &Declared,
+    newest: &[FilingView],
+    declarant: &str,
+    until: Option<&str>,
+) -> Result<Vec<Earlier>, UserError> {
+    let is_relevant = |filing: &&FilingView| {
+        let ended = matches!(filing.status, FilingStatus::Withdrawn | FilingStatus::Refused);
+        let before = filing
+            .versions
+            .first()
+            .is_some_and(|first| until.is_none_or(|until| first.at.as_str() <= until));
+        let side = current.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
+        before && !ended && BorderSide::from_regime(filing.declaration.regime) == side
+    };
+    let same = by_transport_document(workspace, current.transport_document.as_deref().unwrap_or_default())?;
+    let own = newest
+        .iter()
+        .filter(|filing| filing.owner == declarant && same.iter().all(|one| one.subject != filing.subject));
+    let mut found = Vec::new();
+    for filing in same.iter().chain(own).filter(is_relevant).take(MAX_COMPARED) {
+        let (declaration, shipment) = (
+            declaration_document(workspace, filing)?,
+            workspace.state(&names::parse_subject(&filing.shipment)?),
+        );
+        let mut subscribers = shipment
+            .iter()
+            .flat_map(|state| state.subscribers())
+            .map(Subject::as_str);
+        found.push(Earlier {
+            euros: declaration.goods.and_then(|goods| declaration.in_euros(goods)),
+            order: subscribers
+                .find(|subscribers| subscribers.starts_with("order:"))
+                .map(subject_number)
+                .transpose()?,
+            record: declaration.record,
+            number: declaration.number,
+            date: declaration.date,
+            transport_document: declaration.transport_document,
+            consignee: declaration.consignee,
+        });
+    }
+    Ok(found)
+}
+
+/// The newest filings under a transport document, however many others were made since.
+fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<FilingView>, UserError> {
+    let query = RowQuery {
+        text: document.to_owned(),
+        descending: true,
+        ..RowQuery::default()
+    };
+    let mut found = Vec::new();
+    for subject in page(workspace, query)? {
+        if matches!(workspace.state(&subject).as_deref(), Some(State::Filing(filing)) if filing.transport_document.eq_ignore_ascii_case(document))
+        {
+            found.extend(filing(workspace, &subject)?);
+        }
+    }
+    Ok(found)
+}

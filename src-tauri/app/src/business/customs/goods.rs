@@ -1,0 +1,240 @@
+//! Groups the contents of a shipment's packages into customs declaration lines, by product and country of origin.
+
+use crate::call::View;
+use crate::error::UserError;
+use crate::workspace::Workspace;
+use crate::{detail, names, timeline};
+use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
+use systems::logistics::records::Package;
+use systems::marketplace::records::Page;
+use systems::shared::goods::{Place, Quantity, Unit};
+use systems::view::{OrderView, ProductView};
+use systems::{Payload, State};
+
+/// A product with the records that describe it.
+pub(super) struct Product {
+    pub(super) view: ProductView,
+    /// The record that defines it.
+    pub(super) record: Option<Hash>,
+    /// Its marketplace page, with the id of the record that contains the page.
+    pub(super) listing_page: Option<(Hash, Page)>,
+}
+
+/// Grouping key: lots with the same product and origin form one line.
+#[derive(Clone)]
+struct LineKey {
+    product: String,
+    origin: Option<String>,
+}
+
+/// Goods of one product that were made in one country.
+pub(super) struct Goods {
+    pub(super) product: Product,
+    /// Country of origin.
+    pub(super) origin: Option<String>,
+    /// Lots and serialised items.
+    pub(super) lots: Vec<Subject>,
+    /// The record that created the first of the lots.
+    pub(super) record: Option<Hash>,
+    pub(super) quantity: Quantity,
+    /// Net mass in grams.
+    pub(super) net: Option<i64>,
+    /// Gross mass in grams: this line's share of each package, prorated by net mass.
+    pub(super) gross: Option<i64>,
+}
+
+/// The id of the record that created a subject.
+pub(super) fn creating_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>, UserError> {
+    let first = workspace.node.history(subject, 0, 1)?;
+    Ok(first.first().map(|stored| stored.record.id()))
+}
+
+/// The country of a place.
+pub(super) fn country(place: &Place) -> Option<String> {
+    let by_code = || Some(place.locode.as_deref()?.get(..2)?.to_owned());
+    place.country.clone().or_else(by_code)
+}
+
+impl Product {
+    pub(super) fn find(workspace: &Workspace, subject: &str) -> Result<Option<Self>, UserError> {
+        let subject = names::parse_subject(subject)?;
+        let Some(View::Product(view)) = detail::view(workspace, &subject)? else {
+            return Ok(None);
+        };
+        let listing = view.listing.as_deref().map(names::parse_subject).transpose()?;
+        Ok(Some(Self {
+            listing_page: listing
+                .map(|listing| listing_page(workspace, &listing))
+                .transpose()?
+                .flatten(),
+            record: creating_record_id(workspace, &subject)?,
+            view,
+        }))
+    }
+
+    /// Net mass of a quantity in grams.
+    fn net_grams(&self, quantity: &Quantity) -> Option<i64> {
+        let one = quantity.unit.grams().or(self.view.net_grams)?;
+        prorate(one, quantity.millionths()?, 1_000_000)
+    }
+}
+
+/// Loads a listing's current page, reading only the record that contains it.
+fn listing_page(workspace: &Workspace, listing: &Subject) -> Result<Option<(Hash, Page)>, UserError> {
+    let entry = workspace.node.entry(listing)?;
+    let Some(State::Listing(state)) = entry.as_ref().map(|entry| &*entry.state) else {
+        return Ok(None);
+    };
+    let stored = workspace.node.record(&state.page)?;
+    let payload = stored.map(timeline::decode).transpose()?.map(|decoded| decoded.payload);
+    Ok(match payload {
+        Some(Payload::Listed(record)) => Some((state.page, record.page)),
+        Some(Payload::ListingChanged(record)) => Some((state.page, record.page)),
+        _ => None,
+    })
+}
+
+/// `number * part / whole`; `None` if `whole` is zero or the result overflows.
+pub(super) fn prorate(number: i64, part: i64, whole: i64) -> Option<i64> {
+    let share = (i128::from(number) * i128::from(part)).checked_div(whole.into())?;
+    i64::try_from(share).ok()
+}
+
+fn checked_sum(one: Option<i64>, other: Option<i64>) -> Option<i64> {
+    one?.checked_add(other?)
+}
+
+/// Adds two quantities of the same goods, in the unit of the first.
+fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
+    let sum = one
+        .millionths_in(one.unit)
+        .saturating_add(other.millionths_in(one.unit));
+    Quantity::from_millionths(sum, one.unit)
+}
+
+/// The product and origin of a lot or item; `None` for any other subject.
+fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>, UserError> {
+    Ok(match detail::view(workspace, goods)? {
+        Some(View::Lot(lot)) => Some(LineKey {
+            // Processed goods originate where they were processed.
+            origin: lot.origin.or_else(|| country(&lot.place)),
+            product: lot.product,
+        }),
+        Some(View::Item(item)) => line_key(workspace, &names::parse_subject(&item.lot)?)?,
+        _ => None,
+    })
+}
+
+/// Builds the declaration lines from the contents of packages.
+pub(super) fn lines_from_packages(workspace: &Workspace, packages: &[Package]) -> Result<Vec<Goods>, UserError> {
+    let mut keys_by_subject: BTreeMap<&Subject, Option<LineKey>> = BTreeMap::new();
+    let mut lines: Vec<Goods> = Vec::new();
+    for package in packages {
+        let mut inside = Vec::with_capacity(package.contents.len());
+        for content in &package.contents {
+            let key = match keys_by_subject.get(&content.subject) {
+                Some(key) => key.clone(),
+                None => line_key(workspace, &content.subject)?,
+            };
+            keys_by_subject.insert(&content.subject, key.clone());
+            let line = key.map(|key| find_or_add_line(workspace, &mut lines, key, content.quantity.unit));
+            let Some(at) = line.transpose()?.flatten() else {
+                continue;
+            };
+            if lines[at].record.is_none() {
+                lines[at].record = creating_record_id(workspace, &content.subject)?;
+            }
+            if !lines[at].lots.contains(&content.subject) {
+                lines[at].lots.push(content.subject.clone());
+            }
+            inside.push((at, lines[at].add_quantity(&content.quantity)));
+        }
+        distribute_gross_mass(&mut lines, &inside, package.gross_grams);
+    }
+    Ok(lines)
+}
+
+/// Builds the lines from the orders when nothing is packed yet, taking the origin from each product's page.
+pub(super) fn lines_from_orders(workspace: &Workspace, orders: &[OrderView]) -> Result<Vec<Goods>, UserError> {
+    let mut lines = Vec::new();
+    for line in orders.iter().flat_map(|order| &order.lines) {
+        let key = LineKey {
+            product: line.product.clone(),
+            origin: None,
+        };
+        if let Some(at) = find_or_add_line(workspace, &mut lines, key, line.ordered.unit)? {
+            lines[at].add_quantity(&line.ordered);
+        }
+    }
+    for line in &mut lines {
+        line.origin = line.product.listing_page.as_ref().map(|(_, page)| page.origin.clone());
+        line.gross = None;
+    }
+    Ok(lines)
+}
+
+/// The index of the line for these goods, appending one if needed; `None` if the subject is not a product.
+fn find_or_add_line(
+    workspace: &Workspace,
+    lines: &mut Vec<Goods>,
+    key: LineKey,
+    unit: Unit,
+) -> Result<Option<usize>, UserError> {
+    let same = |line: &Goods| line.product.view.subject == key.product && line.origin == key.origin;
+    if let Some(at) = lines.iter().position(same) {
+        return Ok(Some(at));
+    }
+    let Some(product) = Product::find(workspace, &key.product)? else {
+        return Ok(None);
+    };
+    lines.push(Goods {
+        product,
+        origin: key.origin,
+        lots: Vec::new(),
+        record: None,
+        quantity: Quantity::from_millionths(0, unit),
+        net: Some(0),
+        gross: Some(0),
+    });
+    Ok(Some(lines.len() - 1))
+}
+
+impl Goods {
+    /// Adds a quantity to the line and returns its net mass.
+    fn add_quantity(&mut self, quantity: &Quantity) -> Option<i64> {
+        self.quantity = add_quantities(&self.quantity, quantity);
+        let net = self.product.net_grams(quantity);
+        self.net = checked_sum(self.net, net);
+        net
+    }
+}
+
+/// Distributes a package's gross mass over its lines in proportion to net mass.
+fn distribute_gross_mass(lines: &mut [Goods], inside: &[(usize, Option<i64>)], gross: Option<i64>) {
+    let whole: Option<i64> = inside.iter().map(|(_, net)| *net).sum();
+    for (at, net) in inside {
+        let part = match (inside.len(), gross) {
+            (1, gross) => gross,
+            (_, Some(gross)) => net.zip(whole).and_then(|(net, whole)| prorate(gross, net, whole)),
+            (_, None) => None,
+        };
+        lines[*at].gross = checked_sum(lines[*at].gross, part);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn adds_quantities_in_different_mass_units() {
+        let amount = |value, unit| Quantity { value, scale: 0, unit };
+        let sum = add_quantities(&amount(1, Unit::TNE), &amount(500, Unit::KGM));
+        assert_eq!(sum.to_string(), "1.5 TNE");
+        assert_eq!(
+            add_quantities(&amount(2, Unit::H87), &amount(3, Unit::H87)),
+            amount(5, Unit::H87)
+        );
+    }
+}

@@ -1,0 +1,468 @@
+//! Collects a consignment's trade documents (orders, payments, waybill, certificates, declaration) from the ledger as
+//! input for checks, forms and exports. Private fields not disclosed to us are omitted.
+
+use super::enclosed::EnclosedFields;
+use super::goods::{self, Goods, country, creating_record_id};
+use crate::business::pdf::read_private_field;
+use crate::call::View;
+use crate::error::UserError;
+use crate::i18n::Language;
+use crate::workspace::Workspace;
+use crate::{detail, names, timeline};
+use ledger::{Hash, Subject, Time};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::customs::records::Regime;
+use systems::customs::trade_documents::{
+    Certificate, Day, Decimal, Declared, Named, Order, OrderLine, Packed, Papers, Payment, Waybill,
+};
+use systems::customs::view::FilingView;
+use systems::logistics::view::ShipmentView;
+use systems::marketplace::records::Incoterm;
+use systems::parties::records::IdentifierScheme;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::money::{Money, Prices, minor_digits};
+use systems::view::OrderView;
+
+/// The border at which a declaration is filed. Documents identify firms by that side's registers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum BorderSide {
+    China,
+    Europe,
+}
+
+impl BorderSide {
+    pub(super) const fn from_regime(regime: Regime) -> Self {
+        match regime {
+            Regime::EuH7 | Regime::EuH1 => Self::Europe,
+            Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810 => Self::China,
+        }
+    }
+
+    pub(super) const fn language(self) -> Language {
+        match self {
+            Self::China => Language::Zh,
+            Self::Europe => Language::En,
+        }
+    }
+}
+
+/// A shipment with its orders, goods and trade documents.
+pub(super) struct Cargo {
+    pub(super) shipment: ShipmentView,
+    /// Its orders.
+    pub(super) shipment_orders: Vec<OrderView>,
+    /// Its goods, line by line.
+    pub(super) goods: Vec<Goods>,
+    /// Its trade documents, without a declaration.
+    pub(super) documents: Papers,
+}
+
+/// Parses a record id as it appears in a view.
+pub(super) fn parse_record_id(record: &str) -> Option<Hash> {
+    record.parse().ok()
+}
+
+fn parse_day(time: &str) -> Option<Day> {
+    time.parse().ok().map(Day::from_time)
+}
+
+fn quantity_decimal(quantity: &Quantity) -> Decimal {
+    Decimal::from_minor(quantity.value, quantity.scale.into())
+}
+
+fn money_decimal(amount: i64, currency: &str) -> Decimal {
+    Decimal::from_minor(amount, minor_digits(currency).into())
+}
+
+/// A firm's name, number and address as the documents of `side` state them.
+pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<Named, UserError> {
+    let Some(party) = detail::party_view(workspace, &names::subject_of(who))? else {
+        return Ok(Named::default());
+    };
+    let registers: &[IdentifierScheme] = match side {
+        BorderSide::China => &[IdentifierScheme::CnCustoms, IdentifierScheme::Uscc],
+        BorderSide::Europe => &[IdentifierScheme::Eori],
+    };
+    let known = |scheme: &IdentifierScheme| party.profile.identifiers.iter().find(|known| known.scheme == *scheme);
+    Ok(Named {
+        name: Some(names::in_language(&party.profile.name, side.language()).to_owned()),
+        number: registers.iter().find_map(known).map(|known| known.value.clone()),
+        address: party.profile.address.clone(),
+        phone: None,
+    })
+}
+
+impl Cargo {
+    pub(super) fn find(
+        workspace: &Workspace,
+        shipment: &str,
+        side: BorderSide,
+        enclosed: &EnclosedFields,
+    ) -> Result<Self, UserError> {
+        let subject = names::parse_subject(shipment)?;
+        let Some(View::Shipment(shipment)) = detail::view(workspace, &subject)? else {
+            return Err(UserError::new("unknown-subject").at("shipment").with("value", subject));
+        };
+        let (orders, mut documents) = (shipment_orders(workspace, &subject)?, Papers::default());
+        for order in &orders {
+            documents.orders.push(order_document(workspace, order, side, enclosed)?);
+            documents
+                .payments
+                .extend(payment_documents(workspace, order, side, enclosed)?);
+        }
+        documents.waybill = Some(waybill_document(workspace, &subject, &shipment, &orders, side)?);
+        let mut goods = goods::lines_from_packages(workspace, &shipment.packages)?;
+        documents.packed = goods.iter().map(packed_line).collect();
+        if goods.is_empty() {
+            goods = goods::lines_from_orders(workspace, &orders)?;
+        }
+        documents.certificates = goods_certificates(workspace, &goods)?;
+        Ok(Self {
+            shipment,
+            shipment_orders: orders,
+            goods,
+            documents,
+        })
+    }
+
+    /// The Incoterm of its orders, if they all have the same.
+    pub(super) fn incoterm(&self) -> Option<Incoterm> {
+        let mut terms = self.documents.orders.iter().map(|order| order.incoterm);
+        let first = terms.next()?;
+        first.filter(|_| terms.all(|other| other == first))
+    }
+
+    /// All trade documents plus this declaration, with the values it shares with them filled in.
+    pub(super) fn documents_with_declaration(
+        &self,
+        workspace: &Workspace,
+        mut declared: Declared,
+    ) -> Result<Papers, UserError> {
+        let mut documents = self.documents.clone();
+        if let [order] = documents.orders.as_slice() {
+            declared.order.clone_from(&order.number);
+        }
+        declared.destination = self.shipment.legs.last().and_then(|leg| country(&leg.to));
+        let net: Option<Decimal> = declared.lines.iter().map(|line| line.net).sum();
+        declared.net = net.filter(|_| !declared.lines.is_empty());
+        let waybill = documents.waybill.as_ref();
+        declared.package_kind = waybill.and_then(|waybill| waybill.package_kind.clone());
+        for name in declared.lines.iter().flat_map(|line| &line.certificates) {
+            let known = |known: &Certificate| known.number.as_ref() == Some(name);
+            if !documents.certificates.iter().any(known) {
+                // A certificate for other goods contradicts the line that cites it.
+                documents.certificates.extend(other_certificate(workspace, name)?);
+            }
+        }
+        if let Some(day) = declared.date {
+            add_lapsed(workspace, &self.goods, day, &mut documents.certificates)?;
+        }
+        declared.incoterm = declared.incoterm.or_else(|| self.incoterm());
+        documents.declaration = Some(declared.with_customs_value());
+        Ok(documents)
+    }
+}
+
+/// The orders whose goods a shipment carries.
+pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Result<Vec<OrderView>, UserError> {
+    let (state, mut orders) = (workspace.state(shipment), Vec::new());
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
+        if let Some(View::Order(view)) = detail::view(workspace, order)? {
+            orders.push(view);
+        }
+    }
+    Ok(orders)
+}
+
+/// Builds the order document, with prices if they are readable.
+fn order_document(
+    workspace: &Workspace,
+    order: &OrderView,
+    side: BorderSide,
+    enclosed: &EnclosedFields,
+) -> Result<Order, UserError> {
+    let record = order.prices.as_deref().and_then(parse_record_id);
+    let prices: Option<Prices> = record
+        .map(|record| enclosed.read(workspace, &record, "prices"))
+        .transpose()?
+        .flatten();
+    let sum = |pick: fn(&Prices) -> i64| {
+        prices
+            .as_ref()
+            .map(|prices| money_decimal(pick(prices), &prices.currency))
+    };
+    let mut lines = Vec::with_capacity(order.lines.len());
+    for (at, line) in order.lines.iter().enumerate() {
+        let total = prices
+            .as_ref()
+            .and_then(|prices| Some(money_decimal(*prices.lines.get(at)?, &prices.currency)));
+        let name = names::row(workspace, &names::parse_subject(&line.product)?)?.name;
+        lines.push(OrderLine {
+            number: u32::try_from(at + 1).ok(),
+            item: Some(line.product.clone()),
+            description: Some(names::in_language(&name, side.language()).to_owned()).filter(|name| !name.is_empty()),
+            quantity: Some(quantity_decimal(&line.ordered)),
+            unit: Some(format!("{:?}", line.ordered.unit)),
+            total,
+            ..OrderLine::default()
+        });
+    }
+    Ok(Order {
+        record: match record {
+            Some(record) => Some(record),
+            None => creating_record_id(workspace, &names::parse_subject(&order.subject)?)?,
+        },
+        number: Some(order.number.clone()),
+        buyer: Some(party_details(workspace, &order.buyer, side)?),
+        seller: Some(party_details(workspace, &order.seller, side)?),
+        incoterm: order.delivery.as_ref().map(|delivery| delivery.incoterm),
+        goods: sum(Prices::goods),
+        freight: sum(|prices| prices.freight),
+        total: sum(Prices::total),
+        currency: prices.as_ref().map(|prices| prices.currency.clone()),
+        lines,
+        ..Order::default()
+    })
+}
+
+/// The payments that the buyer has reported.
+fn payment_documents(
+    workspace: &Workspace,
+    order: &OrderView,
+    side: BorderSide,
+    enclosed: &EnclosedFields,
+) -> Result<Vec<Payment>, UserError> {
+    let mut found = Vec::new();
+    let reported = order.invoices.iter().flat_map(|invoice| &invoice.payments);
+    for record in reported.filter_map(|payment| parse_record_id(payment.record.as_deref()?)) {
+        let paid: Option<Money> = enclosed.read(workspace, &record, "amount")?;
+        found.push(Payment {
+            record: Some(record),
+            order: Some(order.number.clone()),
+            payer: Some(party_details(workspace, &order.buyer, side)?),
+            payee: Some(party_details(workspace, &order.seller, side)?),
+            amount: paid.as_ref().map(|paid| money_decimal(paid.amount, &paid.currency)),
+            currency: paid.map(|paid| paid.currency),
+        });
+    }
+    Ok(found)
+}
+
+/// Builds the waybill from the shipment plan and the packages.
+fn waybill_document(
+    workspace: &Workspace,
+    subject: &Subject,
+    shipment: &ShipmentView,
+    orders: &[OrderView],
+    side: BorderSide,
+) -> Result<Waybill, UserError> {
+    let packages = &shipment.packages;
+    let weighed: Option<i64> = packages.iter().map(|package| package.gross_grams).sum();
+    let kind = packages.first().map(|package| &package.kind);
+    let same = packages.iter().all(|package| Some(&package.kind) == kind);
+    Ok(Waybill {
+        record: creating_record_id(workspace, subject)?,
+        number: shipment.tracking.clone(),
+        order: match orders {
+            [order] => Some(order.number.clone()),
+            _ => None,
+        },
+        sender: Some(party_details(workspace, &shipment.consignor, side)?),
+        consignee: Some(party_details(workspace, &shipment.consignee, side)?),
+        from: shipment.legs.first().and_then(|leg| country(&leg.from)),
+        gross: weighed
+            .filter(|_| !packages.is_empty())
+            .map(|grams| Decimal::from_minor(grams, 3)),
+        packages: u32::try_from(packages.len()).ok().filter(|count| *count > 0),
+        package_kind: kind.filter(|_| same).cloned(),
+        ..Waybill::default()
+    })
+}
+
+fn packed_line(line: &Goods) -> Packed {
+    let page = line.product.listing_page.as_ref();
+    Packed {
+        record: line.record,
+        item: Some(line.product.view.subject.clone()),
+        quantity: Some(quantity_decimal(&line.quantity)),
+        unit: Some(format!("{:?}", line.quantity.unit)),
+        origin: line.origin.clone(),
+        materials: page.map(|(_, page)| page.materials.clone()).unwrap_or_default(),
+    }
+}
+
+/// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
+/// standard.
+fn goods_certificates(workspace: &Workspace, goods: &[Goods]) -> Result<Vec<Certificate>, UserError> {
+    let (today, mut found) = (Day::from_time(workspace.clock.now()), Vec::<Certificate>::new());
+    let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
+    for product in products {
+        let lines = goods.iter().filter(|line| line.product.view.subject == *product);
+        let lots = lines
+            .flat_map(|line| &line.lots)
+            .map(|lot| certificates(workspace, lot));
+        let lots = lots.collect::<Result<Vec<_>, _>>()?;
+        for certificate in certificates(workspace, &names::parse_subject(product)?)?
+            .iter()
+            .chain(shared_by_all_lots(&lots, today))
+        {
+            add_coverage(&mut found, certificate, product);
+        }
+    }
+    Ok(found)
+}
+
+fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product: &String) {
+    match found.iter_mut().find(|known| known.number == certificate.number) {
+        Some(known) if known.covers.contains(product) => {}
+        Some(known) => known.covers.push(product.clone()),
+        None => found.push(Certificate {
+            covers: vec![product.clone()],
+            ..certificate.clone()
+        }),
+    }
+}
+
+/// Adds revoked or expired certificates of single lots. They count, although a valid one would not cover the other
+/// lots.
+fn add_lapsed(workspace: &Workspace, goods: &[Goods], day: Day, found: &mut Vec<Certificate>) -> Result<(), UserError> {
+    for line in goods {
+        for lot in &line.lots {
+            let all = certificates(workspace, lot)?;
+            let renewed = |certificate: &Certificate| {
+                all.iter()
+                    .any(|other| other.standard == certificate.standard && other.is_valid_on(day))
+            };
+            for certificate in all
+                .iter()
+                .filter(|certificate| certificate.revoked == Some(true) || !renewed(certificate))
+            {
+                add_coverage(found, certificate, &line.product.view.subject);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The lot certificates for which every lot has the same certificate or an equivalent valid one.
+fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<Item = &Certificate> {
+    lots.iter().flatten().filter(move |certificate| {
+        let as_good = |other: &Certificate| {
+            other.number == certificate.number || (other.standard == certificate.standard && other.is_valid_on(today))
+        };
+        lots.iter().all(|lot| lot.iter().any(as_good))
+    })
+}
+
+/// The certificates of a product or lot, read from its history.
+fn certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificate>, UserError> {
+    let mut found = Vec::new();
+    let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
+        found.push(Certificate {
+            record: Some(record),
+            number: Some(number),
+            standard: Some(standard.to_owned()),
+            from: Some(Day::from_time(from)),
+            until: Some(Day::from_time(until)),
+            ..Certificate::default()
+        });
+    };
+    let mut revoked = Vec::new();
+    for decoded in timeline::history(workspace, goods)? {
+        let record = &decoded.stored.record;
+        match &decoded.payload {
+            Payload::Certified(body) => {
+                let number = Subject::owned("certificate", record.party(), &body.number);
+                let number = number.map_or_else(|_| body.number.clone(), |number| number.to_string());
+                add(record.id(), number, &body.standard, body.valid_from, body.valid_until);
+            }
+            Payload::Inspected(body) => {
+                if let Some(certificate) = &body.certificate {
+                    let (from, until) = (certificate.valid_from, certificate.valid_until);
+                    add(
+                        record.id(),
+                        certificate.number.clone(),
+                        &certificate.standard,
+                        from,
+                        until,
+                    );
+                }
+            }
+            Payload::CertificateRevoked(body) => revoked.push(body.certificate.to_string()),
+            _ => {}
+        }
+    }
+    for known in &mut found {
+        if known.number.as_ref().is_some_and(|number| revoked.contains(number)) {
+            known.revoked = Some(true);
+        }
+    }
+    Ok(found)
+}
+
+/// Loads a certificate that does not belong to the packed goods.
+fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Certificate>, UserError> {
+    let subject = names::parse_subject(subject)?;
+    let Some(View::Certificate(view)) = detail::view(workspace, &subject)? else {
+        return Ok(None);
+    };
+    Ok(Some(Certificate {
+        record: creating_record_id(workspace, &subject)?,
+        number: Some(view.subject),
+        standard: Some(view.standard),
+        from: parse_day(&view.valid_from),
+        until: parse_day(&view.valid_until),
+        revoked: Some(view.revoked.is_some()),
+        covers: view.scope,
+    }))
+}
+
+/// Builds a filing's declaration, including the private fields disclosed to us.
+pub(super) fn declaration_document(workspace: &Workspace, filing: &FilingView) -> Result<Declared, UserError> {
+    let newest = filing.versions.last();
+    let record = newest.and_then(|version| parse_record_id(&version.record));
+    let declaration = Declared::from(&filing.declaration);
+    let declaration = match &record {
+        Some(record) => {
+            let (values, persons) = (
+                read_private_field(workspace, record, "values")?,
+                read_private_field(workspace, record, "persons")?,
+            );
+            declaration
+                .with_private_fields(values.as_ref(), persons.as_ref())
+                .with_terms(read_private_field(workspace, record, "valuation")?)
+        }
+        None => declaration,
+    };
+    Ok(Declared {
+        record,
+        number: Some(filing.number.clone()),
+        date: newest.and_then(|version| parse_day(&version.at)),
+        ..declaration
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn certificate_of_one_lot_does_not_cover_other_lots() {
+        let certificate = |number, standard, until| json!({"number": number, "standard": standard, "until": until});
+        let good = certificate("A", "EN 71-3", "2027-01-01");
+        for (other, covers) in [
+            (json!([good]), true),
+            (json!([certificate("B", "EN 71-3", "2027-01-01")]), true),
+            (json!([]), false),
+            (json!([certificate("B", "ISO 9001", "2027-01-01")]), false),
+            (json!([certificate("B", "EN 71-3", "2026-01-01")]), false),
+        ] {
+            let lots: Vec<Vec<Certificate>> = serde_json::from_value(json!([[good], other])).unwrap();
+            let mut found = shared_by_all_lots(&lots, Day::parse("2026-12-01").unwrap());
+            assert_eq!(found.any(|certificate| *certificate == lots[0][0]), covers, "{other}");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! Saves the statutory units of products in the local store, so the user enters them only once.
+
+use crate::error::UserError;
+use crate::workspace::Workspace;
+use serde_json::json;
+use systems::customs::formats::ceb::StatutoryUnits;
+use systems::customs::trade_documents::{Declared, Papers};
+
+const STORE_NAMESPACE: &str = "customs-units";
+
+/// Saves the units. A blank entry does not overwrite a saved one.
+pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<(), UserError> {
+    let named = units.iter().filter(|units| !units.first.code.is_empty());
+    Ok(workspace
+        .local_store
+        .put_all(STORE_NAMESPACE, named.map(|units| (units.key(), json!(units))))?)
+}
+
+/// Loads one entry per product of a declaration; blank if no units were saved.
+pub(super) fn load(workspace: &Workspace, documents: &Papers) -> Result<Vec<StatutoryUnits>, UserError> {
+    let mut found: Vec<StatutoryUnits> = Vec::new();
+    for line in documents.declaration.iter().flat_map(|declared| &declared.lines) {
+        let blank = StatutoryUnits::blank(line);
+        if found.iter().all(|units| units.key() != blank.key()) {
+            let stored = workspace.local_store.get(STORE_NAMESPACE, &blank.key())?;
+            found.push(
+                stored
+                    .and_then(|stored| serde_json::from_value(stored).ok())
+                    .unwrap_or(blank),
+            );
+        }
+    }
+    Ok(found)
+}
+
+/// Sets each line's quantities in statutory units and returns the errors of lines that cannot be converted.
+pub(super) fn fill_statutory_quantities(declared: &mut Declared, units: &[StatutoryUnits]) -> Vec<UserError> {
+    let mut problems = Vec::new();
+    for line in &mut declared.lines {
+        let key = StatutoryUnits::blank(line).key();
+        let Some(at) = units.iter().position(|units| units.key() == key) else {
+            continue;
+        };
+        match units[at].measures(line, &format!("particulars.units.{at}")) {
+            Ok(measures) => line.measures = measures,
+            Err(error) => problems.push(error.into()),
+        }
+    }
+    problems
+}

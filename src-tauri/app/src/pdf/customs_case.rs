@@ -1,0 +1,318 @@
+//! Lays out the PDF of a customs case: the declaration, the goods' origins, the findings, and every step with its
+//! reason.
+
+use super::deal::Letterhead;
+use super::format::LocaleFormat;
+use super::page::{Cell, Section, Sheet, Style, left, right};
+use super::{DocumentSource, SourceRecord};
+use ledger::{Hash, Subject, Time};
+use systems::customs::records::FilingLine;
+use systems::customs::trade_documents::{Named, Persons};
+use systems::customs::view::{FilingDecisionView, FilingView};
+use systems::shared::goods::{LocalText, Place};
+use systems::shared::money::Prices;
+use systems::view::Row;
+
+/// A customs case.
+#[derive(Clone, Debug)]
+pub struct CustomsCase {
+    /// The filing.
+    pub filing: FilingView,
+    /// The declarant.
+    pub declarant: Letterhead,
+    /// The deciding authority, if it is on the ledger.
+    pub authority: Option<Letterhead>,
+    /// Number of the shipment.
+    pub shipment: String,
+    /// The declared values; `None` if they are not disclosed to us.
+    pub values: Option<Prices>,
+    /// The declared exporter and consignee; `None` if they are not disclosed to us.
+    pub persons: Option<Persons>,
+    /// The risk findings.
+    pub findings: Vec<LocalText>,
+    /// Where the goods come from.
+    pub origins: Vec<Origin>,
+}
+
+/// The production of a lot.
+#[derive(Clone, Debug)]
+pub struct Origin {
+    /// The name of the goods.
+    pub name: LocalText,
+    /// Number of the lot.
+    pub lot: String,
+    /// Its maker.
+    pub maker: LocalText,
+    /// Place of production.
+    pub place: Place,
+    /// Time of production.
+    pub at: Time,
+    /// The production record.
+    pub record: Hash,
+}
+
+impl CustomsCase {
+    pub(super) fn sheet(&self, f: &LocaleFormat, source: &DocumentSource) -> Sheet {
+        let (filing, declaration) = (&self.filing, &self.filing.declaration);
+        let mut sheet = source.new_sheet(f, "customs-case", &filing.number, &[&source.by]);
+        let authority = self.authority.as_ref().map(|authority| authority.cell(f));
+        let status = Cell::new(Style::Strong, f.choice("filing", filing.status));
+        let clock = filing.clock.as_ref();
+        let gross = format!("{} kg", f.kilograms(declaration.gross_grams));
+        sheet.sides([
+            f.labelled("declarant", self.declarant.cell(f)),
+            f.labelled("authority", authority.unwrap_or_default()),
+        ]);
+        if let Some(persons) = &self.persons {
+            sheet.sides([
+                f.labelled("exporter", person_cell(persons.exporter.as_ref())),
+                f.labelled("consignee", person_cell(persons.consignee.as_ref())),
+            ]);
+        }
+        sheet.facts(vec![
+            f.labelled(
+                "standing",
+                status.and(Style::Plain, filing.withdrawn.as_deref().unwrap_or_default()),
+            ),
+            f.labelled("regime", f.choice("regime", declaration.regime)),
+            f.labelled("shipment", self.shipment.as_str()),
+            f.labelled("document", declaration.transport_document.as_str()),
+            f.labelled("packages", f.count(declaration.packages)),
+            f.labelled("gross", gross),
+            f.labelled(
+                "waited",
+                clock.map(|clock| f.duration(clock.waited)).unwrap_or_default(),
+            ),
+            f.labelled("held", clock.map(|clock| f.duration(clock.held)).unwrap_or_default()),
+            f.labelled("rules", declaration.rules.as_str()),
+        ]);
+        sheet.heading(f.message("declared-goods"));
+        sheet.table(self.lines(f));
+        if !self.findings.is_empty() {
+            sheet.heading(f.message("findings"));
+            let finding = |text: &LocalText| vec![f.local(text).into()];
+            sheet.table(Section::table(
+                vec![(left(1.0), String::new())],
+                self.findings.iter().map(finding).collect(),
+            ));
+        }
+        if !self.origins.is_empty() {
+            sheet.heading(f.message("origins"));
+            sheet.table(self.origins(f, source));
+        }
+        sheet.heading(f.message("course"));
+        sheet.table(self.history_table(f, source));
+        sheet
+    }
+
+    fn lines(&self, f: &LocaleFormat) -> Section {
+        let values = self.values.as_ref();
+        let money = values.map(|values| values.currency.as_str()).unwrap_or_default();
+        let row = |(place, line): (usize, &FilingLine)| {
+            let value = values.and_then(|values| values.lines.get(place));
+            let ids = &line.identifiers;
+            let ids = [
+                ("C127", &ids.merchant),
+                ("C128", &ids.manufacturer),
+                ("C129", &ids.standard),
+            ];
+            let ids = ids
+                .into_iter()
+                .filter_map(|(code, id)| Some(format!("{code}\u{a0}{}", id.as_deref()?)));
+            let codes: Vec<String> = line.procedures.iter().cloned().chain(ids).collect();
+            let certificates = certificates(f, line.certificates.iter());
+            vec![
+                (place + 1).to_string().into(),
+                Cell::from(line.description.as_str())
+                    .and(Style::Muted, codes.join(", "))
+                    .and(Style::Muted, certificates),
+                line.tariff.as_str().into(),
+                f.country(&line.origin).into(),
+                f.quantity(&line.quantity),
+                f.kilograms(line.net_grams).into(),
+                f.kilograms(line.gross_grams).into(),
+                value.map(|value| f.amount(*value, money)).unwrap_or_default().into(),
+            ]
+        };
+        let columns = vec![
+            (left(0.4), f.column("no")),
+            (left(2.5), f.column("goods")),
+            (left(1.15), f.column("tariff")),
+            (left(0.95), f.column("origin")),
+            (right(1.1), f.column("quantity")),
+            (right(0.85), f.column("net")),
+            (right(0.85), f.column("gross-kg")),
+            (right(1.2), format!("{} ({money})", f.column("value"))),
+        ];
+        let mut rows: Vec<Vec<Cell>> = self.filing.declaration.lines.iter().enumerate().map(row).collect();
+        let sums = self.sums(f);
+        let count = sums.len();
+        rows.extend(sums);
+        Section::table(columns, rows).with_sums(count)
+    }
+
+    /// The total rows; freight is part of the customs value.
+    fn sums(&self, f: &LocaleFormat) -> Vec<Vec<Cell>> {
+        let lines = &self.filing.declaration.lines;
+        let row = |name: Cell, value: Cell| {
+            let mut row = vec![Cell::default(); 8];
+            [row[1], row[7]] = [name, value];
+            row
+        };
+        let strong = |text: String| Cell::new(Style::Strong, text);
+        let (mut rows, mut total) = (Vec::new(), row(strong(f.label("total")), Cell::default()));
+        if let Some(values) = &self.values {
+            let amount = |amount: i64| f.amount(amount, &values.currency);
+            if values.freight != 0 {
+                rows.push(row(f.label("goods-value").into(), amount(values.goods()).into()));
+                rows.push(row(f.label("freight").into(), amount(values.freight).into()));
+            }
+            total[7] = strong(amount(values.total()));
+        }
+        total[5] = strong(f.kilograms(lines.iter().map(|line| line.net_grams).sum()));
+        total[6] = strong(f.kilograms(lines.iter().map(|line| line.gross_grams).sum()));
+        rows.push(total);
+        rows
+    }
+
+    fn origins(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
+        let row = |origin: &Origin| {
+            let lot = f.translate("lot-number", &[("number", &origin.lot)]);
+            vec![
+                Cell::from(f.local(&origin.name)).and(Style::Muted, lot),
+                f.local(&origin.maker).into(),
+                f.place(&origin.place).into(),
+                f.day(origin.at).into(),
+                Cell::new(Style::Muted, source.record_numbers(&[origin.record])),
+            ]
+        };
+        let columns = vec![
+            (left(2.3), f.column("goods")),
+            (left(2.0), f.column("maker")),
+            (left(1.7), f.column("place")),
+            (left(1.55), f.column("when")),
+            (left(0.65), f.column("records")),
+        ];
+        Section::table(columns, self.origins.iter().map(row).collect())
+    }
+
+    /// The table of the declarant's and the authority's actions, with reasons.
+    fn history_table(&self, f: &LocaleFormat, source: &DocumentSource) -> Section {
+        let steps = source
+            .records
+            .iter()
+            .filter_map(|source_record| Some((source_record, source_record.kind.strip_prefix("customs.")?)));
+        let row = |(source_record, kind): (&SourceRecord, &str)| {
+            let record = source_record.record.to_string();
+            let decision = self.filing.decisions.iter().find(|decision| decision.record == record);
+            let (what, why) = match decision {
+                Some(decision) => (f.choice("decision", decision.decision), decision_details(f, decision)),
+                None => (
+                    f.choice("course", self.step_key(kind)),
+                    self.step_details(f, kind, &record),
+                ),
+            };
+            vec![
+                f.date_time(source_record.at).into(),
+                f.local(&source_record.by).into(),
+                Cell::new(Style::Strong, what).over(why),
+                Cell::new(Style::Muted, source.record_numbers(&[source_record.record])),
+            ]
+        };
+        let columns = vec![
+            (left(1.5), f.column("when")),
+            (left(1.9), f.column("by")),
+            (left(4.2), f.column("what")),
+            (left(0.7), f.column("records")),
+        ];
+        Section::table(columns, steps.map(row).collect())
+    }
+
+    /// Labels an answer to an appeal with its outcome only if all answers agree, since the filing does not link answers
+    /// to appeals.
+    fn step_key<'k>(&self, kind: &'k str) -> &'k str {
+        let decisions = self.filing.decisions.iter();
+        let mut outcomes = decisions.filter_map(|decision| decision.appeal.as_ref()?.upheld);
+        let first = outcomes.next();
+        let all_the_same = outcomes.all(|other| Some(other) == first);
+        match first.filter(|_| all_the_same && kind == "appeal-answered") {
+            Some(true) => "appeal-upheld",
+            Some(false) => "appeal-rejected",
+            None => kind,
+        }
+    }
+
+    fn step_details(&self, f: &LocaleFormat, kind: &str, record: &str) -> Cell {
+        let filing = &self.filing;
+        let answers = filing.requests.iter().filter_map(|request| request.answer.as_ref());
+        let mut supplied = answers.filter(|answer| answer.record == record);
+        if let Some(answer) = supplied.next() {
+            let supplied_certificates: Vec<Subject> =
+                answer.certificates.iter().filter_map(|id| id.parse().ok()).collect();
+            return certificates(f, supplied_certificates.iter()).into();
+        }
+        let amended = filing.versions.iter().find(|version| version.record == record);
+        let requested = filing
+            .requests
+            .iter()
+            .find(|request| request.record == record)
+            .map(|request| {
+                let until = request
+                    .until
+                    .parse()
+                    .map(|until| f.translate("until", &[("time", &f.date_time(until))]));
+                Cell::from(f.local(&request.what)).and(Style::Muted, until.unwrap_or_default())
+            });
+        let appeals = filing.decisions.iter().filter_map(|decision| decision.appeal.as_ref());
+        let mut appealed = appeals.filter(|appeal| appeal.record == record);
+        let withdrawn = filing.withdrawn.as_deref().filter(|_| kind == "withdrawn");
+        amended
+            .and_then(|version| version.reason.as_deref())
+            .or(withdrawn)
+            .map(Cell::from)
+            .or(requested)
+            .or_else(|| Some(f.local(&appealed.next()?.grounds).into()))
+            .unwrap_or_default()
+    }
+}
+
+/// Certificates by their numbers.
+fn certificates<'s>(f: &LocaleFormat, certificates: impl Iterator<Item = &'s Subject>) -> String {
+    let numbers: Vec<String> = certificates.map(|certificate| Row::bare(certificate).number).collect();
+    match numbers.is_empty() {
+        true => String::new(),
+        false => f.translate("certificates", &[("numbers", &numbers.join(", "))]),
+    }
+}
+
+/// A firm or person as the declaration names it.
+fn person_cell(who: Option<&Named>) -> Cell {
+    let Some(who) = who else {
+        return Cell::default();
+    };
+    Cell::new(Style::Strong, who.name.as_deref().unwrap_or_default())
+        .and(Style::Plain, who.address.as_deref().unwrap_or_default())
+        .and(Style::Muted, who.number.as_deref().unwrap_or_default())
+        .and(Style::Muted, who.phone.as_deref().unwrap_or_default())
+}
+
+/// A decision's reason, legal basis and appeal outcome.
+fn decision_details(f: &LocaleFormat, decision: &FilingDecisionView) -> Cell {
+    let cause = if decision.at_fault {
+        f.message("at-fault")
+    } else {
+        String::new()
+    };
+    let appeal = decision
+        .appeal
+        .as_ref()
+        .and_then(|appeal| Some((appeal.upheld?, appeal.reason.as_ref()?)));
+    let appeal = appeal.map(|(upheld, reason)| {
+        let outcome = if upheld { "appeal-upheld" } else { "appeal-rejected" };
+        f.translate(outcome, &[("reason", f.local(reason))])
+    });
+    Cell::from(f.local(&decision.reason))
+        .and(Style::Muted, decision.basis.as_str())
+        .and(Style::Muted, cause)
+        .and(Style::Plain, appeal.unwrap_or_default())
+}

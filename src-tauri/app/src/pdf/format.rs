@@ -1,0 +1,289 @@
+//! Formats labels, numbers, dates and places for PDFs by each language's trade conventions.
+
+use super::page::{Cell, Style};
+use crate::gazetteer::days::whole_day;
+use crate::i18n::{Language, translate};
+use crate::names;
+use ledger::Time;
+use serde::Serialize;
+use systems::marketplace::records::Delivery;
+use systems::shared::goods::{LocalText, Place, Quantity};
+use systems::shared::money::{self, Bps};
+use systems::shared::places;
+
+/// How many digits of an amount are minor units.
+fn minor_digits(currency: &str) -> usize {
+    money::minor_digits(currency).into()
+}
+
+/// The formatting rules of a document's language.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LocaleFormat {
+    pub(super) language: Language,
+    /// Whether customs on both sides read it: adds English labels and ISO 8601 dates.
+    pub(super) for_customs: bool,
+    /// The local offset from UTC at a given time, in seconds.
+    pub(super) utc_offset: fn(Time) -> i32,
+}
+
+impl LocaleFormat {
+    /// Translates a PDF message without placeholders.
+    pub(super) fn message(&self, code: &str) -> String {
+        self.translate(code, &[])
+    }
+
+    /// Translates a PDF message with placeholder values.
+    pub(super) fn translate(&self, code: &str, values: &[(&str, &str)]) -> String {
+        translate(self.language, &format!("paper.{code}"), values)
+    }
+
+    /// The translated name of an enum value.
+    pub(super) fn choice(&self, of: &str, which: impl Serialize) -> String {
+        let which = serde_json::to_value(which).unwrap_or_default();
+        self.message(&format!("{of}.{}", which.as_str().unwrap_or_default()))
+    }
+
+    /// The kind of a package by its code (UN/ECE Recommendation 21).
+    pub(super) fn package(&self, kind: &str) -> String {
+        match kind {
+            "BG" | "BX" | "CR" | "CT" | "PX" | "RO" => self.choice("package", kind),
+            _ => kind.to_owned(),
+        }
+    }
+
+    /// The English message if it is needed in addition; otherwise empty.
+    pub(super) fn english(&self, code: &str) -> String {
+        match self.for_customs && self.language != Language::En {
+            true => translate(Language::En, &format!("paper.{code}"), &[]),
+            false => String::new(),
+        }
+    }
+
+    /// A label, followed by the English one if needed.
+    pub(super) fn label(&self, code: &str) -> String {
+        self.bilingual(code, " · ")
+    }
+
+    /// A column heading.
+    pub(super) fn column(&self, code: &str) -> String {
+        self.bilingual(code, "\n")
+    }
+
+    fn bilingual(&self, code: &str, separator: &str) -> String {
+        match (self.message(code), self.english(code)) {
+            (own, english) if english.is_empty() || english == own => own,
+            (own, english) => format!("{own}{separator}{english}"),
+        }
+    }
+
+    /// A value below its label; empty if there is no value.
+    pub(super) fn labelled(&self, code: &str, value: impl Into<Cell>) -> Cell {
+        let value = value.into();
+        match value.is_empty() {
+            true => value,
+            false => Cell::new(Style::Muted, self.label(code)).over(value),
+        }
+    }
+
+    /// A text in the document's language, or else in any.
+    pub(super) fn local<'t>(&self, text: &'t LocalText) -> &'t str {
+        names::in_language(text, self.language)
+    }
+
+    /// A name; for customs also in English.
+    pub(super) fn named(&self, style: Style, name: &LocalText) -> Cell {
+        let own = self.local(name);
+        let english = name.en.as_deref().filter(|english| self.for_customs && *english != own);
+        Cell::new(style, own).and(Style::Muted, english.unwrap_or_default())
+    }
+
+    /// Groups digits in threes. German uses a dot only in amounts of money, to prevent tampering, and a space in other
+    /// numbers (DIN 5008:2020), where a dot would be read as a decimal point abroad.
+    fn grouped(&self, digits: &str, is_money: bool) -> String {
+        let separator = match self.language {
+            Language::De if is_money => '.',
+            Language::De => '\u{a0}',
+            _ => ',',
+        };
+        let mut text = String::new();
+        for (at, digit) in digits.chars().enumerate() {
+            if at > 0 && (digits.len() - at).is_multiple_of(3) {
+                text.push(separator);
+            }
+            text.push(digit);
+        }
+        text
+    }
+
+    /// `value × 10^(−scale)`.
+    fn decimal(&self, value: i128, scale: usize, is_money: bool) -> String {
+        let digits = format!("{:0>width$}", value.unsigned_abs(), width = scale + 1);
+        let (whole, part) = digits.split_at(digits.len() - scale);
+        let sign = if value < 0 { "−" } else { "" };
+        let whole = self.grouped(whole, is_money);
+        let point = if self.language == Language::De { ',' } else { '.' };
+        match scale {
+            0 => format!("{sign}{whole}"),
+            _ => format!("{sign}{whole}{point}{part}"),
+        }
+    }
+
+    /// A number of things.
+    pub(super) fn count(&self, count: impl Into<i128>) -> String {
+        self.decimal(count.into(), 0, false)
+    }
+
+    /// An amount without its currency, which the head of its column names.
+    pub(super) fn amount(&self, amount: i64, currency: &str) -> String {
+        self.decimal(amount.into(), minor_digits(currency), true)
+    }
+
+    /// An amount with its currency code, since ¥ and $ are ambiguous.
+    pub(super) fn money(&self, amount: i64, currency: &str) -> String {
+        let amount = self.amount(amount, currency);
+        match self.language {
+            Language::De => format!("{amount}\u{a0}{currency}"),
+            _ => format!("{currency}\u{a0}{amount}"),
+        }
+    }
+
+    /// The unit price, with the fewest decimals for which quantity times price gives the amount again; customs check
+    /// this.
+    pub(super) fn price(&self, amount: i64, quantity: &Quantity, currency: &str) -> String {
+        let (amount, value) = (i128::from(amount), i128::from(quantity.value).max(1));
+        let rounded = |whole: i128, part: i128| (2 * whole + part).div_euclid(2 * part);
+        let price = |more: u32| {
+            let times = 10_i128.pow(u32::from(quantity.scale) + more);
+            let price = rounded(amount * times, value);
+            (price, rounded(price * value, times) == amount)
+        };
+        let more = (0..6).find(|more| price(*more).1).unwrap_or(6);
+        self.decimal(price(more).0, minor_digits(currency) + more as usize, true)
+    }
+
+    /// A quantity with its unit.
+    pub(super) fn quantity(&self, quantity: &Quantity) -> Cell {
+        let unit = format!("unit.{:?}", quantity.unit);
+        let number = self.decimal(quantity.value.into(), quantity.scale.into(), false);
+        let own = self.message(&unit);
+        let english = Some(self.english(&unit)).filter(|english| *english != own);
+        Cell::from(format!("{number} {own}")).and(Style::Muted, english.unwrap_or_default())
+    }
+
+    /// A mass in kilograms without the unit, which the head of its column names.
+    pub(super) fn kilograms(&self, grams: i64) -> String {
+        let (mut value, mut scale) = (grams, 3);
+        while scale > 0 && value % 10 == 0 {
+            (value, scale) = (value / 10, scale - 1);
+        }
+        self.decimal(value.into(), scale, false)
+    }
+
+    /// A percentage.
+    pub(super) fn percent(&self, share: Bps) -> String {
+        let (mut value, mut scale) = (share.0, 2);
+        while scale > 0 && value % 10 == 0 {
+            (value, scale) = (value / 10, scale - 1);
+        }
+        let number = self.decimal(value.into(), scale, false);
+        let space = if self.language == Language::De { "\u{a0}" } else { "" };
+        format!("{number}{space}%")
+    }
+
+    /// The local time in ISO 8601; its closing `Z` means nothing.
+    fn wall_clock(&self, time: Time) -> String {
+        time.plus_millis(i64::from((self.utc_offset)(time)) * 1000).to_string()
+    }
+
+    /// The local date in long form.
+    pub(super) fn day(&self, time: Time) -> String {
+        let local = || self.wall_clock(time).get(..10).unwrap_or_default().to_owned();
+        let iso = whole_day(time).map_or_else(local, |day| day.to_string());
+        match self.for_customs {
+            true => format!("{} ({iso})", self.date(&iso)),
+            false => self.date(&iso),
+        }
+    }
+
+    fn date(&self, iso: &str) -> String {
+        let mut parts = iso.split('-').map(|part| part.trim_start_matches('0'));
+        let mut next = || parts.next().unwrap_or_default();
+        let (year, month, day) = (next(), next(), next());
+        let months = self.message("months");
+        let place = month.parse::<usize>().unwrap_or_default().saturating_sub(1);
+        let month = months.split(' ').nth(place).unwrap_or_default();
+        self.translate("day", &[("year", year), ("month", month), ("day", day)])
+    }
+
+    /// A date and time with its UTC offset, so that parties in different zones read the same instant.
+    pub(super) fn date_time(&self, time: Time) -> String {
+        if let Some(day) = whole_day(time) {
+            return self.date(&day.to_string());
+        }
+        let text = self.wall_clock(time);
+        let minutes = (self.utc_offset)(time) / 60;
+        let sign = if minutes < 0 { '−' } else { '+' };
+        let zone = match minutes.abs() {
+            0 => "UTC".to_owned(),
+            minutes => format!("UTC{sign}{:02}:{:02}", minutes / 60, minutes % 60),
+        };
+        let (day, clock) = (text.get(..10).unwrap_or_default(), text.get(11..16).unwrap_or_default());
+        self.translate("moment", &[("day", &self.date(day)), ("clock", clock), ("zone", &zone)])
+    }
+
+    /// A duration.
+    pub(super) fn duration(&self, minutes: i64) -> String {
+        let parts = [
+            ("span.days", minutes / 1440),
+            ("span.hours", minutes / 60 % 24),
+            ("span.minutes", minutes % 60),
+        ];
+        let non_zero = parts.into_iter().filter(|(_, count)| *count > 0);
+        let non_zero: Vec<String> = non_zero
+            .map(|(unit, count)| self.translate(unit, &[("count", &count.to_string())]))
+            .collect();
+        match non_zero.is_empty() {
+            true => self.translate("span.minutes", &[("count", "0")]),
+            false => non_zero.join(if self.language == Language::Zh { "" } else { " " }),
+        }
+    }
+
+    /// A country with its code, which forms ask for.
+    pub(super) fn country(&self, code: &str) -> String {
+        let name = places::country(code);
+        name.map_or_else(|| code.to_owned(), |name| format!("{} ({code})", self.local(&name)))
+    }
+
+    /// A place in the reader's language if its code is known, together with the name in the record.
+    pub(super) fn place(&self, place: &Place) -> String {
+        let Some(code) = &place.locode else {
+            return place.name.clone();
+        };
+        let Some(names) = places::trade_place(code).map(|known| known.names) else {
+            return format!("{} ({code})", place.name);
+        };
+        let (recorded, name) = (place.name.as_str(), self.pick(names));
+        if recorded.contains(name) {
+            format!("{recorded} ({code})")
+        } else if names.contains(&recorded) {
+            format!("{name} ({code})")
+        } else {
+            format!("{name} ({code}), {recorded}")
+        }
+    }
+
+    /// Picks this language's text from English, Chinese and German.
+    fn pick<'t>(&self, [en, zh, de]: [&'t str; 3]) -> &'t str {
+        match self.language {
+            Language::En => en,
+            Language::Zh => zh,
+            Language::De => de,
+        }
+    }
+
+    /// Terms of delivery: `DAP Duisburg (DEDUI)`.
+    pub(super) fn terms(&self, delivery: &Delivery) -> Cell {
+        let terms = format!("{:?} {}", delivery.incoterm, self.place(&delivery.place));
+        Cell::from(terms).and(Style::Muted, "Incoterms 2020")
+    }
+}

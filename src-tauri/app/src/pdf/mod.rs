@@ -1,0 +1,271 @@
+//! Renders trade documents as PDF in three languages, for readers without Sealroad and for printing.
+//!
+//! Each document is a self-contained value ([`PdfContent`]) and a pure function from it to a [`Sheet`](page::Sheet);
+//! layout ([`layout`]) and output ([`writer`]) know nothing of trade. Equal values therefore give equal bytes, and
+//! rendering performs no look-ups.
+//!
+//! Only records are signed, never a PDF, which anyone can edit. So every page names its source, and the first has a QR
+//! code that leads to it ([`DocumentSource::code`]). The evidence is embedded only on request.
+
+mod contract;
+mod credit_report;
+mod customs_case;
+mod deal;
+mod fonts;
+mod format;
+mod invoice;
+mod layout;
+mod order_confirmation;
+mod packing_list;
+mod page;
+mod penalties;
+mod quotation;
+#[cfg(test)]
+mod tests;
+pub(crate) mod values;
+mod writer;
+
+pub use contract::Contract;
+pub use credit_report::{CreditReport, Reason, Score, ScoredRole};
+pub use customs_case::{CustomsCase, Origin};
+pub use deal::{Deal, Goods, Letterhead, Transport};
+pub use invoice::Invoice;
+pub use order_confirmation::OrderConfirmation;
+pub use packing_list::{Package, PackedGoods, PackingList};
+pub use penalties::{Claim, ClaimStatus, Penalties};
+pub use quotation::Quotation;
+
+use crate::error::UserError;
+use crate::i18n::Language;
+use fonts::FontSet;
+use format::LocaleFormat;
+use ledger::{Hash, Subject, Time};
+use page::{Cell, Section, Sheet, Style, left};
+use systems::shared::goods::LocalText;
+
+/// Maximum size of embedded evidence; many mail programs accept only a few MiB.
+const MAX_EVIDENCE_BYTES: usize = 2 * 1024 * 1024;
+/// Prefix of the text in a document's QR code.
+pub(crate) const CODE_PREFIX: &str = "sealroad:";
+/// File name of the embedded evidence.
+const EVIDENCE_FILE_NAME: &str = "evidence.json";
+
+/// A document with all the data needed to render it.
+#[derive(Clone, Debug)]
+pub struct PdfDocument {
+    /// The ledger data it is based on.
+    pub source: DocumentSource,
+    /// Its content.
+    pub content: PdfContent,
+}
+
+/// The content of a document, by type.
+#[derive(Clone, Debug)]
+#[expect(clippy::large_enum_variant, reason = "there is one at a time")]
+pub enum PdfContent {
+    /// A seller's quotation.
+    Quotation(Quotation),
+    /// An order confirmation.
+    OrderConfirmation(OrderConfirmation),
+    /// A commercial invoice, suitable for customs on both sides.
+    Invoice(Invoice),
+    /// A packing list.
+    PackingList(PackingList),
+    /// A contract with its clauses as text.
+    Contract(Contract),
+    /// A statement of the penalties under a contract.
+    Penalties(Penalties),
+    /// A score with its reasons.
+    CreditReport(CreditReport),
+    /// A customs declaration and its history.
+    CustomsCase(CustomsCase),
+}
+
+/// The ledger data that a document is based on.
+#[derive(Clone, Debug)]
+pub struct DocumentSource {
+    /// The firm that generates it.
+    pub by: LocalText,
+    /// The subject it describes.
+    pub subject: Subject,
+    /// The record that it shows, if it shows a single one.
+    pub record: Option<Hash>,
+    /// The network's name.
+    pub network: String,
+    /// The network's id.
+    pub network_id: Hash,
+    /// Height of the newest block at generation.
+    pub height: u64,
+    /// The witnessed time of that block, which is the document's date.
+    pub time: Time,
+    /// The generating firm's offset from UTC at a given time, in seconds.
+    pub utc_offset: fn(Time) -> i32,
+    /// The records it was made from, oldest first.
+    pub records: Vec<SourceRecord>,
+}
+
+/// A record that a document is based on.
+#[derive(Clone, Debug)]
+pub struct SourceRecord {
+    /// RecordId.
+    pub record: Hash,
+    /// Its kind without the form: `logistics.arrived`.
+    pub kind: String,
+    /// The number of its subject.
+    pub about: String,
+    /// Its author.
+    pub by: LocalText,
+    /// Witnessed time.
+    pub at: Time,
+}
+
+/// Renders the PDF, embedding `evidence` if given.
+///
+/// # Errors
+/// The program was built without fonts, or the evidence is too large.
+pub fn render(document: &PdfDocument, language: Language, evidence: Option<&[u8]>) -> Result<Vec<u8>, UserError> {
+    let fonts = FontSet::bundled().ok_or_else(|| UserError::new("papers-no-letters"))?;
+    if evidence.is_some_and(|evidence| evidence.len() > MAX_EVIDENCE_BYTES) {
+        return Err(UserError::new("paper-evidence-too-large"));
+    }
+    let f = document.formats(language);
+    let sheet = document.sheet(&f, evidence.is_some());
+    let time = f.date_time(document.source.time);
+    let footer = [
+        f.translate("foot", &[("time", &time)]),
+        format!("{}\n{}", sheet.title, f.message("page")),
+    ];
+    let (code, alt_text) = (document.source.code(), f.message("code"));
+    let frame = writer::PdfMetadata {
+        language: if language == Language::Zh {
+            "zh-Hans"
+        } else {
+            language.tag()
+        },
+        time: document.source.time,
+        code: [&code, &alt_text],
+        attachment: evidence.map(|evidence| (EVIDENCE_FILE_NAME, f.message("evidence"), evidence)),
+    };
+    writer::write(&sheet, &layout::paginate(&sheet, &footer, fonts), &frame, fonts)
+}
+
+impl PdfDocument {
+    fn sheet(&self, f: &LocaleFormat, has_evidence: bool) -> Sheet {
+        let source = &self.source;
+        let mut sheet = match &self.content {
+            PdfContent::Quotation(document) => document.sheet(f, source),
+            PdfContent::OrderConfirmation(document) => document.sheet(f, source),
+            PdfContent::Invoice(document) => document.sheet(f, source),
+            PdfContent::PackingList(document) => document.sheet(f, source),
+            PdfContent::Contract(document) => document.sheet(f, source),
+            PdfContent::Penalties(document) => document.sheet(f, source),
+            PdfContent::CreditReport(document) => document.sheet(f, source),
+            PdfContent::CustomsCase(document) => document.sheet(f, source),
+        };
+        source.append_evidence_section(&mut sheet, f, has_evidence);
+        sheet
+    }
+
+    fn formats(&self, language: Language) -> LocaleFormat {
+        LocaleFormat {
+            language,
+            for_customs: matches!(self.content, PdfContent::Invoice(_) | PdfContent::PackingList(_)),
+            utc_offset: self.source.utc_offset,
+        }
+    }
+}
+
+impl DocumentSource {
+    /// The text of the QR code on the first page: [`CODE_PREFIX`], a RecordId or subject that the app's search finds,
+    /// and a prefix of the network's id.
+    #[must_use]
+    pub fn code(&self) -> String {
+        let network = self.network_id.to_string();
+        let about = self
+            .record
+            .map_or_else(|| self.subject.to_string(), |record| record.to_string());
+        format!("{CODE_PREFIX}{about}?network={}", network.get(..16).unwrap_or(&network))
+    }
+
+    /// An empty sheet of this kind with the given issuers. If another firm generates it, it is marked as a copy, so
+    /// that a carrier's is not mistaken for the seller's.
+    fn new_sheet(&self, f: &LocaleFormat, kind: &str, number: &str, issuers: &[&LocalText]) -> Sheet {
+        let title = format!("{} {number}", f.message(kind));
+        let head = match issuers {
+            [one] => f.local(one),
+            _ => "",
+        };
+        let copy = match self.is_generated_by(issuers) {
+            true => String::new(),
+            false => f.translate("copy", &[("by", f.local(&self.by))]),
+        };
+        let subtitle = Cell::new(Style::Muted, f.english(kind)).and(Style::Muted, copy);
+        Sheet::new(head, title.trim_end().to_owned(), subtitle)
+    }
+
+    /// Whether one of the issuers generated the document.
+    fn is_generated_by(&self, issuers: &[&LocalText]) -> bool {
+        issuers.contains(&&self.by)
+    }
+
+    /// The numbers of these records in the closing list; an unlisted record is shown by its first digits.
+    fn record_numbers(&self, records: &[Hash]) -> String {
+        let index = |record: &&Hash| {
+            self.records
+                .iter()
+                .position(|source_record| source_record.record == **record)
+        };
+        let mut records: Vec<&Hash> = records.iter().collect();
+        records.sort_by_key(|record| index(record).unwrap_or(usize::MAX));
+        let number = |record: &Hash| match index(&record) {
+            Some(index) => (index + 1).to_string(),
+            None => record.to_string().get(..8).unwrap_or_default().to_owned(),
+        };
+        records.into_iter().map(number).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Appends the closing section: the source records and how to verify them.
+    fn append_evidence_section(&self, sheet: &mut Sheet, f: &LocaleFormat, has_evidence: bool) {
+        sheet.heading(f.message("evidence"));
+        sheet.text(f.message(if has_evidence { "check-enclosed" } else { "check" }));
+        let network = self.network_id.to_string();
+        let record = self.record.map(|record| record.to_string()).unwrap_or_default();
+        let block = f.translate(
+            "block",
+            &[("height", &f.count(self.height)), ("time", &f.date_time(self.time))],
+        );
+        sheet.sides([
+            f.labelled("subject", Cell::new(Style::Muted, self.subject.to_string())),
+            f.labelled("record", Cell::new(Style::Muted, record)),
+        ]);
+        sheet.sides([
+            f.labelled("network", Cell::from(self.network.as_str()).and(Style::Muted, network)),
+            f.labelled("as-of", block),
+        ]);
+        let row = |(index, source_record): (usize, &SourceRecord)| {
+            let what = crate::i18n::translate(f.language, &format!("kind.{}", source_record.kind), &[]);
+            let about = if source_record.about.is_empty() {
+                String::new()
+            } else {
+                let colon = if f.language == Language::Zh { "：" } else { ": " };
+                format!("{colon}{}", source_record.about)
+            };
+            vec![
+                (index + 1).to_string().into(),
+                f.date_time(source_record.at).into(),
+                Cell::from(f.local(&source_record.by)).and(Style::Muted, what + &about),
+                Cell::new(Style::Muted, source_record.record.to_string()),
+            ]
+        };
+        let columns = vec![
+            (left(0.45), f.column("no")),
+            (left(1.6), f.column("when")),
+            (left(2.8), f.column("said")),
+            (left(2.4), f.column("record")),
+        ];
+        sheet.table(Section::table(
+            columns,
+            self.records.iter().enumerate().map(row).collect(),
+        ));
+    }
+}

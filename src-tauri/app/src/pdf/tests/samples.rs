@@ -1,0 +1,395 @@
+//! Fixtures for the PDF tests: one trade with long names, mixed scripts and more lines than fit a page.
+
+use super::case::customs_case;
+use crate::pdf::*;
+use ledger::{Hash, Party, Subject, Time};
+use systems::contracts::records::Side;
+use systems::credit::records::Purpose;
+use systems::credit::score::CreditFacts;
+use systems::marketplace::records::{Delivery, Incoterm, Periods};
+use systems::parties::records::{Identifier, IdentifierScheme};
+use systems::shared::goods::{LocalText, Mode, Place, Quantity, Unit};
+use systems::shared::money::{Bps, Money, Prices};
+
+pub(super) fn time(text: &str) -> Time {
+    text.parse().unwrap()
+}
+
+pub(super) fn record(number: u8) -> Hash {
+    Hash::of(&[number])
+}
+
+pub(super) fn local_text(en: &str, zh: &str, de: &str) -> LocalText {
+    let some = |text: &str| Some(text.to_owned());
+    LocalText {
+        en: some(en),
+        zh: some(zh),
+        de: some(de),
+    }
+}
+
+pub(super) fn place(name: &str, locode: &str) -> Place {
+    Place {
+        name: name.to_owned(),
+        country: Some(locode[..2].to_owned()),
+        locode: Some(locode.to_owned()),
+        gln: None,
+        point: None,
+    }
+}
+
+fn identifier(scheme: IdentifierScheme, value: &str) -> Identifier {
+    Identifier {
+        scheme,
+        value: value.to_owned(),
+    }
+}
+
+pub(super) fn seller() -> Letterhead {
+    let english = "Jilin Xuerong Home Textiles Import & Export Co., Ltd.";
+    Letterhead {
+        name: local_text(english, "吉林雪绒家用纺织品进出口有限公司", english),
+        address: Some(
+            "吉林省长春市净月高新技术产业开发区生态大街3688号 · 3688 Shengtai Street, Changchun 130117".to_owned(),
+        ),
+        country: "CN".to_owned(),
+        identifiers: vec![
+            identifier(IdentifierScheme::Uscc, "91220101MA0Y3KXH4T"),
+            identifier(IdentifierScheme::CnCustoms, "2201961234"),
+        ],
+    }
+}
+
+pub(super) fn buyer() -> Letterhead {
+    Letterhead {
+        name: LocalText::in_all_languages("Müller & Söhne Heimtextilien-Großhandelsgesellschaft mbH & Co. KG"),
+        address: Some("Ruhrorter Straße 187, 47119 Duisburg".to_owned()),
+        country: "DE".to_owned(),
+        identifiers: vec![
+            identifier(IdentifierScheme::EuVat, "DE136695976"),
+            identifier(IdentifierScheme::Eori, "DE4711087"),
+        ],
+    }
+}
+
+pub(super) fn pieces(count: i64) -> Quantity {
+    Quantity {
+        value: count,
+        scale: 0,
+        unit: Unit::H87,
+    }
+}
+
+pub(super) fn goods(place: usize) -> Goods {
+    let (name, hs) = match place % 3 {
+        0 => (
+            local_text(
+                "Duvet cover, cotton, 220 × 240 cm",
+                "纯棉被套 220×240厘米",
+                "Bettbezug, Baumwolle, 220 × 240 cm",
+            ),
+            "630231",
+        ),
+        1 => (
+            local_text(
+                "Bath towel of organic cotton terry, 600 g/m², with woven border and hanging loop",
+                "有机棉毛巾布浴巾，600克/平方米，织边带挂环",
+                "Badetuch aus Bio-Baumwollfrottier, 600 g/m², mit gewebter Bordüre und Aufhänger",
+            ),
+            "630260",
+        ),
+        _ => (local_text("Pillow, down", "羽绒枕", "Daunenkissen"), "940490"),
+    };
+    Goods {
+        name,
+        number: format!("JL-{:04}", place + 1),
+        hs: Some(hs.to_owned()),
+        origin: Some("CN".to_owned()),
+        quantity: pieces(1200),
+        net_grams: Some(1_250_500),
+    }
+}
+
+pub(super) fn deal(lines: usize) -> Deal {
+    Deal {
+        number: "PO-2026-0117".to_owned(),
+        seller: seller(),
+        buyer: buyer(),
+        goods: (0..lines).map(goods).collect(),
+        delivery: Delivery {
+            incoterm: Incoterm::DAP,
+            place: place("Duisburg", "DEDUI"),
+            by: time("2026-12-18T22:59:59.999Z"),
+        },
+        periods: Some(Periods {
+            payment: 30,
+            withdrawal: 14,
+        }),
+        prices: Some(Prices {
+            currency: "EUR".to_owned(),
+            freight: 98_000,
+            lines: vec![1_234_567; lines],
+        }),
+        note: Some("Wie besprochen, bitte 抄送 an die Buchhaltung.".to_owned()),
+    }
+}
+
+fn transport() -> Transport {
+    Transport {
+        number: "JL-0117".to_owned(),
+        from: place("西安国际港站", "CNXIA"),
+        to: place("Duisburg", "DEDUI"),
+        mode: Some(Mode::Rail),
+        document: Some("CIM 80 55 0117 4711".to_owned()),
+        container: Some("CSQU3054383".to_owned()),
+        seals: vec!["CN884411".to_owned(), "EU100293".to_owned()],
+    }
+}
+
+fn package(place: usize) -> Package {
+    let content = |line: usize| {
+        let goods = goods(place + line);
+        PackedGoods {
+            name: goods.name,
+            number: Some(goods.number),
+            numbers: vec![format!("L-26-{line:03}")],
+            is_lot: true,
+            hs: goods.hs,
+            quantity: pieces(20),
+            net_grams: Some(24_500),
+        }
+    };
+    Package {
+        mark: format!("JL-0117/{}", place + 1),
+        kind: if place == 3 { "4G" } else { "CT" }.to_owned(),
+        gross_grams: Some(52_300),
+        contents: (0..1 + place % 2).map(content).collect(),
+    }
+}
+
+pub(super) fn penalties() -> Penalties {
+    let late = local_text(
+        "If the goods have not all arrived at Duisburg by 18 December 2026, 22:59 UTC, the seller owes 0.5% of the contract value for each started day of delay, at most 5% in all.",
+        "如货物未于2026年12月18日22:59（UTC）前全部运抵杜伊斯堡，每逾期一日（不足一日按一日计），卖方应支付合同总价0.5%的违约金，累计不超过5%。",
+        "Ist die Ware bis zum 18. Dezember 2026 um 22:59 Uhr (UTC) nicht vollständig in Duisburg eingetroffen, schuldet der Verkäufer für jeden angefangenen Tag 0,5 % des Vertragswerts, insgesamt höchstens 5 %.",
+    );
+    let claim = |clause, status, share, outstanding| Claim {
+        clause,
+        text: late.clone(),
+        debtor: Side::Seller,
+        steps: vec![
+            local_text(
+                "3 started days late, 1 of them free.",
+                "逾期3日（不足一日按一日计），其中1日为宽限期。",
+                "3 angefangene Tage Verspätung, davon 1 frei.",
+            ),
+            local_text("2 × 0.5% = 1%", "2 × 0.5% = 1%", "2 × 0,5 % = 1 %"),
+        ],
+        claimed_before: Bps(if status == ClaimStatus::Running { 50 } else { 0 }),
+        share: Bps(share),
+        outstanding: Bps(outstanding),
+        status,
+        until: (status == ClaimStatus::Open).then(|| time("2027-01-08T12:00:00.000Z")),
+        records: vec![record(2), record(77)],
+    };
+    Penalties {
+        contract: "V-2026-08".to_owned(),
+        order: "PO-2026-0117".to_owned(),
+        seller: seller(),
+        buyer: buyer(),
+        value: Some(Money {
+            amount: 7_505_402,
+            currency: "EUR".to_owned(),
+        }),
+        claims: vec![
+            claim(1, ClaimStatus::Due, 100, 100),
+            claim(2, ClaimStatus::Open, 250, 250),
+            claim(4, ClaimStatus::Met, 50, 0),
+            claim(4, ClaimStatus::Running, 75, 75),
+        ],
+    }
+}
+
+pub(super) fn contract_on(lines: usize) -> Contract {
+    Contract {
+        deal: deal(lines),
+        ..contract(true)
+    }
+}
+
+pub(super) fn contract(concluded: bool) -> Contract {
+    Contract {
+        number: "V-2026-08".to_owned(),
+        deal: deal(3),
+        offered: time("2026-11-02T08:15:00.000Z"),
+        concluded: concluded.then(|| time("2026-11-03T09:40:00.000Z")),
+        clauses: vec![penalties().claims[0].text.clone(); 5],
+        dispute_days: 14,
+        law: "DE".to_owned(),
+        forum: "China International Economic and Trade Arbitration Commission (CIETAC) 中国国际经济贸易仲裁委员会"
+            .to_owned(),
+    }
+}
+
+fn credit_report() -> CreditReport {
+    let reason = |text: LocalText, points, records: u8| Reason {
+        text,
+        points,
+        records: (0..records).map(record).collect(),
+    };
+    let score = |role| Score {
+        role,
+        points: 612,
+        model: "score-1".to_owned(),
+        faults: 2,
+        facts: CreditFacts {
+            orders: 34,
+            open: 1,
+            settled: 33,
+            in_time: Some(Bps(9_394)),
+            late: 2,
+            made_good: 0,
+            held: 0,
+            disputed: 0,
+            partners: 9,
+        },
+        reasons: vec![
+            reason(
+                local_text(
+                    "Where every firm begins",
+                    "每家企业的起始分",
+                    "Damit beginnt jede Firma",
+                ),
+                200,
+                0,
+            ),
+            reason(
+                local_text(
+                    "Delivered in time, as others say: 31",
+                    "经他方证实按时交付：31",
+                    "Pünktlich geliefert, wie andere sagen: 31",
+                ),
+                460,
+                5,
+            ),
+            reason(
+                local_text(
+                    "Orders delivered late: 2",
+                    "逾期交付的订单：2",
+                    "Aufträge verspätet geliefert: 2",
+                ),
+                -48,
+                2,
+            ),
+        ],
+    };
+    CreditReport {
+        about: seller(),
+        as_of: time("2026-12-20T14:02:31.000Z"),
+        inquirer: Some((buyer().name, Purpose::Trade)),
+        since: Some(time("2024-03-01T00:00:00.000Z")),
+        scores: vec![score(ScoredRole::Merchant), score(ScoredRole::Buyer)],
+    }
+}
+
+pub(super) fn subject() -> Subject {
+    let party: Party = "did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK"
+        .parse()
+        .unwrap();
+    format!("order:{party}:PO-2026-0117").parse().unwrap()
+}
+
+pub(super) fn document(content: PdfContent) -> PdfDocument {
+    let kinds = ["filed", "amended", "requested", "appealed", "decided", "decided"];
+    let source_record = |(number, kind): (usize, &str)| SourceRecord {
+        record: record(u8::try_from(number).unwrap()),
+        kind: format!("customs.{kind}"),
+        about: "JL0117-H1".to_owned(),
+        by: if number % 2 == 0 { buyer().name } else { seller().name },
+        at: time("2026-12-16T08:00:00.000Z"),
+    };
+    PdfDocument {
+        source: DocumentSource {
+            by: seller().name,
+            subject: subject(),
+            record: Some(record(0)),
+            network: "Silk Road Alliance".to_owned(),
+            network_id: record(9),
+            height: 48_120,
+            time: time("2026-12-20T14:02:31.000Z"),
+            utc_offset: |_| 0,
+            records: kinds.into_iter().enumerate().map(source_record).collect(),
+        },
+        content,
+    }
+}
+
+pub(super) fn invoice(lines: usize) -> Invoice {
+    Invoice {
+        number: "JL-2026-117".to_owned(),
+        deal: deal(lines),
+        at: time("2026-12-01T09:00:00.000Z"),
+        due: time("2027-01-15T22:59:00.000Z"),
+        amount: Some(Money {
+            amount: 5_000_000,
+            currency: "EUR".to_owned(),
+        }),
+        deductions: Vec::new(),
+        contract: Some("V-2026-08".to_owned()),
+        payee: None,
+        consignee: None,
+        transport: Some(transport()),
+        packages: Some(40),
+        gross_grams: Some(2_112_000),
+        statement_of_origin: Some(
+            "The exporter of the products covered by this document declares that these products are of Chinese origin."
+                .to_owned(),
+        ),
+    }
+}
+
+fn packing_list(packages: usize) -> PackingList {
+    PackingList {
+        consignor: seller(),
+        consignee: buyer(),
+        transport: transport(),
+        orders: vec!["PO-2026-0117".to_owned()],
+        invoices: vec!["JL-2026-117".to_owned()],
+        at: time("2026-11-28T09:00:00.000Z"),
+        packages: (0..packages).map(package).collect(),
+    }
+}
+
+/// Every type of document by name, with about this many lines.
+pub(super) fn all_documents(lines: usize) -> Vec<(&'static str, PdfDocument)> {
+    let (at, until) = (time("2026-10-20T08:00:00.000Z"), time("2026-11-20T22:59:00.000Z"));
+    let deal = deal(lines);
+    let contents = [
+        (
+            "quotation",
+            PdfContent::Quotation(Quotation {
+                deal: deal.clone(),
+                at,
+                until,
+            }),
+        ),
+        (
+            "order",
+            PdfContent::OrderConfirmation(OrderConfirmation {
+                deal,
+                ordered: at,
+                accepted: Some(until),
+            }),
+        ),
+        ("invoice", PdfContent::Invoice(invoice(lines))),
+        ("packing", PdfContent::PackingList(packing_list(lines))),
+        ("contract", PdfContent::Contract(contract(lines > 1))),
+        ("penalties", PdfContent::Penalties(penalties())),
+        ("credit", PdfContent::CreditReport(credit_report())),
+        ("customs", PdfContent::CustomsCase(customs_case())),
+    ];
+    contents
+        .into_iter()
+        .map(|(name, content)| (name, document(content)))
+        .collect()
+}

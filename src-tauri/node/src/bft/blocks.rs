@@ -1,0 +1,213 @@
+//! Builds our proposals, validates those of other validators and commits decided blocks.
+
+use super::bodies::BodyLookup;
+use super::message::PeerMessage;
+use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, Recipient};
+use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock};
+use crate::error::NodeError;
+use crate::execute::Candidate;
+use crate::receipt::Outcome;
+use consensus::{Input, ValidationRequest};
+use ledger::{CommitCertificate, Header, Record, Time};
+use std::sync::Arc;
+use systems::RuleSet;
+
+impl BftNode {
+    pub(super) fn propose(&mut self, chain: &mut Chain, now: Now, round: u32) -> Result<(), NodeError> {
+        match self.build_proposal(chain, now, round)? {
+            Some(input) => self.step(chain, now, input),
+            None => Ok(()),
+        }
+    }
+
+    /// Builds a proposal from the mempool when this validator is the proposer.
+    pub(super) fn build_proposal(
+        &mut self,
+        chain: &mut Chain,
+        now: Now,
+        round: u32,
+    ) -> Result<Option<Input>, NodeError> {
+        // The previous proposer's clock was ahead: wait until ours passes that block's time.
+        if chain.head.is_some_and(|head| now.time <= head.time) {
+            self.deferred_round = Some(round);
+            return Ok(None);
+        }
+        // Only in round 0: if some approvers are offline, the next round continues under the old rule set.
+        if let Some(set) = self.approvals.ready_rule_set(chain).filter(|_| round == 0) {
+            let header = self.build_block(chain, set, now.time, &[])?;
+            return Ok(header.map(|header| Input::Built { round, header }));
+        }
+        let waiting = self.mempool.select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES);
+        let candidates: Vec<Arc<Candidate>> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
+        if !candidates.is_empty() {
+            self.send_preproposal(chain, now, round, candidates);
+            return Ok(None);
+        }
+        let header = self.build_block(chain, chain.next_rules(), now.time, &candidates)?;
+        Ok(header.map(|header| Input::Built { round, header }))
+    }
+
+    /// Builds a block from the candidates that the rules allow.
+    pub(super) fn build_block(
+        &mut self,
+        chain: &mut Chain,
+        rules: RuleSet,
+        time: Time,
+        candidates: &[Arc<Candidate>],
+    ) -> Result<Option<Header>, NodeError> {
+        let (outcomes, prepared) = chain.build(rules, time, candidates, true)?;
+        self.evict_unincluded(chain, candidates, outcomes);
+        let Some(prepared) = prepared else { return Ok(None) };
+        let header = prepared.header.clone();
+        self.mark_valid(prepared);
+        Ok(Some(header))
+    }
+
+    /// Marks a block as valid; its records are persisted before the vote is sent.
+    fn mark_valid(&mut self, prepared: PreparedBlock) {
+        let block = prepared.header.id();
+        self.unsaved_bodies.push((block, Arc::clone(&prepared.records)));
+        self.bodies.insert_valid(prepared);
+    }
+
+    /// Evicts candidates that are already in a block or were refused too often. A refused record is retried because its
+    /// dependencies may still arrive.
+    pub(super) fn evict_unincluded(&mut self, chain: &Chain, candidates: &[Arc<Candidate>], outcomes: Vec<Outcome>) {
+        let mut settled = Vec::new();
+        for (candidate, outcome) in candidates.iter().zip(outcomes) {
+            let (id, leaf) = (candidate.record.id(), candidate.record.leaf());
+            let done = match &outcome {
+                Outcome::Confirmed { height, .. } => *height <= chain.height(),
+                Outcome::Refused(_) => match self.mempool.get_mut(&leaf) {
+                    Some(waiting) => {
+                        waiting.attempts += 1;
+                        waiting.attempts >= MAX_BUILD_ATTEMPTS
+                    }
+                    None => false,
+                },
+                Outcome::Signed => false,
+            };
+            if done {
+                self.mempool.remove(&leaf);
+                settled.push((id, outcome));
+            }
+        }
+        if !settled.is_empty() {
+            self.actions.push(BftAction::Settled(settled));
+        }
+    }
+
+    /// Validates a proposed block as soon as its records are available.
+    pub(super) fn validate_proposal(
+        &mut self,
+        chain: &mut Chain,
+        now: Now,
+        check: ValidationRequest,
+    ) -> Result<Option<Input>, NodeError> {
+        let block = check.header.id();
+        if let Some(good) = self.bodies.verdict(&block) {
+            return Ok(Some(Input::Validated { check, valid: good }));
+        }
+        if !check.has_polka && (check.header.time.millis() - now.time.millis()).abs() > MAX_CLOCK_SKEW_MILLIS {
+            self.log_invalid_block("its time is not ours".to_owned());
+            return Ok(Some(Input::Validated { check, valid: false }));
+        }
+        // Not cached as a verdict: the operator may approve, or a quorum may vote for it without us.
+        if !check.has_polka && RuleSet::from_hash(&check.header.rules) > Some(chain.rule_status().approved) {
+            self.log_invalid_block("a rule set that is not approved here".to_owned());
+            return Ok(Some(Input::Validated { check, valid: false }));
+        }
+        if let Some(prepared) = self.preproposals.take(&block) {
+            self.mark_valid(prepared);
+            return Ok(Some(Input::Validated { check, valid: true }));
+        }
+        let candidates = match self.bodies.records(&check.header, &self.mempool) {
+            BodyLookup::Unknown => {
+                self.bodies.defer_check(check);
+                return Ok(None);
+            }
+            BodyLookup::Missing(from, leaves) => {
+                self.bodies.defer_check(check);
+                for from in from {
+                    self.queue_message(Recipient::One(from), PeerMessage::GetRecords(leaves.clone()));
+                }
+                return Ok(None);
+            }
+            BodyLookup::Complete(candidates) => candidates,
+        };
+        let good = match chain.validate_block(&check.header, &candidates)? {
+            Ok(prepared) => {
+                self.mark_valid(prepared);
+                true
+            }
+            Err(invalid) => {
+                self.bodies.mark_invalid(block);
+                self.log_invalid_block(invalid.0);
+                false
+            }
+        };
+        Ok(Some(Input::Validated { check, valid: good }))
+    }
+
+    pub(super) fn log_invalid_block(&mut self, reason: String) {
+        const MAX_REASONS: usize = 16;
+        if self.invalid_block_reasons.len() >= MAX_REASONS {
+            self.invalid_block_reasons.pop_front();
+        }
+        self.invalid_block_reasons.push_back(reason);
+    }
+
+    pub(super) fn validate_waiting(&mut self, chain: &mut Chain, now: Now) -> Result<(), NodeError> {
+        for check in self.bodies.take_waiting() {
+            if let Some(input) = self.validate_proposal(chain, now, check)? {
+                self.step(chain, now, input)?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn commit(
+        &mut self,
+        chain: &mut Chain,
+        now: Now,
+        header: &Header,
+        certificate: &CommitCertificate,
+    ) -> Result<(), NodeError> {
+        let block = header.id();
+        let prepared = match self.bodies.take(&block) {
+            Some(prepared) => prepared,
+            None => {
+                // Decided without us, or before a restart: block sync supplies the records.
+                self.block_sync.note_decided(header.height);
+                return Ok(());
+            }
+        };
+        if chain.validators().validators().len() == 1 {
+            // Our vote was never sent, so it is not persisted yet; without it we would not vote after a restart.
+            self.save(chain)?;
+        }
+        self.note_seen(header.height)?;
+        let records = Arc::clone(&prepared.records);
+        chain.commit(prepared, Some(certificate))?;
+        self.on_committed(chain, now, &records);
+        Ok(())
+    }
+
+    /// Resets per-height state after the block with these records was committed, and reports them as confirmed.
+    pub(super) fn on_committed(&mut self, chain: &Chain, now: Now, records: &[Record]) {
+        let height = chain.height();
+        self.unsaved.clear();
+        self.unsaved_bodies.clear();
+        self.timers.clear();
+        self.bodies.clear();
+        self.preproposals.on_committed(height);
+        self.deferred_round = None;
+        self.last_commit_millis = now.millis;
+        let mut settled = Vec::with_capacity(records.len());
+        for (index, record) in (0..).zip(records) {
+            self.mempool.remove(&record.leaf());
+            settled.push((record.id(), Outcome::Confirmed { height, index }));
+        }
+        self.actions.push(BftAction::Settled(settled));
+    }
+}

@@ -1,0 +1,271 @@
+//! Content-addressed store for the files that records reference by SHA-256, complete or partially downloaded. All are
+//! sealed except product pictures, which are public to anyone who sees their listing.
+
+use crate::error::NodeError;
+use crate::folder::{DataFolder, rename};
+use crate::transport::MAX_CHUNK_BYTES;
+use ledger::Hash;
+use ledger::sealing::{self, SealError};
+use rand::SeedableRng;
+use rand::rngs::StdRng;
+use sha2::{Digest as _, Sha256};
+use std::fs::{File, OpenOptions};
+use std::io::{ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
+use std::path::{Path, PathBuf};
+use zeroize::Zeroizing;
+
+/// Subfolder for partial downloads.
+const PARTIAL_DIR: &str = "coming";
+/// Read buffer size, in bytes.
+const READ_BUFFER_BYTES: usize = 1 << 18;
+
+/// Seals a document's content to the X25519 keys of its readers (section 11 of `docs/protocol.md`).
+///
+/// # Errors
+/// Outer error: the operating system has no randomness. Inner error: no reader, a duplicate reader or an unusable key.
+pub fn seal(content: &[u8], readers: &[[u8; 32]]) -> Result<Result<Vec<u8>, SealError>, NodeError> {
+    let key = Zeroizing::new(crate::random::<32>()?);
+    let mut random = StdRng::from_seed(crate::random()?);
+    Ok(sealing::seal(content, &key, readers, &mut random))
+}
+
+/// A product picture's MIME type, from its magic bytes; `None` if the format is unsupported or it exceeds one response.
+#[must_use]
+pub fn picture_type(bytes: &[u8]) -> Option<&'static str> {
+    let found = match bytes {
+        [0xFF, 0xD8, 0xFF, ..] => "image/jpeg",
+        [0x89, b'P', b'N', b'G', b'\r', b'\n', 0x1A, b'\n', ..] => "image/png",
+        [b'R', b'I', b'F', b'F', _, _, _, _, b'W', b'E', b'B', b'P', ..] => "image/webp",
+        _ => return None,
+    };
+    (bytes.len() as u64 <= MAX_CHUNK_BYTES).then_some(found)
+}
+
+/// The `documents` folder: one file per document, named by its hash.
+#[derive(Clone, Debug)]
+pub struct BlobStore(PathBuf);
+
+impl BlobStore {
+    /// The blob store of a data folder.
+    #[must_use]
+    pub fn for_folder(folder: &DataFolder) -> Self {
+        Self::at(folder.path())
+    }
+
+    /// The blob store of the data folder at this path.
+    #[must_use]
+    pub fn at(folder: &Path) -> Self {
+        Self(folder.join("documents"))
+    }
+
+    fn path(&self, hash: &Hash) -> PathBuf {
+        let name = hash.to_string();
+        self.0.join(&name[..2]).join(name)
+    }
+
+    /// Stores a document durably.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn put(&self, bytes: &[u8]) -> Result<Hash, NodeError> {
+        let hash = Hash::of(bytes);
+        let path = self.path(&hash);
+        if path.exists() {
+            return Ok(hash);
+        }
+        let folder = path
+            .parent()
+            .map_or_else(|| self.0.clone(), std::path::Path::to_path_buf);
+        let failed = |action: &str| NodeError::io(format!("{action} document {hash}"));
+        std::fs::create_dir_all(&folder).map_err(failed("make the folder of"))?;
+        crate::folder::write_atomic(&path, bytes)?;
+        Ok(hash)
+    }
+
+    /// A document, if we hold it.
+    ///
+    /// # Errors
+    /// If the read fails or the content does not match the hash.
+    pub fn get(&self, hash: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
+        let bytes = match std::fs::read(self.path(hash)) {
+            Ok(bytes) => bytes,
+            Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
+            Err(error) => return Err(NodeError::io(format!("read document {hash}"))(error)),
+        };
+        if Hash::of(&bytes) != *hash {
+            return Err(NodeError::damaged(
+                "documents",
+                format!("document {hash} has other content than its name says"),
+            ));
+        }
+        Ok(Some(bytes))
+    }
+
+    /// The product picture with this hash; `None` for a sealed document.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn picture(&self, hash: &Hash) -> Result<Option<Vec<u8>>, NodeError> {
+        let bytes = self.read_chunk(hash, 0, MAX_CHUNK_BYTES + 1)?;
+        let is_picture = |bytes: &Vec<u8>| picture_type(bytes).is_some() && Hash::of(bytes) == *hash;
+        Ok(bytes.filter(is_picture))
+    }
+
+    /// The size of a complete document, in bytes.
+    #[must_use]
+    pub fn size(&self, hash: &Hash) -> Option<u64> {
+        std::fs::metadata(self.path(hash)).ok().map(|file| file.len())
+    }
+
+    /// Reads at most `length` bytes from `offset` of a complete document; empty past its end, `None` if it is absent.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn read_chunk(&self, hash: &Hash, offset: u64, length: u64) -> Result<Option<Vec<u8>>, NodeError> {
+        let failed = || NodeError::io(format!("read document {hash}"));
+        let mut file = match File::open(self.path(hash)) {
+            Ok(file) => file,
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+            Err(error) => return Err(failed()(error)),
+        };
+        file.seek(SeekFrom::Start(offset)).map_err(failed())?;
+        let mut chunk = Vec::new();
+        file.take(length).read_to_end(&mut chunk).map_err(failed())?;
+        Ok(Some(chunk))
+    }
+
+    /// Deletes a document, complete or partial, if it exists.
+    ///
+    /// # Errors
+    /// It cannot be deleted.
+    pub fn delete(&self, hash: &Hash) -> Result<(), NodeError> {
+        remove(&self.path(hash), hash)?;
+        self.delete_partial(hash)
+    }
+
+    /// Deletes a partial download; a complete document is not affected.
+    ///
+    /// # Errors
+    /// If the file cannot be deleted.
+    pub fn delete_partial(&self, hash: &Hash) -> Result<(), NodeError> {
+        remove(&self.partial_path(hash), hash)
+    }
+
+    fn partial_path(&self, hash: &Hash) -> PathBuf {
+        self.0.join(PARTIAL_DIR).join(format!("{hash}.part"))
+    }
+
+    /// The number of bytes downloaded so far.
+    #[must_use]
+    pub fn partial_size(&self, hash: &Hash) -> u64 {
+        std::fs::metadata(self.partial_path(hash)).map_or(0, |file| file.len())
+    }
+
+    /// Durably appends a chunk to a partial download.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn append_chunk(&self, hash: &Hash, chunk: &[u8]) -> Result<(), NodeError> {
+        let path = self.partial_path(hash);
+        let failed = || NodeError::io(format!("write document {hash}"));
+        std::fs::create_dir_all(path.parent().unwrap_or(&self.0)).map_err(failed())?;
+        let mut options = OpenOptions::new();
+        options.append(true).create(true);
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::OpenOptionsExt as _;
+            options.mode(0o600);
+        }
+        let mut file = options.open(&path).map_err(failed())?;
+        file.write_all(chunk).and_then(|()| file.sync_data()).map_err(failed())
+    }
+
+    /// Completes a download if its content matches the hash; otherwise deletes it and returns false.
+    ///
+    /// # Errors
+    /// If it cannot be read or renamed.
+    pub fn finish_download(&self, hash: &Hash) -> Result<bool, NodeError> {
+        let partial = self.partial_path(hash);
+        if hash_file(&partial)? != *hash {
+            self.delete_partial(hash)?;
+            return Ok(false);
+        }
+        let path = self.path(hash);
+        std::fs::create_dir_all(path.parent().unwrap_or(&self.0))
+            .map_err(NodeError::io(format!("make the folder of document {hash}")))?;
+        rename(&partial, &path)?;
+        Ok(true)
+    }
+
+    /// Whether a complete document matches its hash.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn is_intact(&self, hash: &Hash) -> Result<bool, NodeError> {
+        Ok(hash_file(&self.path(hash))? == *hash)
+    }
+
+    /// The hashes of all complete documents, sorted.
+    ///
+    /// # Errors
+    /// The folder cannot be read.
+    pub fn list(&self) -> Result<Vec<Hash>, NodeError> {
+        let mut found = Vec::new();
+        let Ok(folders) = std::fs::read_dir(&self.0) else {
+            return Ok(found);
+        };
+        for folder in folders.flatten() {
+            let Ok(files) = std::fs::read_dir(folder.path()) else {
+                continue;
+            };
+            found.extend(
+                files
+                    .flatten()
+                    .filter_map(|file| file.file_name().to_str()?.parse::<Hash>().ok()),
+            );
+        }
+        found.sort_unstable();
+        Ok(found)
+    }
+}
+
+fn remove(path: &Path, hash: &Hash) -> Result<(), NodeError> {
+    match std::fs::remove_file(path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            Err(NodeError::io(format!("delete document {hash}"))(error))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// SHA-256 of a file, read in chunks.
+fn hash_file(path: &Path) -> Result<Hash, NodeError> {
+    let failed = || NodeError::io(format!("read {}", path.display()));
+    let mut file = File::open(path).map_err(failed())?;
+    let mut hasher = Sha256::new();
+    let mut chunk = vec![0; READ_BUFFER_BYTES];
+    loop {
+        let read = file.read(&mut chunk).map_err(failed())?;
+        match chunk.get(..read) {
+            Some(read) if !read.is_empty() => hasher.update(read),
+            _ => break,
+        }
+    }
+    Ok(Hash(hasher.finalize().into()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bad_download_leaves_existing_document_intact() {
+        let folder = std::env::temp_dir().join(format!("sealroad-pieces-{}", std::process::id()));
+        let documents = BlobStore::at(&folder);
+        let hash = documents.put(b"a bill of lading").unwrap();
+        documents.append_chunk(&hash, b"junk").unwrap();
+        assert!(!documents.finish_download(&hash).unwrap());
+        assert_eq!((documents.partial_size(&hash), documents.size(&hash)), (0, Some(16)));
+        std::fs::remove_dir_all(&folder).unwrap();
+    }
+}

@@ -1,0 +1,326 @@
+//! Runs the rules over unconfirmed records, to get the state as it will be once the outbox is confirmed.
+
+use super::{Chain, InvalidatedRecords};
+use crate::error::NodeError;
+use crate::execute::{Candidate, violation};
+use crate::receipt::Outcome;
+use crate::retry::is_missing_dependency;
+use crate::store::Store;
+use ledger::{Hash, Party, Record, Subject, Time};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::PartyRef;
+use systems::{BlockContext, Entry, Violation};
+
+/// The confirmation that a pending record awaits.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AwaitedConfirmation {
+    /// The subject of the record.
+    pub about: Subject,
+    /// The party that can confirm it.
+    pub party: Party,
+    /// How the record names that party: directly, or as a partner linked to it since.
+    pub who: PartyRef,
+}
+
+/// The result of validating a record received from a peer.
+pub enum PeerRecordVerdict {
+    /// It is valid on top of the outbox.
+    Valid,
+    /// Its dependencies have not arrived: these subjects are unknown here, or older than its author saw them.
+    Premature(Vec<Subject>),
+    /// It is invalid.
+    Invalid {
+        /// Other firms' pending records that conflict with it, earliest first.
+        conflicts: Vec<Hash>,
+        /// The rule it violates.
+        violation: Violation,
+    },
+}
+
+/// Whether the violation may be due only to the record it answers not having arrived.
+fn answers_missing_record(store: &Store, record: &Record, violation: &Violation) -> Result<bool, NodeError> {
+    let answers = [
+        "logistics.confirm-unknown",
+        "logistics.exception-unknown",
+        "supply-chain.confirm-unknown",
+    ];
+    if answers.contains(&violation.rule) {
+        for id in record.refers() {
+            if !store.has_record(id)? {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// Other firms' pending records that conflict with `record`: they advance a subject from the same turn or a later one.
+/// If it advances nothing, those that write the same subjects.
+fn conflicts(pending: &[Record], record: &Record) -> Vec<Hash> {
+    let contradicts = |one: &&Record| match record.seen().is_empty() {
+        true => one
+            .subjects()
+            .iter()
+            .any(|subject| !systems::is_sink(subject) && record.subjects().contains(subject)),
+        false => record
+            .seen()
+            .iter()
+            .any(|(subject, turn)| one.seen().get(subject).is_some_and(|seen| seen >= turn)),
+    };
+    let others = pending.iter().filter(|one| one.party() != record.party());
+    others.filter(contradicts).map(Record::id).collect()
+}
+
+impl Chain {
+    /// Validates records as in the next block, on top of the outbox; nothing is stored.
+    pub fn check(&mut self, now: Time, candidates: &[Candidate]) -> Result<Vec<Result<(), Violation>>, NodeError> {
+        self.with_outbox_applied(now, |chain, at| {
+            candidates
+                .iter()
+                .map(|candidate| {
+                    let taken = chain
+                        .overlay
+                        .apply_record(&chain.store, &chain.network, at, candidate)?;
+                    Ok(taken.map(|_| ()))
+                })
+                .collect()
+        })
+    }
+
+    /// Validates candidates in order on top of the outbox and passes each verdict, with any conflicting outbox records,
+    /// to `on_verdict`. Nothing is stored here.
+    pub fn validate_peer_records(
+        &mut self,
+        now: Time,
+        candidates: &[Candidate],
+        mut on_verdict: impl FnMut(&Store, &Candidate, PeerRecordVerdict) -> Result<(), NodeError>,
+    ) -> Result<(), NodeError> {
+        self.with_outbox_applied(now, |chain, at| {
+            let pending = chain.store.pending()?;
+            for candidate in candidates {
+                let verdict = match chain
+                    .overlay
+                    .apply_record(&chain.store, &chain.network, at, candidate)?
+                {
+                    Ok(_) => PeerRecordVerdict::Valid,
+                    Err(violation) => chain.classify_violation(&pending, &candidate.record, violation)?,
+                };
+                on_verdict(&chain.store, candidate, verdict)?;
+            }
+            Ok(())
+        })
+    }
+
+    /// Classifies a peer's record that violates a rule as premature or invalid.
+    fn classify_violation(
+        &mut self,
+        pending: &[Record],
+        record: &Record,
+        violation: Violation,
+    ) -> Result<PeerRecordVerdict, NodeError> {
+        let mut missing = Vec::new();
+        let named = record.subjects().iter().chain(record.reads());
+        for subject in named.filter(|subject| !systems::is_sink(subject)) {
+            let turn = self.overlay.entry(&self.store, subject)?.map(|entry| entry.turn);
+            if turn.is_none_or(|turn| record.seen().get(subject).is_some_and(|seen| *seen > turn)) {
+                missing.push(subject.clone());
+            }
+        }
+        let lacks_dependencies = !missing.is_empty() && is_missing_dependency(&violation);
+        if lacks_dependencies || answers_missing_record(&self.store, record, &violation)? {
+            return Ok(PeerRecordVerdict::Premature(missing));
+        }
+        Ok(PeerRecordVerdict::Invalid {
+            conflicts: conflicts(pending, record),
+            violation,
+        })
+    }
+
+    /// Outbox records made on behalf of a party that can confirm them and has not yet.
+    pub fn awaited_confirmations(&mut self, now: Time) -> Result<BTreeMap<Hash, AwaitedConfirmation>, NodeError> {
+        self.with_outbox_applied(now, |chain, _| {
+            let mut awaited = BTreeMap::new();
+            for record in chain.store.pending()? {
+                for about in record.subjects() {
+                    if let Some((party, who)) = chain.confirming_party(&record.id(), about)? {
+                        let about = about.clone();
+                        awaited.insert(record.id(), AwaitedConfirmation { about, party, who });
+                    }
+                }
+            }
+            Ok(awaited)
+        })
+    }
+
+    fn confirming_party(&mut self, record: &Hash, about: &Subject) -> Result<Option<(Party, PartyRef)>, NodeError> {
+        let entry = self.overlay.entry(&self.store, about)?;
+        let mut awaiting = entry.iter().flat_map(|entry| entry.state.awaiting());
+        let Some(open) = awaiting.find(|open| open.record == *record) else {
+            return Ok(None);
+        };
+        let party = match &open.who {
+            PartyRef::Party(party) => Some(*party),
+            PartyRef::Partner(partner) => {
+                let partner = self.overlay.entry(&self.store, partner)?;
+                partner.and_then(|partner| partner.state.linked_party())
+            }
+        };
+        Ok(party.map(|party| (party, open.who.clone())))
+    }
+
+    /// Subscribers of the subjects of a party's pending records that are unknown here. Follow-up records must write to
+    /// them too.
+    pub fn unknown_subscribers(&mut self, now: Time, party: &Party) -> Result<BTreeSet<Subject>, NodeError> {
+        let pending = self.store.pending()?;
+        let party_records = pending.iter().filter(|record| record.party() == party);
+        let mut open: Vec<Subject> = party_records.flat_map(Record::subjects).cloned().collect();
+        let (mut known, mut unknown) = (BTreeSet::new(), BTreeSet::new());
+        if open.is_empty() {
+            return Ok(unknown);
+        }
+        self.with_outbox_applied(now, |chain, _| {
+            while let Some(next) = open.pop() {
+                if systems::is_sink(&next) || !known.insert(next.clone()) {
+                    continue;
+                }
+                match chain.overlay.entry(&chain.store, &next)? {
+                    Some(entry) => open.extend(entry.state.subscribers().iter().cloned()),
+                    None => drop(unknown.insert(next)),
+                }
+            }
+            Ok(unknown)
+        })
+    }
+
+    /// The subscribers of a subject, according to the local ledger or evidence.
+    pub fn subscribers_of(&mut self, subject: &Subject) -> Result<Vec<Subject>, NodeError> {
+        let entry = self.overlay.committed_entry(&self.store, subject)?;
+        Ok(entry.map_or_else(Vec::new, |entry| entry.state.subscribers().to_vec()))
+    }
+
+    /// Adds a subject's state as proved by evidence, for validating pending records.
+    pub fn add_proved_state(&mut self, subject: Subject, entry: Entry) {
+        self.overlay.add_proved_state(subject, entry);
+    }
+
+    /// Outbox records that can no longer be confirmed, because a subject they advance has moved on or gained a
+    /// subscriber since signing, and the records that depend on them.
+    pub fn superseded_records(&mut self) -> Result<Vec<(Record, Violation)>, NodeError> {
+        let pending = self.store.pending()?;
+        let mut invalidated = InvalidatedRecords::new(&self.store, &pending);
+        let mut superseded = Vec::new();
+        for record in &pending {
+            let inherited = invalidated.visit(record)?;
+            let why = match self.stale_violation(record)?.or(inherited) {
+                None => self.missing_subscriber_violation(record)?,
+                why => why,
+            };
+            if let Some(why) = why
+                && self.store.record_number(&record.id())?.is_none()
+            {
+                invalidated.invalidate_current(&why);
+                superseded.push((record.clone(), why));
+            }
+        }
+        Ok(superseded)
+    }
+
+    /// A violation if a subject that the record advances has moved on since it was signed.
+    fn stale_violation(&self, record: &Record) -> Result<Option<Violation>, NodeError> {
+        for (subject, seen) in record.seen() {
+            let turn = self.store.subject(subject)?.map_or(0, |row| row.entry.turn);
+            if turn > *seen {
+                let mut stale = violation("shared.stale", "seen", &seen.to_string());
+                stale.values.insert("subject".to_owned(), subject.to_string());
+                stale.values.insert("turn".to_owned(), turn.to_string());
+                return Ok(Some(stale));
+            }
+        }
+        Ok(None)
+    }
+
+    /// A violation if the record omits a subscriber that was added since it was signed.
+    fn missing_subscriber_violation(&self, record: &Record) -> Result<Option<Violation>, NodeError> {
+        let named = |subscriber: &Subject| {
+            record.subjects().binary_search(subscriber).is_ok() || systems::is_optional_subscriber(subscriber)
+        };
+        for subject in record.subjects() {
+            let row = self.store.subject(subject)?;
+            let mut subscribers = row.iter().flat_map(|row| row.entry.state.subscribers());
+            if let Some(subscriber) = subscribers.find(|subscriber| !named(subscriber)) {
+                // Many record kinds do not propagate.
+                let validated = Candidate::read(record.clone()).payload;
+                let propagates = validated.is_ok_and(|validated| validated.payload().propagates());
+                return Ok(propagates.then(|| violation("shared.hearers", "subjects", subscriber.as_str())));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Removes records that can never be confirmed from the outbox, within the caller's transaction. Our own (all, if
+    /// `own_party` is `None`) are stored as rejected for the user to review.
+    pub fn reject_pending(
+        &self,
+        refused: Vec<(Record, Violation)>,
+        own_party: Option<&Party>,
+        now: Time,
+    ) -> Result<Vec<(Hash, Outcome)>, NodeError> {
+        let mut outcomes = Vec::with_capacity(refused.len());
+        for (record, why) in refused {
+            if own_party.is_none_or(|own_party| own_party == record.party()) {
+                self.store.save_rejected(&record, &encode_violation(&why), now)?;
+            } else {
+                self.store.remove_pending(std::iter::once(record.id()))?;
+            }
+            outcomes.push((record.id(), Outcome::Refused(why)));
+        }
+        Ok(outcomes)
+    }
+
+    /// Applies the outbox to the overlay, because new records build on our pending ones.
+    fn apply_outbox(&mut self, at: &BlockContext<'_>) -> Result<(), NodeError> {
+        for record in self.store.pending()? {
+            let pending = Candidate::read(record);
+            // A record that the rules no longer allow changes nothing.
+            let _may_be_refused = self.overlay.apply_record(&self.store, &self.network, at, &pending)?;
+        }
+        Ok(())
+    }
+
+    /// A subject's state once the outbox is confirmed.
+    pub fn pending_entry(&mut self, now: Time, subject: &Subject) -> Result<Option<Entry>, NodeError> {
+        self.with_outbox_applied(now, |chain, _| chain.overlay.entry(&chain.store, subject))
+    }
+
+    /// The states of all subjects that the outbox writes, once it is confirmed, plus those proved by evidence.
+    pub fn pending_entries(&mut self, now: Time) -> Result<BTreeMap<Subject, Entry>, NodeError> {
+        self.with_outbox_applied(now, |chain, _| Ok(chain.overlay.uncommitted_entries()))
+    }
+
+    /// Runs `find` in the context of the next block with the outbox applied, then discards the changes.
+    fn with_outbox_applied<T>(
+        &mut self,
+        now: Time,
+        find: impl FnOnce(&mut Self, &BlockContext<'_>) -> Result<T, NodeError>,
+    ) -> Result<T, NodeError> {
+        let alliance = self.alliance(self.next_rules());
+        let at = BlockContext {
+            height: self.height() + 1,
+            time: self.next_block_time(now),
+            alliance: &alliance,
+        };
+        let found = self.apply_outbox(&at).and_then(|()| find(self, &at));
+        self.overlay.discard(self.newest_subject);
+        found
+    }
+}
+
+/// Encodes a violation for storage with the rejected record.
+pub fn encode_violation(why: &Violation) -> Vec<u8> {
+    let why = serde_json::json!({ "field": why.field, "rule": why.rule, "values": why.values });
+    why.to_string().into_bytes()
+}
+
+#[cfg(test)]
+#[path = "pending_state_tests.rs"]
+mod tests;

@@ -1,0 +1,150 @@
+//! Outgoing consensus traffic: an ordered link to every other validator, and a thread that fetches missed blocks.
+
+use super::validators::ValidatorDirectory;
+use crate::bft::Recipient;
+use crate::bft::message::PeerMessage;
+use crate::error::NodeError;
+use crate::node::Node;
+use crate::transport::{Link, Path, Transport, decode_frames};
+use crate::workers::Broadcast;
+use bytes::Bytes;
+use ledger::{DoubleVote, PublicKey};
+use std::collections::BTreeMap;
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::thread::JoinHandle;
+use std::time::Instant;
+
+/// Maximum queued block requests; further ones are dropped and retried later.
+const MAX_QUEUED_FETCHES: usize = 4;
+/// Penalty for a forged or altered block; enough to ban the peer at once.
+const FORGERY_PENALTY: u32 = 1_000;
+/// Maximum double votes waiting to be recorded.
+const MAX_OFFENCES: usize = 64;
+
+/// A node's links to the other validators.
+pub struct ValidatorLinks {
+    transport: Arc<Transport>,
+    links: Mutex<BTreeMap<PublicKey, Link>>,
+    /// Consensus messages are sent only among these.
+    validators: Arc<ValidatorDirectory>,
+    fetch: Mutex<Option<SyncSender<(PublicKey, u64)>>>,
+    offences: Mutex<Vec<DoubleVote>>,
+}
+
+impl ValidatorLinks {
+    /// Opens links to the other validators and starts the block-fetch thread.
+    pub fn start(
+        node: Weak<Node>,
+        net: Arc<Transport>,
+        validators: Arc<ValidatorDirectory>,
+    ) -> Result<(Self, JoinHandle<()>), NodeError> {
+        let peers = validators.others().into_iter();
+        let links = peers.map(|peer| (peer, net.link(peer, Path::Consensus))).collect();
+        let (fetch, wanted) = sync_channel(MAX_QUEUED_FETCHES);
+        let thread = std::thread::Builder::new()
+            .name("fetch".to_owned())
+            .spawn({
+                let net = Arc::clone(&net);
+                move || fetch_loop(&node, &net, &wanted)
+            })
+            .map_err(NodeError::io("start the thread fetch"))?;
+        let links = Self {
+            transport: net,
+            links: Mutex::new(links),
+            validators,
+            fetch: Mutex::new(Some(fetch)),
+            offences: Mutex::default(),
+        };
+        Ok((links, thread))
+    }
+
+    /// Opens a link to a peer.
+    pub fn add(&self, peer: PublicKey) {
+        let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
+        links
+            .entry(peer)
+            .or_insert_with(|| self.transport.link(peer, Path::Consensus));
+    }
+
+    /// Closes the link to a peer.
+    pub fn remove(&self, peer: &PublicKey) {
+        self.links.lock().unwrap_or_else(PoisonError::into_inner).remove(peer);
+    }
+
+    /// Takes the double votes noted since the last call.
+    pub fn take_offences(&self) -> Vec<DoubleVote> {
+        std::mem::take(&mut *self.offences.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    /// Stops the block-fetch thread by closing its channel.
+    pub fn stop(&self) {
+        self.fetch.lock().unwrap_or_else(PoisonError::into_inner).take();
+    }
+}
+
+impl Broadcast for ValidatorLinks {
+    fn send(&self, to: Recipient, message: PeerMessage) {
+        match (to, message) {
+            (Recipient::One(peer), PeerMessage::GetBlocks(from)) => {
+                let fetch = self.fetch.lock().unwrap_or_else(PoisonError::into_inner);
+                if let Some(fetch) = fetch.as_ref() {
+                    // If the queue is full, block sync retries.
+                    let _later = fetch.try_send((peer, from));
+                }
+            }
+            // A non-validator sends no consensus messages; it submits its records by polling.
+            _ if !self.validators.includes_self() => {}
+            (Recipient::One(peer), message) => {
+                if let Some(link) = self.links.lock().unwrap_or_else(PoisonError::into_inner).get(&peer) {
+                    // Our messages never exceed a link's size limit.
+                    let _unsendable = link.send(Bytes::from(message.to_bytes()));
+                }
+            }
+            (Recipient::All, message) => {
+                let bytes = Bytes::from(message.to_bytes());
+                for link in self.links.lock().unwrap_or_else(PoisonError::into_inner).values() {
+                    let _unsendable = link.send(bytes.clone());
+                }
+            }
+        }
+    }
+
+    fn blame(&self, peer: PublicKey, what: &'static str) {
+        self.transport.book().blame(peer, what, FORGERY_PENALTY, Instant::now());
+    }
+
+    fn report_offence(&self, proof: DoubleVote) {
+        let mut offences = self.offences.lock().unwrap_or_else(PoisonError::into_inner);
+        if offences.len() < MAX_OFFENCES && !offences.contains(&proof) {
+            offences.push(proof);
+        }
+    }
+}
+
+fn fetch_loop(node: &Weak<Node>, net: &Transport, wanted: &Receiver<(PublicKey, u64)>) {
+    while let Ok((peer, from)) = wanted.recv() {
+        let query = format!("from={from}");
+        let Ok(body) = net.request_blocking(peer, Path::Blocks, &query, Bytes::new()) else {
+            continue; // block sync tries another peer
+        };
+        let Some(node) = node.upgrade() else { return };
+        let Ok(frames) = decode_frames(&body, crate::bft::message::MAX_MESSAGE_BYTES) else {
+            net.book()
+                .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now());
+            continue;
+        };
+        for frame in frames {
+            match PeerMessage::parse(&frame) {
+                Ok(block @ PeerMessage::Block(_)) => {
+                    if node.receive_message(peer, block).is_err() {
+                        return;
+                    }
+                }
+                _ => net
+                    .book()
+                    .blame(peer, "block.unreadable", FORGERY_PENALTY, Instant::now()),
+            }
+        }
+    }
+}

@@ -1,0 +1,288 @@
+//! The peer-to-peer protocols on top of the transport: sends the node's messages over links and serves peers' requests
+//! from the ledger.
+
+mod broadcast;
+mod contacts;
+mod direct_sync;
+mod documents;
+mod follow;
+mod handler;
+mod membership;
+mod poll;
+mod send_window;
+mod validators;
+
+pub use documents::ChunkRequest;
+pub use follow::with_openings;
+pub(crate) use membership::INVITATION_FILE;
+pub use membership::{BadInvitation, Invitation, VALIDATOR_FILE, ValidatorDescriptor};
+
+use crate::attachments::AttachmentIndex;
+use crate::blob_store::picture_type;
+use crate::error::NodeError;
+use crate::exchange::Contact;
+use crate::node::Node;
+use crate::private::PrivateFields;
+use crate::transport::{Address, Limits, MAX_CHUNK_BYTES, Path, Presence, Transport, TransportConfig, TransportStatus};
+use broadcast::ValidatorLinks;
+use bytes::Bytes;
+pub use contacts::ContactStatus;
+use contacts::Contacts;
+use follow::ProofClient;
+use handler::RequestHandler;
+use ledger::{Hash, Party, PublicKey, SecretKey};
+use poll::WakeSignal;
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread::JoinHandle;
+use std::time::Instant;
+use validators::ValidatorDirectory;
+
+/// The configuration with which a node joins a network.
+pub struct NetworkConfig {
+    /// Its node key; never a vote or party key.
+    pub key: SecretKey,
+    /// The listen address; `None` for a client-only node.
+    pub listen: Option<SocketAddr>,
+    /// The validators' keys and addresses.
+    pub validators: Vec<ValidatorDescriptor>,
+    /// Our party; records that name it concern us.
+    pub party: Option<Party>,
+    /// The number of I/O threads.
+    pub workers: usize,
+    /// The limits applied to requests and responses.
+    pub limits: Limits,
+}
+
+/// A node's connection to the network, with its background threads.
+pub struct Network {
+    transport: Arc<Transport>,
+    links: Arc<ValidatorLinks>,
+    validators: Arc<ValidatorDirectory>,
+    key: PublicKey,
+    poll_signal: Arc<WakeSignal>,
+    contacts: Arc<Contacts>,
+    threads: Mutex<Vec<JoinHandle<()>>>,
+}
+
+impl Network {
+    /// Starts the server, the links and the background threads.
+    ///
+    /// # Errors
+    /// If the address is in use, or threads or sockets cannot be created.
+    pub fn start(node: &Arc<Node>, membership: NetworkConfig) -> Result<Self, NodeError> {
+        let key = membership.key.public();
+        let contacts = Arc::new(Contacts::default());
+        let validators = Arc::new(ValidatorDirectory::new(key, membership.validators.clone()));
+        let handler = RequestHandler::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&contacts));
+        let config = TransportConfig {
+            key: Arc::new(membership.key),
+            network: node.network(),
+            listen: membership.listen,
+            workers: membership.workers,
+            limits: membership.limits,
+        };
+        let max_exchanges = config.limits.max_exchanges;
+        let net = Arc::new(Transport::start(config, Arc::new(handler))?);
+        for validator in &membership.validators {
+            invite(&net, validator.node, &validator.addresses)?;
+        }
+        let (links, fetching) = ValidatorLinks::start(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators))?;
+        let links = Arc::new(links);
+        node.set_broadcast(Arc::clone(&links) as Arc<dyn crate::workers::Broadcast>)?;
+        let mut threads = vec![fetching];
+        if let Some(party) = membership.party {
+            node.set_party(party)?;
+        }
+        if node.is_light()? {
+            node.follow(crate::light::core_subjects(
+                membership.party.as_ref(),
+                &node.validators_of(u64::MAX)?,
+            ))?;
+            let provider = ProofClient::new(Arc::downgrade(node), Arc::clone(&net), Arc::clone(&validators));
+            node.set_proof_provider(Arc::new(provider));
+        }
+        let polling = Arc::new(WakeSignal::default());
+        threads.push(poll::start(
+            Arc::downgrade(node),
+            Arc::clone(&net),
+            Arc::clone(&validators),
+            membership.party,
+            Arc::clone(&polling),
+        )?);
+        // Also on a validator, whose firm may work on the same machine.
+        threads.push(direct_sync::start(
+            Arc::downgrade(node),
+            Arc::clone(&net),
+            Arc::clone(&contacts),
+            max_exchanges,
+        )?);
+        threads.push(documents::start(Arc::clone(&net), Arc::clone(&contacts))?);
+        Ok(Self {
+            transport: net,
+            links,
+            validators,
+            key,
+            poll_signal: polling,
+            contacts,
+            threads: Mutex::new(threads),
+        })
+    }
+
+    /// Replaces the known validators: links are opened to new ones and closed to removed ones. If the list includes our
+    /// node key, we are one of them.
+    ///
+    /// # Errors
+    /// If the peer book is full.
+    pub fn set_validators(&self, descriptors: &[ValidatorDescriptor]) -> Result<(), NodeError> {
+        let others = descriptors.iter().filter(|validator| validator.node != self.key);
+        for validator in others.filter(|validator| !self.validators.is_known(validator)) {
+            invite(&self.transport, validator.node, &validator.addresses)?;
+            self.links.add(validator.node);
+        }
+        for removed in self.validators.replace(descriptors) {
+            self.links.remove(&removed);
+            // A contact may use the same node key.
+            if self.contacts.get(&removed).is_none() {
+                self.transport.book().forget(&removed);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the validator with this vote key is online.
+    #[must_use]
+    pub fn presence(&self, vote: &PublicKey) -> Presence {
+        match self.validators.nodes().get(vote) {
+            // If we cannot listen, we can send to the others but receive nothing.
+            Some(node) if *node == self.key && self.address().is_some() => Presence::Online,
+            Some(node) if *node == self.key => Presence::Untried,
+            Some(node) => self.transport.book().presence(node, Instant::now()),
+            None => Presence::Untried,
+        }
+    }
+
+    /// Whether the validator with this vote key responds but does not confirm: its head is far below ours, or it has
+    /// stopped announcing its height.
+    #[must_use]
+    pub fn is_behind(&self, vote: &PublicKey) -> bool {
+        let nodes = self.validators.nodes();
+        let node = nodes.get(vote).filter(|node| **node != self.key);
+        node.is_some_and(|node| self.validators.is_behind(node))
+    }
+
+    /// Replaces the contacts with which records are exchanged directly.
+    ///
+    /// # Errors
+    /// If they do not fit in the peer book.
+    pub fn set_contacts(&self, contacts: Vec<Contact>) -> Result<(), NodeError> {
+        for contact in &contacts {
+            invite(&self.transport, contact.node, &contact.addresses)?;
+        }
+        self.contacts.set(contacts);
+        Ok(())
+    }
+
+    /// Enables disclosing private fields to their readers, and serving and fetching the attached documents.
+    pub fn enable_disclosure(&self, attachments: Arc<AttachmentIndex>, private: Arc<PrivateFields>) {
+        self.contacts.enable_disclosure(attachments, private);
+    }
+
+    /// Fetches a product picture from the seller's desktop. `None` if the seller is not a contact, is unreachable or
+    /// lacks the picture.
+    #[must_use]
+    pub fn fetch_picture(&self, seller: &Party, hash: &Hash) -> Option<Vec<u8>> {
+        let request = ChunkRequest {
+            hash: *hash,
+            offset: 0,
+            length: MAX_CHUNK_BYTES,
+        };
+        let is_seller = |contact: &Contact| contact.party == *seller && !contact.addresses.is_empty();
+        let ask = |contact: Contact| {
+            let answer =
+                self.transport
+                    .request_blocking(contact.node, Path::Documents, &request.to_query(), Bytes::new());
+            answer.ok().map(|bytes| bytes.to_vec())
+        };
+        let mut answers = self.contacts.all().into_iter().filter(is_seller).filter_map(ask);
+        answers.find(|bytes| picture_type(bytes).is_some() && Hash::of(bytes) == *hash)
+    }
+
+    /// The status of each contact.
+    #[must_use]
+    pub fn contact_statuses(&self) -> BTreeMap<PublicKey, ContactStatus> {
+        self.contacts.status_snapshot()
+    }
+
+    /// A counter that increases whenever a direct exchange changes anything.
+    #[must_use]
+    pub fn exchange_version(&self) -> u64 {
+        self.contacts.version()
+    }
+
+    /// Moves the listener to `at`, or stops listening.
+    ///
+    /// # Errors
+    /// If the address is in use or no socket can be created.
+    pub fn listen(&self, at: Option<SocketAddr>) -> Result<(), NodeError> {
+        self.transport.listen(at)
+    }
+
+    /// Our node key.
+    #[must_use]
+    pub const fn key(&self) -> &PublicKey {
+        &self.key
+    }
+
+    /// The listen address.
+    #[must_use]
+    pub fn address(&self) -> Option<SocketAddr> {
+        self.transport.address()
+    }
+
+    /// The transport's status, for display.
+    #[must_use]
+    pub fn status(&self) -> TransportStatus {
+        self.transport.status()
+    }
+
+    /// Signals new outbox records, so that they are sent at once.
+    pub fn notify_outbox(&self) {
+        self.poll_signal.notify();
+        self.contacts.exchange_signal.notify();
+    }
+
+    /// Takes the double votes observed since the last call.
+    #[must_use]
+    pub fn take_offences(&self) -> Vec<ledger::DoubleVote> {
+        self.links.take_offences()
+    }
+
+    /// Stops all links, connections and threads.
+    pub fn stop(&self) {
+        self.links.stop();
+        self.poll_signal.stop();
+        self.contacts.exchange_signal.stop();
+        self.contacts.fetch_signal.stop();
+        self.transport.stop();
+        let threads = std::mem::take(&mut *self.threads.lock().unwrap_or_else(PoisonError::into_inner));
+        for thread in threads {
+            // A panicked thread has already reported its panic.
+            let _ended = thread.join();
+        }
+    }
+}
+
+impl Drop for Network {
+    fn drop(&mut self) {
+        self.stop();
+    }
+}
+
+/// Adds a configured peer to the book, evicting unknown peers if it is full.
+fn invite(net: &Transport, node: PublicKey, addresses: &[Address]) -> Result<(), NodeError> {
+    net.book()
+        .invite(node, addresses, Instant::now())
+        .map_err(|error| NodeError::Unknown(error.to_string()))
+}

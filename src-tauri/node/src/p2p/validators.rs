@@ -1,0 +1,134 @@
+//! The thread-safe directory of validators' addresses and reported heights, updated as validators are voted in and out.
+
+use super::membership::ValidatorDescriptor;
+use ledger::PublicKey;
+use std::collections::BTreeMap;
+use std::sync::{PoisonError, RwLock, RwLockReadGuard};
+use std::time::{Duration, Instant};
+
+/// A head this many blocks below ours may have been current when it was reported.
+const MAX_LAG_BLOCKS: u64 = 5;
+/// Validators announce their height every two seconds; one that is silent for this long has stopped.
+const SILENCE_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// A validator's last height report.
+struct HeightReport {
+    at: Instant,
+    /// Whether the height was close to ours.
+    close: bool,
+}
+
+/// The known validators and their height reports.
+pub struct ValidatorDirectory {
+    /// Our node key, which is excluded from the peers.
+    own: PublicKey,
+    descriptors: RwLock<Vec<ValidatorDescriptor>>,
+    reports: RwLock<BTreeMap<PublicKey, HeightReport>>,
+    /// When another validator last sent us a consensus request.
+    last_inbound: RwLock<Option<Instant>>,
+}
+
+impl ValidatorDirectory {
+    /// Creates the directory of the node with key `own`.
+    pub const fn new(own: PublicKey, descriptors: Vec<ValidatorDescriptor>) -> Self {
+        Self {
+            own,
+            descriptors: RwLock::new(descriptors),
+            reports: RwLock::new(BTreeMap::new()),
+            last_inbound: RwLock::new(None),
+        }
+    }
+
+    fn descriptors(&self) -> RwLockReadGuard<'_, Vec<ValidatorDescriptor>> {
+        self.descriptors.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// The node keys of the other validators.
+    pub fn others(&self) -> Vec<PublicKey> {
+        let descriptors = self.descriptors();
+        let nodes = descriptors.iter().map(|validator| validator.node);
+        nodes.filter(|node| *node != self.own).collect()
+    }
+
+    /// Whether another validator has this node key.
+    pub fn has(&self, node: &PublicKey) -> bool {
+        *node != self.own && self.descriptors().iter().any(|validator| validator.node == *node)
+    }
+
+    /// Whether our node is listed, making it a validator rather than a desktop.
+    pub fn includes_self(&self) -> bool {
+        self.descriptors().iter().any(|validator| validator.node == self.own)
+    }
+
+    /// Records a validator's reported height relative to ours.
+    pub fn note_height(&self, node: PublicKey, height: u64, own_height: u64) {
+        let report = HeightReport {
+            at: Instant::now(),
+            close: height.saturating_add(MAX_LAG_BLOCKS) >= own_height,
+        };
+        self.reports
+            .write()
+            .unwrap_or_else(PoisonError::into_inner)
+            .insert(node, report);
+    }
+
+    /// Records that another validator has sent us a consensus request.
+    pub fn note_inbound(&self) {
+        *self.last_inbound.write().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+    }
+
+    /// Whether other validators have reached us recently. A validator that they cannot reach must poll, as a desktop
+    /// does.
+    pub fn is_reachable(&self) -> bool {
+        let last_inbound = self.last_inbound.read().unwrap_or_else(PoisonError::into_inner);
+        last_inbound.is_some_and(|at| at.elapsed() < SILENCE_TIMEOUT)
+    }
+
+    /// Whether a validator responds but does not confirm, as far as is known.
+    pub fn is_behind(&self, node: &PublicKey) -> bool {
+        let reports = self.reports.read().unwrap_or_else(PoisonError::into_inner);
+        reports
+            .get(node)
+            .is_some_and(|reports| !reports.close || (self.includes_self() && reports.at.elapsed() > SILENCE_TIMEOUT))
+    }
+
+    /// Whether exactly this descriptor is listed.
+    pub fn is_known(&self, validator: &ValidatorDescriptor) -> bool {
+        self.descriptors().contains(validator)
+    }
+
+    /// All node keys, by vote key.
+    pub fn nodes(&self) -> BTreeMap<PublicKey, PublicKey> {
+        self.descriptors()
+            .iter()
+            .map(|validator| (validator.vote, validator.node))
+            .collect()
+    }
+
+    /// Replaces the list; returns the node keys of the removed validators.
+    pub fn replace(&self, descriptors: &[ValidatorDescriptor]) -> Vec<PublicKey> {
+        let before = self.others();
+        *self.descriptors.write().unwrap_or_else(PoisonError::into_inner) = descriptors.to_vec();
+        let removed: Vec<PublicKey> = before.into_iter().filter(|node| !self.has(node)).collect();
+        let mut reports = self.reports.write().unwrap_or_else(PoisonError::into_inner);
+        reports.retain(|node, _| !removed.contains(node));
+        removed
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::SecretKey;
+
+    #[test]
+    fn validator_far_below_our_height_is_behind() {
+        let [us, other] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]).public());
+        let validators = ValidatorDirectory::new(us, Vec::new());
+        assert!(!validators.is_behind(&other), "no height reported yet");
+        for (height, behind) in [(100, false), (95, false), (94, true), (u64::MAX, false)] {
+            validators.note_height(other, height, 100);
+            assert_eq!(validators.is_behind(&other), behind, "{height}");
+        }
+    }
+}

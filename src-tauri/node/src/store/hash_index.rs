@@ -1,0 +1,367 @@
+//! A two-level index from hashes to row numbers.
+//!
+//! Hashes are random, so a block of a thousand records would touch nearly every page of a table sorted by hash, and
+//! each touched page is written twice. New entries are therefore appended in number order, looked up in memory, and
+//! merged into the sorted table in bulk.
+
+use super::bloom::BloomFilter;
+use super::{signed, unsigned};
+use ledger::Hash;
+use rusqlite::Connection;
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeSet, HashMap};
+
+/// Recent entries are merged at this count, when they take about 4 MiB of memory per connection.
+const MERGE_THRESHOLD: u64 = 131_072;
+/// After this many look-ups in the sorted table, it pays to scan it once and build a Bloom filter.
+const FILTER_THRESHOLD: u32 = 16_384;
+
+/// The key stored for a hash: its first eight bytes. Callers must check the full hash of each match.
+pub(super) fn prefix(hash: &Hash) -> i64 {
+    let [a, b, c, d, e, f, g, h, ..] = *hash.as_bytes();
+    i64::from_be_bytes([a, b, c, d, e, f, g, h])
+}
+
+/// A table sorted by prefix, a table of recent entries sorted by number, and an in-memory copy of the latter.
+#[derive(Debug)]
+pub(super) struct HashIndex {
+    lookup_sql: String,
+    select_recent_sql: String,
+    first_recent_sql: String,
+    add: String,
+    prefix_sql: String,
+    merge: String,
+    clear_recent_sql: String,
+    sorted_prefixes_sql: String,
+    recent_prefixes_sql: String,
+    merge_threshold: u64,
+    filter_threshold: u32,
+    cache: RefCell<RecentCache>,
+    /// A Bloom filter of the sorted table; built only for the sole writer, after many look-ups.
+    filter: RefCell<Option<BloomFilter>>,
+    lookups: Cell<u32>,
+    /// Whether anything was written since the last commit, so that a rollback must clear the cache.
+    written: Cell<bool>,
+    /// Whether this connection is the file's only writer.
+    sole_writer: bool,
+    /// Whether the cache matches the file; known only for the sole writer.
+    cache_is_current: Cell<bool>,
+}
+
+/// The cache of recent entries, those with numbers in `[first, next)`.
+#[derive(Debug, Default)]
+struct RecentCache {
+    first: i64,
+    next: i64,
+    /// Prefixes are unordered, so a hash map is fastest.
+    numbers: HashMap<i64, i64, lru::DefaultHasher>,
+    /// Entries whose prefix collides with another's.
+    collisions: BTreeSet<(i64, i64)>,
+}
+
+impl RecentCache {
+    fn add(&mut self, prefix: i64, number: i64) {
+        if *self.numbers.entry(prefix).or_insert(number) != number {
+            self.collisions.insert((prefix, number));
+        }
+        self.next = number.saturating_add(1);
+    }
+
+    fn numbers(&self, prefix: i64) -> impl Iterator<Item = u64> {
+        let first = self.numbers.get(&prefix);
+        let others = self.collisions.range((prefix, i64::MIN)..=(prefix, i64::MAX));
+        // Collisions are consulted only after a hit.
+        let others = first.map(|_| others.map(|(_, number)| number)).into_iter().flatten();
+        first.into_iter().chain(others).map(|number| unsigned(*number))
+    }
+}
+
+impl HashIndex {
+    /// `sole_writer`: only this connection writes these tables.
+    pub(super) fn new(sorted: &str, recent: &str, sole_writer: bool) -> Self {
+        Self {
+            lookup_sql: format!("SELECT number FROM {sorted} WHERE prefix = ?1"),
+            select_recent_sql: format!("SELECT number, prefix FROM {recent} WHERE number >= ?1 ORDER BY number"),
+            first_recent_sql: format!("SELECT min(number) FROM {recent}"),
+            add: format!("INSERT INTO {recent} VALUES(?1, ?2)"),
+            prefix_sql: format!(
+                "SELECT prefix FROM {recent} WHERE number = ?1 UNION ALL SELECT prefix FROM {sorted} WHERE number = ?1 LIMIT 1"
+            ),
+            merge: format!("INSERT INTO {sorted} VALUES(?1, ?2)"),
+            clear_recent_sql: format!("DELETE FROM {recent}"),
+            sorted_prefixes_sql: format!("SELECT prefix FROM {sorted}"),
+            recent_prefixes_sql: format!("SELECT prefix FROM {recent}"),
+            merge_threshold: MERGE_THRESHOLD,
+            filter_threshold: FILTER_THRESHOLD,
+            cache: RefCell::default(),
+            filter: RefCell::new(None),
+            lookups: Cell::new(0),
+            written: Cell::new(false),
+            sole_writer,
+            cache_is_current: Cell::new(false),
+        }
+    }
+
+    /// Adds entries, in any order, with numbers above those of earlier transactions, and merges if due; within the
+    /// caller's transaction.
+    pub(super) fn add(&self, file: &Connection, new: &[(Hash, u64)]) -> rusqlite::Result<()> {
+        let numbers = || new.iter().map(|(_, number)| *number);
+        let (Some(lowest), Some(greatest)) = (numbers().min(), numbers().max()) else {
+            return Ok(());
+        };
+        self.written.set(true);
+        self.cache_is_current.set(false);
+        if signed(lowest) < self.cache.borrow().next {
+            self.clear_cache();
+        }
+        let mut add = file.prepare_cached(&self.add)?;
+        for (hash, number) in new {
+            add.execute([signed(*number), prefix(hash)])?;
+        }
+        self.merge(file, greatest + 1)
+    }
+
+    /// Merges the recent entries into the sorted table if there are enough; `next` is the next number.
+    fn merge(&self, file: &Connection, next: u64) -> rusqlite::Result<()> {
+        let first: Option<i64> = file
+            .prepare_cached(&self.first_recent_sql)?
+            .query_row([], |row| row.get(0))?;
+        if first.is_some_and(|first| next.saturating_sub(unsigned(first)) >= self.merge_threshold) {
+            self.written.set(true);
+            if let Some(filter) = self.filter.borrow_mut().as_mut() {
+                filter.add(file, &self.recent_prefixes_sql)?;
+            }
+            let mut newest = file.prepare_cached(&self.select_recent_sql)?;
+            let rows = newest.query_map([i64::MIN], |row| Ok((row.get(1)?, row.get(0)?)))?;
+            let mut rows = rows.collect::<rusqlite::Result<Vec<(i64, i64)>>>()?;
+            rows.sort_unstable(); // neighbours share pages
+            let mut insert = file.prepare_cached(&self.merge)?;
+            for (prefix, number) in rows {
+                insert.execute([prefix, number])?;
+            }
+            file.execute(&self.clear_recent_sql, [])?;
+            self.clear_cache();
+        }
+        Ok(())
+    }
+
+    /// Updates the cache to the file as this transaction sees it.
+    pub(super) fn refresh(&self, file: &Connection) -> rusqlite::Result<()> {
+        if self.cache_is_current.get() {
+            return Ok(());
+        }
+        self.load_recent(file)?;
+        self.cache_is_current.set(self.sole_writer);
+        Ok(())
+    }
+
+    fn load_recent(&self, file: &Connection) -> rusqlite::Result<()> {
+        let first: Option<i64> = file
+            .prepare_cached(&self.first_recent_sql)?
+            .query_row([], |row| row.get(0))?;
+        let mut cache = self.cache.borrow_mut();
+        let Some(first) = first else {
+            *cache = RecentCache::default();
+            return Ok(());
+        };
+        if cache.first != first {
+            *cache = RecentCache {
+                first,
+                next: first,
+                ..RecentCache::default()
+            };
+        }
+        let mut statement = file.prepare_cached(&self.select_recent_sql)?;
+        let mut rows = statement.query([cache.next])?;
+        while let Some(row) = rows.next()? {
+            cache.add(row.get(1)?, row.get(0)?);
+        }
+        Ok(())
+    }
+
+    /// The candidate numbers for a hash, oldest first. Call [`HashIndex::refresh`] before.
+    pub(super) fn numbers(&self, file: &Connection, hash: &Hash) -> rusqlite::Result<Vec<u64>> {
+        let prefix = prefix(hash);
+        let mut numbers = Vec::new();
+        if self.may_be_sorted(file, prefix)? {
+            let mut statement = file.prepare_cached(&self.lookup_sql)?;
+            let found = statement.query_map([prefix], |row| Ok(unsigned(row.get(0)?)))?;
+            numbers = found.collect::<rusqlite::Result<Vec<u64>>>()?;
+        }
+        numbers.extend(self.cache.borrow().numbers(prefix));
+        Ok(numbers)
+    }
+
+    fn may_be_sorted(&self, file: &Connection, prefix: i64) -> rusqlite::Result<bool> {
+        let mut filter = self.filter.borrow_mut();
+        if self.sole_writer && filter.as_ref().is_none_or(BloomFilter::is_saturated) {
+            self.lookups.set(self.lookups.get().saturating_add(1));
+            if self.lookups.get() >= self.filter_threshold {
+                self.lookups.set(0);
+                *filter = Some(BloomFilter::from_query(file, &self.sorted_prefixes_sql)?);
+            }
+        }
+        Ok(filter.as_ref().is_none_or(|filter| filter.may_contain(prefix)))
+    }
+
+    /// The prefix under which a number is indexed, if any.
+    pub(super) fn prefix_of(&self, file: &Connection, number: u64) -> rusqlite::Result<Option<i64>> {
+        let mut statement = file.prepare_cached(&self.prefix_sql)?;
+        let mut rows = statement.query([signed(number)])?;
+        rows.next()?.map(|row| row.get(0)).transpose()
+    }
+
+    /// Notes that the transaction was committed.
+    pub(super) fn committed(&self) {
+        self.written.set(false);
+    }
+
+    /// Notes that the transaction was rolled back.
+    pub(super) fn rolled_back(&self) {
+        if self.written.replace(false) {
+            self.clear_cache();
+        }
+    }
+
+    fn clear_cache(&self) {
+        self.cache_is_current.set(false);
+        *self.cache.borrow_mut() = RecentCache::default();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::{LEDGER, LEDGER_MIGRATIONS, Store};
+    use rusqlite::params;
+    use std::collections::BTreeMap;
+    use std::path::PathBuf;
+
+    struct TempFolder(PathBuf);
+
+    impl TempFolder {
+        fn new(name: &str) -> Self {
+            let path = std::env::temp_dir().join(format!("sealroad-finding-{name}-{}", std::process::id()));
+            std::fs::create_dir_all(&path).unwrap();
+            Self(path)
+        }
+    }
+
+    impl Drop for TempFolder {
+        fn drop(&mut self) {
+            std::fs::remove_dir_all(&self.0).unwrap();
+        }
+    }
+
+    /// A unique hash; every fifth shares the same prefix.
+    fn hash(number: u64) -> Hash {
+        let mut bytes = Hash::of(&number.to_be_bytes()).0;
+        if number.is_multiple_of(5) {
+            bytes[..8].copy_from_slice(&Hash::of(b"alike").0[..8]);
+        }
+        Hash(bytes)
+    }
+
+    fn small_index(sole_writer: bool) -> HashIndex {
+        HashIndex {
+            merge_threshold: 64,
+            filter_threshold: 50,
+            ..HashIndex::new("records", "recent_records", sole_writer)
+        }
+    }
+
+    fn is_found(index: &HashIndex, file: &Connection, number: u64) -> bool {
+        index.refresh(file).unwrap();
+        index.numbers(file, &hash(number)).unwrap().contains(&number)
+    }
+
+    #[test]
+    fn all_connections_find_committed_entries_across_rollbacks_and_merges() {
+        let folder = TempFolder::new("model");
+        let store = Store::open(&folder.0).unwrap();
+        let (writer, reader) = (small_index(true), small_index(false));
+        let other = Store::reader(&folder.0).unwrap().connection;
+        let file = &store.connection;
+        let (mut committed, mut next) = (BTreeMap::new(), 0);
+        for step in 0_u64..200 {
+            let seed = Hash::of(&step.to_le_bytes()).0;
+            let fresh: Vec<u64> = (next..).take(usize::from(seed[0] % 20)).collect();
+            store.begin().unwrap();
+            // Some are added out of number order, as a block's subjects are.
+            let order: Vec<u64> = if seed[1].is_multiple_of(2) {
+                fresh.iter().rev().copied().collect()
+            } else {
+                fresh.clone()
+            };
+            // Look-ups may happen in the middle of a transaction's inserts.
+            for batch in order.chunks(1 + usize::from(seed[5] % 8)) {
+                let batch: Vec<(Hash, u64)> = batch.iter().map(|number| (hash(*number), *number)).collect();
+                writer.add(file, &batch).unwrap();
+                assert!(seed[6].is_multiple_of(2) || is_found(&writer, file, batch[0].1));
+            }
+            if seed[2].is_multiple_of(2) {
+                assert!(fresh.iter().all(|number| is_found(&writer, file, *number)));
+            }
+            if seed[3].is_multiple_of(3) {
+                store.roll_back().unwrap();
+                writer.rolled_back();
+                assert!(!fresh.iter().any(|number| is_found(&writer, file, *number)));
+            } else {
+                store.commit().unwrap();
+                writer.committed();
+                next += fresh.len() as u64;
+                committed.extend(fresh.into_iter().map(|number| (number, ())));
+            }
+            for one in [&writer, &reader] {
+                let held = one.cache.borrow().numbers.len() + one.cache.borrow().collisions.len();
+                assert!(held < 64 + 20, "{held} are held in memory after step {step}");
+            }
+            if seed[4].is_multiple_of(4) {
+                for number in 0..next + 3 {
+                    let expected = committed.contains_key(&number);
+                    assert_eq!(is_found(&writer, file, number), expected, "{number} after step {step}");
+                    assert_eq!(
+                        is_found(&reader, &other, number),
+                        expected,
+                        "{number} after step {step}, by a reader"
+                    );
+                    let begins = writer.prefix_of(file, number).unwrap();
+                    assert_eq!(begins, expected.then(|| prefix(&hash(number))));
+                }
+            }
+        }
+        let sorted: i64 = file
+            .query_row("SELECT count(*) FROM records", [], |row| row.get(0))
+            .unwrap();
+        assert!(sorted > 64 && next > 600, "{sorted} of {next} were sorted in");
+    }
+
+    #[test]
+    fn subjects_are_found_after_schema_migration() {
+        let folder = TempFolder::new("older");
+        let subjects: Vec<ledger::Subject> = (0..40).map(|at| format!("container:{at}").parse().unwrap()).collect();
+        let file = Connection::open(folder.0.join(LEDGER)).unwrap();
+        for (step, sql) in (1_i64..).zip(&LEDGER_MIGRATIONS[..4]) {
+            file.execute_batch(sql).unwrap();
+            file.pragma_update(None, "user_version", step).unwrap();
+        }
+        for (number, subject) in (1_i64..).zip(&subjects) {
+            let key = subject.index_key();
+            let row = params![number, key.as_bytes(), subject.as_str(), number];
+            file.execute("INSERT INTO subjects VALUES(?1, ?2, ?3, 0, 0, ?4, x'', x'')", row)
+                .unwrap();
+        }
+        drop(file);
+        let store = Store::open(&folder.0).unwrap();
+        for (number, subject) in (1..).zip(&subjects) {
+            assert_eq!(
+                store.changed_at(&subject.index_key()).unwrap(),
+                Some(number),
+                "{subject}"
+            );
+            assert_eq!(store.subject_name(subject).unwrap().as_deref(), Some(subject.as_str()));
+        }
+        let unknown: ledger::Subject = "container:none".parse().unwrap();
+        assert_eq!(store.changed_at(&unknown.index_key()).unwrap(), None);
+    }
+}

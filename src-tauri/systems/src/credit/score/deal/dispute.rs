@@ -1,0 +1,175 @@
+//! Finds the open disputes of a deal, and the problems that its two sides have remedied.
+
+use super::super::{DAY, Side};
+use super::invoice::InvoiceHistory;
+use super::verdict::SupportingRecords;
+use super::{Deal, DealEvent, DealEventKind, Reporter};
+use ledger::Time;
+use std::collections::BTreeMap;
+
+/// How long an unconfirmed payment or delivery may stay so before it counts as a dispute.
+const CONFIRMATION_TIMEOUT: i64 = 30 * DAY;
+/// The longest dispute period that a contract allows; a refund may take as long.
+const MAX_DISPUTE_PERIOD: i64 = 60 * DAY;
+
+#[derive(Default)]
+pub(super) struct Disputes {
+    /// Refunds and penalties that the firm owed and has settled.
+    pub(super) remedied: SupportingRecords,
+    /// Whether the firm reported a refund that the buyer denies receiving.
+    pub(super) refund_missing: bool,
+    /// The unresolved disputes.
+    pub(super) open: SupportingRecords,
+}
+
+/// The claims on one contract clause, aggregated.
+#[derive(Default)]
+struct ClauseClaims {
+    /// The claimant.
+    creditor: Option<Reporter>,
+    claimed: SupportingRecords,
+    disputed: SupportingRecords,
+    /// If settled: whether for an amount above zero.
+    agreed: Option<bool>,
+    met: bool,
+}
+
+impl Disputes {
+    /// Collects the disputes of a deal from this side's point of view.
+    pub(super) fn from_deal(deal: &Deal, side: Side, now: Time) -> Self {
+        let mut disputes = Self::default();
+        let past = |since: Option<Time>, days: i64| since.is_some_and(|since| now > since.plus_millis(days));
+        disputes.add_claims(deal, side, &past);
+        disputes.add_returns(deal, side, &past);
+        // A buyer that has the goods and ignores their invoice counts like one that denies it; this is not held against
+        // the seller. A buyer that denies delivery has the goods if a third party reports their arrival.
+        let others = |event: &DealEvent| {
+            matches!(
+                (event.voice, &event.word),
+                (Reporter::Other(_), DealEventKind::There { .. })
+            )
+        };
+        let has_goods = side == Side::Buyer && (!deal.arrivals().is_empty() || deal.said.values().any(others));
+        for invoice in deal.invoices().into_values().filter(InvoiceHistory::is_open) {
+            let unconfirmed = past(invoice.paid.time, CONFIRMATION_TIMEOUT);
+            let ignored = has_goods && invoice.is_ignored() && past(invoice.due, CONFIRMATION_TIMEOUT);
+            let event = [
+                (invoice.is_denied(), invoice.denied),
+                (unconfirmed, invoice.paid),
+                (ignored, invoice.issued),
+            ];
+            event
+                .into_iter()
+                .filter(|(open, _)| *open)
+                .for_each(|(_, proof)| disputes.open.join(proof));
+        }
+        if side == Side::Seller {
+            disputes.add_deliveries(
+                deal,
+                past(Some(deal.extended_deadline(Some(now))), CONFIRMATION_TIMEOUT),
+            );
+        }
+        disputes
+    }
+
+    /// Adds deliveries that never arrived, or that only the buyer reports as late.
+    fn add_deliveries(&mut self, deal: &Deal, overdue: bool) {
+        let arrivals = deal.arrivals();
+        // An entered order may have been delivered before any file tracked it, so it counts only if the buyer cancels
+        // it.
+        let cancelled_by_buyer =
+            |event: &DealEvent| event.voice == Reporter::Side(Side::Buyer) && event.word == DealEventKind::InVain;
+        let known = !deal.entered || deal.said.values().any(cancelled_by_buyer);
+        if overdue && known && arrivals.is_empty() {
+            let (time, records) = (Some(deal.by), vec![deal.record]);
+            self.open.join(SupportingRecords { time, records });
+        }
+        let blamed = arrivals
+            .into_values()
+            .filter(|arrival| arrival.is_late_by_buyer_only(deal.extended_deadline(arrival.earliest())));
+        blamed.for_each(|arrival| self.open.join(arrival.proof));
+    }
+
+    fn add_claims(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
+        let us = Reporter::Side(side);
+        for claim in deal.claims().into_values() {
+            let (we_owe, disputed) = (claim.creditor != Some(us), claim.disputed.time.is_some());
+            match claim.agreed {
+                Some(true) if we_owe => self.remedied.join(claim.claimed),
+                None if claim.met && !disputed && we_owe => self.remedied.join(claim.claimed),
+                // Marking a disputed claim as met waives it.
+                Some(_) => {}
+                None if claim.met => {}
+                None if disputed => self.open.join(claim.disputed),
+                None if we_owe && past(claim.claimed.time, MAX_DISPUTE_PERIOD) => self.open.join(claim.claimed),
+                None => {}
+            }
+        }
+    }
+
+    fn add_returns(&mut self, deal: &Deal, side: Side, past: &dyn Fn(Option<Time>, i64) -> bool) {
+        for (record, request_event) in &deal.said {
+            let DealEventKind::Return { withdrawn } = request_event.word else {
+                continue;
+            };
+            let (request, agreed) = (*record, false);
+            let event = |reporter_side, kind: DealEventKind| {
+                let mut event = deal.said.values();
+                event.any(|event| event.voice == Reporter::Side(reporter_side) && event.word == kind)
+            };
+            let refunded = event(Side::Seller, DealEventKind::Refunded { request });
+            let declined = |reporter_side| event(reporter_side, DealEventKind::ReturnAnswered { request, agreed });
+            let came = |came| event(Side::Buyer, DealEventKind::RefundAnswered { request, came });
+            let unpaid = refunded && came(false) && !came(true);
+            let mut proof = SupportingRecords::default();
+            proof.add(record, request_event);
+            if unpaid {
+                self.refund_missing |= !withdrawn && side == Side::Seller;
+                self.open.join(proof);
+            } else if withdrawn {
+                // A withdrawal is no party's fault.
+            } else if refunded && side == Side::Seller {
+                self.remedied.join(proof);
+            } else if !refunded
+                && !declined(Side::Buyer)
+                && (declined(Side::Seller) || past(proof.time, MAX_DISPUTE_PERIOD))
+            {
+                self.open.join(proof);
+            }
+        }
+    }
+}
+
+impl Deal {
+    /// Claims by their clause.
+    fn claims(&self) -> BTreeMap<u8, ClauseClaims> {
+        let mut claims: BTreeMap<u8, ClauseClaims> = BTreeMap::new();
+        for (record, event) in &self.said {
+            let clause = match &event.word {
+                DealEventKind::Claimed { clause } | DealEventKind::Met { clause } => *clause,
+                DealEventKind::Disputed { claim } | DealEventKind::Agreed { claim, .. } => {
+                    match self.said.get(claim).map(|event| &event.word) {
+                        Some(DealEventKind::Claimed { clause }) => *clause,
+                        _ => continue,
+                    }
+                }
+                _ => continue,
+            };
+            let claim = claims.entry(clause).or_default();
+            match &event.word {
+                DealEventKind::Claimed { .. } => {
+                    claim.creditor = Some(event.voice);
+                    claim.claimed.add(record, event);
+                }
+                DealEventKind::Disputed { .. } => claim.disputed.add(record, event),
+                DealEventKind::Agreed { something, .. } => {
+                    claim.agreed = Some(*something || claim.agreed == Some(true))
+                }
+                _ => claim.met = true,
+            }
+        }
+        // A deposit that was met without a claim is not a dispute.
+        claims.retain(|_, claim| claim.creditor.is_some());
+        claims
+    }
+}

@@ -1,0 +1,71 @@
+//! Score cases for customs holds, for the declarant and for its counterparty.
+
+use super::super::Side::Seller;
+use super::cases::ScoreCase;
+
+pub(super) const CUSTOMS_CASES: &[ScoreCase] = &[
+    ScoreCase(
+        "what an authority holds through the firm's fault counts against it, whatever else is late by that",
+        |market| {
+            market.build_reputation("M");
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 25, true);
+            market.report_arrival(&order, "C", 31);
+        },
+        ("M", Seller, 31),
+        &[
+            ("Orders delivered and taken", 70),
+            ("Delivered in time", 59),
+            ("Orders delivered late", -20),
+            ("Goods held", -17),
+        ],
+    ),
+    ScoreCase(
+        "what it holds without that, or wrongly, or through another's does not",
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 25, false);
+            market.customs_hold(&order, "B", 25, true);
+            let decision = market.customs_hold(&order, "M", 26, true);
+            market.uphold_appeal(&order, "M", 27, decision);
+        },
+        ("M", Seller, 30),
+        &[],
+    ),
+    ScoreCase(
+        "what comes late by that alone comes in time",
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 28, false);
+            market.customs_decision(&order, "M", 34, ("release", false));
+            market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
+        },
+        ("M", Seller, 36),
+        &[("Orders delivered and", 38), ("Delivered in time", 34)],
+    ),
+    ScoreCase(
+        "and what would have been late all the same is late",
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_hold(&order, "M", 33, false);
+            market.customs_decision(&order, "M", 34, ("release", false));
+            market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
+        },
+        ("M", Seller, 36),
+        &[("Orders delivered and", 38), ("Orders delivered late", -30)],
+    ),
+    ScoreCase(
+        "a refusal that the buyer caused ends when its next declaration is taken",
+        |market| {
+            let order = market.place_order("B", "M", 10);
+            market.customs_decision(&order, "B/F", 25, ("refuse", true));
+            market.customs_decision(&order, "B/G", 26, ("release", false));
+            market.report_arrival(&order, "C", 35);
+            market.receive_goods(&order, 36, true);
+        },
+        ("M", Seller, 36),
+        &[("Orders delivered and", 38), ("Orders delivered late", -30)],
+    ),
+];

@@ -1,0 +1,253 @@
+//! Stateful validation of invoices, payments and returns.
+
+use super::order::{
+    FULFILMENT_STAGES, acts_for, line_index, order_state, require_buyer, require_seller, require_stage,
+};
+use crate::marketplace::records::{
+    InvoiceAnswered, Invoiced, PaymentConfirmed, RefundAnswered, ReturnAnswered, ReturnAsked, ReturnClosed,
+};
+use crate::marketplace::state::{InvoiceState, MAX_RETURNS, OpenReturn, OrderState, ReturnStage, payment_limit};
+use crate::shared::context::{Context, RecordMeta, Rule, Violation, owned_by, require};
+use crate::shared::goods::{PartyRef, Quantity};
+use crate::shared::money::Bps;
+use crate::shared::rules::rule;
+use crate::shared::state_parts::is_party;
+use crate::{Payload, RuleSet, State};
+use ledger::{Hash, Subject};
+
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+/// Total lines across open returns: twice the maximum of an order.
+const MAX_RETURN_LINES: usize = 40;
+
+pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<(), Violation> {
+    match payload {
+        Payload::Invoiced(record) => check_invoiced(meta, record, ctx),
+        Payload::InvoiceAnswered(record) => check_invoice_answered(meta, record, ctx),
+        Payload::InvoicePaid(record) => check_paid(meta, &record.invoice, ctx),
+        Payload::PaymentConfirmed(record) => check_payment_confirmed(meta, record, ctx),
+        Payload::ReturnAsked(record) => check_return_requested(meta, record, ctx),
+        Payload::ReturnAnswered(record) => check_return_answered(meta, record, ctx),
+        Payload::ReturnClosed(record) => check_return_closed(meta, record, ctx),
+        Payload::RefundAnswered(record) => check_refund_answered(meta, record, ctx),
+        _ => Ok(()),
+    }
+}
+
+fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    // The seller must sign with its own key: the author owns the invoice, so the debtor cannot issue it.
+    require(is_party(&order.seller, meta.party), "marketplace.not-seller", "order")?;
+    require_stage(order, FULFILMENT_STAGES)?;
+    let named = meta.commitment("amount").is_some();
+    require(named, "marketplace.amount", "amount")?;
+    let buyer = InvoiceState::from_record(meta, record).is_some_and(|invoice| invoice.payer == order.buyer);
+    require(buyer, "marketplace.invoiced-to", "buyer")?;
+    let days = order.periods.map_or(0, |periods| i64::from(periods.payment));
+    let earliest = ctx.time.plus_millis(days * DAY_MILLIS);
+    require(record.due >= earliest, "marketplace.due", "due").map_err(|violation| violation.with("earliest", earliest))
+}
+
+/// Looks up an invoice and requires that it is not settled.
+fn unsettled_invoice<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a InvoiceState, Violation> {
+    let State::Invoice(invoice) = ctx.existing(subject, "invoice")? else {
+        return Err(Violation::new("shared.subject-type", "invoice"));
+    };
+    require(!invoice.settled, "marketplace.settled", "invoice").map(|()| invoice.as_ref())
+}
+
+/// Like [`unsettled_invoice`], and requires the payer's own key, because lenders rely on its acknowledgement.
+fn invoice_owed_by_author<'a>(
+    meta: &RecordMeta<'_>,
+    subject: &Subject,
+    ctx: &Context<'a>,
+) -> Result<&'a InvoiceState, Violation> {
+    let invoice = unsettled_invoice(subject, ctx)?;
+    require(is_party(&invoice.payer, meta.party), "marketplace.not-payer", "invoice").map(|()| invoice)
+}
+
+fn check_invoice_answered(meta: &RecordMeta<'_>, record: &InvoiceAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let invoice = invoice_owed_by_author(meta, &record.invoice, ctx)?;
+    require(invoice.owed != Some(true), "marketplace.owed", "invoice")?;
+    require(invoice.amount == record.amount, "marketplace.amount", "amount")
+}
+
+fn check_paid(meta: &RecordMeta<'_>, invoice: &Subject, ctx: &Context<'_>) -> Result<(), Violation> {
+    let (invoice, rules) = (invoice_owed_by_author(meta, invoice, ctx)?, ctx.alliance.rules);
+    let fits = rules == RuleSet::One || invoice.paid.len() < payment_limit(rules);
+    require(fits, "marketplace.payments-full", "invoice")
+}
+
+fn check_payment_confirmed(
+    meta: &RecordMeta<'_>,
+    record: &PaymentConfirmed,
+    ctx: &Context<'_>,
+) -> Result<(), Violation> {
+    let invoice = unsettled_invoice(&record.invoice, ctx)?;
+    let payee = match &invoice.pledged {
+        Some(pledge) => pledge.lender == *meta.party,
+        None => owned_by(&record.invoice, meta.party),
+    };
+    require(payee, "marketplace.not-payee", "invoice")?;
+    let drawn = invoice.pledged.as_ref().is_none_or(|pledge| pledge.drawn);
+    require(drawn, "marketplace.not-drawn", "invoice")?;
+    let known = record.payment.is_none_or(|payment| invoice.paid.contains(&payment));
+    require(known, "marketplace.payment-unknown", "payment")
+}
+
+fn check_return_requested(meta: &RecordMeta<'_>, record: &ReturnAsked, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_buyer(meta, order)?;
+    require_stage(order, FULFILMENT_STAGES)?;
+    for (i, line) in record.lines.iter().enumerate() {
+        let field = format!("lines.{i}.quantity");
+        let index = line_index(order, &line.product, &line.quantity, &field)?;
+        let left = order.received[index] - order.returned[index];
+        if line.quantity.millionths().is_none_or(|amount| amount > left) {
+            let left = Quantity::from_millionths(left, line.quantity.unit);
+            return Err(Violation::new("marketplace.return-left", field).with("left", left));
+        }
+    }
+    let lines: usize = order.open_returns().map(|open| open.lines.len()).sum();
+    // Rule set 1 evicts a refunded return, so the buyer can no longer dispute that refund.
+    let taken = match ctx.alliance.rules {
+        RuleSet::One => order.open_returns().count(),
+        RuleSet::Two => order.returns.len(),
+    };
+    let fits = taken < MAX_RETURNS && lines + record.lines.len() <= MAX_RETURN_LINES;
+    require(fits, "marketplace.returns-full", "order")
+}
+
+fn open_return<'a>(order: &'a OrderState, request: &Hash) -> Result<&'a OpenReturn, Violation> {
+    let open = order.open_returns().find(|open| open.record == *request);
+    open.ok_or_else(|| Violation::new("marketplace.return-gone", "request"))
+}
+
+fn check_return_answered(meta: &RecordMeta<'_>, record: &ReturnAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    let open = open_return(order, &record.request)?;
+    if !record.agreed && acts_for(meta.party, &order.buyer, order) {
+        return Ok(());
+    }
+    require_seller(meta, order)?;
+    require(open.stage == ReturnStage::Asked, "marketplace.return-agreed", "request")
+}
+
+fn check_return_closed(meta: &RecordMeta<'_>, record: &ReturnClosed, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_seller(meta, order)?;
+    let open = open_return(order, &record.request)?;
+    if let Some(shipment) = &record.shipment {
+        let facts = ctx.existing(shipment, "shipment")?.shipment();
+        // A buyer with a key must plan the return shipment itself; otherwise the seller could fake the return.
+        let sent = match &order.buyer {
+            PartyRef::Party(buyer) => owned_by(shipment, buyer),
+            PartyRef::Partner(_) => true,
+        };
+        let back = facts.filter(|_| sent).is_some_and(|facts| {
+            let for_this_order = *facts.consignee == order.seller && facts.subscribers.contains(&record.order);
+            for_this_order && facts.delivered && !facts.refunded
+        });
+        require(back, "marketplace.not-back", "shipment")?;
+    }
+    // Otherwise a withdrawal could be declined by refunding nothing.
+    let fair = open.stage == ReturnStage::Asked || record.refund == Bps::WHOLE || record.shipment.is_some();
+    require(fair, "marketplace.refund", "refund")
+}
+
+/// Only the buyer confirms a refund; otherwise the seller could clear its debt unilaterally.
+fn check_refund_answered(meta: &RecordMeta<'_>, record: &RefundAnswered, ctx: &Context<'_>) -> Result<(), Violation> {
+    let order = order_state(&record.order, "order", ctx)?;
+    require_buyer(meta, order)?;
+    let mut refunded = order.returns.iter().filter(|known| known.stage.is_refunded());
+    let known = refunded.any(|known| known.record == record.request);
+    require(known, "marketplace.not-refunded", "request")
+}
+
+/// The catalogue of rules for invoices, payments and returns.
+pub(super) const RULES: &[Rule] = &[
+    rule!(
+        "marketplace.amount",
+        "Both sides mean the same amount: an invoice names one, and its answer repeats what that was committed to with.",
+        "protocol sections 11 and 19"
+    ),
+    rule!(
+        "marketplace.invoiced-to",
+        "An invoice goes to who buys.",
+        "UN/CEFACT Cross Industry Invoice, buyer"
+    ),
+    rule!(
+        "marketplace.due",
+        "There is time to pay: as many days as the order gives, and never a moment that has passed.",
+        "Directive 2011/7/EU, Article 3"
+    ),
+    rule!(
+        "marketplace.settled",
+        "Nothing is left to pay on this invoice, and nothing to say.",
+        "UN/CEFACT Buy-Ship-Pay, payment"
+    ),
+    rule!(
+        "marketplace.not-payer",
+        "Only who owes an invoice says so, or reports that it has paid.",
+        "R30: lenders rely on the buyer's own word"
+    ),
+    rule!(
+        "marketplace.owed",
+        "Who has said that it owes an invoice stays with it: others have lent money on that word.",
+        "R30; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 19"
+    ),
+    rule!(
+        "marketplace.not-payee",
+        "That the money came is said by who gets it: the seller, or the lender to whom the invoice is pledged.",
+        "R30; UN Convention on the Assignment of Receivables in International Trade (New York, 2001), Article 17"
+    ),
+    rule!(
+        "marketplace.not-drawn",
+        "A lender that has not paid could let the invoice go, and a seller that has its advance keep it. So the seller says first that it has the money, or the pledge ends.",
+        "R30; Civil Code of China (in force 1 January 2021), Article 761"
+    ),
+    rule!(
+        "marketplace.payment-unknown",
+        "A payment is confirmed that the buyer has reported, and once.",
+        "UN/CEFACT Buy-Ship-Pay, payment"
+    ),
+    rule!(
+        "marketplace.payments-full",
+        "An invoice keeps 100 reported payments until the payee confirms them.",
+        "protocol section 22"
+    ),
+    rule!(
+        "marketplace.return-left",
+        "No more goes back than came and is still there.",
+        "R41: returns"
+    ),
+    rule!(
+        "marketplace.returns-full",
+        "Eight returns with 40 lines stand open; take one back, or confirm a refund.",
+        "protocol section 7"
+    ),
+    rule!(
+        "marketplace.return-gone",
+        "This return was declined, taken back or refunded.",
+        "R41: returns"
+    ),
+    rule!(
+        "marketplace.return-agreed",
+        "A return that was agreed to stands, and so does a withdrawal in time: it needs no answer, and cannot be declined.",
+        "Directive 2011/83/EU, Articles 9 and 11a"
+    ),
+    rule!(
+        "marketplace.not-back",
+        "Goods are back when a shipment of the buyer's to the seller that names the order was delivered. It closes one return.",
+        "R41: returns"
+    ),
+    rule!(
+        "marketplace.refund",
+        "For what the seller takes back all is refunded, unless the goods are back and worth less.",
+        "Directive 2011/83/EU, Articles 13 and 14"
+    ),
+    rule!(
+        "marketplace.not-refunded",
+        "Whether money came is said of a refund that the seller has reported, until it has come.",
+        "R41: returns"
+    ),
+];

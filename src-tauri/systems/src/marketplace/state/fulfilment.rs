@@ -1,0 +1,187 @@
+//! Tracks an order's fulfilment from shipment events and goods receipts.
+
+use super::order::{OrderState, add_clamped};
+use crate::Payload;
+use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
+use crate::marketplace::records::Received;
+use crate::shared::check::MAX_MILLIONTHS;
+use crate::shared::context::{BlockContext, RecordMeta, owned_by};
+use crate::shared::goods::{PartyRef, Place};
+use crate::shared::record_body::own_subject;
+use crate::shared::state_parts::{StoredPlace, is_party};
+use ledger::{Hash, Subject, Time};
+use serde::{Deserialize, Serialize};
+
+/// A shipment as tracked by its order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OrderShipment {
+    /// When its goods first reached the delivery place.
+    pub arrived: Option<Time>,
+    /// When the buyer counted its goods; the first non-zero count fixes the time.
+    pub counted: Option<Time>,
+    /// Delivery is attested by a party other than the seller.
+    pub delivered: bool,
+    /// The quantity counted by the buyer, summed over all products in millionths.
+    pub found: i64,
+    /// The record that reported the arrival, which may be corrected.
+    pub record: Option<Hash>,
+    /// The shipment.
+    pub shipment: Subject,
+}
+
+impl OrderShipment {
+    /// The earlier of the arrival and the buyer's count; none if the count was zero.
+    pub(crate) fn arrival_time(&self) -> Option<Time> {
+        let arrival = self.arrived.into_iter().chain(self.counted).min();
+        arrival.filter(|_| self.found > 0 || self.counted.is_none())
+    }
+
+    /// Whether it is reported as arrived or delivered, so the buyer can count it. A delivery may name the place
+    /// differently.
+    pub(crate) const fn has_arrived(&self) -> bool {
+        self.arrived.is_some() || self.delivered
+    }
+}
+
+impl OrderState {
+    /// When the last goods arrived, if all have. As in the order's contract, quantities are the buyer's counts. Once
+    /// the order is complete no other shipment is awaited; a shortfall after every shipment was counted means it is
+    /// incomplete. Shipments planned by the buyer count only where the seller's fall short, and are never awaited.
+    pub(crate) fn completed_at(&self) -> Option<Time> {
+        let complete = self.is_complete();
+        let ordered = self.lines.iter().filter_map(|line| line.quantity.millionths());
+        let shipments = self.shipments.iter();
+        let shipments = shipments.filter(|tracked| tracked.found > 0 || (!complete && tracked.counted.is_none()));
+        let (own, mut awaited): (Vec<&OrderShipment>, Vec<&OrderShipment>) =
+            shipments.partition(|tracked| self.is_planned_by_buyer(&tracked.shipment));
+        let counted = |awaited: &[&OrderShipment]| awaited.iter().all(|tracked| tracked.counted.is_some());
+        let received: i64 = awaited.iter().map(|tracked| tracked.found).sum();
+        if counted(&awaited) && received < ordered.sum::<i64>() {
+            awaited.extend(own.into_iter().filter(|tracked| tracked.arrival_time().is_some()));
+        }
+        if !complete && counted(&awaited) {
+            return None;
+        }
+        let arrival: Option<Vec<Time>> = awaited.into_iter().map(OrderShipment::arrival_time).collect();
+        arrival?.into_iter().max()
+    }
+
+    /// Whether the buyer planned the shipment itself, so that it is single-sourced.
+    pub(super) fn is_planned_by_buyer(&self, shipment: &Subject) -> bool {
+        matches!(&self.buyer, PartyRef::Party(buyer) if owned_by(shipment, buyer))
+    }
+
+    pub(super) fn apply_receipt(&mut self, record: &Received, at: &BlockContext<'_>) {
+        for (product, received, rejected) in record.quantity_deltas() {
+            if let Some(index) = self.line_index(product) {
+                add_clamped(&mut self.received, index, received);
+                add_clamped(&mut self.rejected, index, rejected);
+            }
+        }
+        let Some(tracked) = self.shipment_mut(&record.shipment) else {
+            return;
+        };
+        // A recount corrects the amounts but not the arrival date, unless the earlier count was zero.
+        let before = tracked.found;
+        let day = tracked.counted.filter(|_| before > 0);
+        tracked.counted = day.into_iter().chain([record.at.time]).min();
+        tracked.found = (before + record.total_delta()).clamp(0, MAX_MILLIONTHS);
+        if before == 0 && tracked.found > 0 {
+            self.start_withdrawal_period(&record.shipment, at.time);
+        }
+    }
+
+    /// Starts the withdrawal period. A later count does not extend it, nor does a shipment that the buyer planned
+    /// itself.
+    fn start_withdrawal_period(&mut self, shipment: &Subject, now: Time) {
+        let own = self.is_planned_by_buyer(shipment);
+        let known = self
+            .shipment_mut(shipment)
+            .is_none_or(|tracked| std::mem::replace(&mut tracked.delivered, true));
+        if !known && (self.came.is_none() || !own) {
+            self.came = Some(now);
+        }
+    }
+
+    fn shipment_mut(&mut self, shipment: &Subject) -> Option<&mut OrderShipment> {
+        self.shipments.iter_mut().find(|tracked| tracked.shipment == *shipment)
+    }
+
+    /// Tracks a new shipment. Return shipments to the seller still notify the order but are not tracked.
+    fn track_shipment(&mut self, meta: &RecordMeta<'_>, record: &ShipmentPlanned) {
+        let shipment = own_subject("shipment", meta.party, &record.number);
+        let shipment = shipment.ok().filter(|_| record.consignee != self.seller);
+        self.shipments.extend(shipment.map(|shipment| OrderShipment {
+            arrived: None,
+            counted: None,
+            delivered: false,
+            found: 0,
+            record: None,
+            shipment,
+        }));
+    }
+
+    fn is_delivery_place(&self, place: &Place) -> bool {
+        self.delivery.place.is_same(&StoredPlace::from_place(place))
+    }
+
+    /// Records the first arrival at the delivery place.
+    fn mark_arrived(&mut self, record: Hash, shipment: &Subject, time: Time) {
+        let tracked = self.shipment_mut(shipment).filter(|tracked| tracked.arrived.is_none());
+        if let Some(tracked) = tracked {
+            (tracked.arrived, tracked.record) = (Some(time), Some(record));
+        }
+    }
+
+    /// Applies a movement correction. A movement corrected to the delivery place counts from the given time, or else
+    /// from the block time.
+    fn apply_correction(&mut self, record: &Corrected, at: &BlockContext<'_>) {
+        let to = record.place.as_ref().map(|place| self.is_delivery_place(place));
+        let time = record.at.as_ref().map(|at| at.time);
+        let Some(tracked) = self.shipment_mut(&record.shipment) else {
+            return;
+        };
+        if tracked.record == Some(record.record) {
+            let undone = record.reason == CorrectionReason::DidNotOccur || to == Some(false);
+            tracked.arrived = time.or(tracked.arrived).filter(|_| !undone);
+            tracked.record = tracked.record.filter(|_| !undone);
+        } else if to == Some(true) {
+            self.mark_arrived(record.record, &record.shipment, time.unwrap_or(at.time));
+        }
+    }
+
+    /// Applies an event of one of the order's shipments.
+    pub(super) fn apply_shipment_event(
+        &mut self,
+        subject: &Subject,
+        meta: &RecordMeta<'_>,
+        payload: &Payload,
+        at: &BlockContext<'_>,
+    ) {
+        match payload {
+            Payload::ShipmentPlanned(record) if record.orders.iter().flatten().any(|order| order == subject) => {
+                self.track_shipment(meta, record);
+            }
+            // A departure from the delivery place (EXW, FCA, FOB) implies that the goods were there.
+            Payload::Departed(record) if self.is_delivery_place(&record.place) => {
+                self.mark_arrived(meta.id, &record.shipment, record.at.time);
+            }
+            Payload::Arrived(record) if self.is_delivery_place(&record.place) => {
+                self.mark_arrived(meta.id, &record.shipment, record.at.time);
+            }
+            Payload::Delivered(record) => {
+                // A delivery signed by the buyer, or to a buyer without a key, counts wherever it took place.
+                let signed_by_other = matches!(&self.buyer, PartyRef::Party(buyer) if buyer != meta.party);
+                if !signed_by_other || self.is_delivery_place(&record.place) {
+                    self.mark_arrived(meta.id, &record.shipment, record.at.time);
+                }
+                if !is_party(&self.seller, meta.party) {
+                    self.start_withdrawal_period(&record.shipment, at.time);
+                }
+            }
+            Payload::ShipmentCorrected(record) => self.apply_correction(record, at),
+            _ => {}
+        }
+    }
+}

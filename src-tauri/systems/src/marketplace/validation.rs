@@ -1,0 +1,5 @@
+//! Stateless validation and access sets of marketplace records.
+
+mod listing;
+mod order;
+mod settlement;

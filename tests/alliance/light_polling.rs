@@ -1,0 +1,75 @@
+//! Tests that a light node that follows many subjects polls them all only periodically, yet misses no update.
+
+use crate::preproposal::{confirm_batches, prepare_validators};
+use ledger::{Anchor, Hash, Subject, Trusted};
+use node::SimulatedClock;
+use node::sans_io::{Driver, DriverConfig, SyncRequest, SyncRound, Timeouts};
+use sealroad_tests::sim_alliance::{self, Alliance, VALIDATORS};
+use std::sync::Arc;
+
+/// More subjects than are polled on every new block.
+const FOLLOWED_SUBJECTS: usize = 70;
+
+/// Runs one sync round against the first validator.
+fn run_sync_round(sync_round: &mut SyncRound, light: &mut Driver, alliance: &mut Alliance<'_>, millis: u64) {
+    let validator = alliance.driver_mut(0);
+    let mut next = Some(
+        sync_round
+            .begin(light, sim_alliance::vote_key(0).public(), false)
+            .unwrap(),
+    );
+    while let Some(query) = next {
+        let body = match query {
+            SyncRequest::Headers(request) => serde_json::to_vec(&validator.headers_for(&request).unwrap()).unwrap(),
+            SyncRequest::Page(request) => validator.page_for(&request).unwrap().unwrap().to_bytes().unwrap(),
+        };
+        let response = sync_round.on_response(light, millis, &body).unwrap();
+        assert_eq!(response.blame, None);
+        next = response.next;
+    }
+}
+
+#[test]
+fn record_between_full_polls_arrives_with_next_poll() {
+    let (folder, mut traffic, mut batches) = prepare_validators("watched");
+    let mut alliance = Alliance::new(&folder.0, 0, |_| {});
+    (0..VALIDATORS).for_each(|at| alliance.start(at));
+    let mut records = traffic.shipment(0).unwrap();
+    let last = records.pop().unwrap();
+    batches.push(records);
+    confirm_batches(&mut alliance, &batches);
+
+    let genesis = sim_alliance::genesis();
+    let path = folder.0.join("light");
+    std::fs::create_dir_all(&path).unwrap();
+    Driver::create_light(&path, &Trusted::from_anchor(&Anchor::of(genesis.clone()))).unwrap();
+    let mut light = Driver::open(DriverConfig {
+        folder: path,
+        vote_key: None,
+        // Later than every block of this test.
+        clock: Arc::new(SimulatedClock::new(genesis.created().plus_millis(3_600_000))),
+        failpoint: None,
+        timeouts: Timeouts::default(),
+        follow_only: false,
+    })
+    .unwrap();
+    let containers =
+        (0..FOLLOWED_SUBJECTS).map(|number| Subject::code("container", &format!("AAAU{number:07}")).unwrap());
+    light
+        .follow(containers.chain(last.subjects().iter().cloned()).collect())
+        .unwrap();
+    let first = sim_alliance::vote_key(0).public();
+    let mut sync_round = SyncRound::new(None, [(first, first)].into());
+    run_sync_round(&mut sync_round, &mut light, &mut alliance, 0);
+
+    alliance.submit(0, std::slice::from_ref(&last));
+    alliance.run_until("the last record is committed", |all| all.has_record(0, &last));
+    let synced_id = |light: &Driver| -> Option<Hash> {
+        let places = light.record_positions(&last.subjects()[0]).unwrap();
+        places.last().map(|(.., id)| *id).filter(|id| *id == last.id())
+    };
+    run_sync_round(&mut sync_round, &mut light, &mut alliance, 1_000);
+    assert_eq!(synced_id(&light), None, "the subject is not polled this soon");
+    run_sync_round(&mut sync_round, &mut light, &mut alliance, 61_000);
+    assert_eq!(synced_id(&light), Some(last.id()));
+}

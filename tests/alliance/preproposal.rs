@@ -1,0 +1,63 @@
+//! Tests pre-proposals, which announce a block's records before it is built. Validators can vote from the pre-proposal
+//! alone, and also without it.
+
+use crate::common::Folder;
+use app::cli::bench::traffic::Traffic;
+use ledger::Record;
+use node::sans_io::PeerMessage;
+use node::{DataFolder, Node};
+use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATORS};
+use std::cell::Cell;
+
+/// Prepares the data folders of four new validators and the batches that register their firms.
+pub fn prepare_validators(name: &str) -> (Folder, Traffic, Vec<Vec<Record>>) {
+    let folder = Folder::new(name);
+    let genesis = sim_alliance::genesis();
+    for at in 0..VALIDATORS {
+        let folder = DataFolder::open(folder.0.join(sim_alliance::folder(at))).unwrap();
+        Node::prepare(&folder, &genesis).unwrap();
+    }
+    let mut traffic = sim_alliance::traffic(genesis.network());
+    let founding = traffic.alliance_setup_records(VALIDATORS).unwrap();
+    (folder, traffic, founding)
+}
+
+/// Submits the batches in order, each after all validators have committed the previous one.
+pub fn confirm_batches(alliance: &mut Alliance<'_>, batches: &[Vec<Record>]) {
+    for (number, batch) in batches.iter().enumerate() {
+        alliance.submit(number % VALIDATORS, batch);
+        let last = batch.last().unwrap();
+        alliance.run_until("all validators committed the batch", |all| {
+            (0..VALIDATORS).all(|at| all.has_record(at, last))
+        });
+    }
+}
+
+/// Commits two shipments on four validators while dropping the messages that `is_dropped` matches. Returns the number
+/// of pre-proposals sent.
+fn run_consensus(name: &str, is_dropped: fn(usize, &PeerMessage) -> bool) -> usize {
+    let (folder, mut traffic, mut batches) = prepare_validators(name);
+    let plans = Cell::new(0);
+    let mut alliance = Alliance::new(&folder.0, 0, |event| {
+        if let SimEvent::MessageSent(_, PeerMessage::Preproposal(_)) = event {
+            plans.set(plans.get() + 1);
+        }
+    });
+    alliance.drop_messages(is_dropped);
+    (0..VALIDATORS).for_each(|at| alliance.start(at));
+    batches.extend((0..2).map(|number| traffic.shipment(number).unwrap()));
+    confirm_batches(&mut alliance, &batches);
+    alliance.stop();
+    plans.get()
+}
+
+#[test]
+fn preproposal_makes_block_body_message_unnecessary() {
+    let plans = run_consensus("planned", |_, message| matches!(message, PeerMessage::Body { .. }));
+    assert!(plans >= 6, "{plans} plans for six batches");
+}
+
+#[test]
+fn validators_vote_without_preproposals() {
+    run_consensus("unplanned", |_, message| matches!(message, PeerMessage::Preproposal(_)));
+}

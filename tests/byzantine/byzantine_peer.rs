@@ -1,0 +1,255 @@
+//! A Byzantine peer for tests: it holds a validator's node key, forwards each request to an honest validator and
+//! tampers with the response.
+
+use crate::testnet::{Testnet, node_key, vote_key};
+use bytes::Bytes;
+use ledger::commit::{CommitSignature, precommit_bytes};
+use ledger::light::Certified;
+use ledger::light::page::{HeadersAsked, HeadersTold, Page};
+use ledger::{CommitCertificate, Hash, Header, PublicKey, SecretKey};
+use node::ValidatorDescriptor;
+use node::transport::{
+    Address, BanStatus, Limits, Path, PeerRequest, PeerService, Reply, RequestError, Role, Transport, TransportConfig,
+};
+use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Instant;
+
+/// A light node's counters for one peer.
+#[derive(Debug)]
+pub struct PeerStats {
+    pub refused: BTreeMap<String, u64>,
+    pub failed: BTreeMap<String, u64>,
+    pub points: u32,
+    pub status: BanStatus,
+}
+
+impl PeerStats {
+    /// How often this code was counted, as a refusal or a failure.
+    pub fn count(&self, code: &str) -> u64 {
+        let of = |counts: &BTreeMap<String, u64>| counts.get(code).copied().unwrap_or(0);
+        of(&self.refused) + of(&self.failed)
+    }
+}
+
+/// An HTTPS client of one peer.
+pub struct PeerClient {
+    start_transport: Transport,
+    peer: PublicKey,
+}
+
+struct RefuseAll;
+
+impl PeerService for RefuseAll {
+    fn role(&self, _: &PublicKey) -> Role {
+        Role::Unknown
+    }
+
+    fn handle(&self, _: PublicKey, _: PeerRequest) -> Reply {
+        Reply::refused(404, "net.not-served", "")
+    }
+}
+
+fn start_transport(
+    key: SecretKey,
+    network: Hash,
+    listens: bool,
+    limits: Limits,
+    answers: Arc<dyn PeerService>,
+) -> Transport {
+    let config = TransportConfig {
+        key: Arc::new(key),
+        network,
+        listen: listens.then(|| (Ipv4Addr::LOCALHOST, 0).into()),
+        workers: 1,
+        limits,
+    };
+    Transport::start(config, answers).unwrap()
+}
+
+impl PeerClient {
+    pub fn connect(network: Hash, descriptor: &ValidatorDescriptor) -> Self {
+        Self::with_key(SecretKey::from_seed(&node::random().unwrap()), network, descriptor)
+    }
+
+    /// Connects with this node key.
+    pub fn with_key(key: SecretKey, network: Hash, descriptor: &ValidatorDescriptor) -> Self {
+        let net = start_transport(key, network, false, Limits::default(), Arc::new(RefuseAll));
+        net.book()
+            .invite(descriptor.node, &descriptor.addresses, Instant::now())
+            .unwrap();
+        Self {
+            start_transport: net,
+            peer: descriptor.node,
+        }
+    }
+
+    pub fn request(&self, path: Path, query: &str, body: Bytes) -> Result<Bytes, RequestError> {
+        self.start_transport.request_blocking(self.peer, path, query, body)
+    }
+}
+
+/// Maps a request and its honest response to a forged one; `None` passes the honest response through.
+pub type Tamper = Box<dyn Fn(&PeerRequest, &Bytes) -> Option<Reply> + Send + Sync>;
+
+struct TamperingProxy {
+    upstream: PeerClient,
+    tamper: Tamper,
+    tamper_count: Arc<AtomicU64>,
+}
+
+impl PeerService for TamperingProxy {
+    fn role(&self, _: &PublicKey) -> Role {
+        Role::Member
+    }
+
+    fn handle(&self, _: PublicKey, ask: PeerRequest) -> Reply {
+        let honest = match self.upstream.request(ask.path, &ask.query, ask.body.clone()) {
+            Ok(answer) => answer,
+            Err(error) => return Reply::refused(503, error.code(), ""),
+        };
+        match (self.tamper)(&ask, &honest) {
+            None => Reply::whole(honest),
+            Some(tamper) => {
+                self.tamper_count.fetch_add(1, Ordering::SeqCst);
+                tamper
+            }
+        }
+    }
+}
+
+/// A Byzantine peer, by default listening in place of the first validator.
+pub struct ByzantinePeer {
+    start_transport: Transport,
+    pub descriptor: ValidatorDescriptor,
+    tamper_count: Arc<AtomicU64>,
+}
+
+impl ByzantinePeer {
+    pub fn start(testnet: &Testnet, tamper: Tamper) -> Self {
+        Self::with_upstream(
+            testnet,
+            PeerClient::connect(testnet.genesis.network(), &testnet.descriptors[1]),
+            tamper,
+        )
+    }
+
+    /// Starts a peer that tampers with the responses of `honest`.
+    pub fn with_upstream(testnet: &Testnet, honest: PeerClient, tamper: Tamper) -> Self {
+        Self::as_validator(testnet, 0, honest, tamper)
+    }
+
+    /// Like `with_upstream`, in place of the validator at index `at`.
+    pub fn as_validator(testnet: &Testnet, at: usize, honest: PeerClient, tamper: Tamper) -> Self {
+        let tamper_count = Arc::new(AtomicU64::new(0));
+        let proxy = TamperingProxy {
+            upstream: honest,
+            tamper,
+            tamper_count: Arc::clone(&tamper_count),
+        };
+        // Raise its own limits beyond anything that a client accepts.
+        let mut limits = Limits::default();
+        for row in &mut limits.routes {
+            row.max_reply = 1 << 30;
+            row.per_minute = 100_000;
+            row.burst = 10_000;
+        }
+        let net = start_transport(node_key(at), testnet.genesis.network(), true, limits, Arc::new(proxy));
+        let mut descriptor = testnet.descriptors[at].clone();
+        descriptor.addresses = vec![Address::from(net.address().unwrap())];
+        Self {
+            start_transport: net,
+            descriptor,
+            tamper_count,
+        }
+    }
+
+    /// How many responses it has forged.
+    pub fn tamper_count(&self) -> u64 {
+        self.tamper_count.load(Ordering::SeqCst)
+    }
+}
+
+impl Drop for ByzantinePeer {
+    fn drop(&mut self) {
+        self.start_transport.stop();
+    }
+}
+
+/// Tampers with header responses.
+pub fn tamper_headers(tamper: impl Fn(&HeadersAsked, &mut HeadersTold) + Send + Sync + 'static) -> Tamper {
+    Box::new(move |ask, honest| {
+        if ask.path != Path::Light {
+            return None;
+        }
+        let request = serde_json::from_slice(&ask.body).unwrap();
+        let mut response = serde_json::from_slice(honest).unwrap();
+        tamper(&request, &mut response);
+        Some(Reply::whole(serde_json::to_vec(&response).unwrap()))
+    })
+}
+
+/// Tampers with parsed pages; the closure returns whether it changed anything.
+pub fn tamper_pages(tamper: impl Fn(&mut Page) -> bool + Send + Sync + 'static) -> Tamper {
+    Box::new(move |ask, honest| {
+        if ask.path != Path::Follow {
+            return None;
+        }
+        let mut page = Page::parse(honest).unwrap();
+        tamper(&mut page).then(|| Reply::whole(page.to_bytes().unwrap()))
+    })
+}
+
+/// Tampers with the JSON of pages; the closure returns whether it changed anything.
+pub fn tamper_page_json(tamper: impl Fn(&mut serde_json::Value) -> bool + Send + Sync + 'static) -> Tamper {
+    Box::new(move |ask, honest| {
+        if ask.path != Path::Follow {
+            return None;
+        }
+        let mut page = serde_json::from_slice(honest).unwrap();
+        tamper(&mut page).then(|| Reply::whole(serde_json::to_vec(&page).unwrap()))
+    })
+}
+
+/// Builds a certificate of a header, signed by these keys.
+pub fn certified_by(header: &Header, keys: &[SecretKey]) -> CommitCertificate {
+    let block = header.id();
+    let message = precommit_bytes(&header.network, header.height, 0, &block);
+    let sign = |key: &SecretKey| CommitSignature {
+        key: key.public(),
+        signature: key.sign(&message),
+    };
+    let mut signatures: Vec<CommitSignature> = keys.iter().map(sign).collect();
+    signatures.sort_by_key(|one| one.key);
+    CommitCertificate {
+        block,
+        height: header.height,
+        round: 0,
+        signatures,
+    }
+}
+
+/// Certifies a header with these validators' keys, regardless of its validity.
+pub fn certified(header: Header, validators: &[usize]) -> Certified {
+    let keys: Vec<SecretKey> = validators.iter().map(|at| vote_key(*at)).collect();
+    Certified {
+        commit: certified_by(&header, &keys),
+        header,
+    }
+}
+
+/// Fabricates a successor of this header.
+pub fn fake_successor(header: &Header) -> Header {
+    Header {
+        height: header.height + 1,
+        history_root: Hash::of(b"a history of its own"),
+        index_root: Hash::of(b"an index of its own"),
+        previous: header.id(),
+        records_count: 1,
+        records_root: Hash::of(b"records of its own"),
+        time: header.time.plus_millis(1),
+        ..header.clone()
+    }
+}

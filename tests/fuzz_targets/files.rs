@@ -1,0 +1,99 @@
+//! Fuzz targets for files and text that users receive: invitations, contact cards, labels and imports.
+
+use super::assert_stable_round_trip;
+use super::fixture::FuzzFixture;
+use app::fuzzing::{self, ParsedImport};
+use node::Invitation;
+use std::io::{Cursor, Write as _};
+use systems::Payload;
+use zip::CompressionMethod;
+use zip::write::SimpleFileOptions;
+
+/// Parses an invitation and a contact card.
+pub fn invitation(bytes: &[u8]) {
+    let invitation = assert_stable_round_trip("invitation", bytes, Invitation::parse, |invitation| {
+        invitation.to_text().into_bytes()
+    });
+    if let Some(invitation) = invitation {
+        let _trusted = invitation.trusted();
+    }
+    let card = |bytes: &[u8]| fuzzing::card(std::str::from_utf8(bytes).unwrap_or_default());
+    assert_stable_round_trip("card", bytes, card, |card| card.clone().into_bytes());
+}
+
+/// Parses a scanned label.
+pub fn label(bytes: &[u8]) {
+    for (ai, value) in fuzzing::label(&String::from_utf8_lossy(bytes)).unwrap_or_default() {
+        assert!((2..=4).contains(&ai.len()) && !value.is_empty(), "({ai}){value}");
+    }
+}
+
+/// Imports a file of any format.
+pub fn sheet(bytes: &[u8]) {
+    check_import(bytes);
+}
+
+/// Imports spreadsheet rows inside an otherwise valid, uncompressed workbook, so that every input byte matters.
+pub fn workbook(rows: &[u8]) {
+    check_import(&build_workbook(rows));
+}
+
+/// A workbook of one sheet with these XML rows.
+pub(super) fn build_workbook(rows: &[u8]) -> Vec<u8> {
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+    let office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    let main = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+    let relations = "http://schemas.openxmlformats.org/package/2006/relationships";
+    let link = |kind: &str, target: &str| {
+        let of = format!(r#"<Relationship Id="rId1" Type="{office}/{kind}" Target="{target}"/>"#);
+        format!(r#"<Relationships xmlns="{relations}">{of}</Relationships>"#)
+    };
+    let sheets = r#"<sheets><sheet name="A" sheetId="1" r:id="rId1"/></sheets>"#;
+    let book = format!(r#"<workbook xmlns="{main}" xmlns:r="{office}">{sheets}</workbook>"#);
+    let (start, end) = (
+        format!(r#"<worksheet xmlns="{main}"><sheetData>"#),
+        "</sheetData></worksheet>",
+    );
+    let sheet = [start.as_bytes(), rows, end.as_bytes()].concat();
+    let parts = [
+        ("_rels/.rels", link("officeDocument", "xl/workbook.xml").into_bytes()),
+        ("xl/workbook.xml", book.into_bytes()),
+        (
+            "xl/_rels/workbook.xml.rels",
+            link("worksheet", "worksheets/sheet1.xml").into_bytes(),
+        ),
+        ("xl/worksheets/sheet1.xml", sheet),
+    ];
+    for (name, text) in parts {
+        zip.start_file(name, stored).unwrap();
+        zip.write_all(&text).unwrap();
+    }
+    zip.finish().unwrap().into_inner()
+}
+
+/// Checks that every row is accepted or reported, and that each accepted payload round-trips.
+fn check_import(bytes: &[u8]) {
+    let Ok(ParsedImport {
+        lines,
+        valid: good,
+        errors: bad,
+    }) = fuzzing::import(bytes, FuzzFixture::get().party)
+    else {
+        return;
+    };
+    assert!(good.len() <= lines, "{} good of {lines}", good.len());
+    assert!(
+        good.len() + bad >= lines,
+        "{} good and {bad} bad of {lines}",
+        good.len()
+    );
+    for payload in good {
+        let body = serde_json::to_string(&payload.body()).unwrap();
+        let again = Payload::parse(&payload.kind(), &body);
+        assert!(
+            again.as_ref() == Ok(&payload),
+            "an imported payload does not parse: {again:?}"
+        );
+    }
+}

@@ -1,0 +1,104 @@
+//! Fuzz targets for every parser of untrusted input, each a function of bytes. `cargo xtask fuzz` runs them
+//! coverage-guided; a test replays all earlier findings and some more inputs.
+//!
+//! No target may panic, even where the panic is caught. Parsed values must round-trip, and anything reported as valid
+//! is checked again.
+
+mod documents;
+mod files;
+pub mod fixture;
+mod messages;
+pub mod seeds;
+
+/// One fuzz target.
+pub struct Target {
+    /// Its name.
+    pub name: &'static str,
+    /// A description of its input.
+    pub description: &'static str,
+    /// Maximum input length in bytes.
+    pub max_len: usize,
+    /// Maximum peak memory in bytes for such an input.
+    pub max_memory: usize,
+    run: fn(&[u8]),
+}
+
+impl Target {
+    /// Runs the target on these bytes, truncated to its maximum length.
+    ///
+    /// # Panics
+    /// If a checked property is violated.
+    pub fn run(&self, bytes: &[u8]) {
+        (self.run)(&bytes[..bytes.len().min(self.max_len)]);
+    }
+
+    /// Finds a target by name.
+    #[must_use]
+    pub fn by_name(name: &str) -> Option<&'static Self> {
+        TARGETS.iter().find(|target| target.name == name)
+    }
+}
+
+const KIB: usize = 1024;
+const MIB: usize = 1024 * KIB;
+
+/// All fuzz targets.
+#[rustfmt::skip]
+pub const TARGETS: &[Target] = &[
+    Target { name: "canonical", description: "canonical bytes (protocol, section 1), a state", max_len: 4 * KIB, max_memory: 8 * MIB, run: documents::canonical },
+    Target { name: "record", description: "a record, and what its body says", max_len: 64 * KIB, max_memory: 16 * MIB, run: documents::record },
+    Target { name: "block", description: "a header, a change of the set", max_len: 16 * KIB, max_memory: 8 * MIB, run: documents::block },
+    Target { name: "certificate", description: "a certificate, a vote, a proposal, a double vote", max_len: 16 * KIB, max_memory: 8 * MIB, run: documents::certificate },
+    Target { name: "paper", description: "an anchor, a genesis, a checkpoint, a fork, what is trusted", max_len: 32 * KIB, max_memory: 8 * MIB, run: documents::trust_documents },
+    Target { name: "evidence", description: "an evidence package", max_len: 128 * KIB, max_memory: 32 * MIB, run: documents::evidence },
+    Target { name: "sealed", description: "a sealed document", max_len: 16 * KIB, max_memory: 8 * MIB, run: documents::sealed },
+    Target { name: "frames", description: "messages in one body", max_len: 16 * KIB, max_memory: 8 * MIB, run: messages::frames },
+    Target { name: "said", description: "what validators say: parts of blocks, records, blocks", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::peer_message },
+    Target { name: "consensus", description: "proposals, votes and proofs, by an engine that decides", max_len: 32 * KIB, max_memory: 16 * MIB, run: messages::consensus },
+    Target { name: "headers", description: "a light node's question and answer about headers", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::headers },
+    Target { name: "page", description: "a light node's question and answer about subjects", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::page },
+    Target { name: "exchange", description: "a message between desktops", max_len: 64 * KIB, max_memory: 16 * MIB, run: messages::exchange },
+    Target { name: "piece", description: "the question for a piece of a document", max_len: KIB, max_memory: MIB, run: messages::piece },
+    Target { name: "invitation", description: "an invitation, a desktop's card", max_len: 32 * KIB, max_memory: 8 * MIB, run: files::invitation },
+    Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::label },
+    Target { name: "sheet", description: "a file to import: CSV, XLSX, EPCIS", max_len: 32 * KIB, max_memory: 512 * MIB, run: files::sheet },
+    Target { name: "workbook", description: "the cells of a spreadsheet, as XML", max_len: 16 * KIB, max_memory: 512 * MIB, run: files::workbook },
+];
+
+/// Runs `read` on the input and again on its canonical form; otherwise most JSON would be rejected for member order
+/// alone.
+fn with_raw_and_canonical(bytes: &[u8], read: impl Fn(&[u8])) {
+    read(bytes);
+    let value = serde_json::from_slice::<serde_json::Value>(bytes).ok();
+    let canonical =
+        value.and_then(|value| ledger::canonical::to_bytes_within(&value, ledger::limits::EVIDENCE_DEPTH).ok());
+    if let Some(canonical) = canonical.filter(|canonical| canonical != bytes) {
+        read(&canonical);
+    }
+}
+
+/// Asserts that a parsed value serialises to exactly the input bytes.
+fn assert_exact_round_trip<T, E>(
+    label: &str,
+    bytes: &[u8],
+    read: Result<T, E>,
+    write: impl Fn(&T) -> Vec<u8>,
+) -> Option<T> {
+    let read = read.ok()?;
+    assert!(write(&read) == bytes, "{label}: written otherwise than it was read");
+    Some(read)
+}
+
+/// Asserts that a parsed value is unchanged by serialising and parsing it again.
+fn assert_stable_round_trip<T, E: std::fmt::Debug>(
+    label: &str,
+    bytes: &[u8],
+    read: impl Fn(&[u8]) -> Result<T, E>,
+    write: impl Fn(&T) -> Vec<u8>,
+) -> Option<T> {
+    let first = read(bytes).ok()?;
+    let written = write(&first);
+    let again = read(&written).unwrap_or_else(|error| panic!("{label}: what was written is not read: {error:?}"));
+    assert!(write(&again) == written, "{label}: read as another one");
+    Some(first)
+}
