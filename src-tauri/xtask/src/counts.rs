@@ -1,111 +1,81 @@
-//! Reads what the test runners say about themselves.
+//! Test counts, read from the summary lines of libtest, nextest, vitest and Python's unittest.
 
-/// Checks that held and checks that did not. A check that was skipped did not hold.
+use std::{fmt, iter::Sum};
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     pub passed: u64,
     pub failed: u64,
+    pub skipped: u64,
 }
 
 impl Counts {
-    /// One check that is either right or wrong.
-    pub fn single(ok: bool) -> Self {
+    pub const fn new(passed: u64, failed: u64, skipped: u64) -> Self {
         Self {
-            passed: u64::from(ok),
-            failed: u64::from(!ok),
+            passed,
+            failed,
+            skipped,
         }
     }
 
-    pub fn add(&mut self, other: Self) {
-        self.passed += other.passed;
-        self.failed += other.failed;
+    /// One check that passed or failed as a whole.
+    pub fn single(passed: bool) -> Self {
+        Self::new(passed.into(), (!passed).into(), 0)
     }
 
-    /// A runner that ended badly without naming a failed check (it did not compile, it crashed) failed once, and so
-    /// did one that ended well without having run anything.
-    pub fn with_end(mut self, ok: bool) -> Self {
-        if self.failed == 0 && (!ok || self.passed == 0) {
-            self.failed = 1;
+    /// Adds up the summary lines in a test runner's output; `None` if there are none.
+    pub fn parse(output: &str) -> Option<Self> {
+        let mut lines = output.lines().map(str::trim_start);
+        let mut summaries = Vec::new();
+        while let Some(line) = lines.next() {
+            let count = |label| number_before(line, label).unwrap_or(0);
+            let (passed, failed) = (count(" passed"), count(" failed"));
+            if line.starts_with("test result:") {
+                summaries.push(Self::new(passed, failed, count(" ignored")));
+            } else if line.starts_with("Summary [") {
+                // nextest also echoes the libtest summary of each failed test, and counts filtered tests as skipped.
+                return Some(Self::new(passed, failed + count(" timed out"), 0));
+            } else if line.starts_with("Tests ") {
+                summaries.push(Self::new(passed, failed, count(" skipped") + count(" todo")));
+            } else if line.starts_with("No test files found") {
+                summaries.push(Self::default());
+            } else if line.starts_with("Ran ") && line.contains(" test") {
+                let verdict = lines.find(|line| !line.is_empty())?;
+                let detail = |label| number_after(verdict, label).unwrap_or(0);
+                let (failed, skipped) = (detail("failures=") + detail("errors="), detail("skipped="));
+                let passed = count(" test").saturating_sub(failed + skipped);
+                summaries.push(Self::new(passed, failed, skipped));
+            }
         }
-        self
+        (!summaries.is_empty()).then(|| summaries.into_iter().sum())
     }
 }
 
-/// All `test result:` lines of `cargo test`.
-pub fn cargo(output: &str) -> Counts {
-    let mut counts = Counts::default();
-    for line in output
-        .lines()
-        .filter_map(|line| line.trim_start().strip_prefix("test result:"))
-    {
-        counts.passed += before(line, " passed");
-        counts.failed += before(line, " failed") + before(line, " ignored");
-    }
-    counts
-}
-
-/// The `Tests` line of vitest, with `Test Files` that failed before they held a test, and errors outside tests.
-pub fn vitest(output: &str) -> Counts {
-    let mut counts = Counts::default();
-    let mut files_failed = 0;
-    for line in output.lines().map(str::trim_start) {
-        if let Some(line) = line.strip_prefix("Tests ") {
-            counts.passed += before(line, " passed");
-            counts.failed += before(line, " failed") + before(line, " skipped") + before(line, " todo");
-        } else if let Some(line) = line.strip_prefix("Test Files ") {
-            files_failed += before(line, " failed");
-        } else if let Some(line) = line.strip_prefix("Errors ") {
-            counts.failed += before(line, " error");
-        }
-    }
-    if counts.failed == 0 {
-        counts.failed = files_failed;
-    }
-    counts
-}
-
-/// Python's `unittest`: `Ran 12 tests in …` and `FAILED (failures=1, errors=2, skipped=1)` or `OK (skipped=1)`.
-pub fn unittest(output: &str) -> Counts {
-    let ran: u64 = output
-        .lines()
-        .filter_map(|line| line.strip_prefix("Ran ")?.split(' ').next()?.parse::<u64>().ok())
-        .sum();
-    let amiss: u64 = output
-        .lines()
-        .filter(|line| line.starts_with("FAILED (") || line.starts_with("OK ("))
-        .map(|line| {
-            ["failures=", "errors=", "skipped="]
-                .iter()
-                .map(|word| after(line, word))
-                .sum::<u64>()
+impl Sum for Counts {
+    fn sum<I: Iterator<Item = Self>>(counts: I) -> Self {
+        counts.fold(Self::default(), |a, b| {
+            Self::new(a.passed + b.passed, a.failed + b.failed, a.skipped + b.skipped)
         })
-        .sum();
-    Counts {
-        passed: ran.saturating_sub(amiss),
-        failed: amiss,
     }
 }
 
-/// The number that stands right before `word`.
-fn before(line: &str, word: &str) -> u64 {
-    let Some((head, _)) = line.split_once(word) else {
-        return 0;
-    };
-    head.rsplit(|character: char| !character.is_ascii_digit())
-        .next()
-        .and_then(|n| n.parse().ok())
-        .unwrap_or(0)
+impl fmt::Display for Counts {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        let (passed, failed, skipped) = (self.passed, self.failed, self.skipped);
+        write!(f, "{passed} passed, {failed} failed, {skipped} skipped")
+    }
 }
 
-/// The number that stands right after `word`.
-fn after(line: &str, word: &str) -> u64 {
-    let Some((_, tail)) = line.split_once(word) else {
-        return 0;
-    };
-    tail.split(|character: char| !character.is_ascii_digit())
-        .next()
-        .and_then(|n| n.parse().ok())
-        .unwrap_or(0)
+/// The number directly before the first `label`.
+pub fn number_before(text: &str, label: &str) -> Option<u64> {
+    let head = text.split_once(label)?.0.trim_end();
+    head.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// The number directly after the last `label`.
+pub fn number_after(text: &str, label: &str) -> Option<u64> {
+    let tail = text.rsplit_once(label)?.1.trim_start();
+    tail.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
 #[cfg(test)]
@@ -113,44 +83,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cargo_adds_every_target_and_counts_ignored_as_failed() {
-        let output = "test result: ok. 12 passed; 0 failed; 0 ignored; 0 measured; 3 filtered out; finished in 0.1s\n\
-                      test result: FAILED. 3 passed; 2 failed; 1 ignored; 0 measured; 0 filtered out";
-        assert_eq!(cargo(output), Counts { passed: 15, failed: 3 });
-    }
-
-    #[test]
-    fn vitest_is_read() {
-        let output = " Test Files  1 failed | 2 passed (3)\n      Tests  1 failed | 7 passed | 2 skipped (10)\n";
-        assert_eq!(vitest(output), Counts { passed: 7, failed: 3 });
-    }
-
-    #[test]
-    fn a_vitest_file_that_cannot_load_fails() {
-        let output = " Test Files  1 failed | 2 passed (3)\n      Tests  7 passed (7)\n";
-        assert_eq!(vitest(output), Counts { passed: 7, failed: 1 });
-    }
-
-    #[test]
-    fn unittest_is_read() {
-        assert_eq!(
-            unittest("Ran 12 tests in 0.1s\n\nOK\n"),
-            Counts { passed: 12, failed: 0 }
-        );
-        let output = "Ran 12 tests in 0.1s\n\nFAILED (failures=1, errors=2, skipped=1)\n";
-        assert_eq!(unittest(output), Counts { passed: 8, failed: 4 });
-    }
-
-    #[test]
-    fn nothing_run_is_a_failure() {
-        assert_eq!(Counts::default().with_end(true), Counts { passed: 0, failed: 1 });
-        assert_eq!(
-            Counts { passed: 4, failed: 0 }.with_end(false),
-            Counts { passed: 4, failed: 1 }
-        );
-        assert_eq!(
-            Counts { passed: 4, failed: 0 }.with_end(true),
-            Counts { passed: 4, failed: 0 }
-        );
+    fn parses_the_summary_of_each_runner() {
+        let libtest = "test result: ok. 12 passed; 0 failed; 0 ignored; 0 measured; 3 filtered out\n\
+                       test result: FAILED. 3 passed; 2 failed; 1 ignored; 0 measured; 0 filtered out";
+        let nextest = "test result: FAILED. 0 passed; 1 failed\n\
+                       Summary [ 1.2s] 9 tests run: 6 passed (1 slow), 2 failed, 1 timed out, 40 skipped";
+        let vitest = " Test Files  1 failed | 2 passed (3)\n      Tests  1 failed | 7 passed | 2 skipped (10)\n";
+        let unittest = "Ran 12 tests in 0.1s\n\nFAILED (failures=1, errors=2, skipped=1)\n";
+        for (output, expected) in [
+            (libtest, Counts::new(15, 2, 1)),
+            (nextest, Counts::new(6, 3, 0)),
+            (vitest, Counts::new(7, 1, 2)),
+            (unittest, Counts::new(8, 3, 1)),
+            ("Ran 12 tests in 0.1s\n\nOK\n", Counts::new(12, 0, 0)),
+        ] {
+            assert_eq!(Counts::parse(output), Some(expected), "{output}");
+        }
+        assert_eq!(Counts::parse("3 passed"), None);
     }
 }

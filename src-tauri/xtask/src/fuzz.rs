@@ -1,440 +1,244 @@
-//! Whatever reads the bytes of strangers (`tests/strangers`) is given bytes that libFuzzer makes, guided by what they reach: with the
-//! toolchain of the house and its own workspace, `tests/fuzz`, in which everything is built once more with counters in it.
+//! `cargo xtask fuzz`: coverage-guided fuzzing of the targets in `tests/fuzz_targets`, with libFuzzer on stable Rust.
+//!
+//! The instrumented binary is built in its own workspace, `tests/fuzz`.
 
 use std::{
-    collections::BTreeMap,
     fs,
     path::{Path, PathBuf},
-    process::ExitCode,
     thread,
 };
 
 use serde_json::Value;
 
 use crate::{
-    beside,
-    child::{self, Job, Ran},
-    copy, place, setup,
+    Result, counts,
+    mutation::{self, Mutation},
+    paths,
+    process::{Cmd, Output},
+    setup,
 };
 
-/// What is planted to see that it is found.
-const PLANTED: &str = "tests/fuzz_targets/planted.json";
-/// Inputs that once did harm, a folder for each target.
-const FINDS: &str = "tests/strangers/finds";
-/// The versions of what the readers are built with.
-const LOCK: &str = "tests/fuzz/Cargo.lock";
-/// Everything that a campaign builds and writes.
-const YARD: &str = "target/fuzz";
-/// So long a target is tried, in seconds, unless told otherwise.
-const SECONDS: u64 = 60;
-/// So many targets are tried side by side, where there are processors for them.
-const AT_ONCE: usize = 2;
-/// So long one input may take, in seconds, on a machine that does other things too.
-const ONE: u64 = 25;
-/// Memory of the whole process, in MiB; what one input may hold each target says itself.
-const MEMORY: u64 = 2048;
-/// Counters at every edge, and the values that are compared: stable options of the compiler, as cargo-fuzz sets them.
-const COUNTERS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
+/// Bugs that the fuzzer must find, each with its `target` and the expected message in `says`.
+const PLANTED_BUGS: &str = "tests/fuzz_targets/planted.json";
+/// Inputs that once crashed a target, in a directory for each target.
+const REGRESSIONS: &str = "tests/fuzz_targets/finds";
+const LOCK_FILE: &str = "tests/fuzz/Cargo.lock";
+const WORK_DIR: &str = "target/fuzz";
+const MAX_PARALLEL_TARGETS: usize = 2;
+/// 25 s for one input leaves room for a busy machine. Each target also limits the memory of a single input.
+const LIBFUZZER_FLAGS: &str = "-rss_limit_mb=2048 -timeout=25 -report_slow_units=25 -print_final_stats=1 -reload=0";
+/// The coverage instrumentation that cargo-fuzz uses.
+const RUSTFLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
     -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
     -Cllvm-args=-sanitizer-coverage-trace-compares";
 
-/// `cargo xtask fuzz [--seconds N] [--planted] [TARGET…]`.
-pub fn run(arguments: &[String]) -> ExitCode {
-    let outcome = Wish::of(arguments).and_then(|wish| {
-        setup::prepare_fuzzing()?;
-        match wish.planted {
-            true => planted(&wish),
-            false => campaign(&wish),
-        }
-    });
-    match outcome {
-        Ok(true) => ExitCode::SUCCESS,
-        Ok(false) => ExitCode::FAILURE,
-        Err(error) => {
-            eprintln!("{error}");
-            ExitCode::FAILURE
-        }
-    }
-}
-
-/// What is asked for.
-struct Wish {
-    seconds: u64,
-    planted: bool,
-    targets: Vec<String>,
-}
-
-impl Wish {
-    fn of(arguments: &[String]) -> Result<Self, String> {
-        let mut wish = Self {
-            seconds: SECONDS,
-            planted: false,
-            targets: Vec::new(),
-        };
-        let mut words = arguments.iter();
-        while let Some(word) = words.next() {
-            match word.as_str() {
-                "--planted" => wish.planted = true,
-                "--seconds" => {
-                    let number = words.next().and_then(|number| number.parse().ok());
-                    wish.seconds = number.ok_or("--seconds wants a number")?;
-                }
-                flag if flag.starts_with('-') => return Err(format!("no option {flag}")),
-                target => wish.targets.push(target.to_owned()),
+/// Returns whether no target crashed or, with `--planted`, whether every planted bug was found.
+pub fn run(args: &[&str]) -> Result<bool> {
+    let (mut seconds, mut planted, mut names) = (60, false, Vec::new());
+    let mut args = args.iter().copied();
+    while let Some(arg) = args.next() {
+        match arg {
+            "--planted" => planted = true,
+            "--seconds" => {
+                seconds = args
+                    .next()
+                    .and_then(|n| n.parse().ok())
+                    .ok_or("--seconds needs a number")?
             }
+            flag if flag.starts_with('-') => return Err(format!("unknown option {flag}")),
+            name => names.push(name),
         }
-        Ok(wish)
+    }
+    setup::prepare_fuzzing()?;
+    sync_lock_file()?;
+    let fuzzer = Fuzzer::build(&paths::repo(""), "campaign")?;
+    let mut targets = fuzzer.targets()?;
+    mutation::check_names(&names, targets.iter().map(|target| target.name.as_str()))?;
+    targets.retain(|target| names.is_empty() || names.contains(&target.name.as_str()));
+    match planted {
+        true => find_planted_bugs(&fuzzer, &targets, seconds),
+        false => campaign(&fuzzer, &targets, seconds),
     }
 }
 
-/// A target as its program tells of it.
-struct Target {
-    name: String,
-    reads: String,
-    longest: u64,
-}
-
-/// The readers, built with counters.
-struct Readers {
-    program: PathBuf,
-}
-
-impl Readers {
-    /// Those of this checkout.
-    fn clean() -> Result<Self, String> {
-        lock()?;
-        Self::build(&place::root(), "clean")
-    }
-
-    /// Builds those of a tree, under a name of their own.
-    fn build(tree: &Path, name: &str) -> Result<Self, String> {
-        let manifest = tree.join("tests/fuzz/Cargo.toml");
-        let (host, built) = (host()?, place::at(YARD).join("built"));
-        let manifest = manifest.to_string_lossy();
-        let words = [
-            "cargo",
-            "build",
-            "--release",
-            "--target",
-            &host,
-            "--manifest-path",
-            &manifest,
-        ];
-        let job = Job::new(&words, 120)
-            .with("CARGO_TARGET_DIR", &built.to_string_lossy())
-            .with("RUSTFLAGS", COUNTERS);
-        println!("building the readers with counters in them ({name})");
-        let ran = child::run(&job);
-        if !ran.ok() {
-            return Err(format!("{name}: the build {}\n{}", ran.words(), ran.output));
-        }
-        let program = place::at(YARD).join(format!("readers-{name}"));
-        fs::copy(built.join(&host).join("release/sealroad-fuzz"), &program)
-            .map_err(|error| format!("{name}: {error}"))?;
-        Ok(Self { program })
-    }
-
-    fn ask(&self, arguments: &[String], environment: &[(&str, &str)], minutes: u64) -> Ran {
-        let mut job = Job::new(&[&self.program.to_string_lossy()], minutes);
-        job.arguments.extend_from_slice(arguments);
-        for (name, value) in environment {
-            job = job.with(name, value);
-        }
-        child::run(&job)
-    }
-
-    fn targets(&self) -> Result<Vec<Target>, String> {
-        let ran = self.ask(&[], &[("SEALROAD_FUZZ_LIST", "1")], 1);
-        let line = |line: &str| {
-            let row: Value = serde_json::from_str(line).ok()?;
-            Some(Target {
-                name: row.get("name")?.as_str()?.to_owned(),
-                reads: row.get("reads")?.as_str()?.to_owned(),
-                longest: row.get("longest")?.as_u64()?,
-            })
-        };
-        let targets: Vec<Target> = ran.output.lines().filter_map(line).collect();
-        if targets.is_empty() {
-            return Err(format!("no target is named: {}\n{}", ran.words(), ran.output));
-        }
-        Ok(targets)
-    }
-
-    /// Tries a target for so long, from its seeds, what earlier campaigns reached and what was found once. `fresh`: without those.
-    fn try_out(&self, target: &Target, seconds: u64, fresh: bool) -> Result<Tried, String> {
-        let kind = if fresh { "planted" } else { "campaign" };
-        let yard = place::at(YARD).join(kind).join(&target.name);
-        let (corpus, finds) = (yard.join("corpus"), yard.join("finds"));
-        if fresh {
-            let _none = fs::remove_dir_all(&yard);
-        }
-        for folder in [&corpus, &finds] {
-            fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        }
-        let before = files(&finds);
-        let named = ("SEALROAD_FUZZ_TARGET", target.name.as_str());
-        let seeded = self.ask(&[], &[named, ("SEALROAD_FUZZ_SEEDS", &yard.to_string_lossy())], 5);
-        if !seeded.ok() {
-            return Err(format!(
-                "{}: its seeds: {}\n{}",
-                target.name,
-                seeded.words(),
-                seeded.output
-            ));
-        }
-        let mut arguments = vec![
-            format!("-max_total_time={seconds}"),
-            format!("-max_len={}", target.longest),
-            format!("-rss_limit_mb={MEMORY}"),
-            format!("-timeout={ONE}"),
-            // What is slower is a find already.
-            format!("-report_slow_units={ONE}"),
-            format!("-dict={}", yard.join("words").display()),
-            format!("-artifact_prefix={}/", finds.display()),
-            "-print_final_stats=1".to_owned(),
-            "-reload=0".to_owned(),
-            corpus.display().to_string(),
-            yard.join("seeds").display().to_string(),
-        ];
-        let past = place::at(FINDS).join(&target.name);
-        if past.is_dir() && !fresh {
-            arguments.push(past.display().to_string());
-        }
-        let ran = self.ask(&arguments, &[named], seconds.div_ceil(60) + 5);
-        Ok(Tried {
-            executions: after(&ran.output, "stat::number_of_executed_units:").unwrap_or(0),
-            edges: after(&ran.output, " cov:").unwrap_or(0),
-            kept: files(&corpus).len(),
-            finds: files(&finds)
-                .into_iter()
-                .filter(|find| !before.contains(find))
-                .collect(),
-            ran,
-        })
-    }
-}
-
-/// What came of trying a target.
-struct Tried {
-    executions: u64,
-    edges: u64,
-    /// Inputs that reached something new.
-    kept: usize,
-    /// Inputs that did harm.
-    finds: Vec<PathBuf>,
-    ran: Ran,
-}
-
-impl Tried {
-    fn clean(&self) -> bool {
-        self.ran.ok() && self.finds.is_empty() && self.executions > 0
-    }
-
-    /// What it said of the harm: the panic, or libFuzzer's word.
-    fn harm(&self) -> String {
-        let telling = |line: &&str| {
-            line.contains("panicked at")
-                || line.contains("more than")
-                || line.contains("ERROR: libFuzzer")
-                || line.contains("SUMMARY")
-        };
-        let mut lines = self.ran.output.lines().skip_while(|line| !telling(line));
-        let first = lines.next().unwrap_or("nothing was said").trim();
-        let second = lines.next().unwrap_or_default().trim();
-        format!("{first} {second}").trim().chars().take(240).collect()
-    }
-}
-
-/// The same versions of everything as in the product. What libFuzzer needs besides cargo adds, for which it may ask the network: only
-/// when the product's are others than last time.
-fn lock() -> Result<(), String> {
-    let product = fs::read(place::at("Cargo.lock")).map_err(|error| format!("Cargo.lock: {error}"))?;
-    let (lock, stamp) = (place::at(LOCK), place::at(YARD).join("Cargo.lock"));
-    if lock.is_file() && fs::read(&stamp).is_ok_and(|before| before == product) {
+/// Gives the fuzz workspace the product's dependency versions. Cargo then adds libFuzzer's, which may need the network,
+/// so this is only repeated when the product's lock file changes.
+fn sync_lock_file() -> Result {
+    let (product, stamp) = (paths::read("Cargo.lock")?, paths::repo(WORK_DIR).join("Cargo.lock"));
+    if paths::repo(LOCK_FILE).is_file() && paths::read(&stamp).is_ok_and(|copied| copied == product) {
         return Ok(());
     }
-    copy::write(&lock, &product)?;
-    copy::write(&stamp, &product)
+    paths::write(&paths::repo(LOCK_FILE), product.as_bytes())?;
+    paths::write(&stamp, product.as_bytes())
 }
 
-/// Every target, or those that are named. True when none did harm.
-fn campaign(wish: &Wish) -> Result<bool, String> {
-    let readers = Readers::clean()?;
-    let targets = readers.targets()?;
-    if let Some(unknown) = wish
-        .targets
-        .iter()
-        .find(|name| targets.iter().all(|target| target.name != **name))
-    {
-        let names: Vec<&str> = targets.iter().map(|target| target.name.as_str()).collect();
-        return Err(format!("no target {unknown}; there are {}", names.join(", ")));
-    }
-    let chosen = |target: &&Target| wish.targets.is_empty() || wish.targets.contains(&target.name);
-    let chosen: Vec<&Target> = targets.iter().filter(chosen).collect();
-    let at_once = thread::available_parallelism().map_or(1, |cores| cores.get().min(AT_ONCE));
-    println!("{} targets, {} s each, {at_once} at a time", chosen.len(), wish.seconds);
-    println!(
-        "{:<12} {:>12} {:>8} {:>7} {:>6}  reads",
-        "target", "executions", "edges", "inputs", "finds"
-    );
-    let mut all = Vec::new();
-    let work = |target| (target, readers.try_out(target, wish.seconds, false));
-    beside::side_by_side(chosen, at_once, work, |(target, tried)| {
-        if let Ok(tried) = &tried {
-            tell(target, tried);
-        }
-        all.push(tried);
-    });
-    let all = all.into_iter().collect::<Result<Vec<Tried>, String>>()?;
-    let clean = all.iter().filter(|tried| tried.clean()).count();
-    let executions: u64 = all.iter().map(|tried| tried.executions).sum();
-    let finds: usize = all.iter().map(|tried| tried.finds.len()).sum();
-    if finds > 0 {
-        println!("a find that is copied to {FINDS}/TARGET is read again by every test and campaign");
-    }
-    println!(
-        "{clean} targets clean of {}, {executions} executions, {finds} finds",
-        all.len()
-    );
-    Ok(clean == all.len())
-}
-
-/// A line for a target, and what did harm.
-fn tell(target: &Target, tried: &Tried) {
-    let Tried {
-        executions,
-        edges,
-        kept,
-        finds,
-        ran,
-    } = tried;
-    println!(
-        "{:<12} {executions:>12} {edges:>8} {kept:>7} {:>6}  {}",
-        target.name,
-        finds.len(),
-        target.reads
-    );
-    if !tried.clean() {
-        println!("  {}: {}", ran.words(), tried.harm());
-        finds.iter().for_each(|find| println!("  {}", find.display()));
-    }
-}
-
-/// A fault that is planted.
-struct Planted {
+struct Target {
     name: String,
-    target: String,
-    breaks: String,
-    file: String,
-    find: String,
-    put: String,
-    says: String,
+    max_len: u64,
 }
 
-impl Planted {
-    fn plant(&self, files: &mut BTreeMap<PathBuf, Vec<u8>>) -> Result<(), String> {
-        let bytes = files
-            .get_mut(Path::new(&self.file))
-            .ok_or(format!("no {}", self.file))?;
-        let before = String::from_utf8_lossy(bytes);
-        if before.matches(&self.find).count() != 1 {
-            return Err(format!("{} does not say {:?} exactly once", self.file, self.find));
-        }
-        *bytes = before.replace(&self.find, &self.put).into_bytes();
-        Ok(())
+/// An instrumented binary that contains all targets.
+struct Fuzzer {
+    program: PathBuf,
+    /// Holds the corpus and the crashing inputs of each target.
+    dir: PathBuf,
+}
+
+/// The result of fuzzing one target.
+struct Run {
+    executions: u64,
+    /// Crashing inputs that this run added.
+    crashes: Vec<PathBuf>,
+    output: Output,
+}
+
+impl Fuzzer {
+    fn build(repository: &Path, name: &str) -> Result<Self> {
+        println!("building the instrumented targets ({name})");
+        // With an explicit `--target`, build scripts and macros are not instrumented.
+        let host = Cmd::new("rustc --print host-tuple", 1).read()?;
+        let (host, work_dir) = (host.trim(), paths::repo(WORK_DIR));
+        Cmd::new(&format!("cargo build --release --target {host} --manifest-path"), 120)
+            .arg(repository.join("tests/fuzz/Cargo.toml"))
+            .env("CARGO_TARGET_DIR", work_dir.join("built"))
+            .env("RUSTFLAGS", RUSTFLAGS)
+            .read()?;
+        let (program, dir) = (work_dir.join(format!("fuzzer-{name}")), work_dir.join(name));
+        let built = work_dir.join(format!("built/{host}/release/sealroad-fuzz"));
+        fs::copy(&built, &program).map_err(paths::io_error(&built))?;
+        Ok(Self { program, dir })
     }
-}
 
-fn table() -> Result<Vec<Planted>, String> {
-    let text = fs::read_to_string(place::at(PLANTED)).map_err(|error| format!("{PLANTED}: {error}"))?;
-    let value: Value = serde_json::from_str(&text).map_err(|error| format!("{PLANTED}: {error}"))?;
-    let rows = value.as_array().ok_or(format!("{PLANTED} is no list"))?;
-    let member = |row: &Value, name: &str| {
-        let text = row.get(name).and_then(Value::as_str);
-        text.map(str::to_owned)
-            .ok_or(format!("{PLANTED}: a row without {name}"))
-    };
-    let rows = rows.iter().map(|row| {
-        Ok(Planted {
-            name: member(row, "name")?,
-            target: member(row, "target")?,
-            breaks: member(row, "breaks")?,
-            file: member(row, "file")?,
-            find: member(row, "find")?,
-            put: member(row, "put")?,
-            says: member(row, "says")?,
+    fn targets(&self) -> Result<Vec<Target>> {
+        let list = Cmd::program(&self.program, 1).env("SEALROAD_FUZZ_LIST", "1").read()?;
+        let parse = |line| {
+            let entry: Value = serde_json::from_str(line).ok()?;
+            let (name, max_len) = (entry["name"].as_str()?.to_owned(), entry["longest"].as_u64()?);
+            Some(Target { name, max_len })
+        };
+        Ok(list.lines().filter_map(parse).collect())
+    }
+
+    fn cmd(&self, target: &Target, timeout_minutes: u64) -> Cmd {
+        Cmd::program(&self.program, timeout_minutes).env("SEALROAD_FUZZ_TARGET", &target.name)
+    }
+
+    /// Fuzzes a target, starting from its seeds, the corpus of earlier runs and `extra_inputs`.
+    fn fuzz(&self, target: &Target, seconds: u64, extra_inputs: Option<PathBuf>) -> Result<Run> {
+        let dir = self.dir.join(&target.name);
+        let (corpus, crash_dir) = (dir.join("corpus"), dir.join("crashes"));
+        for dir in [&corpus, &crash_dir] {
+            fs::create_dir_all(dir).map_err(paths::io_error(dir))?;
+        }
+        let known_crashes = paths::walk(&crash_dir, |_| false);
+        self.cmd(target, 5).env("SEALROAD_FUZZ_SEEDS", &dir).read()?;
+        let output = self
+            .cmd(target, seconds.div_ceil(60) + 5)
+            .args(LIBFUZZER_FLAGS.split(' '))
+            .arg(format!("-max_total_time={seconds}"))
+            .arg(format!("-max_len={}", target.max_len))
+            .arg(format!("-dict={}", dir.join("words").display()))
+            .arg(format!("-artifact_prefix={}/", crash_dir.display()))
+            .args([corpus, dir.join("seeds")])
+            .args(extra_inputs)
+            .output();
+        let mut crashes = paths::walk(&crash_dir, |_| false);
+        crashes.retain(|crash| !known_crashes.contains(crash));
+        let executions = counts::number_after(&output.text, "stat::number_of_executed_units:").unwrap_or(0);
+        Ok(Run {
+            executions,
+            crashes,
+            output,
         })
-    });
-    rows.collect()
+    }
 }
 
-/// Plants all faults in a copy, each in what another target reads, and sees that each is found, and is one only there. True when all are.
-fn planted(wish: &Wish) -> Result<bool, String> {
-    let mut faults = table()?;
-    faults.retain(|fault| wish.targets.is_empty() || wish.targets.contains(&fault.target));
-    let clean = Readers::clean()?;
-    let tree = place::at(YARD).join("tree");
-    let versions = fs::read(place::at(LOCK)).map_err(|error| format!("{LOCK}: {error}"))?;
-    copy::changed(&tree, |files| {
-        files.insert(PathBuf::from(LOCK), versions);
-        faults.iter().try_for_each(|fault| fault.plant(files))
-    })?;
-    let broken = Readers::build(&tree, "planted")?;
-    let targets = broken.targets()?;
-    let mut found = 0;
-    for fault in &faults {
-        println!("{}: {}", fault.name, fault.breaks);
-        let target = targets.iter().find(|target| target.name == fault.target);
-        let target = target.ok_or(format!("{}: no target {}", fault.name, fault.target))?;
-        if is_found(fault, target, &broken, &clean, wish.seconds)? {
-            found += 1;
+impl Run {
+    fn is_clean(&self) -> bool {
+        self.output.status.is_ok() && self.crashes.is_empty() && self.executions > 0
+    }
+
+    /// The panic message, or libFuzzer's error.
+    fn crash_message(&self) -> String {
+        let markers = ["panicked at", "more than", "ERROR: libFuzzer", "SUMMARY"];
+        let is_noise = |line: &&str| !markers.iter().any(|marker| line.contains(marker));
+        let lines: Vec<&str> = self.output.text.lines().skip_while(is_noise).take(2).collect();
+        format!("{:.240}", lines.join(" "))
+    }
+}
+
+fn campaign(fuzzer: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
+    let parallel = thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_PARALLEL_TARGETS));
+    println!("{} targets, {seconds} s each, {parallel} at a time", targets.len());
+    let fuzz = |target: &Target| {
+        let regressions = Some(paths::repo(REGRESSIONS).join(&target.name)).filter(|dir| dir.is_dir());
+        fuzzer.fuzz(target, seconds, regressions)
+    };
+    let (mut clean, mut executions, mut crashes) = (0, 0, 0);
+    for batch in targets.chunks(parallel) {
+        let runs: Vec<_> = thread::scope(|scope| {
+            let threads: Vec<_> = batch.iter().map(|target| scope.spawn(|| fuzz(target))).collect();
+            threads.into_iter().map(|thread| thread.join()).collect()
+        });
+        for (target, run) in batch.iter().zip(runs) {
+            let run = run.map_err(|_| "a fuzzing thread panicked")??;
+            let edges = counts::number_after(&run.output.text, " cov:").unwrap_or(0);
+            println!("{:<12} {:>12} executions {edges:>8} edges", target.name, run.executions);
+            if !run.is_clean() {
+                println!("  FAILED: {}", run.crash_message());
+                run.output.status.as_ref().err().inspect(|error| println!("  {error}"));
+                run.crashes.iter().for_each(|crash| println!("  {}", crash.display()));
+            }
+            clean += usize::from(run.is_clean());
+            executions += run.executions;
+            crashes += run.crashes.len();
         }
     }
-    println!("{found} planted faults found of {}", faults.len());
-    Ok(found == faults.len() && found > 0)
-}
-
-fn is_found(fault: &Planted, target: &Target, broken: &Readers, clean: &Readers, seconds: u64) -> Result<bool, String> {
-    let tried = broken.try_out(target, seconds, true)?;
-    let Some(find) = tried.finds.first() else {
-        println!("  NOT FOUND in {seconds} s and {} executions", tried.executions);
-        return Ok(false);
-    };
-    let harm = tried.harm();
-    let seconds = tried.ran.wall.as_secs_f64();
-    println!(
-        "  found after {seconds:.0} s and {} executions: {harm}",
-        tried.executions
-    );
-    if !tried.ran.output.contains(&fault.says) {
-        println!("  and not by what was planted, which would say {:?}", fault.says);
-        return Ok(false);
+    if crashes > 0 {
+        println!("copy a crashing input to {REGRESSIONS}/TARGET to make it a regression test");
     }
-    let named = ("SEALROAD_FUZZ_TARGET", target.name.as_str());
-    let without = clean.ask(&[find.display().to_string()], &[named], 5);
-    if !without.ok() {
-        println!("  and without it the same input {}", without.words());
-        return Ok(false);
+    let total = targets.len();
+    println!("{clean} targets clean of {total}, {executions} executions, {crashes} crashes");
+    Ok(clean == total && total > 0)
+}
+
+/// Plants all bugs in one copy (each affects another target) and fuzzes it from an empty corpus.
+fn find_planted_bugs(original: &Fuzzer, targets: &[Target], seconds: u64) -> Result<bool> {
+    let target_of = |bug: &Mutation| targets.iter().find(|target| bug.entry["target"] == *target.name);
+    let mut bugs = mutation::read_table(PLANTED_BUGS)?;
+    let all_targets = original.targets()?;
+    for bug in &bugs {
+        let name = paths::json_string(&bug.entry, "target")?;
+        mutation::check_names(&[&name], all_targets.iter().map(|target| target.name.as_str()))?;
     }
-    Ok(true)
+    bugs.retain(|bug| target_of(bug).is_some());
+    let copy = paths::repo(WORK_DIR).join("tree");
+    mutation::sync_copy(&copy, &bugs)?;
+    paths::write(&copy.join(LOCK_FILE), paths::read(LOCK_FILE)?.as_bytes())?;
+    let mutated = Fuzzer::build(&copy, "planted")?;
+    let _may_not_exist = fs::remove_dir_all(&mutated.dir);
+    let mut found = 0;
+    for (bug, target) in bugs.iter().filter_map(|bug| Some((bug, target_of(bug)?))) {
+        println!("{}: {}", bug.name, bug.description);
+        let run = mutated.fuzz(target, seconds, None)?;
+        match confirm_crash(&run, bug, original.cmd(target, 5)) {
+            Ok(()) => {
+                found += 1;
+                println!("  found after {} executions: {}", run.executions, run.crash_message());
+            }
+            Err(error) => println!("  NOT FOUND in {} executions: {error}", run.executions),
+        }
+    }
+    println!("{found} planted bugs found of {}", bugs.len());
+    Ok(found == bugs.len() && found > 0)
 }
 
-/// The machine that this compiler compiles for: named, the counters are in what is tried alone, and not in what the build itself runs.
-fn host() -> Result<String, String> {
-    let ran = child::run(&Job::new(&["rustc", "--version", "--verbose"], 1));
-    let host = ran.output.lines().find_map(|line| line.strip_prefix("host: "));
-    host.map(str::to_owned)
-        .ok_or(format!("rustc --version --verbose {}", ran.words()))
-}
-
-fn files(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries.map(|entry| entry.path()).collect()
-}
-
-/// The last number that stands after these words.
-fn after(output: &str, words: &str) -> Option<u64> {
-    let tail = output.rsplit_once(words)?.1.trim_start();
-    let digits = tail.split(|character: char| !character.is_ascii_digit()).next()?;
-    digits.parse().ok()
+/// Succeeds if the run crashed because of this bug: with its message, on an input that the original code handles.
+fn confirm_crash(run: &Run, bug: &Mutation, original: Cmd) -> Result {
+    let input = run.crashes.first().ok_or("no crash")?;
+    if !run.output.text.contains(&paths::json_string(&bug.entry, "says")?) {
+        return Err(format!("an unrelated crash: {}", run.crash_message()));
+    }
+    let status = original.arg(input).output().status;
+    status.map_err(|error| format!("the input also crashes without the bug: {error}"))
 }

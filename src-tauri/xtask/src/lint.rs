@@ -1,40 +1,89 @@
-//! What can be said about the sources without running them.
+//! `cargo xtask lint`: static checks of the sources and of the dependencies' licences.
 
-use std::process::ExitCode;
+use std::time::Instant;
+
+use serde_json::Value;
 
 use crate::{
-    licences,
-    setup::{self, Purpose},
-    test,
+    Result, paths,
+    process::Cmd,
+    setup::{self, Level},
+    step::{self, Kind, Step},
 };
 
-pub fn run() -> ExitCode {
-    if let Err(error) = setup::prepare(Purpose::Window) {
-        eprintln!("{error}");
-        return ExitCode::FAILURE;
-    }
-    let sources = test::sources();
-    if sources & licences() {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    }
+/// Allowed for npm packages in addition to the licences in `deny.toml`; the fonts are under the OFL.
+const NPM_LICENCES: [&str; 2] = ["0BSD", "OFL-1.1"];
+
+/// The checks that `cargo xtask test` runs too.
+pub fn source_steps() -> Vec<Step> {
+    let checks = [
+        ("clippy", "cargo clippy --workspace --all-targets -- --deny warnings"),
+        ("TypeScript types", "npm --prefix ui run typecheck"),
+        ("biome", "npm --prefix ui run lint"),
+        ("rustfmt", "cargo fmt --all -- --check"),
+    ];
+    let step = |(name, line)| Step::new(name, Kind::Check, Cmd::new(line, 60));
+    checks.map(step).into()
 }
 
-/// All crates that the program for this system is made of, against the lists of `deny.toml`.
-fn licences() -> bool {
-    match licences::offences() {
-        Ok((crates, found)) => {
-            for offence in &found {
-                println!("  | {offence}");
-            }
-            let outcome = if found.is_empty() { "ok" } else { "FAILED" };
-            println!("{outcome:<6} licences and bans of {crates} crates");
-            found.is_empty()
-        }
-        Err(error) => {
-            println!("FAILED licences and bans: {error}");
-            false
-        }
+/// Returns whether all checks passed.
+pub fn run() -> Result<bool> {
+    setup::prepare(Level::Window)?;
+    let sources = step::run_parallel(source_steps());
+    let start = Instant::now();
+    let rejected = rejected_npm_packages(&paths::read_json("ui/package-lock.json")?, &paths::read("deny.toml")?)?;
+    step::print_result("npm licences", rejected.is_empty(), start.elapsed(), &rejected.concat());
+    let deny = cargo_deny()?.args(["--workspace", "--locked", "check", "licenses", "bans"]);
+    let crates = Step::new("crate licences and bans", Kind::Check, deny).run();
+    Ok(sources.failed + crates.failed == 0 && rejected.is_empty())
+}
+
+/// Installs cargo-deny on first use. That takes minutes, which is why `cargo xtask test` does not check licences.
+fn cargo_deny() -> Result<Cmd> {
+    if paths::is_installed("cargo-deny") {
+        return Ok(Cmd::new("cargo deny", 10));
+    }
+    let program = paths::repo("target/tools/bin/cargo-deny");
+    if !program.is_file() {
+        Cmd::new(
+            "cargo install cargo-deny@0.19.0 --locked --debug --root target/tools",
+            60,
+        )
+        .run()?;
+    }
+    Ok(Cmd::program(program, 10))
+}
+
+/// A line for each shipped npm package without an allowed licence. Expressions other than `A OR B` are rejected.
+fn rejected_npm_packages(lock: &Value, deny_toml: &str) -> Result<Vec<String>> {
+    let is_allowed = |id: &str| NPM_LICENCES.contains(&id) || deny_toml.contains(&format!("\n    \"{id}\","));
+    let packages = lock["packages"]
+        .as_object()
+        .ok_or("the npm lock file has no packages")?;
+    let shipped = packages.iter().filter(|(_, package)| package["dev"] != true);
+    let rejected = shipped.filter_map(|(name, package)| {
+        let licence = package["license"].as_str().unwrap_or("no licence");
+        let allowed = !licence.contains(" AND ") && licence.trim_matches(['(', ')']).split(" OR ").any(is_allowed);
+        (!allowed).then(|| format!("\n  {name}: {licence}"))
+    });
+    Ok(rejected.collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn shipped_npm_packages_need_an_allowed_licence() {
+        let lock = serde_json::json!({ "packages": {
+            "bare": {},
+            "both": { "license": "(MIT OR ISC) AND GPL-3.0" },
+            "choice": { "license": "(GPL-3.0 OR MIT)" },
+            "copyleft": { "license": "GPL-3.0" },
+            "tool": { "license": "GPL-3.0", "dev": true },
+        }});
+        let rejected = rejected_npm_packages(&lock, &paths::read("deny.toml").unwrap()).unwrap();
+        let expected = "\n  bare: no licence\n  both: (MIT OR ISC) AND GPL-3.0\n  copyleft: GPL-3.0";
+        assert_eq!(rejected.concat(), expected);
     }
 }

@@ -1,59 +1,70 @@
-//! Everything a checkout needs to be set up, started, tested, shown and bundled. Only `std` and `serde_json`, so that
-//! it compiles in seconds on a machine where nothing else is installed yet.
+//! Development tasks: set up, start, test, benchmark and bundle a checkout.
+//!
+//! Depends only on `serde_json`, so that it compiles in seconds on a fresh machine.
 
 use std::{env, process::ExitCode};
 
-mod beside;
+mod bench;
 mod builds;
 mod bundle;
-mod child;
-mod copy;
 mod counts;
 mod fuzz;
-mod licences;
+mod ignored;
 mod lint;
+mod long;
 mod mutants;
-mod place;
-mod programs;
+mod mutation;
+mod paths;
+mod process;
 mod setup;
-mod show;
 mod start;
-mod steps;
+mod step;
 mod test;
+mod threshold;
+
+/// Errors are messages for the developer.
+type Result<T = ()> = std::result::Result<T, String>;
 
 const USAGE: &str = "usage: cargo xtask COMMAND
-  start [ARGS]            build and open the window (ARGS go to it, such as --data DIR);
-                          without a display: play the journey in the terminal
-  test [--long] [FILTER]  every check there is; ends with one line: N passed, N failed
-  show NN [NAME]          run the checks of one issue and write target/show/NN/report.md;
-                          with NAME only those whose name begins so, without a report
-  mutants [NAME…]         break what safety rests on, one place at a time, in a copy, and see that the simulation finds it
-  fuzz [--seconds N] [--planted] [TARGET…]
-                          give whatever reads strangers' bytes such bytes, guided by coverage, so many seconds each (60);
-                          --planted: plant faults in a copy, and see that each is found
-  builds                  build the program of an older commit, and see validators of both builds agree
-  lint                    formatting, clippy, biome, types, licences
-  bundle                  an installable package in target/release/bundle";
+  start [ARGS]             build (optimised) and open the window, passing ARGS such as --data DIR;
+                           without a display, play the demo in the terminal
+  test [--long] [FILTER]   lint and run all tests, or only run the tests whose names contain FILTER;
+                           --long adds the long tests, fuzzing and mutation testing (hours)
+  test --system NAME       run the Rust and UI tests of one business system
+  bench [NAME]             run the benchmarks and compare the results with their thresholds
+  lint                     check formatting, clippy, biome, TypeScript types and licences
+  mutants [NAME...]        inject safety bugs into a copy and check that the simulation catches each
+  fuzz [--seconds N] [--planted] [TARGET...]
+                           fuzz the parsers of untrusted input for N seconds each (default 60);
+                           --planted injects bugs into a copy and checks that the fuzzer finds each
+  builds                   check that validators of an older commit and of this one reach consensus
+  bundle                   build installable packages in target/release/bundle";
 
 fn main() -> ExitCode {
-    let arguments: Vec<String> = env::args().skip(1).collect();
-    let (command, rest) = match arguments.split_first() {
-        Some((command, rest)) => (command.as_str(), rest),
-        None => ("", arguments.as_slice()),
+    let args: Vec<String> = env::args().skip(1).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    let passed = match args.as_slice() {
+        ["start", rest @ ..] => start::run(rest).map(|code| std::process::exit(code)),
+        ["test", rest @ ..] => match test::Selection::parse(rest) {
+            Ok(selection) => Ok(test::run(&selection)),
+            Err(error) => return usage_error(&error),
+        },
+        ["bench", name @ ..] if name.len() <= 1 => match bench::select(name.first().copied()) {
+            Ok(benchmarks) => bench::run(benchmarks),
+            Err(error) => return usage_error(&error),
+        },
+        ["lint"] => lint::run(),
+        ["mutants", names @ ..] => mutants::run(names),
+        ["fuzz", rest @ ..] => fuzz::run(rest),
+        ["builds"] => builds::run(),
+        ["bundle"] => bundle::run().map(|()| true),
+        _ => return usage_error(USAGE),
     };
-    match (command, rest) {
-        ("start", rest) => start::run(rest),
-        ("test", rest) => test::run(rest),
-        ("show", [issue]) => show::run(issue, None),
-        ("show", [issue, wanted]) => show::run(issue, Some(wanted)),
-        ("mutants", rest) => mutants::run(rest),
-        ("builds", []) => builds::run(),
-        ("fuzz", rest) => fuzz::run(rest),
-        ("lint", []) => lint::run(),
-        ("bundle", []) => bundle::run(),
-        _ => {
-            eprintln!("{USAGE}");
-            ExitCode::from(2)
-        }
-    }
+    let passed = passed.inspect_err(|error| eprintln!("{error}"));
+    ExitCode::from(u8::from(passed != Ok(true)))
+}
+
+fn usage_error(message: &str) -> ExitCode {
+    eprintln!("{message}");
+    ExitCode::from(2)
 }

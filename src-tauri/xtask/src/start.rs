@@ -1,86 +1,50 @@
-//! Opens the window, or plays the journey where there is no screen.
+//! `cargo xtask start`: builds the optimised program and opens its window, or plays the demo if there is no display.
 
-use std::{
-    env,
-    path::Path,
-    process::{Command, ExitCode},
-};
+use std::{env, process::Command};
 
 use crate::{
-    place,
-    setup::{self, Purpose},
+    Result, paths, process,
+    setup::{self, Level},
 };
 
-pub fn run(extra: &[String]) -> ExitCode {
-    let screen = ["DISPLAY", "WAYLAND_DISPLAY"]
-        .iter()
-        .any(|name| env::var_os(name).is_some_and(|name| !name.is_empty()));
-    let purpose = if screen { Purpose::Window } else { Purpose::Terminal };
-    if let Err(error) = setup::prepare(purpose) {
-        eprintln!("{error}");
-        return ExitCode::FAILURE;
-    }
-    if screen {
-        return open_window(extra);
-    }
-    println!("There is no display (DISPLAY and WAYLAND_DISPLAY are not set), so the journey is played here.");
-    if let Err(code) = build("app", "sealroad") {
-        return code;
-    }
-    let mut play: Vec<String> = ["demo", "--play"].map(str::to_owned).to_vec();
-    if !extra.iter().any(|word| word == "--out" || word.starts_with("--out=")) {
-        play.extend(["--out".to_owned(), place::at("target/journey").display().to_string()]);
-    }
-    play.extend(extra.iter().cloned());
-    foreground(&mut built("sealroad", &play))
-        .err()
-        .unwrap_or(ExitCode::SUCCESS)
-}
-
-fn open_window(extra: &[String]) -> ExitCode {
-    if let Err(code) = build("sealroad-desktop", "sealroad-desktop") {
-        return code;
-    }
-    foreground(&mut built("sealroad-desktop", extra))
-        .err()
-        .unwrap_or(ExitCode::SUCCESS)
-}
-
-fn build(package: &str, program: &str) -> Result<(), ExitCode> {
-    let words = ["build", "--package", package, "--bin", program];
-    foreground(Command::new("cargo").args(words).current_dir(place::root()))
-}
-
-/// What was built, where the user stands: folders in its arguments are meant from there.
-fn built(program: &str, arguments: &[String]) -> Command {
-    let mut command = Command::new(place::root().join(place::built("debug", program)));
-    command.args(arguments);
-    command
-}
-
-/// Runs it as if the user had typed it; gives back its code when it is not zero.
-fn foreground(command: &mut Command) -> Result<(), ExitCode> {
-    match command.status() {
-        Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(status
-            .code()
-            .and_then(|code| u8::try_from(code).ok())
-            .map_or(ExitCode::FAILURE, ExitCode::from)),
-        Err(error) => {
-            eprintln!("{}: {error}", Path::new(command.get_program()).display());
-            Err(ExitCode::FAILURE)
+/// Returns the program's exit code.
+pub fn run(args: &[&str]) -> Result<i32> {
+    let is_set = |name| env::var_os(name).is_some_and(|value| !value.is_empty());
+    let mut command;
+    if is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") {
+        setup::prepare(Level::Window)?;
+        command = cargo_run("sealroad-desktop");
+    } else {
+        setup::prepare(Level::Cli)?;
+        println!("No display (DISPLAY and WAYLAND_DISPLAY are not set): playing the demo in the terminal.");
+        command = cargo_run("sealroad");
+        command.args(["demo", "--play"]);
+        if !args.iter().any(|arg| *arg == "--out" || arg.starts_with("--out=")) {
+            command.arg("--out").arg(paths::repo("target/journey"));
         }
     }
+    let status = command.args(args).status().map_err(|error| format!("cargo: {error}"))?;
+    Ok(status.code().unwrap_or(1))
+}
+
+/// Keeps the caller's working directory, to which paths in the arguments are relative.
+fn cargo_run(program: &str) -> Command {
+    let mut command = process::command("cargo");
+    command.args(["run", "--profile", "fast", "--package", program, "--bin", program]);
+    command.arg("--manifest-path").arg(paths::repo("Cargo.toml")).arg("--");
+    command
 }
 
 #[cfg(test)]
 mod tests {
+    use std::path::Path;
+
     use super::*;
 
     #[test]
-    fn a_folder_is_meant_from_where_the_user_stands() {
-        let window = built("sealroad-desktop", &["--data".to_owned(), "jilin".to_owned()]);
-        assert_eq!(window.get_current_dir(), None);
-        assert!(Path::new(window.get_program()).is_absolute());
+    fn paths_are_relative_to_the_callers_directory() {
+        let command = cargo_run("sealroad-desktop");
+        assert_eq!(command.get_current_dir(), None);
+        assert!(command.get_args().any(|arg| Path::new(arg).is_absolute()));
     }
 }

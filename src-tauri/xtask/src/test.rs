@@ -1,187 +1,196 @@
-//! Every check there is, and one number at the end. What was built is tested side by side: most of the tests wait for processes, for
-//! the network and for a page, and compute little.
+//! `cargo xtask test`: sets up, lints, builds and runs the Rust, UI and Python tests, and prints one total.
 
-use std::{env, num::NonZero, process::ExitCode, thread, time::Instant};
+use std::{num::NonZero, thread, time::Instant};
 
 use crate::{
-    child::Job,
+    Result,
     counts::Counts,
-    place,
-    programs::{self, Past},
-    setup::{self, Purpose},
-    steps::{Done, Reading, Step, perform, side_by_side},
+    ignored::{self, Skipped},
+    lint, long, paths,
+    process::Cmd,
+    setup::{self, Level},
+    step::{self, Kind, Step},
 };
 
-pub fn run(arguments: &[String]) -> ExitCode {
-    let long = arguments.iter().any(|argument| argument == "--long");
-    let filter: Vec<&String> = arguments.iter().filter(|argument| *argument != "--long").collect();
-    if filter.len() > 1 || filter.iter().any(|word| word.starts_with('-')) {
-        eprintln!("usage: cargo xtask test [--long] [FILTER]");
-        return ExitCode::from(2);
+/// Each business system and its folders in `ui/src/features`.
+const SYSTEMS: [(&str, &[&str]); 8] = [
+    ("supply-chain", &["supply-chain"]),
+    ("logistics", &["logistics"]),
+    ("marketplace", &["marketplace", "orders"]),
+    ("contracts", &["contracts"]),
+    ("customs", &["customs"]),
+    ("credit", &["credit"]),
+    ("parties", &["parties", "keys"]),
+    ("alliance", &["alliance", "network"]),
+];
+
+/// Test targets that fail under load: they type into real windows, or depend on clocks and time-outs.
+const EXCLUSIVE: [&str; 2] = ["e2e_desktop", "faults"];
+/// Test targets whose tests share an expensive fixture, which nextest would rebuild in each test's process.
+const SINGLE_PROCESS: [&str; 2] = ["byzantine", "tidy"];
+
+/// Which tests to run.
+#[derive(Default)]
+pub struct Selection {
+    long: bool,
+    /// Part of the test names.
+    filter: Option<String>,
+    /// The UI folders of the system, if only one is tested.
+    system: Option<&'static [&'static str]>,
+}
+
+impl Selection {
+    pub fn parse(args: &[&str]) -> Result<Self> {
+        let rest: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--long").collect();
+        let (filter, system) = match rest[..] {
+            [] => (None, None),
+            [filter] if !filter.starts_with('-') => (Some(filter.to_owned()), None),
+            ["--system", name] => {
+                let known = SYSTEMS.map(|(name, _)| name).join(", ");
+                let system = SYSTEMS.iter().find(|(system, _)| *system == name);
+                let (_, folders) = system.ok_or(format!("unknown system {name}; choose from {known}"))?;
+                (Some(name.replace('-', "_") + "::"), Some(*folders))
+            }
+            _ => return Err("usage: cargo xtask test [--long] [FILTER | --system NAME]".to_owned()),
+        };
+        let long = rest.len() < args.len();
+        Ok(Self { long, filter, system })
     }
-    corpus();
-    let started = Instant::now();
-    let mut counts = preparation();
-    let filter = filter.first().map(|filter| filter.as_str());
-    if filter.is_none() {
-        counts.add(sum(&side_by_side(checks(), at_once())));
+
+    fn cargo_targets(&self) -> &'static str {
+        if self.system.is_some() { "--lib" } else { "--tests" }
     }
-    counts.add(tests(filter, long));
-    if long && filter.is_none() {
-        // One after the other: each builds a copy of its own.
-        counts.add(sum(&longest().into_iter().map(perform).collect::<Vec<_>>()));
+
+    fn cmd(&self, line: &str) -> Cmd {
+        match self.long {
+            true => Cmd::new(line, 240).env("SEALROAD_LONG", "1"),
+            false => Cmd::new(line, 45),
+        }
     }
+
+    /// The Rust steps that must run alone, and those that may run beside others.
+    fn rust_steps(&self, skipped: &[Skipped]) -> (Vec<Step>, Vec<Step>) {
+        let step = |name: &str, cmd: Cmd| {
+            let cmd = cmd.args(["--workspace", "--no-fail-fast", "--", "--include-ignored"]);
+            let skips = skipped.iter().flat_map(|test| ["--skip", &test.name]);
+            Step::new(name, Kind::Tests, cmd.args(&self.filter).args(skips))
+        };
+        if self.system.is_some() {
+            return (vec![], vec![step("Rust tests", self.cmd("cargo test --lib"))]);
+        }
+        if !paths::is_installed("cargo-nextest") {
+            return (vec![step("Rust tests", self.cmd("cargo test --tests"))], vec![]);
+        }
+        let target = |name| step(&format!("Rust tests: {name}"), self.cmd("cargo test --test").arg(name));
+        let separate = EXCLUSIVE.iter().chain(&SINGLE_PROCESS);
+        let others: Vec<String> = separate.map(|name| format!("not binary({name})")).collect();
+        // Many tests wait for processes and sockets rather than compute.
+        let threads = 2 * thread::available_parallelism().map_or(1, NonZero::get);
+        let nextest = self.cmd(&format!("cargo nextest run --no-tests pass -j {threads} -E"));
+        let mut shared = vec![step("Rust tests", nextest.arg(others.join(" and ")))];
+        shared.extend(SINGLE_PROCESS.map(target));
+        (EXCLUSIVE.map(target).into(), shared)
+    }
+
+    fn other_steps(&self) -> Vec<Step> {
+        let vitest = self.cmd("npm --prefix ui test --");
+        if let Some(folders) = self.system {
+            let folders = folders.iter().map(|folder| format!("src/features/{folder}/"));
+            let vitest = vitest.arg("--passWithNoTests").args(folders);
+            return vec![Step::new("UI tests", Kind::Tests, vitest)];
+        }
+        let doc = self.cmd("cargo test --workspace --doc --no-fail-fast");
+        let doc = Step::new("Rust doc tests", Kind::Tests, doc.args(&self.filter));
+        if let Some(filter) = &self.filter {
+            let vitest = vitest.args(["--testNamePattern", filter]);
+            return vec![doc, Step::new("UI tests", Kind::FilteredTests, vitest)];
+        }
+        let python = self.cmd("python3 -m unittest discover --verbose --start-directory tests/python");
+        vec![
+            doc,
+            Step::new("UI tests", Kind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)),
+            Step::new("Python tests", Kind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)),
+        ]
+    }
+}
+
+/// Returns whether everything passed.
+pub fn run(selection: &Selection) -> bool {
+    let start = Instant::now();
+    let everything = selection.filter.is_none();
+    let mut results = vec![attempt("set-up", || setup::prepare(Level::Tests)).1];
+    if everything {
+        results.push(step::run_parallel(lint::source_steps()));
+    }
+    if everything && selection.long {
+        long::remove_screenshots();
+    }
+    results.push(run_tests(selection));
+    if everything && selection.long {
+        results.push(step::run_serial(long::steps()));
+    }
+    let total: Counts = results.into_iter().sum();
     println!(
-        "in {:.0} s; the logs are in target/test",
-        started.elapsed().as_secs_f64()
+        "{} s in total; logs are in {}",
+        start.elapsed().as_secs(),
+        step::LOG_DIR
     );
-    println!("{} passed, {} failed", counts.passed, counts.failed);
-    if counts.failed == 0 {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    }
+    println!("{total}");
+    total.failed == 0
 }
 
-fn corpus() {
-    match env::var("SEALROAD_CORPUS") {
-        Ok(folder) => println!("SEALROAD_CORPUS = {folder}"),
-        Err(_) => println!("SEALROAD_CORPUS is not set: tests on foreign test data say so and check nothing there"),
+fn run_tests(selection: &Selection) -> Counts {
+    // Without target flags cargo also builds the example that a window test starts.
+    let build = Cmd::new("cargo test --workspace --no-run", 90).args(selection.system.map(|_| "--lib"));
+    let build = Step::new("build", Kind::Build, build).run();
+    let mut results = vec![build];
+    let mut parallel = selection.other_steps();
+    let list = || ignored::skipped_tests(selection.cargo_targets(), selection.filter.as_deref(), selection.long);
+    let listed = (build.failed == 0).then(|| attempt("list ignored tests", list));
+    results.extend(listed.as_ref().map(|(_, counts)| *counts));
+    if let Some((Some(skipped), _)) = listed {
+        for Skipped { name, reason } in &skipped {
+            println!("  skipped {name}: {reason}");
+        }
+        let (exclusive, shared) = selection.rust_steps(&skipped);
+        results.push(Counts::new(0, 0, skipped.len() as u64));
+        results.push(step::run_serial(exclusive));
+        parallel.extend(shared);
     }
+    results.push(step::run_parallel(parallel));
+    let total: Counts = results.into_iter().sum();
+    if total == Counts::default() {
+        println!("no test matches");
+        return Counts::single(false);
+    }
+    total
 }
 
-/// Installs what is missing. It counts only when it fails: then the steps after it show less than they should.
-fn preparation() -> Counts {
-    let started = Instant::now();
-    let ended = setup::prepare(Purpose::Tests);
-    let outcome = if ended.is_ok() { "ok" } else { "FAILED" };
-    let seconds = started.elapsed().as_secs_f64();
-    println!("{outcome:<6} {:<34} {seconds:>7.1} s", "set-up");
-    match ended {
-        Ok(()) => Counts::default(),
-        Err(error) => {
-            println!("{error}");
-            Counts::single(false)
+/// Runs a preparatory task and prints its result. It counts only if it fails.
+fn attempt<T>(name: &str, task: impl FnOnce() -> Result<T>) -> (Option<T>, Counts) {
+    let start = Instant::now();
+    let result = task();
+    let error = result.as_ref().err().map(|error| format!("\n{error}"));
+    step::print_result(name, result.is_ok(), start.elapsed(), &error.unwrap_or_default());
+    let counts = Counts::new(0, result.is_err().into(), 0);
+    (result.ok(), counts)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_system_selects_its_rust_module_and_ui_folders() {
+        let selection = Selection::parse(&["--system", "supply-chain"]).unwrap();
+        assert_eq!(selection.filter.as_deref(), Some("supply_chain::"));
+        assert_eq!(selection.system, Some(&["supply-chain"][..]));
+    }
+
+    #[test]
+    fn bad_arguments_are_rejected() {
+        for args in [&["--system", "none"][..], &["--system"], &["--fast"], &["a", "b"]] {
+            assert!(Selection::parse(args).is_err(), "{args:?}");
         }
     }
-}
-
-/// How many steps run at a time: one more than there are processors, since they wait for other things than these, but not so many that
-/// none is in time.
-fn at_once() -> usize {
-    thread::available_parallelism().map_or(1, NonZero::get) + 1
-}
-
-fn sum<'a>(done: impl IntoIterator<Item = &'a Done>) -> Counts {
-    let mut counts = Counts::default();
-    done.into_iter().for_each(|done| counts.add(done.counts));
-    counts
-}
-
-/// Tests that run by themselves: those that open windows, and those that choose ports of their own and set clocks.
-const ALONE: [&str; 2] = ["src-tauri/e2e/", "tests/faults/"];
-
-/// Builds the tests and runs all of them, or those whose names contain the filter.
-fn tests(filter: Option<&str>, long: bool) -> Counts {
-    let messages = "--message-format=json-render-diagnostics";
-    let build = Job::new(&["cargo", "test", "--workspace", "--no-run", messages], 60);
-    let built = perform(Step::new("build of the tests", build, Reading::Build));
-    let mut counts = built.counts;
-    // When a package does not compile, what the others built is tested all the same.
-    let mut steps: Vec<Step> = programs::built(&built.ran.output)
-        .iter()
-        .map(|program| Step::new(&program.name, program.job(filter, 45), Reading::Rust))
-        .collect();
-    steps.extend(others(filter));
-    if long {
-        for step in &mut steps {
-            step.job = step.job.clone().with("SEALROAD_LONG", "1");
-        }
-    }
-    let mut past = Past::read();
-    past.sort(&mut steps, |step| &step.name);
-    // A window is pressed, typed into and scanned into at the speed of people and scanners, which it can only keep up with by itself.
-    let apart = |step: &Step| ALONE.iter().any(|folder| step.name.starts_with(folder));
-    let (alone, others): (Vec<Step>, Vec<Step>) = steps.into_iter().partition(apart);
-    let mut done: Vec<Done> = alone.into_iter().map(perform).collect();
-    done.extend(side_by_side(others, at_once()));
-    if filter.is_none() && !long {
-        done.iter().for_each(|done| past.note(&done.step.name, done.ran.wall));
-        past.write();
-    }
-    let (rust, rest): (Vec<&Done>, _) = done.iter().partition(|done| done.step.read == Reading::Rust);
-    let (mut found, rest) = (sum(rust), sum(rest));
-    if filter.is_none() {
-        // That no program has a test is no success.
-        found = found.with_end(true);
-    }
-    found.add(rest);
-    counts.add(if filter.is_some() { found.with_end(true) } else { found });
-    counts
-}
-
-/// The tests that are no programs of their own.
-fn others(filter: Option<&str>) -> Vec<Step> {
-    let mut documented = vec!["cargo", "test", "--workspace", "--doc", "--no-fail-fast"];
-    documented.extend(filter);
-    let mut ui = vec!["npm", "--prefix", "ui", "run", "test"];
-    if let Some(filter) = filter {
-        ui.extend(["--", "--passWithNoTests", "--testNamePattern", filter]);
-    }
-    let mut steps = vec![
-        Step::new("UI tests", Job::new(&ui, 45), Reading::Vitest),
-        Step::new(
-            "examples in the documentation",
-            Job::new(&documented, 20),
-            Reading::Rust,
-        ),
-    ];
-    if filter.is_none() && place::at("tests/python").is_dir() {
-        let words = [
-            "python3",
-            "-m",
-            "unittest",
-            "discover",
-            "--start-directory",
-            "tests/python",
-        ];
-        steps.push(Step::new("Python tests", Job::new(&words, 10), Reading::Unittest));
-    }
-    steps
-}
-
-/// What takes hours.
-fn longest() -> Vec<Step> {
-    [
-        ("fuzzing", &["cargo", "xtask", "fuzz"][..]),
-        ("fuzzing, with planted faults", &["cargo", "xtask", "fuzz", "--planted"]),
-        ("two builds", &["cargo", "xtask", "builds"]),
-    ]
-    .map(|(name, words)| Step::new(name, Job::new(words, 180).with("SEALROAD_LONG", "1"), Reading::Whole))
-    .into()
-}
-
-/// The checks that read sources only; `lint` runs them too.
-fn checks() -> Vec<Step> {
-    let whole = |name, words: &[&str], minutes| Step::new(name, Job::new(words, minutes), Reading::Whole);
-    let clippy = [
-        "cargo",
-        "clippy",
-        "--workspace",
-        "--all-targets",
-        "--",
-        "--deny",
-        "warnings",
-    ];
-    vec![
-        whole("clippy", &clippy, 60),
-        whole("TypeScript types", &["npm", "--prefix", "ui", "run", "typecheck"], 10),
-        whole("biome", &["npm", "--prefix", "ui", "run", "lint"], 10),
-        whole("rustfmt", &["cargo", "fmt", "--all", "--", "--check"], 5),
-    ]
-}
-
-/// Runs the source checks; `true` when all hold.
-pub fn sources() -> bool {
-    sum(&side_by_side(checks(), at_once())).failed == 0
 }

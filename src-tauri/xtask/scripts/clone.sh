@@ -1,10 +1,9 @@
 #!/bin/sh
-# What a newcomer does: a fresh clone of what is committed, nothing built in it, and one command.
+# Runs one of the README's first commands in a fresh clone. `test` makes the clone that the other two use.
 set -eu
 cd "$(git rev-parse --show-toplevel)"
-here=$PWD
-clone=$here/target/show/clone
-unset CARGO_TARGET_DIR DISPLAY WAYLAND_DISPLAY
+clone=$PWD/target/clone
+unset CARGO_TARGET_DIR DISPLAY WAYLAND_DISPLAY SEALROAD_LONG
 case ${1:-} in
 test)
     rm -rf "$clone"
@@ -17,7 +16,8 @@ terminal)
     exec cargo xtask start
     ;;
 window)
-    exec python3 "$here/src-tauri/xtask/src/show/window.py" "$clone" "$here/target/show/02/start.png"
+    python3 src-tauri/xtask/scripts/window.py "$clone" target/screenshots/start.png
+    echo "$(wc -c <target/screenshots/start.png) bytes of screenshot"
     ;;
 *)
     echo "usage: clone.sh test|terminal|window" >&2

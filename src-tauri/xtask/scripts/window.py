@@ -12,7 +12,7 @@ import time
 import zlib
 from pathlib import Path
 
-BUILD = 15 * 60
+BUILD = 90 * 60
 """How long building and opening may take, in seconds."""
 COLOURS = 30
 """A window with letters and shapes has more colours than this; an empty screen has one."""

@@ -1,0 +1,75 @@
+//! Decides which `#[ignore = "reason"]` tests can run on this machine. The others are reported as skipped.
+
+use std::env;
+
+use crate::{Result, process::Cmd};
+
+/// A test that will not run.
+pub struct Skipped {
+    pub name: String,
+    pub reason: String,
+}
+
+/// The ignored tests among `targets` (cargo's flags) that match `filter` and whose condition does not hold.
+pub fn skipped_tests(targets: &str, filter: Option<&str>, long: bool) -> Result<Vec<Skipped>> {
+    let cargo_test = |flags| Cmd::new(&format!("cargo test --workspace {targets} -- {flags}"), 60);
+    let names = list(cargo_test("--list --ignored").args(filter))?;
+    if names.is_empty() {
+        return Ok(Vec::new());
+    }
+    // `--list` omits the reasons. Selecting only ignored tests prints them and runs nothing.
+    let output = cargo_test("--exact").args(names).read()?;
+    let mut skipped = Vec::new();
+    for line in output.lines().filter_map(|line| line.strip_prefix("test ")) {
+        let Some((name, reason)) = line.split_once(" ... ignored") else {
+            continue;
+        };
+        let (name, reason) = (name.to_owned(), reason.trim_start_matches(", ").to_owned());
+        match can_run(&reason, long) {
+            Some(true) => {}
+            Some(false) => skipped.push(Skipped { name, reason }),
+            None => return Err(format!("{name}: \"{reason}\" is not a condition in {}", file!())),
+        }
+    }
+    // `--skip` matches substrings and must not drop other tests unnoticed.
+    let is_skipped = |name: &String| skipped.iter().any(|test| test.name == *name);
+    let is_hidden = |name: &String| !is_skipped(name) && skipped.iter().any(|test| name.contains(&test.name));
+    match list(cargo_test("--list").args(filter))?.into_iter().find(is_hidden) {
+        Some(name) => Err(format!("rename {name}: its name contains that of a skipped test")),
+        None => Ok(skipped),
+    }
+}
+
+fn list(cmd: Cmd) -> Result<Vec<String>> {
+    let output = cmd.read()?;
+    let names = output.lines().filter_map(|line| line.strip_suffix(": test"));
+    Ok(names.map(str::to_owned).collect())
+}
+
+/// Evaluates the condition that a reason starts with; a colon and an explanation may follow. `None` if it is unknown.
+fn can_run(reason: &str, long: bool) -> Option<bool> {
+    let succeeds = |line| Cmd::new(line, 1).read().is_ok();
+    Some(match reason.split(':').next()? {
+        "long" => long,
+        "needs mount namespaces" => succeeds("unshare --user --map-root-user --mount mount -t tmpfs probe /tmp"),
+        "needs network namespaces" => succeeds("unshare --net ip link add type veth"),
+        condition => {
+            let variable = condition.strip_prefix("needs SEALROAD_")?;
+            env::var_os(format!("SEALROAD_{variable}")).is_some_and(|value| !value.is_empty())
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_known_conditions_are_accepted() {
+        assert_eq!(can_run("long: takes minutes", true), Some(true));
+        assert_eq!(can_run("long: takes minutes", false), Some(false));
+        assert_eq!(can_run("needs SEALROAD_NEVER_SET", true), Some(false));
+        assert_eq!(can_run("flaky", true), None);
+        assert_eq!(can_run("", true), None);
+    }
+}

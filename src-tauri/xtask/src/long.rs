@@ -1,0 +1,109 @@
+//! What `cargo xtask test --long` checks after the test suites have run with `SEALROAD_LONG=1`.
+
+use crate::{
+    paths,
+    process::Cmd,
+    step::{Kind, Step},
+    threshold::{
+        Metric::Before,
+        Threshold::{self, Contains, Min},
+    },
+};
+
+pub const MIN_UI_TESTS: Threshold = Min(Before("passed"), 900.0);
+pub const MIN_PYTHON_TESTS: Threshold = Min(Before("tests in"), 42.0);
+
+/// Cargo's target flags, a name filter and the fewest tests they must select, so that no suite silently drops out.
+const MIN_RUST_TESTS: &[(&str, &str, u32)] = &[
+    ("--lib -p ledger", "", 75),
+    ("--lib", "contracts::", 25),
+    ("--lib", "credit::", 25),
+    ("--lib", "credit::deposit_model", 3),
+    ("--lib", "customs::", 25),
+    ("--lib", "customs::duty", 3),
+    ("--test alliance", "", 12),
+    ("--test byzantine", "", 75),
+    ("--test byzantine", "double_vote", 2),
+    ("--test ceb_corpus", "", 4),
+    ("--test codes_corpus", "", 4),
+    ("--test crash", "", 15),
+    ("--test e2e_desktop", "", 5),
+    ("--test epcis_corpus", "", 5),
+    ("--test evidence", "", 9),
+    ("--test faults", "", 9),
+    ("--test network", "", 5),
+    ("--test power", "", 8),
+    ("--test sim", "", 8),
+    ("--test terminal", "customs::", 4),
+    ("--test tidy", "", 30),
+];
+
+const SCREENSHOT_DIR: &str = "target/screenshots";
+/// A smaller screenshot is a blank page.
+const MIN_SCREENSHOT_BYTES: u32 = 20_000;
+/// The screenshots that the window and browser tests must write: their names, and the languages of each.
+const SCREENSHOTS: [(&str, &str); 4] = [
+    (
+        "first-run home goods lot shipments shipment route packages parties ledger record settings verify form review \
+         verify-page-accepted verify-page-consistent",
+        "en zh de",
+    ),
+    (
+        "journey journey-refused alliance-invitation alliance-join alliance-admission alliance-shipment \
+         alliance-network story-contract",
+        "en zh",
+    ),
+    (
+        "scan scan-count verify-page-refused alliance-home story-report story-apart story-contradiction story-worklist \
+         story-hold story-settled story-repaid story-recall",
+        "en",
+    ),
+    (
+        "alliance-goods alliance-plan alliance-offer alliance-offered alliance-verify story-offer story-moved \
+         story-late story-credit",
+        "zh",
+    ),
+];
+
+/// Keeps the screenshots of an earlier run from passing the check.
+pub fn remove_screenshots() {
+    let _may_not_exist = std::fs::remove_dir_all(paths::repo(SCREENSHOT_DIR));
+}
+
+/// To be run one after the other: most build a copy of the repository.
+pub fn steps() -> Vec<Step> {
+    let check = |name: &str, line: &str| Step::new(name, Kind::Check, Cmd::new(line, 240));
+    let clone = |name, mode| check(name, &format!("sh src-tauri/xtask/scripts/clone.sh {mode}"));
+    let min = |label, count: u32| Min(Before(label), count.into());
+    let screenshots = SCREENSHOTS.iter().flat_map(|(names, languages)| {
+        let files = |name| {
+            languages
+                .split(' ')
+                .map(move |language| format!("/{name}-{language}.png"))
+        };
+        names.split_whitespace().flat_map(files).map(Contains)
+    });
+    let find = format!("find {SCREENSHOT_DIR} -maxdepth 1 -size +{}c", MIN_SCREENSHOT_BYTES - 1);
+    let mut steps = vec![check("screenshots", &find).require(screenshots)];
+    steps.extend(MIN_RUST_TESTS.iter().map(|(targets, filter, count)| {
+        let scope = if targets.contains("-p ") { "" } else { "--workspace" };
+        let list = format!("cargo test {scope} {targets} -- --list {filter}");
+        check(&format!("test count {targets} {filter}"), &list).require([min("tests,", *count)])
+    }));
+    steps.extend([
+        check("TypeScript verifier", "npm --prefix ui test -- src/verify").require([min("passed", 500)]),
+        check("interoperability", "npm --prefix ui test -- src/verify/tests/interop").require([min("passed", 2)]),
+        check("mutants", "cargo xtask mutants").require([min("caught,", 10)]),
+        check("fuzzing", "cargo xtask fuzz --seconds 120")
+            .require([min("targets clean", 17), min("executions,", 1_000_000)]),
+        check("fuzzing with planted bugs", "cargo xtask fuzz --planted --seconds 120")
+            .require([min("planted bugs found", 5)]),
+        check("two builds", "cargo xtask builds"),
+        clone("fresh clone: test", "test").require([min("passed, 0 failed", 500)]),
+        clone("fresh clone: start in a terminal", "terminal")
+            .require(["playing the demo", "Accepted"].map(|text| Contains(text.to_owned()))),
+        clone("fresh clone: start the window", "window")
+            .require([min("colours on the screen", 30), min("bytes of screenshot", 5_000)]),
+    ]);
+    steps
+}

@@ -1,0 +1,191 @@
+//! Runs a command with a time limit.
+//!
+//! Each command gets its own process group, which is killed when the command exits, when it times out, and when xtask
+//! itself dies.
+
+use std::{
+    env,
+    ffi::OsStr,
+    fs::{self, File},
+    io,
+    os::unix::process::CommandExt,
+    path::Path,
+    process::{Command, ExitStatus, Stdio},
+    sync::{
+        atomic::{AtomicU32, Ordering},
+        mpsc,
+    },
+    thread,
+    time::{Duration, Instant},
+};
+
+use crate::{Result, paths};
+
+/// Kills the process group `$0` once its standard input closes. SIGTERM comes first so that nextest can stop its tests,
+/// which have process groups of their own.
+const WATCHDOG: &str = "read -r _; kill -TERM -$0 && sleep 1 && kill -KILL -$0";
+
+/// A command that runs in the repository root, without standard input.
+pub struct Cmd {
+    command: Command,
+    timeout: Duration,
+}
+
+/// The result of a command.
+pub struct Output {
+    /// On failure, the command line and how it ended.
+    pub status: Result,
+    /// Standard output and standard error, interleaved.
+    pub text: String,
+    pub elapsed: Duration,
+}
+
+impl Cmd {
+    /// `line` is split at whitespace; pass paths and user input with [`Cmd::arg`].
+    pub fn new(line: &str, timeout_minutes: u64) -> Self {
+        let mut words = line.split_whitespace();
+        Self::program(words.next().unwrap_or_default(), timeout_minutes).args(words)
+    }
+
+    pub fn program(program: impl AsRef<OsStr>, timeout_minutes: u64) -> Self {
+        let mut command = self::command(program);
+        command.current_dir(paths::repo("")).stdin(Stdio::null());
+        let timeout = Duration::from_secs(timeout_minutes * 60);
+        Self { command, timeout }
+    }
+
+    pub fn arg(self, arg: impl AsRef<OsStr>) -> Self {
+        self.args([arg])
+    }
+
+    pub fn args(mut self, args: impl IntoIterator<Item = impl AsRef<OsStr>>) -> Self {
+        self.command.args(args);
+        self
+    }
+
+    pub fn env(mut self, name: &str, value: impl AsRef<OsStr>) -> Self {
+        self.command.env(name, value);
+        self
+    }
+
+    /// Runs the command and shows its output live.
+    pub fn run(mut self) -> Result {
+        let status = self.wait();
+        self.check(status)
+    }
+
+    /// Runs the command and returns its output, which is part of the error if it fails.
+    pub fn read(self) -> Result<String> {
+        let Output { status, text, .. } = self.output();
+        status.map_err(|error| format!("{text}{error}")).map(|()| text)
+    }
+
+    /// Runs the command and captures its output.
+    pub fn output(self) -> Output {
+        static NEXT: AtomicU32 = AtomicU32::new(0);
+        let id = NEXT.fetch_add(1, Ordering::Relaxed);
+        let log = paths::repo(format!("target/tmp/xtask-{}-{id}.log", std::process::id()));
+        let output = self.output_to(&log);
+        let _best_effort = fs::remove_file(log);
+        output
+    }
+
+    /// Runs the command and captures its output in a log file.
+    pub fn output_to(mut self, log: &Path) -> Output {
+        let start = Instant::now();
+        let status = self.redirect(log).and_then(|()| self.wait());
+        Output {
+            status: self.check(status),
+            text: String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into_owned(),
+            elapsed: start.elapsed(),
+        }
+    }
+
+    fn redirect(&mut self, log: &Path) -> io::Result<()> {
+        log.parent().map_or(Ok(()), fs::create_dir_all)?;
+        let file = File::create(log)?;
+        self.command.stdout(file.try_clone()?).stderr(file);
+        // No colours, progress bars or prompts.
+        let plain = [("CARGO_TERM_COLOR", "never"), ("NO_COLOR", "1"), ("CI", "true")];
+        self.command.envs(plain);
+        Ok(())
+    }
+
+    fn wait(&mut self) -> io::Result<ExitStatus> {
+        let mut child = self.command.process_group(0).spawn()?;
+        let mut watchdog = Command::new("sh")
+            .args(["-c", WATCHDOG, &child.id().to_string()])
+            .stdin(Stdio::piped())
+            .stderr(Stdio::null())
+            .process_group(0)
+            .spawn()?;
+        let (sender, exited) = mpsc::channel();
+        thread::spawn(move || sender.send(child.wait()));
+        let status = exited.recv_timeout(self.timeout);
+        // `wait` closes the watchdog's standard input.
+        watchdog.wait()?;
+        status.map_err(|_| io::Error::other(format!("timed out after {} s", self.timeout.as_secs())))?
+    }
+
+    fn check(&self, status: io::Result<ExitStatus>) -> Result {
+        let reason = match status {
+            Ok(status) if status.success() => return Ok(()),
+            Ok(status) => status.to_string(),
+            Err(error) => error.to_string(),
+        };
+        let words = std::iter::once(self.command.get_program()).chain(self.command.get_args());
+        let words: Vec<_> = words.map(OsStr::to_string_lossy).collect();
+        Err(format!("`{}` failed: {reason}", words.join(" ")))
+    }
+}
+
+/// A [`Command`] without the variables that cargo sets for xtask itself. Build scripts watch them, so switching between
+/// `cargo` and `cargo xtask` would rebuild everything.
+pub fn command(program: impl AsRef<OsStr>) -> Command {
+    let mut command = Command::new(program);
+    for (name, _) in env::vars_os() {
+        let text = name.to_string_lossy();
+        if text.starts_with("CARGO_PKG_") || text.starts_with("CARGO_MANIFEST_") {
+            command.env_remove(&name);
+        }
+    }
+    command
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reports_both_streams_and_the_exit_code() {
+        let output = Cmd::new("sh -c", 1).arg("echo out; echo err >&2; exit 3").output();
+        assert!(output.status.unwrap_err().ends_with("exit status: 3"));
+        assert_eq!(output.text, "out\nerr\n");
+    }
+
+    #[test]
+    fn stops_a_command_that_hangs() {
+        let mut cmd = Cmd::new("sleep 600", 1);
+        cmd.timeout = Duration::from_millis(50);
+        assert!(cmd.output().status.unwrap_err().contains("timed out"));
+    }
+
+    #[test]
+    fn kills_processes_left_behind() {
+        let pid = Cmd::new("sh -c", 1).arg("sleep 600 & echo $!").read().unwrap();
+        let is_running = || {
+            let stat = fs::read_to_string(format!("/proc/{}/stat", pid.trim())).unwrap_or_default();
+            stat.contains("(sleep)") && !stat.contains(") Z ") && !stat.contains(") X ")
+        };
+        let deadline = Instant::now() + Duration::from_secs(60);
+        while is_running() {
+            assert!(Instant::now() < deadline, "the child is still running");
+            thread::yield_now();
+        }
+    }
+
+    #[test]
+    fn a_missing_program_fails() {
+        assert!(Cmd::new("no-such-program", 1).output().status.is_err());
+    }
+}
