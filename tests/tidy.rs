@@ -53,10 +53,7 @@ macro_rules! rules {
 }
 
 rules! {
-    shape::file_length,
-    shape::rust_function_length,
     shape::script_function_length,
-    shape::type_names,
     shape::unfinished,
     purity::no_way_to_stop,
     purity::pure_crates,

@@ -2,7 +2,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    env,
     error::Error,
     fs,
     path::Path,
@@ -26,11 +25,8 @@ const MEASUREMENT_TIME: Duration = Duration::from_secs(60);
 const COMPANY_NAME: &str = "Rheinbett Trading";
 
 #[tokio::test]
+#[ignore = "long: watches two windows for 75 s each"]
 async fn measures_idle_window_against_empty_window() -> Outcome {
-    if env::var_os("SEALROAD_LONG").is_none() {
-        println!("SEALROAD_LONG is not set: what an idle window costs is not measured");
-        return Ok(());
-    }
     let folder = Folder::new("idle")?;
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop"));
     let empty = program.with_file_name("examples").join("empty-window");

@@ -14,7 +14,6 @@
 
 use std::{
     collections::BTreeMap,
-    env,
     error::Error,
     fs,
     path::{Path, PathBuf},
@@ -61,20 +60,14 @@ struct Company {
 }
 
 #[tokio::test]
+#[ignore = "long: drives six windows through a whole trade"]
 async fn trade_covers_all_systems_by_keyboard_only() -> Outcome {
-    if env::var_os("SEALROAD_LONG").is_none() {
-        println!("SEALROAD_LONG is not set: the story is not played in windows");
-        return Ok(());
-    }
     play(&[MAIN_SCRIPT], None).await
 }
 
 #[tokio::test]
+#[ignore = "long: drives six windows through a whole trade"]
 async fn every_screen_is_captured_and_passes_axe() -> Outcome {
-    if env::var_os("SEALROAD_LONG").is_none() {
-        println!("SEALROAD_LONG is not set: the screens of the rooms are not pictured");
-        return Ok(());
-    }
     let mut audit = ScreenAudit::default();
     play(&[MAIN_SCRIPT, EXTRA_SCRIPT], Some(&mut audit)).await?;
     println!("{} screens", audit.audited.len());

@@ -30,12 +30,9 @@ fn run_on_small_disk(script: &str, scratch: &ScratchDir) -> Output {
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "needs mount namespaces"]
 fn recovers_from_full_disk_without_loss() {
     let scratch = ScratchDir::new("disk");
-    if !run_on_small_disk("true", &scratch).status.success() {
-        println!("no small disk can be mounted here: only the limit on file sizes is tested");
-        return;
-    }
     for point in ["BeforeBlock", "AfterBlock", "AfterVote"] {
         let output = run_on_small_disk(&format!("exec \"$2\" full-disk \"$1\" {point}"), &scratch);
         assert!(output.status.success(), "{}", summarize_output(&output));

@@ -45,11 +45,8 @@ fn both_verifiers_refuse_flipped_bits_for_same_reason() {
 }
 
 #[test]
+#[ignore = "long: verifies the evidence once for each of its bytes"]
 fn flip_in_any_byte_is_refused() {
-    if std::env::var("SEALROAD_LONG").is_err() {
-        println!("SEALROAD_LONG is not set: only the {FLIPS} bytes of the other test were changed");
-        return;
-    }
     let demo = Demo::run("every-byte");
     let mut rng = SeededRng(20_261_122);
     let positions: Vec<(usize, usize)> = (0..demo.evidence.len()).map(|byte| (byte, rng.below(8))).collect();

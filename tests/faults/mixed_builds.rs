@@ -47,11 +47,9 @@ fn older_build_writes_older_format() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_OTHER_BUILD: `cargo xtask builds` sets it"]
 fn validators_of_two_builds_agree() {
-    let Ok(other) = std::env::var("SEALROAD_OTHER_BUILD") else {
-        println!("SEALROAD_OTHER_BUILD names no other build: nothing is tried");
-        return;
-    };
+    let other = std::env::var("SEALROAD_OTHER_BUILD").expect("SEALROAD_OTHER_BUILD is not set");
     let scratch = ScratchDir::new("builds");
     // The older build creates the network, because it refuses the newer build's format.
     create_network(scratch.path(), Some(&other));

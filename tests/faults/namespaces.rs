@@ -17,8 +17,8 @@ fn ip(arguments: &[&str]) -> bool {
 }
 
 impl VirtualNetwork {
-    /// Returns `None` if namespaces cannot be created, which requires root.
-    fn new() -> Option<Self> {
+    /// Creating namespaces requires root.
+    fn new() -> Self {
         assert!(
             ip(&["-V"]),
             "ip does not run here: please install Debian's package iproute2"
@@ -57,10 +57,8 @@ impl VirtualNetwork {
             at(&own, "link set eth0 up");
             at(&own, "link set lo up");
         }
-        if !good {
-            println!("network namespaces cannot be made here: nothing is injected");
-        }
-        good.then_some(machines)
+        assert!(good, "cannot create network namespaces");
+        machines
     }
 
     fn namespace(&self, machine: usize) -> String {
@@ -96,8 +94,8 @@ struct Cluster {
 }
 
 impl Cluster {
-    fn start(name: &str) -> Option<Self> {
-        let machines = VirtualNetwork::new()?;
+    fn start(name: &str) -> Self {
+        let machines = VirtualNetwork::new();
         let scratch = ScratchDir::new(name);
         let path = |file: String| scratch.join(&file).display().to_string();
         let descriptors: Vec<String> = (1..=VALIDATORS).map(|at| path(format!("seat-{at}.json"))).collect();
@@ -151,7 +149,7 @@ impl Cluster {
             _scratch: scratch,
         };
         assert_eq!(lane.admit(1, 100), "confirmed");
-        Some(lane)
+        lane
     }
 
     fn admit(&self, machine: usize, newcomer: u8) -> String {
@@ -192,10 +190,9 @@ impl Cluster {
 
 /// Three of four continue while the fourth's link is down; it catches up when the link returns.
 #[test]
+#[ignore = "needs network namespaces"]
 fn isolating_one_of_four_validators_does_not_stall() {
-    let Some(cluster) = Cluster::start("cut-off") else {
-        return;
-    };
+    let cluster = Cluster::start("cut-off");
     cluster.wait_for_height(1);
     cluster.machines.set_link("m4", "down");
     assert_eq!(cluster.admit(1, 101), "confirmed");
@@ -214,10 +211,9 @@ fn isolating_one_of_four_validators_does_not_stall() {
 /// In a two-two partition neither half confirms anything. Once the link returns, the records signed in both halves are
 /// confirmed.
 #[test]
+#[ignore = "needs network namespaces"]
 fn even_partition_stalls_until_link_returns() {
-    let Some(cluster) = Cluster::start("halves") else {
-        return;
-    };
+    let cluster = Cluster::start("halves");
     cluster.wait_for_height(1);
     let before = cluster.heights()[0];
     cluster.machines.set_link("to-right", "down");

@@ -16,11 +16,8 @@ NOT_CAPTURED = "Date Not Captured"
 
 
 def cells():
-    """The sheet's rows, each a dictionary by header, with the number the row has on the screen; None without the corpus."""
-    corpus = os.environ.get("SEALROAD_CORPUS")
-    if not corpus:
-        print("SEALROAD_CORPUS is not set: the real spreadsheet was not counted")
-        return None
+    """The sheet's rows, each a dictionary by header, with the number the row has on the screen."""
+    corpus = os.environ["SEALROAD_CORPUS"]
     with open(Path(corpus) / SHEET, encoding="utf-8", newline="") as file:
         return list(enumerate(csv.DictReader(file), start=2))
 
@@ -47,11 +44,10 @@ def imported():
     return json.loads(ended.stdout)
 
 
+@unittest.skipUnless(os.environ.get("SEALROAD_CORPUS"), "needs SEALROAD_CORPUS")
 class Spreadsheet(unittest.TestCase):
     def test_the_figures_of_the_sheet(self):
         rows = cells()
-        if rows is None:
-            return
         weights, freights = no_number(rows, "Weight (Kilograms)"), no_number(rows, "Freight Cost (USD)")
         self.assertEqual((len(rows), len(weights), len(freights), len(not_captured(rows))), (500, 215, 226, 130))
         print(f"{len(weights)} weights that are no number")
@@ -60,8 +56,6 @@ class Spreadsheet(unittest.TestCase):
 
     def test_the_import_doubts_the_same_cells(self):
         rows = cells()
-        if rows is None:
-            return
         report = imported()
         self.assertEqual((report["rows"], report["accepted"], report["refused"]), (500, 500, []))
 

@@ -131,7 +131,7 @@ fn item_end(code: &str, start: usize) -> usize {
 }
 
 /// Returns the offset after the brace that closes the one at `open`.
-pub fn block_length(code: &str, open: usize) -> usize {
+fn block_length(code: &str, open: usize) -> usize {
     let mut depth = 0_u32;
     for (at, byte) in code.bytes().enumerate().skip(open) {
         match byte {

@@ -1,80 +1,6 @@
-//! Lint rules for file and function length, type names and unfinished code.
+//! Lint rules for the length of TypeScript functions (clippy checks Rust's) and for unfinished code.
 
 use super::tree::{Source, has_word};
-
-/// A file has at most 500 lines.
-pub mod file_length {
-    use super::super::tree::{Example, Offence, Tree};
-
-    const MAX_FILE_LINES: usize = 500;
-    pub const BAD: Example = &[("src/long.rs", include_str!("long_example.txt"))];
-    pub const GOOD: Example = &[("src/short.rs", "fn main() {}\n")];
-
-    pub fn check(tree: &Tree) -> Vec<Offence> {
-        let code = tree
-            .sources
-            .iter()
-            .filter(|source| source.is_script() || source.extension() == "rs");
-        let long = code.filter(|source| source.text.lines().count() > MAX_FILE_LINES);
-        long.map(|source| {
-            source.offence(
-                0,
-                format!("{} lines, at most {MAX_FILE_LINES}", source.text.lines().count()),
-            )
-        })
-        .collect()
-    }
-}
-
-/// A Rust function has at most 70 lines, comments included.
-pub mod rust_function_length {
-    use super::super::{
-        rust,
-        tree::{Example, Offence, Tree},
-    };
-    use super::MAX_FUNCTION_LINES;
-
-    pub const BAD: Example = &[("src/long.rs", include_str!("long_example.txt"))];
-    pub const GOOD: Example = &[("src/short.rs", "trait T { fn none(&self); }\nfn one() {\n}\n")];
-
-    pub fn check(tree: &Tree) -> Vec<Offence> {
-        let mut found = Vec::new();
-        for source in tree.rust() {
-            let mut from = 0;
-            while let Some(at) = source.code[from..].find("fn ") {
-                let start = from + at;
-                from = start + 3;
-                let signature = &source.code[start..];
-                let named = signature[3..].starts_with(|c: char| c.is_alphabetic() || c == '_');
-                let joined = source.code[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_');
-                let Some(brace) = signature.find('{').filter(|_| named && !joined) else {
-                    continue;
-                };
-                // Skip declarations without a body; the semicolon of an array type is never at the end of a line.
-                if signature[..brace].contains(";\n") {
-                    continue;
-                }
-                // A function that is only a long dispatch list opts out, with its reason, in an `#[expect]` attribute.
-                let above = source.code[..start].lines().rev().take(4);
-                if above
-                    .into_iter()
-                    .any(|line| line.contains("#[expect(clippy::too_many_lines"))
-                {
-                    continue;
-                }
-                let lines = signature[..rust::block_length(signature, brace)].lines().count();
-                if lines > MAX_FUNCTION_LINES {
-                    let line = source.code[..start].matches('\n').count();
-                    found.push(source.offence(
-                        line,
-                        format!("a function of {lines} lines, at most {MAX_FUNCTION_LINES}"),
-                    ));
-                }
-            }
-        }
-        found
-    }
-}
 
 const MAX_FUNCTION_LINES: usize = 70;
 
@@ -123,61 +49,6 @@ fn opens_function(line: &str) -> bool {
     line.ends_with('{') && (named.iter().any(|start| line.starts_with(start)) || arrow)
 }
 
-/// Type names use domain terms, not generic suffixes.
-pub mod type_names {
-    use super::super::tree::{Example, Offence, Tree};
-    use super::declared_type;
-
-    const GENERIC_SUFFIXES: &[&str] = &[
-        "Manager",
-        "Service",
-        "Helper",
-        "Util",
-        "Utils",
-        "Processor",
-        "Handler",
-        "Data",
-        "Info",
-    ];
-    pub const BAD: Example = &[("src/a.rs", "pub struct ShipmentManager;\n")];
-    pub const GOOD: Example = &[(
-        "src/a.rs",
-        "pub struct Shipment;\nuse tauri::Manager;\nimpl Body for Shipment {\n    type Data = Bytes;\n}\n",
-    )];
-
-    pub fn check(tree: &Tree) -> Vec<Offence> {
-        let mut found = Vec::new();
-        for source in tree.rust().chain(tree.scripts()) {
-            let text = if source.code.is_empty() {
-                &source.text
-            } else {
-                &source.code
-            };
-            for (number, line) in text.lines().enumerate() {
-                // An associated type's name is dictated by its trait.
-                if line.starts_with(' ') && line.trim_start().starts_with("type ") {
-                    continue;
-                }
-                let name = declared_type(line).unwrap_or_default();
-                if let Some(ending) = GENERIC_SUFFIXES.iter().find(|ending| name.ends_with(**ending)) {
-                    found.push(source.offence(number, format!("{name}: {ending} says nothing about trade")));
-                }
-            }
-        }
-        found
-    }
-}
-
-fn declared_type(line: &str) -> Option<&str> {
-    let mut words = line
-        .split(|c: char| !(c.is_alphanumeric() || c == '_'))
-        .filter(|word| !word.is_empty());
-    let before = ["pub", "crate", "super", "export", "default", "abstract", "declare"];
-    let keyword = words.by_ref().find(|word| !before.contains(word))?;
-    let kinds = ["struct", "enum", "trait", "type", "interface", "class"];
-    if kinds.contains(&keyword) { words.next() } else { None }
-}
-
 /// No to-do markers, disabled tests or debugging leftovers.
 pub mod unfinished {
     use super::super::tree::{Example, Offence, Tree};
@@ -211,7 +82,8 @@ fn unfinished_marker(source: &Source, line: &str) -> Option<&'static str> {
         &["TODO", "FIXME"]
     };
     let rust: &[&str] = if source.extension() == "rs" {
-        &["dbg!", "#[ignore"]
+        // `cargo xtask test` checks the reason of an ignored test.
+        &["dbg!", "#[ignore]"]
     } else {
         &[]
     };

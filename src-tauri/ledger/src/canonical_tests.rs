@@ -209,11 +209,9 @@ fn published_numbers(table: Vec<u64>) -> impl Iterator<Item = u64> {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn writer_matches_published_input_output_pairs() {
-    let Ok(corpus) = std::env::var("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: the RFC 8785 pairs were not read");
-        return;
-    };
+    let corpus = std::env::var("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let folder = std::path::Path::new(&corpus).join("vc/jcs");
     for name in ["arrays", "french", "structures", "unicode", "values", "weird"] {
         let read = |part: &str| std::fs::read_to_string(folder.join(part).join(format!("{name}.json"))).unwrap();

@@ -130,11 +130,9 @@ fn batch_verification_matches_single_verification() {
 
 /// The W3C vector of `eddsa-jcs-2022`: the same two hashes, concatenated and signed as in this crate.
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn signature_matches_w3c_vector() {
-    let Ok(corpus) = std::env::var("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: the W3C vector was not read");
-        return;
-    };
+    let corpus = std::env::var("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let folder = std::path::Path::new(&corpus).join("vc/eddsa-jcs-2022");
     let read = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
     let mut document: Value = serde_json::from_str(&read("signedJCS.json")).unwrap();

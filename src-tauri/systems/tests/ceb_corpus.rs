@@ -9,12 +9,8 @@ use systems::customs::checks::{Finding, check};
 use systems::customs::formats::ceb::{Message, write};
 use systems::customs::formats::{ParsedFiles, read};
 
-fn corpus() -> Option<PathBuf> {
-    let folder = std::env::var_os("SEALROAD_CORPUS").map(PathBuf::from);
-    if folder.is_none() {
-        println!("SEALROAD_CORPUS is not set: nothing was tested here");
-    }
-    folder.map(|folder| folder.join("china-ceb"))
+fn corpus() -> PathBuf {
+    PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set")).join("china-ceb")
 }
 
 /// Messages by their number: `603`.
@@ -79,8 +75,9 @@ fn mutations(message: &[u8]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn sample_validation_agrees_with_schema() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let (mut read, mut valid, mut mistakes) = (0, 0, 0);
     for (side, name) in [("export", "出口"), ("import", "进口")] {
         let schema = Schema::read(&corpus, name);
@@ -137,8 +134,9 @@ fn count_findings(reading: &ParsedFiles, wanted: impl Fn(&Finding) -> bool) -> u
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn finds_every_line_with_wrong_total() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let messages: BTreeMap<_, _> = ["export", "import"]
         .iter()
         .flat_map(|side| samples(&corpus, side))
@@ -257,8 +255,9 @@ const IMPORTS: &[CrossCheck] = &[
 ];
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn finds_every_mismatch_between_messages() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let mut counts = Vec::new();
     for (side, list, all) in [("export", "603", EXPORTS), ("import", "621", IMPORTS)] {
         let messages = samples(&corpus, side);
@@ -301,8 +300,9 @@ fn finds_every_mismatch_between_messages() {
 
 /// Writes the samples again, with their placeholder codes replaced.
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn written_messages_are_schema_valid() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let messages = samples(&corpus, "export");
     let files = ["303", "505", "603"].map(|kind| {
         let text = std::str::from_utf8(&messages[kind]).unwrap();

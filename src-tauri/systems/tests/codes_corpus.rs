@@ -8,12 +8,8 @@ use std::path::PathBuf;
 
 use systems::shared::codes::{CodeRule, EuVat, LINTERS, Lei, S10, Uscc};
 
-fn corpus() -> Option<PathBuf> {
-    let folder = std::env::var_os("SEALROAD_CORPUS").map(PathBuf::from);
-    if folder.is_none() {
-        println!("SEALROAD_CORPUS is not set: nothing was tested here");
-    }
-    folder
+fn corpus() -> PathBuf {
+    PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set"))
 }
 
 /// The rows of a CSV file without its header; quoting as in RFC 4180.
@@ -59,8 +55,9 @@ fn literal(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn linters_pass_gs1_cases() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let text = std::fs::read_to_string(corpus.join("gs1/linter-cases.csv")).unwrap();
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for row in rows(&text) {
@@ -93,8 +90,9 @@ fn linters_pass_gs1_cases() {
 const BELGIAN_SINCE_2023: [&str; 3] = ["BE1602602623", "BE1400521335", "BE1400004463"];
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn eu_vat_numbers_match_corpus() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let text = std::fs::read_to_string(corpus.join("identifiers/vat.csv")).unwrap();
     let outside = ["andorra", "brazil", "norway", "russia", "serbia", "switzerland"];
     let (mut counts, mut wrong): (BTreeMap<String, usize>, Vec<String>) = (BTreeMap::new(), Vec::new());
@@ -129,8 +127,9 @@ fn eu_vat_numbers_match_corpus() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn company_codes_accept_only_correct_check_digit() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let text = std::fs::read_to_string(corpus.join("identifiers/other.csv")).unwrap();
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for row in rows(&text) {
@@ -157,8 +156,9 @@ fn company_codes_accept_only_correct_check_digit() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn postal_numbers_match_corpus() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let text = std::fs::read_to_string(corpus.join("tracking/s10.json")).unwrap();
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();
     let numbers = &json["tracking_numbers"][0]["test_numbers"];

@@ -14,12 +14,8 @@ const MAX_DOCUMENT_BYTES: usize = 64 << 20;
 /// Valid documents that the parser rejects, each with the reason; at most three are tolerated.
 const DEVIATIONS: [(&str, &str); 0] = [];
 
-fn corpus() -> Option<PathBuf> {
-    let folder = std::env::var_os("SEALROAD_CORPUS").map(PathBuf::from);
-    if folder.is_none() {
-        println!("SEALROAD_CORPUS is not set: nothing was tested here");
-    }
-    folder.map(|folder| folder.join("epcis"))
+fn corpus() -> PathBuf {
+    PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set")).join("epcis")
 }
 
 /// Files of a folder (not of its subfolders) with one of the endings, in order.
@@ -52,8 +48,9 @@ fn hashes(document: &EpcisDocument) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn valid_documents_are_imported_and_survive_export() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let open = corpus.join("openepcis");
     let mut valid = Vec::new();
     for folder in ["Capture/Documents", "Capture/Events", "Query"] {
@@ -174,8 +171,9 @@ const INVALID: [(&str, Option<usize>, &str); 17] = [
 ];
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn rejects_invalid_documents_with_location() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let open = corpus.join("openepcis");
     let on_disk =
         files(&open.join("Capture/Invalid"), &["json"]).len() + files(&open.join("Query/Invalid"), &["json"]).len();
@@ -210,8 +208,9 @@ fn rejects_invalid_documents_with_location() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn reports_every_error_in_a_document() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let errors =
         read(&corpus.join("openepcis/Capture/Invalid/Combination_of_multiple_invalid_fields.json")).unwrap_err();
     let places: Vec<_> = errors
@@ -232,8 +231,9 @@ fn reports_every_error_in_a_document() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn published_hashes_are_reproduced() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let (mut passed, mut total, mut wrong) = (0, 0, Vec::new());
     for path in files(&corpus.join("event-hash/examples"), &["jsonld"]) {
         let expected = std::fs::read_to_string(path.with_extension("hashes")).unwrap();
@@ -257,8 +257,9 @@ fn published_hashes_are_reproduced() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn equivalent_events_have_equal_hashes() {
-    let Some(corpus) = corpus() else { return };
+    let corpus = corpus();
     let sets = files(&corpus.join("event-hash/expected_equal"), &["json", "jsonld"]);
     for path in &sets {
         let document = read(path).unwrap_or_else(|errors| panic!("{}: {errors:#?}", path.display()));

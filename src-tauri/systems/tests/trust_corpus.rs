@@ -13,13 +13,10 @@ use systems::credit::rank::{Rating, rank, read};
 /// The party that founded the market and rated most.
 const FOUNDER: &str = "35";
 
-fn corpus() -> Option<String> {
-    let Some(folder) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: nothing was tested here");
-        return None;
-    };
+fn corpus() -> String {
+    let folder = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let file = std::path::Path::new(&folder).join("trust/soc-sign-bitcoinotc.csv");
-    Some(std::fs::read_to_string(file).unwrap())
+    std::fs::read_to_string(file).unwrap()
 }
 
 /// The AUC in thousandths: how often a positive rating went to a higher-scored party than a negative one, with ties
@@ -92,8 +89,9 @@ fn eigentrust<'a>(ratings: &[Rating<'a>], before: Option<&str>) -> Vec<(&'a str,
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn ranking_predicts_better_than_mean_and_eigentrust() {
-    let Some(text) = corpus() else { return };
+    let text = corpus();
     let mut all = read(&text).unwrap();
     all.sort_by_key(|ratings| ratings.time);
     for without in [None, Some(FOUNDER)] {
@@ -160,8 +158,9 @@ impl Ring {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn sybil_rings_gain_negligible_trust() {
-    let Some(text) = corpus() else { return };
+    let text = corpus();
     let honest = read(&text).unwrap();
     let before: BTreeMap<&str, i64> = rank(&honest).into_iter().collect();
     // The last column is the ring's maximum share of all positive scores, in millionths.
@@ -204,8 +203,9 @@ fn sybil_rings_gain_negligible_trust() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn negative_ratings_from_new_accounts_have_no_effect() {
-    let Some(text) = corpus() else { return };
+    let text = corpus();
     let mut ratings = read(&text).unwrap();
     let before = rank(&ratings);
     let best = before[0].0;

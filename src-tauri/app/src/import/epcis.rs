@@ -228,11 +228,9 @@ mod tests {
 
     /// Every event of the valid documents has the same hash after being moved to another document.
     #[test]
+    #[ignore = "needs SEALROAD_CORPUS"]
     fn standalone_event_has_same_hash_in_another_document() {
-        let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-            println!("SEALROAD_CORPUS is not set: no foreign events were kept");
-            return;
-        };
+        let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
         let (mut events, mut differs) = (0, Vec::new());
         for folder in ["Capture/Documents", "Capture/Events"] {
             for entry in std::fs::read_dir(std::path::Path::new(&corpus).join("epcis/openepcis").join(folder)).unwrap()

@@ -78,11 +78,9 @@ fn dictionary_format(line: &str) -> Format {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn ai_table_matches_gs1_syntax_dictionary() {
-    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: the table of application identifiers was not compared");
-        return;
-    };
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let dictionary = std::fs::read_to_string(Path::new(&corpus).join("gs1/gs1-syntax-dictionary.txt")).unwrap();
     let mut expected = BTreeMap::new();
     for line in dictionary

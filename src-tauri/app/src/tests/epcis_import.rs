@@ -71,11 +71,9 @@ fn import_epcis(app: &App, name: &str, document: &[u8]) -> u64 {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn corpus_documents_round_trip_with_same_hashes() {
-    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: no foreign documents were imported");
-        return;
-    };
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let corpus = Path::new(&corpus).join("epcis/openepcis");
     let (here, there) = (TestFolder::new(), TestFolder::new());
     let (here, there) = (app_with_firm(&here), app_with_firm(&there));
@@ -110,11 +108,9 @@ fn corpus_documents_round_trip_with_same_hashes() {
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn invalid_documents_are_refused_with_json_pointer() {
-    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: no invalid documents were refused");
-        return;
-    };
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let corpus = Path::new(&corpus).join("epcis/openepcis");
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);

@@ -141,11 +141,9 @@ fn private_columns_become_commitments_with_stored_openings() {
 
 /// The expected numbers come from an independent count of the real spreadsheet.
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn real_spreadsheet_imports_with_expected_warnings() {
-    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: the real spreadsheet was not imported");
-        return;
-    };
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let bytes = std::fs::read(std::path::Path::new(&corpus).join("shipments/scms-first-500.csv")).unwrap();
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);

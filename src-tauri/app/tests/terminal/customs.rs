@@ -38,11 +38,9 @@ fn file_declaration(data: &str, regime: &str, change: impl Fn(&mut Value)) -> St
 }
 
 #[test]
+#[ignore = "needs SEALROAD_CORPUS"]
 fn ceb_export_validates_against_published_schema() {
-    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: no export was held against the schema");
-        return;
-    };
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let path = Path::new(&corpus).join("china-ceb/xsd/海关跨境出口业务节点报文定义202205.xsd");
     let text = std::fs::read_to_string(&path).unwrap();
     let schema = uppsala::parse(text.trim_start_matches('\u{feff}')).unwrap();
@@ -108,15 +106,17 @@ fn filing_is_checked_and_exported_as_ceb() {
 }
 
 #[test]
-fn finds_errors_in_official_ceb_samples() {
+fn check_rejects_file_that_is_no_customs_message() {
     let folder = Folder::new();
     let other = folder.path_of("letter.txt");
     std::fs::write(&other, "Dear customs").unwrap();
     assert_eq!(sealroad(&["customs", "check", &other, "--json"]).status.code(), Some(2));
-    let Some(corpus) = std::env::var_os("SEALROAD_CORPUS") else {
-        println!("SEALROAD_CORPUS is not set: no sample messages were checked");
-        return;
-    };
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS"]
+fn finds_errors_in_official_ceb_samples() {
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
     let samples = Path::new(&corpus).join("china-ceb/samples");
     for (name, wrong) in [
         ("export/CEB303Message.xml", 0),

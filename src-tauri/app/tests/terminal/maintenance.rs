@@ -424,37 +424,31 @@ fn export_rejects_conflicting_or_incomplete_options() {
     assert!(!Path::new(&out).exists());
 }
 
-/// Runs a script in its own mount namespace, as `tests/crash/disk.rs` does; returns `None` where mounting is
-/// impossible. `$1` is the data folder, `$2` a mount point.
+/// Runs a script in its own mount namespace, as `tests/crash/disk.rs` does.
+/// `$1` is the data folder, `$2` a mount point.
 #[cfg(target_os = "linux")]
-fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Option<Output> {
-    let run = |script: &str| {
-        std::process::Command::new("unshare")
-            .args([
-                "--user",
-                "--map-root-user",
-                "--mount",
-                "sh",
-                "-c",
-                script,
-                "sh",
-                data,
-                point,
-            ])
-            .arg(env!("CARGO_BIN_EXE_sealroad"))
-            .output()
-            .unwrap()
-    };
+fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
     std::fs::create_dir_all(point).unwrap();
-    if run("mount -t tmpfs -o size=1m sealroad \"$2\"").status.success() {
-        return Some(run(script));
-    }
-    println!("nothing can be mounted here");
-    None
+    std::process::Command::new("unshare")
+        .args([
+            "--user",
+            "--map-root-user",
+            "--mount",
+            "sh",
+            "-c",
+            script,
+            "sh",
+            data,
+            point,
+        ])
+        .arg(env!("CARGO_BIN_EXE_sealroad"))
+        .output()
+        .unwrap()
 }
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "needs mount namespaces"]
 fn reads_from_read_only_folder() {
     let folder = Folder::new();
     let data = create_ledger(&folder);
@@ -462,21 +456,20 @@ fn reads_from_read_only_folder() {
     let script = format!(
         "mount --bind \"$1\" \"$2\" && mount -o remount,bind,ro \"$2\" && \"$3\" fsck --json --data \"$2\" && \"$3\" export --anchor --out '{out}' --data \"$2\""
     );
-    if let Some(output) = run_in_mount_namespace(&script, &data, &point) {
-        let (code, text) = code_and_stderr(&output);
-        assert_eq!(code, Some(0), "{output:?}");
-        assert!(text.contains("copy"), "{text}");
-        assert!(Path::new(&out).exists());
-    }
+    let output = run_in_mount_namespace(&script, &data, &point);
+    let (code, text) = code_and_stderr(&output);
+    assert_eq!(code, Some(0), "{output:?}");
+    assert!(text.contains("copy"), "{text}");
+    assert!(Path::new(&out).exists());
 }
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "needs mount namespaces"]
 fn full_disk_is_not_reported_as_damage() {
     let folder = Folder::new();
     let data = create_ledger(&folder);
     let script = "mount -t tmpfs -o size=1m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
-    if let Some(output) = run_in_mount_namespace(script, &data, &folder.path_of("point")) {
-        assert_fails_with(&output, &["disk is full"]);
-    }
+    let output = run_in_mount_namespace(script, &data, &folder.path_of("point"));
+    assert_fails_with(&output, &["disk is full"]);
 }
