@@ -69,10 +69,10 @@ pub struct Desktop {
 impl Desktop {
     /// Opens the window on the ledger in `data`.
     pub async fn start(data: &Path) -> Result<Self> {
-        Self::start_for("02", data).await
+        Self::start_for("solo", data).await
     }
 
-    /// Like `start`; screenshots go to `target/show/SUBFOLDER`.
+    /// Like `start`; screenshots go to `target/screenshots/SUBFOLDER`.
     pub async fn start_for(subfolder: &str, data: &Path) -> Result<Self> {
         let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop"));
         Self::open(subfolder, data, program, Renderer::Capturable).await
@@ -107,7 +107,7 @@ impl Desktop {
             page,
             downloads: driver.downloads.clone(),
             screenshots: Path::new(env!("CARGO_MANIFEST_DIR"))
-                .join("target/show")
+                .join("target/screenshots")
                 .join(subfolder),
             driver,
             _display: display,
@@ -325,7 +325,7 @@ impl Desktop {
         Ok(self.page.execute_async(script, Vec::new()).await?)
     }
 
-    /// Writes a screenshot to `target/show/SUBFOLDER/NAME.png`.
+    /// Writes a screenshot to `target/screenshots/SUBFOLDER/NAME.png`.
     pub async fn screenshot(&self, name: &str) -> Result<PathBuf> {
         // DOM changes are painted one frame later, and in the right fonts only once those have loaded.
         let painted = "const done = arguments[arguments.length - 1];
@@ -334,7 +334,7 @@ impl Desktop {
         self.save_artifact(&format!("{name}.png"), &self.page.screenshot().await?)
     }
 
-    /// Writes a file to `target/show/SUBFOLDER`.
+    /// Writes a file to `target/screenshots/SUBFOLDER`.
     pub fn save_artifact(&self, name: &str, bytes: &[u8]) -> Result<PathBuf> {
         let file = self.screenshots.join(name);
         fs::create_dir_all(file.parent().ok_or("a file is in a folder")?)?;

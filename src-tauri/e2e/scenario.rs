@@ -32,8 +32,8 @@ use crate::two_windows::{admission_party, fill_company_form, open_invitation, wa
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-/// Screenshots go to `target/show/04`.
-const SCREENSHOT_DIR: &str = "04";
+/// Screenshots go to `target/screenshots/trade`.
+const SCREENSHOT_DIR: &str = "trade";
 
 const MAIN_SCRIPT: (&str, &str) = ("story.txt", include_str!("story.txt"));
 const EXTRA_SCRIPT: (&str, &str) = ("byways.txt", include_str!("byways.txt"));

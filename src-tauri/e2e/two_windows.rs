@@ -12,8 +12,8 @@ use crate::{
     processes::Folder,
 };
 
-/// Screenshots go to `target/show/03`.
-const SCREENSHOT_DIR: &str = "03";
+/// Screenshots go to `target/screenshots/alliance`.
+const SCREENSHOT_DIR: &str = "alliance";
 
 const EXPORTER: &str = "吉林家纺有限公司";
 const BUYER: &str = "Rheinbett Trading";

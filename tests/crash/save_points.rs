@@ -130,5 +130,6 @@ fn recovers_from_crash_at_every_save_point() {
     for point in POINTS {
         check_recovery_at(point);
     }
+    assert!(POINTS.len() * BLOCKS.len() >= 20);
     println!("{} stops at save points survived", POINTS.len() * BLOCKS.len());
 }

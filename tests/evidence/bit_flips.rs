@@ -56,6 +56,7 @@ fn flip_in_any_byte_is_refused() {
     for verdict in &found {
         *reasons.entry(verdict["first_failed"].as_str().unwrap()).or_default() += 1;
     }
+    assert!(found.len() >= 100_000, "only {} bytes were changed", found.len());
     println!(
         "{} bytes changed and refused in {} s, one random bit in every byte; first failed: {reasons:?}",
         found.len(),

@@ -119,9 +119,9 @@ impl Chromium {
         Ok(self.page.execute(script, Vec::new()).await?)
     }
 
-    /// Writes a screenshot to `target/show/02/NAME.png`.
+    /// Writes a screenshot to `target/screenshots/verify-page/NAME.png`.
     pub async fn save_screenshot(&self, name: &str) -> Result<()> {
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("../show/02");
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("../screenshots/verify-page");
         fs::create_dir_all(&folder)?;
         let picture = self.page.screenshot().await?;
         Ok(fs::write(folder.join(format!("{name}.png")), picture)?)

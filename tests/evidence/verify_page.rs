@@ -176,13 +176,15 @@ async fn chromium_verifies_evidence_of_hundred_records() -> TestResult {
         found.push(took.as_f64().filter(|took| *took > 0.0).ok_or("not timed")?);
     }
     found.sort_by(f64::total_cmp);
-    println!(
-        "{RECORDS} records checked in {:.0} ms by the page in Chromium (median of {TIMED_RUNS}, from {:.0} to {:.0}; {} bytes)",
-        found[TIMED_RUNS / 2],
-        found[0],
-        found[TIMED_RUNS - 1],
-        fs::metadata(&evidence)?.len()
-    );
+    // `cargo xtask bench verify-browser` reads this line.
+    let report = serde_json::json!({
+        "records": RECORDS,
+        "bytes": fs::metadata(&evidence)?.len(),
+        "min_ms": found[0],
+        "p50_ms": found[TIMED_RUNS / 2].round(),
+        "max_ms": found[TIMED_RUNS - 1],
+    });
+    println!("\n{report}");
     page.close().await
 }
 

@@ -13,7 +13,7 @@ pub mod named_paths_exist {
             "README.md",
             "See [the protocol](docs/protocol.md#1), `docs/protocol.md`, [W3C](https://w3.org/a) and `a/b`.\n",
         ),
-        ("docs/protocol.md", "Written to `target/show/`.\n"),
+        ("docs/protocol.md", "Written to `target/screenshots/`.\n"),
     ];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {

@@ -83,6 +83,8 @@ fn linters_pass_gs1_cases() {
         counts.values().sum::<usize>()
     );
     assert_eq!(counts.len(), LINTERS.len());
+    assert!((9..=41).contains(&counts.len()));
+    assert_eq!(counts.values().sum::<usize>(), 2_322);
 }
 
 /// Numbers the list calls invalid because it is older than 2023, since when Belgium issues numbers that begin with 1

@@ -80,6 +80,7 @@ fn valid_documents_are_imported_and_survive_export() {
         "valid documents imported {imported} of {}, {events} events; valid queries 1 of 1",
         valid.len()
     );
+    assert!(DEVIATIONS.len() <= 3);
     println!("deviations {}: {DEVIATIONS:?}", DEVIATIONS.len());
     assert_eq!(imported + DEVIATIONS.len(), valid.len());
     assert_eq!(valid.len(), 52);

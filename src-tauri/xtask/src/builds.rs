@@ -17,7 +17,7 @@ const PIN: &str = "tests/faults/builds.json";
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
     let commit = paths::json_string(&paths::read_json(PIN)?, "commit")?;
-    let test = Cmd::new("cargo test --workspace --test faults -- --include-ignored builds::", 60);
+    let test = Cmd::new("cargo test --workspace --test faults -- --ignored two_builds", 60);
     let test = test.env("SEALROAD_OTHER_BUILD", build_commit(&commit)?);
     let step = Step::new("validators of two builds", Kind::Tests, test);
     Ok(step.require([Min(Before("passed"), 1.0)]).run().failed == 0)

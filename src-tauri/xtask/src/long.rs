@@ -35,7 +35,7 @@ const MIN_RUST_TESTS: &[(&str, &str, u32)] = &[
     ("--test power", "", 8),
     ("--test sim", "", 8),
     ("--test terminal", "customs::", 4),
-    ("--test tidy", "", 30),
+    ("--test tidy", "", 32),
 ];
 
 const SCREENSHOT_DIR: &str = "target/screenshots";
@@ -83,7 +83,7 @@ pub fn steps() -> Vec<Step> {
         };
         names.split_whitespace().flat_map(files).map(Contains)
     });
-    let find = format!("find {SCREENSHOT_DIR} -maxdepth 1 -size +{}c", MIN_SCREENSHOT_BYTES - 1);
+    let find = format!("find {SCREENSHOT_DIR} -size +{}c", MIN_SCREENSHOT_BYTES - 1);
     let mut steps = vec![check("screenshots", &find).require(screenshots)];
     steps.extend(MIN_RUST_TESTS.iter().map(|(targets, filter, count)| {
         let scope = if targets.contains("-p ") { "" } else { "--workspace" };

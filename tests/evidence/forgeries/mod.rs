@@ -135,6 +135,7 @@ fn three_verifiers_refuse_each_forgery_at_same_check() {
         }
     }
     assert!(failures.is_empty(), "{} lies:\n{}", failures.len(), failures.join("\n"));
+    assert!(forgeries.len() >= 30, "only {} forgeries", forgeries.len());
     println!(
         "{} lies about the demo refused, by Rust, TypeScript and Python for the same reason",
         forgeries.len()
