@@ -63,7 +63,6 @@ rules! {
     architecture::database_stays_in_node,
     architecture::systems_rooms,
     architecture::nobody_lists_the_rooms,
-    architecture::ui_imports,
     paths::named_paths_exist,
     paths::no_machine_paths,
     translations::same_guide,

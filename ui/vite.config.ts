@@ -60,6 +60,8 @@ export default defineConfig({
     testTimeout: 90_000,
     expect: { poll: { timeout: 20_000 } },
     css: false,
+    // Loading jsdom, React and Mantine anew would take longer than most files do. `src/test/setup.ts` resets the state.
+    isolate: false,
     projects: [
       {
         extends: true,
@@ -68,7 +70,7 @@ export default defineConfig({
           environment: "jsdom",
           include: ["src/**/*.test.{ts,tsx}"],
           exclude: ["src/verify/**"],
-          setupFiles: ["src/app/test-setup.ts"],
+          setupFiles: ["src/test/setup.ts"],
         },
       },
       // The verifier's tests need no window or app setup.

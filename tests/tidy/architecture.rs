@@ -1,4 +1,5 @@
-//! Lint rules for the allowed dependencies between crates, systems and UI layers.
+//! Lint rules for the allowed dependencies between crates and systems. `ui/src/app/imports.test.ts` has the
+//! rules of the UI.
 
 use super::{
     rust,
@@ -70,18 +71,8 @@ pub mod tauri_stays_in_the_shell {
     use super::super::tree::{Example, Offence, Tree};
 
     const SHELL: &[&str] = &["src-tauri/main.rs", "src-tauri/build.rs", "src-tauri/e2e/empty/main.rs"];
-    const TRANSPORT_FILE: &str = "ui/src/api/tauri.ts";
-    pub const BAD: Example = &[(
-        "ui/src/app/Shell.tsx",
-        "import { invoke } from '@tauri-apps/api/core';\n",
-    )];
-    pub const GOOD: Example = &[
-        (
-            "ui/src/api/tauri.ts",
-            "import { invoke } from '@tauri-apps/api/core';\n",
-        ),
-        ("src-tauri/main.rs", "use tauri::State;\n"),
-    ];
+    pub const BAD: Example = &[("src-tauri/app/src/a.rs", "use tauri::State;\n")];
+    pub const GOOD: Example = &[("src-tauri/main.rs", "use tauri::State;\n")];
 
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
@@ -92,15 +83,6 @@ pub mod tauri_stays_in_the_shell {
                     .any(|word| word.starts_with("tauri") && !word.starts_with("tauri_stays"))
                 {
                     found.push(source.offence(number, "only the shell says tauri"));
-                }
-            }
-        }
-        for source in tree.scripts().filter(|source| {
-            source.path.starts_with("ui/src/") && source.path != TRANSPORT_FILE && !source.path.contains(".test.")
-        }) {
-            for (number, specifier) in super::imports(source) {
-                if specifier.starts_with("@tauri-apps") {
-                    found.push(source.offence(number, format!("only {TRANSPORT_FILE} imports {specifier}")));
                 }
             }
         }
@@ -315,87 +297,4 @@ pub mod nobody_lists_the_rooms {
         }
         found
     }
-}
-
-/// `components` and `words` import no higher layer, a feature imports no other feature, and only `app` composes.
-pub mod ui_imports {
-    use super::super::tree::{Example, Offence, Tree};
-
-    pub const BAD: Example = &[(
-        "ui/src/features/credit/Page.tsx",
-        "import { Strip } from '../logistics/Strip';\n",
-    )];
-    pub const GOOD: Example = &[(
-        "ui/src/features/credit/Page.tsx",
-        "import { Table } from '../../components/Table';\nimport { Form } from './Form';\nimport React from 'react';\n",
-    )];
-
-    pub fn check(tree: &Tree) -> Vec<Offence> {
-        let mut found = Vec::new();
-        for source in tree.scripts().filter(|source| source.path.starts_with("ui/src/")) {
-            let here: Vec<&str> = source.path["ui/src/".len()..].split('/').collect();
-            for (line, specifier) in super::imports(source) {
-                let target = super::resolve_specifier(&here, &specifier);
-                if let Some(reason) = super::import_violation(&here, &target) {
-                    found.push(source.offence(line, format!("{specifier}: {reason}")));
-                }
-            }
-        }
-        found
-    }
-}
-
-fn import_violation(here: &[&str], target: &[String]) -> Option<&'static str> {
-    let to = target.first()?.as_str();
-    match here {
-        ["components", ..] if matches!(to, "features" | "app" | "api" | "verify") => Some("components know nobody"),
-        ["words", ..] if matches!(to, "features" | "app" | "api" | "components") => Some("words know nobody"),
-        ["verify", ..] if matches!(to, "features" | "app" | "api") => Some("the verifier stands alone"),
-        ["api", ..] if matches!(to, "features" | "app" | "components") => Some("the door knows nobody behind it"),
-        ["features", ..] if to == "app" => Some("a feature does not compose"),
-        ["features", own, ..] if to == "features" && target.get(1).is_some_and(|other| other != own) => {
-            Some("a feature never imports a feature")
-        }
-        _ => None,
-    }
-}
-
-/// Resolves a relative or `@/` specifier to a path below `ui/src`; empty for a package.
-fn resolve_specifier(here: &[&str], specifier: &str) -> Vec<String> {
-    if let Some(path) = specifier.strip_prefix("@/") {
-        return path.split('/').map(str::to_owned).collect();
-    }
-    if !specifier.starts_with('.') {
-        return Vec::new();
-    }
-    let mut path: Vec<String> = here[..here.len() - 1].iter().map(|part| (*part).to_owned()).collect();
-    for part in specifier.split('/') {
-        match part {
-            "." => {}
-            ".." => drop(path.pop()),
-            part => path.push(part.to_owned()),
-        }
-    }
-    path
-}
-
-/// Module specifiers with their lines: `from '…'`, `import('…')`, `import '…'`.
-fn imports(source: &Source) -> Vec<(usize, String)> {
-    let mut found = Vec::new();
-    for (number, line) in source.text.lines().enumerate() {
-        for opening in ["from ", "import(", "import "] {
-            for (at, _) in line.match_indices(opening) {
-                let rest = &line[at + opening.len()..];
-                let Some(quote) = rest.chars().next().filter(|c| matches!(c, '\'' | '"')) else {
-                    continue;
-                };
-                found.extend(
-                    rest[1..]
-                        .split_once(quote)
-                        .map(|(specifier, _)| (number, specifier.to_owned())),
-                );
-            }
-        }
-    }
-    found
 }

@@ -16,7 +16,7 @@ import "../features/credit/credit.css";
 import "../features/orders/orders.css";
 import "../features/customs/customs.css";
 import "../components/drawings.css";
-import "../features/network/desks.css";
+import "../features/network/direct-exchange.css";
 import "../features/network/network.css";
 import { MantineProvider, useMantineColorScheme } from "@mantine/core";
 import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query";

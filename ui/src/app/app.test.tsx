@@ -3,8 +3,8 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { FIRST_RUN, lotRow, READY } from "../api/mock";
-import { axeViolations, renderApp, requestsOf } from "./test-start";
+import { FIRST_RUN, lotRow, READY } from "../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../test/render";
 
 describe("first run", () => {
   it("opens the sample", async () => {

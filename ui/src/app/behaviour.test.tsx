@@ -4,8 +4,8 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Detail, ImportProgress, ImportReport } from "../api/generated";
-import { lotDetail, lotRow, ME, READY } from "../api/mock";
-import { pressKeys, renderApp, requestsOf } from "./test-start";
+import { lotDetail, lotRow, ME, READY } from "../test/mock-core";
+import { pressKeys, renderApp, requestsOf } from "../test/render";
 
 const SCANNED_KEYS = [..."SSs-E0j/9506k", "Enter"];
 

@@ -3,8 +3,8 @@
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, describe, expect, it } from "vitest";
-import { FIRST_RUN, lotRow, READY } from "../api/mock";
-import { renderApp } from "./test-start";
+import { FIRST_RUN, lotRow, READY } from "../test/mock-core";
+import { renderApp } from "../test/render";
 
 const LOT = lotRow(0).subject;
 const LIST = "#/goods/lots";

@@ -1,5 +1,5 @@
-// Enforces the import rules of ARCHITECTURE.md: components and translations import no other layer; a feature never
-// imports a feature; the core is reached through api/host.ts; only api/tauri.ts imports @tauri-apps.
+// Enforces the UI's import rules of ARCHITECTURE.md: a layer imports only those below it, a feature never imports a
+// feature, and the product never imports test code. Only api/tauri.ts imports @tauri-apps.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -18,10 +18,12 @@ const ALLOWED_IMPORTS: Record<string, string[]> = {
   app: ["app", "features", "shared", "components", "api", "words"],
 };
 
+const isTestCode = (path: string) => /^test\/|\.test(\.tsx?)?$|[./]fixtures(\.ts)?$/.test(path);
+
 function findViolations(path: string, text: string): string[] {
   const found: string[] = [];
   const [layer = "", feature] = path.split("/");
-  for (const [, from = ""] of text.matchAll(/(?:from|import)\s*\(?\s*"([^"]+)"/g)) {
+  for (const [, from = ""] of text.matchAll(/(?:from|import)\s*\(?\s*["']([^"']+)["']/g)) {
     if (from.startsWith("@tauri-apps") && path !== "api/tauri.ts") found.push(`${path}: ${from}`);
     if (!from.startsWith(".")) continue;
     const target = join(dirname(path), from);
@@ -29,7 +31,9 @@ function findViolations(path: string, text: string): string[] {
     if (path === "shared/places.ts" && from.endsWith(".tsv?raw")) continue;
     // The verifier page uses the same place names as the app; that list imports no code.
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
-    if (!ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);
+    // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
+    if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
+    if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);
     else if (layer === "features" && to === "features" && other !== feature) found.push(`${path}: ${from}`);
   }
   return found;
@@ -56,6 +60,10 @@ describe("imports", () => {
     expect(findViolations("features/home/Page.tsx", 'import { x } from "../ledger/Page";')).toHaveLength(1);
     expect(findViolations("components/Chip.tsx", 'import { x } from "../api/host";')).toHaveLength(1);
     expect(findViolations("shared/route.ts", 'import { invoke } from "@tauri-apps/api/core";')).toHaveLength(1);
+    expect(findViolations("features/home/Page.tsx", "import { x } from '../../app/Pages';")).toHaveLength(1);
+    expect(findViolations("features/home/Page.tsx", 'import { x } from "./fixtures";')).toHaveLength(1);
+    expect(findViolations("features/home/a.test.tsx", 'import { x } from "../ledger/Page";')).toHaveLength(1);
+    expect(findViolations("features/home/a.test.tsx", 'import { x } from "../../test/render";')).toHaveLength(0);
     expect(findViolations("app/App.tsx", 'const m = import("../features/home/Page");')).toHaveLength(0);
   });
 });

@@ -4,8 +4,8 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { Session } from "../api/generated";
-import { lotRow, READY } from "../api/mock";
-import { renderApp, requestsOf } from "./test-start";
+import { lotRow, READY } from "../test/mock-core";
+import { renderApp, requestsOf } from "../test/render";
 
 async function openPalette(session: Session, hash = "#/") {
   const user = userEvent.setup();

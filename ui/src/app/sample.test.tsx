@@ -4,10 +4,10 @@ import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { HomeEntry, PartyView, Session } from "../api/generated";
-import { READY } from "../api/mock";
-import * as M from "../api/mock-orders";
+import * as M from "../features/orders/fixtures";
 import { navigate, parseRoute } from "../shared/route";
-import { axeViolations, renderApp, requestsOf } from "./test-start";
+import { READY } from "../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../test/render";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBan";
 

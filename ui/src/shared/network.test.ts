@@ -1,8 +1,8 @@
 // Tests the quorum margin, sync status and membership status.
 
 import { describe, expect, it } from "vitest";
-import { READY } from "../api/mock";
-import { ALLIANCE, SOLO } from "../api/mock-network";
+import { ALLIANCE, SOLO } from "../features/network/fixtures";
+import { READY } from "../test/mock-core";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS, syncStatus } from "./network";
 
 /** A page with these validator weights, where all signed the latest block and `reached` marks the reachable ones. */

@@ -1,7 +1,7 @@
 // Tests the conversion between proposal form lines and validator changes.
 
 import { describe, expect, it } from "vitest";
-import { NEWCOMER, OPERATORS, VOTE_KEYS } from "../../api/mock-network";
+import { NEWCOMER, OPERATORS, VOTE_KEYS } from "./fixtures";
 import { type ChangeEntry, changesToEntries, mapErrorToLine, parseChanges } from "./validatorChanges";
 
 const [FIRST, , , LAST] = VOTE_KEYS;

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import type { Detail, Place, ShipmentView, Trace } from "../../api/generated";
-import { lotDetail, lotRow } from "../../api/mock";
+import { lotDetail, lotRow } from "../../test/mock-core";
 import { traceGeometry } from "./traceGeometry";
 
 const place = (name: string, lat: number, lon: number): Place => ({

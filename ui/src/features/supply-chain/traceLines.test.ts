@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import type { Trace } from "../../api/generated";
-import { lotRow } from "../../api/mock";
+import { lotRow } from "../../test/mock-core";
 import { traceLines } from "./traceLines";
 
 const pieces = (value: number, scale = 0) => ({ value, scale, unit: "H87" as const });

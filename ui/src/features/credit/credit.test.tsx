@@ -1,0 +1,306 @@
+// Tests the credit pages: the own credit file, inquiries, invoice financing, guarantees and the deposit calculator.
+
+import { fireEvent, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it } from "vitest";
+import type {
+  Call,
+  CreditPage,
+  CreditPart,
+  CreditRole,
+  DepositModelPage,
+  Detail,
+  JsonValue,
+  TimelineEntry,
+  View,
+} from "../../api/generated";
+import { ENTRY, lotDetail, lotRow, ME, READY } from "../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../test/render";
+
+const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBa";
+const OTHER = "did:key:z6MkotherOtherOtherOtherOtherOtherOtherOtherOther";
+const RECORD = "cd".repeat(32);
+const fresh = { ...READY, time: new Date().toISOString() };
+const LATER = new Date(Date.now() + 86_400_000 * 30).toISOString();
+const page = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
+const form = (kind: string, about: string) => `#/form/${kind}?about=${encodeURIComponent(about)}`;
+
+function role(side: "seller" | "buyer", parts: CreditPart[]): CreditRole {
+  const score = parts.reduce((sum, part) => sum + part.points, 0);
+  return {
+    score: { score, model: "score-1", as_of: 7, side, faults: 0, parts },
+    facts: {
+      orders: 12,
+      open: 2,
+      settled: 9,
+      in_time: 9_000,
+      late: 1,
+      made_good: 0,
+      held: 0,
+      disputed: 1,
+      partners: 3,
+    },
+  };
+}
+
+const part = (points: number, en: string, records: string[] = []): CreditPart => ({ points, reason: { en }, records });
+const BASE_SCORE = part(200, "Where every firm begins");
+const PAGE: CreditPage = {
+  report: {
+    party: ME,
+    height: 7,
+    time: ENTRY.claimed,
+    merchant: role("seller", [BASE_SCORE, part(300, "Delivered in time: 9", [RECORD]), part(-40, "Late: 1", [RECORD])]),
+    buyer: role("buyer", [BASE_SCORE]),
+    overall: "seller",
+  },
+  missing: 0,
+  answer: null,
+};
+
+/** Builds the detail of a credit subject. */
+function detail(subject: string, view: View, more: Partial<TimelineEntry> = {}): Detail {
+  const partyRow = (party: string, en: string) => ({
+    ...lotRow(0),
+    subject: `party:${party}:self`,
+    type: "party",
+    name: { en },
+  });
+  return {
+    ...lotDetail(subject),
+    row: { ...lotRow(0), subject, type: view.type, number: "7", name: { en: "Rheinbett" }, recalled: false },
+    view,
+    names: {
+      [ME]: partyRow(ME, "Jilin Textiles"),
+      [OTHER]: partyRow(OTHER, "Rheinbett"),
+      [BANK]: partyRow(BANK, "Silk Bank"),
+    },
+    timeline: [{ ...ENTRY, ...more }],
+    actions: [],
+  };
+}
+
+const INQUIRY = `inquiry:${OTHER}:7`;
+const inquiry = (by: string, about: string, report: string | null): View => ({
+  type: "inquiry",
+  subject: INQUIRY,
+  number: "7",
+  by,
+  about,
+  purpose: "trade",
+  stage: report ? "consented" : "asked",
+  asked: ENTRY.claimed,
+  until: LATER,
+  over: false,
+  answered: report ? ENTRY.claimed : null,
+  report,
+  as_of: report ? ENTRY.height : null,
+});
+
+/** Opens the review and returns the body of its record. */
+async function reviewedBody(transport: ReturnType<typeof renderApp>): Promise<JsonValue> {
+  await userEvent.setup().click(await screen.findByTestId("review"));
+  await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
+  return requestsOf(transport, "review")[0]?.payloads[0]?.body as unknown as JsonValue;
+}
+
+describe("own credit file", () => {
+  const file: View = {
+    type: "credit",
+    subject: `credit:${ME}:self`,
+    party: ME,
+    settled: 9,
+    since: ENTRY.claimed,
+    inquiries: [inquiry(BANK, ME, null)].flatMap((view) => (view.type === "inquiry" ? [view] : [])),
+  };
+
+  it("shows both scores, their reasons, inquiries and dispute links", async () => {
+    const user = userEvent.setup();
+    const order = { ...lotRow(0), type: "order", subject: `order:${ME}:1` };
+    const payload = { kind: "marketplace.accepted.1", body: {} } as unknown as TimelineEntry["payload"];
+    renderApp(fresh, "#/credit", {
+      credit: () => PAGE,
+      open: () => detail(file.subject, file),
+      record: () => ({ entry: { ...ENTRY, payload }, text: "{}", subjects: [order], proof: [], documents: [] }),
+    });
+    const seller = within(await screen.findByTestId("score-merchant"));
+    expect(seller.getByText("460")).toBeVisible();
+    expect(within(screen.getByTestId("score-buyer")).getByText("200")).toBeVisible();
+    expect(seller.queryByTestId("dispute")).toBeNull();
+    await user.click(seller.getByRole("button", { name: /Late: 1/ }));
+    expect(await seller.findByTestId("dispute")).toHaveAttribute("href", page(order.subject));
+    expect(await screen.findByTestId("asked")).toHaveTextContent(/Silk Bank.*Before an order or a contract/);
+    expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. On time, they count for you.");
+    expect(screen.queryByTestId("missing")).toBeNull();
+    expect(await axeViolations()).toEqual([]);
+  });
+
+  it("shows the newest 30 records of a long history first", async () => {
+    const many = Array.from({ length: 33 }, (_, n) => ({ ...ENTRY, id: `${n}`.padStart(64, "0"), party: `${n}` }));
+    renderApp(fresh, page(file.subject), { open: () => ({ ...detail(file.subject, file), timeline: many }) });
+    const shown = () => screen.getByTestId("timeline").children.length;
+    const older = await screen.findByRole("button", { name: "3 more records" });
+    expect(shown()).toBe(30);
+    await userEvent.setup().click(older);
+    expect(shown()).toBe(33);
+  });
+
+  it("reports missing files and renders before the first trade", async () => {
+    const none = () => {
+      throw { code: "unknown-subject", field: null, values: {}, retry: false };
+    };
+    renderApp(fresh, "#/credit", { credit: () => ({ ...PAGE, missing: 3 }), open: none });
+    expect(await screen.findByTestId("missing")).toHaveTextContent("3 files of other firms are not here");
+    expect(await screen.findByText("Nobody in the last five years.")).toBeVisible();
+  });
+});
+
+describe("credit inquiry", () => {
+  const own = {
+    credit: () => PAGE,
+    open: () => detail(INQUIRY, inquiry(OTHER, ME, null), { height: 41 }),
+  };
+
+  it("is answered with the report as of the inquiry's block", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, form("credit.answered", INQUIRY), own);
+    await user.click(await screen.findByRole("radio", { name: "Send our credit report" }));
+    expect(await screen.findByTestId("credit-report")).toHaveTextContent("Delivered in time: 9");
+    expect(requestsOf(transport, "credit").at(-1)?.about).toBe(INQUIRY);
+    expect(await axeViolations()).toEqual([]);
+    expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: true, as_of: 41 });
+  });
+
+  it("can be refused without sending a report", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, form("credit.answered", INQUIRY), own);
+    await user.click(await screen.findByRole("radio", { name: "Refuse" }));
+    expect(screen.queryByTestId("credit-report")).toBeNull();
+    expect(await reviewedBody(transport)).toEqual({ inquiry: INQUIRY, consent: false });
+  });
+
+  it.each([
+    ["same", "Our own records make the same report."],
+    ["differs", "Our own records make another report."],
+    ["other-block", "not made as of the block in which you asked"],
+    ["unsure", "It cannot be checked yet"],
+  ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
+    const view = inquiry(ME, OTHER, RECORD);
+    renderApp(fresh, page(INQUIRY), {
+      credit: () => ({ ...PAGE, answer }),
+      open: () => detail(INQUIRY, view, { id: RECORD, private: { report: PAGE.report } }),
+    });
+    expect(await screen.findByTestId(`report-${answer}`)).toHaveTextContent(text);
+    expect(screen.getAllByTestId("credit-report").length).toBeGreaterThan(0);
+  });
+
+  it("shows that the report has not arrived yet", async () => {
+    renderApp(fresh, page(INQUIRY), { open: () => detail(INQUIRY, inquiry(ME, OTHER, RECORD), { id: RECORD }) });
+    expect(await screen.findByTestId("report")).toHaveTextContent("still on its way");
+  });
+});
+
+const FINANCE = `finance:${ME}:7`;
+const INVOICE = `invoice:${ME}:R1`;
+const financeView: View = {
+  type: "finance",
+  subject: FINANCE,
+  number: "7",
+  seller: ME,
+  invoice: INVOICE,
+  payer: { party: OTHER },
+  due: LATER,
+  received: true,
+  paid: false,
+  stage: "asked",
+  obstacle: null,
+  lenders: [BANK],
+  offers: [{ record: RECORD, lender: BANK, advance: 8_000, fee: 150, until: LATER, over: false }],
+  arrears: 0,
+};
+
+describe("invoice financing", () => {
+  const payload = { kind: "credit.finance-asked.1", body: {} } as unknown as TimelineEntry["payload"];
+  const amount = { amount: 4_500_000, currency: "EUR" };
+
+  it("shows the invoice's status and each offer's amounts", async () => {
+    renderApp(fresh, page(FINANCE), { open: () => detail(FINANCE, financeView, { payload, private: { amount } }) });
+    expect(await screen.findByTestId(`offer-${BANK}`)).toHaveTextContent(
+      /80% \(EUR.36,000\.00\).*1\.5% \(EUR.675\.00\)/,
+    );
+    for (const fact of ["owed-true", "received-true", "free-true"]) expect(screen.getByTestId(fact)).toBeVisible();
+    expect(await axeViolations()).toEqual([]);
+  });
+
+  it("accepts one lender's offer together with the invoice", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, form("credit.finance-accepted", FINANCE), {
+      open: () => detail(FINANCE, financeView, { payload }),
+    });
+    await user.click(await screen.findByRole("radio", { name: /Silk Bank/ }));
+    const body = { finance: FINANCE, invoice: INVOICE, offer: RECORD, lender: BANK };
+    expect(await reviewedBody(transport)).toEqual(body);
+  });
+});
+
+describe("guarantee", () => {
+  const GUARANTEE = `guarantee:${BANK}:7`;
+  const CONTRACT = `contract:${ME}:V1`;
+  const view: View = {
+    type: "guarantee",
+    subject: GUARANTEE,
+    number: "7",
+    guarantor: BANK,
+    debtor: OTHER,
+    creditor: ME,
+    contract: CONTRACT,
+    stage: "standing",
+    until: LATER,
+    over: false,
+    cap: 1_000,
+    left: 700,
+    calls: [{ record: RECORD, clause: 0, share: 300, upto: 300, open: 300 }],
+  };
+  const clause = { title: { en: "Late" }, debtor: OTHER, met: 100, claim: { stage: "due", share: 900 } };
+  const contract = { type: "contract", clauses: [clause] } as unknown as View;
+  const open = (request: Call) =>
+    request.call === "open" && request.subject === CONTRACT ? detail(CONTRACT, contract) : detail(GUARANTEE, view);
+
+  it("shows the called and remaining amounts", async () => {
+    renderApp(fresh, page(GUARANTEE), { open });
+    expect(await screen.findByTestId("cap")).toHaveTextContent("Up to 10%Called 3%Left 7%");
+    expect(await screen.findByTestId("calls")).toHaveTextContent("Late3%Owed");
+  });
+
+  it("calls the outstanding amount within the cap", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, form("credit.guarantee-called", GUARANTEE), { open });
+    // 9% is due and 3% was already called, which leaves 6%, within the remaining cap of 7%. 1% is met.
+    await user.click(await screen.findByRole("radio", { name: /1\. Late/ }));
+    expect(await reviewedBody(transport)).toEqual({ guarantee: GUARANTEE, clause: 0, met: 100, share: 600 });
+  });
+});
+
+describe("deposit calculator", () => {
+  const curve = [0, 1, 2].map((n) => ({ at: 100_000 + n * 450_000, deposit: 3_000 - n * 1_000 }));
+  const promise = (request: Call): DepositModelPage => {
+    const trade = request.call === "promise" ? request.trade : null;
+    const deposit = (trade?.discount ?? 0) > 500_000 ? 1_200 : 0;
+    const proposal = { keeps: deposit === 0, threshold: 280_000, deposit, explanation: { en: "Because." } };
+    return { proposal, curve, note: { en: "The founding paper prints other thresholds." } };
+  };
+
+  it("recalculates the deposit when an input changes", async () => {
+    const transport = renderApp(fresh, "#/credit/promise", { promise });
+    expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(/No deposit is needed.*Because\..*28%/);
+    fireEvent.change(screen.getByTestId("slider-discount"), { target: { value: "100" } });
+    await waitFor(() =>
+      expect(screen.getByTestId("promise-outcome")).toHaveTextContent("A deposit of 1.2 (40% of a trade) is needed."),
+    );
+    const last = requestsOf(transport, "promise").at(-1);
+    expect([last?.dragged, last?.trade.discount, last?.trade.worth]).toEqual(["discount", 1_000_000, 3_000]);
+    expect(screen.getByRole("slider", { name: /Chance to trade again/ })).toHaveAttribute("aria-valuetext", "90%");
+    expect(screen.getByRole("img", { name: /A deposit of 1\.2/ })).toBeVisible();
+    expect(await axeViolations()).toEqual([]);
+  });
+});

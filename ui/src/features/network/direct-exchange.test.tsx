@@ -1,0 +1,453 @@
+// Tests the direct exchange page: pending records, offers, conflicts, rejected records and contacts.
+
+import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it } from "vitest";
+import type { DirectExchangeOverview } from "../../api/generated";
+import { i18next } from "../../app/i18n";
+import { READY } from "../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import * as M from "./direct-exchange.fixtures";
+import { ALLIANCE, OPERATORS, SOLO } from "./fixtures";
+
+const PAGE = "#/network/desks";
+const ME = OPERATORS[0];
+const fresh = { ...READY, party: ME, time: new Date().toISOString() };
+const withPage = (more: Partial<DirectExchangeOverview>) => ({ desks: () => ({ ...M.EMPTY_EXCHANGE_PAGE, ...more }) });
+const reviewedPayload = (transport: ReturnType<typeof renderApp>) =>
+  requestsOf(transport, "review").at(-1)?.payloads[0];
+const throwUnknownSubject = () => {
+  throw { code: "unknown-subject", field: "subject", values: {}, retry: false };
+};
+
+describe("pending records", () => {
+  it.each([
+    [M.SIGNED, "signed", "Signed", "Only here so far."],
+    [M.SHARED, "shared", "With the other firm", "Duisburg Port Logistics: has it and found it good."],
+    [M.AGREED, "agreed", "Agreed", "Both sides have signed. Not final until it is confirmed."],
+    [M.ANSWER, "agreed", "Agreed", "Signed by Duisburg Port Logistics"],
+    [M.OFFER, "received", "Received", "Duisburg Port Logistics handed it over; found good here."],
+  ])("shows the progress of a record: %s", async (id, state, label, sentence) => {
+    renderApp(fresh, PAGE);
+    const card = await screen.findByTestId(`waiting-${id}`);
+    expect(within(card).getByTestId(`state-${state}`)).toHaveTextContent(label);
+    expect(card).toHaveTextContent(sentence);
+  });
+
+  it("shows the peer's refusal only on the refused record", async () => {
+    renderApp(fresh, PAGE);
+    const card = await screen.findByTestId(`waiting-${M.REFUSED_BY_PEER}`);
+    expect(within(card).getByTestId("not-kept")).toHaveTextContent(
+      "does not take it: Custody is on offer. Wait for the answer, or withdraw the offer.",
+    );
+    expect(screen.getAllByTestId("not-kept")).toHaveLength(1);
+  });
+
+  it("expands a record's details and links to it", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE);
+    const card = await screen.findByTestId(`waiting-${M.SHARED}`);
+    expect(card).not.toHaveTextContent("Number of packages");
+    await user.click(within(card).getByRole("button", { name: "What it says" }));
+    expect(card).toHaveTextContent(/Number of packages\s*40/);
+    expect(within(card).getByRole("link", { name: "See the record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
+  });
+
+  it("refetches on a session event", async () => {
+    let waiting = M.WAITING;
+    const transport = renderApp(fresh, PAGE, { desks: () => ({ ...M.EXCHANGE_PAGE, waiting }) });
+    await screen.findByTestId(`waiting-${M.SIGNED}`);
+    waiting = waiting.map((line) => (line.id === M.SIGNED ? { ...line, progress: "agreed" as const } : line));
+    transport.emit({ event: "session" });
+    const card = screen.getByTestId(`waiting-${M.SIGNED}`);
+    await waitFor(() => expect(within(card).getByTestId("state-agreed")).toBeVisible());
+  });
+
+  it("shows the empty state", async () => {
+    renderApp(fresh, PAGE, withPage({}));
+    expect(await screen.findByTestId("desk-waiting")).toHaveTextContent("Nothing waits");
+    expect(screen.getByTestId("desktops")).toHaveTextContent("No desktop was introduced yet.");
+    for (const part of ["desk-offers", "desk-choices", "desk-aside"]) expect(screen.queryByTestId(part)).toBeNull();
+  });
+});
+
+describe("an offer from a peer", () => {
+  it("can be accepted before the ledger has the shipment", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    const offer = within(await screen.findByTestId("desk-offers"));
+    // There is no link to a shipment that the ledger does not know.
+    expect(offer.queryByRole("link", { name: /DU-0042/ })).toBeNull();
+    await user.click(offer.getByTestId(`desk-accept-${M.OFFER}`));
+    expect(await screen.findByTestId("field-packages")).toHaveValue("40");
+    expect(screen.getByTestId("form-about")).toHaveTextContent("DU-0042");
+    await user.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(reviewedPayload(transport)).toEqual({
+      kind: "logistics.handover-accepted.1",
+      body: {
+        shipment: `shipment:${ME}:DU-0042`,
+        offer: M.OFFER,
+        packages: 40,
+        at: expect.objectContaining({ time: expect.any(String) }),
+      },
+    });
+    await user.click(screen.getByTestId("sign"));
+    expect(await screen.findByTestId("desks-page")).toBeVisible();
+    expect(screen.getByTestId("signing-waiting")).toBeVisible();
+  });
+
+  it("can be declined, and the draft retains the offer", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    await user.click(await screen.findByTestId(`desk-decline-${M.OFFER}`));
+    await user.type(await screen.findByTestId("field-reason"), "Seal broken.");
+    const body = { shipment: `shipment:${ME}:DU-0042`, offer: M.OFFER };
+    await waitFor(() =>
+      expect(requestsOf(transport, "save-draft").at(-1)?.form).toMatchObject({ fixed: body, back: "network/desks" }),
+    );
+    const form = requestsOf(transport, "save-draft").at(-1)?.form ?? null;
+    cleanup();
+    const draft = { id: "d1", kind: "logistics.handover-ended", form, changed: fresh.time };
+    const later = renderApp(fresh, "#/draft/d1", { open: throwUnknownSubject, drafts: () => [draft] });
+    expect(await screen.findByTestId("field-reason")).toHaveValue("Seal broken.");
+    await user.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(reviewedPayload(later)).toEqual({
+      kind: "logistics.handover-ended.1",
+      body: { ...body, reason: "Seal broken." },
+    });
+  });
+
+  it("can be answered by keyboard", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    const accept = await screen.findByRole("button", { name: "Accept: Shipment DU-0042" });
+    for (let n = 0; n < 60 && document.activeElement !== accept; n += 1) await user.tab();
+    expect(accept).toHaveFocus();
+    await user.keyboard("{Enter}");
+    expect(await screen.findByTestId("form-logistics.handover-accepted")).toBeVisible();
+  });
+});
+
+describe("a record entered by another firm on our behalf", () => {
+  const overrides = { ...withPage({ waiting: [M.DELIVERED] }), open: throwUnknownSubject };
+
+  it("can be confirmed before the ledger has it", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, overrides);
+    const offer = within(await screen.findByTestId("desk-offers"));
+    expect(offer.queryByTestId(`desk-accept-${M.DELIVERY}`)).toBeNull();
+    await user.click(offer.getByRole("button", { name: "Confirm: Shipment DU-0042" }));
+    expect(await screen.findByTestId("form-about")).toHaveTextContent("DU-0042");
+    expect(screen.getByTestId("field-record")).toBeVisible();
+    await user.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(reviewedPayload(transport)).toEqual(M.DELIVERED.to_confirm);
+    await user.click(screen.getByTestId("sign"));
+    expect(await screen.findByTestId("desks-page")).toBeVisible();
+  });
+
+  it("can be answered with an exception", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE, overrides);
+    await user.click(await screen.findByTestId(`desk-report-${M.DELIVERY}`));
+    expect(await screen.findByTestId("form-logistics.exception-raised")).toBeVisible();
+    expect(screen.getByTestId("form-about")).toHaveTextContent("DU-0042");
+  });
+});
+
+describe("conflicting records", () => {
+  it("are compared side by side with only differences marked", async () => {
+    renderApp(fresh, PAGE);
+    const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
+    const conveyance = choice.getByTestId("pair-conveyance");
+    expect(conveyance).toHaveTextContent("differs");
+    expect(conveyance).toHaveTextContent("TRAIN 75041TRAIN 75043");
+    expect(choice.getByTestId("pair-at")).toHaveTextContent("differs");
+    for (const alike of ["kind", "claimed", "place", "mode", "seals"])
+      expect(choice.getByTestId(`pair-${alike}`)).not.toHaveTextContent("differs");
+  });
+
+  it.each([
+    ["take-theirs", true, "Theirs stands."],
+    ["keep-ours", false, "Yours stays."],
+  ])("are resolved by %s, with a confirmation", async (button, theirs, message) => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { "desk-choose": () => M.EMPTY_EXCHANGE_PAGE });
+    await user.click(await screen.findByTestId(`${button}-${M.PEER_CONFLICTING}`));
+    expect(await screen.findByTestId("chosen")).toHaveTextContent(message);
+    expect(requestsOf(transport, "desk-choose")).toEqual([{ call: "desk-choose", rival: M.PEER_CONFLICTING, theirs }]);
+    expect(screen.queryByTestId(`choice-${M.PEER_CONFLICTING}`)).toBeNull();
+  });
+
+  it("report an error if already resolved", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE, {
+      "desk-choose": () => {
+        throw { code: "desk.settled", field: null, values: {}, retry: false };
+      },
+    });
+    await user.click(await screen.findByTestId(`take-theirs-${M.PEER_CONFLICTING}`));
+    expect(await screen.findByTestId("problem")).toHaveTextContent("There is nothing to choose any more");
+  });
+
+  it("mark differing kinds and one-sided fields", async () => {
+    const theirs = { ...M.CONFLICT.theirs, payload: (M.WAITING[1] as (typeof M.WAITING)[0]).payload };
+    renderApp(fresh, PAGE, withPage({ choices: [{ ...M.CONFLICT, theirs }] }));
+    const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
+    expect(choice.getByTestId("pair-kind")).toHaveTextContent("differs");
+    expect(choice.getByTestId("pair-conveyance")).toHaveTextContent("not said");
+  });
+});
+
+describe("a rejected record", () => {
+  it("shows the reason and links to its replacement", async () => {
+    renderApp(fresh, PAGE);
+    const card = await screen.findByTestId(`aside-${M.REJECTED_ID}`);
+    expect(card).toHaveTextContent("Somebody has changed it since you looked.");
+    expect(within(card).getByTestId(`instead-${M.REJECTED_ID}`)).toHaveAttribute(
+      "href",
+      `#/record/${M.REPLACEMENT_ID}`,
+    );
+  });
+
+  it("is dismissed only after its copy is signed", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject });
+    await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
+    await screen.findByTestId("form-logistics.handover-accepted");
+    await user.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(reviewedPayload(transport)).toEqual(M.REJECTED_LINE.payload);
+    await user.click(screen.getByTestId("sign"));
+    await user.click(await screen.findByTestId("undo"));
+    expect(requestsOf(transport, "aside-done")).toEqual([]);
+    await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
+    await user.click(await screen.findByTestId("review"));
+    await user.click(await screen.findByTestId("sign"));
+    await user.click(await screen.findByTestId("sign-now"));
+    await waitFor(() =>
+      expect(requestsOf(transport, "aside-done")).toEqual([{ call: "aside-done", id: M.REJECTED_ID }]),
+    );
+    expect(transport.requests.findIndex((c) => c.call === "sign")).toBeLessThan(
+      transport.requests.findIndex((c) => c.call === "aside-done"),
+    );
+  });
+
+  it("remains if re-signing fails", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, {
+      open: throwUnknownSubject,
+      sign: () => {
+        throw { code: "review-gone", field: null, values: {}, retry: false };
+      },
+    });
+    await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
+    await user.click(await screen.findByTestId("review"));
+    await user.click(await screen.findByTestId("sign"));
+    await user.click(await screen.findByTestId("sign-now"));
+    await screen.findByTestId("signing-failed");
+    expect(requestsOf(transport, "aside-done")).toEqual([]);
+  });
+
+  it("is dismissed with its draft, after a warning", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { open: throwUnknownSubject, "discard-draft": () => ({}) });
+    await user.click(await screen.findByTestId(`again-${M.REJECTED_ID}`));
+    await user.type(await screen.findByTestId("field-remark"), "x");
+    await user.click(await screen.findByTestId("discard"));
+    const sure = screen.getByTestId("discard-sure");
+    expect(sure).toHaveTextContent("let the record that was set aside go");
+    expect(requestsOf(transport, "aside-done")).toEqual([]);
+    await user.click(sure);
+    await waitFor(() =>
+      expect(requestsOf(transport, "aside-done")).toEqual([{ call: "aside-done", id: M.REJECTED_ID }]),
+    );
+    expect(requestsOf(transport, "discard-draft")).toHaveLength(1);
+  });
+
+  it("is dismissed only after confirmation", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
+    await user.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
+    expect(screen.getByTestId(`aside-${M.REJECTED_ID}`)).toHaveTextContent("will not be shown any more");
+    await user.click(screen.getByRole("button", { name: "No, leave it here" }));
+    expect(requestsOf(transport, "aside-done")).toEqual([]);
+    await user.click(screen.getByTestId(`let-go-${M.REJECTED_ID}`));
+    await user.click(screen.getByTestId(`let-go-sure-${M.REJECTED_ID}`));
+    await waitFor(() => expect(screen.queryByTestId(`aside-${M.REJECTED_ID}`)).toBeNull());
+    expect(requestsOf(transport, "aside-done")).toEqual([{ call: "aside-done", id: M.REJECTED_ID }]);
+  });
+});
+
+describe("contacts", () => {
+  it("are listed with last contact time and last error", async () => {
+    renderApp(fresh, PAGE);
+    const [near, silent, far] = M.NODES;
+    const first = await screen.findByTestId(`desk-${near}`);
+    expect(first).toHaveTextContent("4 seconds ago");
+    expect(within(first).getByTestId("state-heard")).toBeVisible();
+    expect(screen.getByTestId(`desk-${silent}`)).toHaveTextContent(/no address: it reaches us.*never.*Not heard yet/);
+    const last = screen.getByTestId(`desk-${far}`);
+    expect(within(last).getByTestId("state-unreached")).toBeVisible();
+    expect(last).toHaveTextContent("Last try: could not be reached");
+  });
+
+  it("explain when the peer has not added us", async () => {
+    const unknownPeer = {
+      ...(M.EXCHANGE_PAGE.desks[2] as (typeof M.EXCHANGE_PAGE.desks)[0]),
+      failed: "exchange.stranger",
+    };
+    renderApp(fresh, PAGE, withPage({ desks: [unknownPeer] }));
+    expect(await screen.findByTestId(`desk-${unknownPeer.node}`)).toHaveTextContent(
+      "The other desktop does not know ours.",
+    );
+  });
+
+  it("are added by a pasted or scanned card", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, {
+      desks: () => M.EMPTY_EXCHANGE_PAGE,
+      "desk-meet": () => ({ ...M.EMPTY_EXCHANGE_PAGE, desks: [M.EXCHANGE_PAGE.desks[0]] }),
+    });
+    const field = await screen.findByTestId("meet-card");
+    expect(screen.getByTestId("meet")).toBeDisabled();
+    await user.click(field);
+    await user.paste(` ${M.CONTACT_CARD}\n`);
+    await user.keyboard("{Enter}");
+    expect(await screen.findByTestId("met")).toHaveTextContent("Duisburg Port Logistics is known here now.");
+    expect(requestsOf(transport, "desk-meet")).toEqual([{ call: "desk-meet", card: M.CONTACT_CARD }]);
+    expect(field).toHaveValue("");
+  });
+
+  it("are not added from invalid text, which stays in the field", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE, {
+      "desk-meet": () => {
+        throw { code: "desk.bad-card", field: "card", values: {}, retry: false };
+      },
+    });
+    await user.type(await screen.findByTestId("meet-card"), "hello{Enter}");
+    expect(await screen.findByText(/This is no card of a desktop/)).toBeVisible();
+    expect(screen.getByTestId("meet-card")).toHaveValue("hello");
+  });
+
+  it("are removed only after confirmation", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE);
+    await user.click(await screen.findByRole("button", { name: "Forget Xi'an Rail Terminal" }));
+    expect(requestsOf(transport, "desk-forget")).toEqual([]);
+    await user.click(screen.getByTestId(`forget-sure-${M.NODES[2]}`));
+    await waitFor(() =>
+      expect(requestsOf(transport, "desk-forget")).toEqual([{ call: "desk-forget", node: M.NODES[2] }]),
+    );
+  });
+
+  it("get our card by copy or QR code", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE);
+    expect(await screen.findByTestId("own-card")).toHaveTextContent(M.CONTACT_CARD);
+    await user.click(screen.getByTestId("own-card-copy"));
+    expect(await navigator.clipboard.readText()).toBe(M.CONTACT_CARD);
+    await user.click(screen.getByTestId("own-card-qr"));
+    expect(screen.getByTestId("qr")).toBeVisible();
+  });
+});
+
+describe("listening for peers", () => {
+  it("starts on a given or free port and rejects invalid ones", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, withPage({}));
+    transport.overrides["desk-listen"] = () => M.EMPTY_EXCHANGE_PAGE;
+    const port = await screen.findByTestId("listen-port");
+    await user.type(port, "70000{Enter}");
+    expect(screen.getByText(/from 1 to 65535/)).toBeVisible();
+    await user.clear(port);
+    await user.type(port, "4800{Enter}");
+    await waitFor(() => expect(requestsOf(transport, "desk-listen")).toHaveLength(1));
+    await user.clear(port);
+    await user.click(screen.getByTestId("listen-start"));
+    await waitFor(() => expect(requestsOf(transport, "desk-listen").map((c) => c.port)).toEqual([4_800, 0]));
+  });
+
+  it("shows the address and can be stopped", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(fresh, PAGE, { "desk-listen": () => ({ ...M.EXCHANGE_PAGE, listening: null }) });
+    expect(await screen.findByTestId("listening")).toHaveTextContent("10.0.4.11:52311");
+    await user.click(screen.getByTestId("listen-stop"));
+    await waitFor(() => expect(screen.getByTestId("listening")).toHaveTextContent("Now it only asks the others."));
+    expect(requestsOf(transport, "desk-listen")).toEqual([{ call: "desk-listen", port: null }]);
+  });
+
+  it("explains why a port is unavailable", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, PAGE, {
+      ...withPage({}),
+      "desk-listen": () => {
+        const values = { value: "80", what: "permission denied" };
+        throw { code: "desk.cannot-listen", field: "port", values, retry: false };
+      },
+    });
+    await user.type(await screen.findByTestId("listen-port"), "80{Enter}");
+    expect(await screen.findByText(/Port 80 cannot be listened on: permission denied/)).toBeVisible();
+  });
+});
+
+describe("links to the page", () => {
+  it.each([
+    ["desk-offers", 1, "An offer of custody came straight", "waiting"],
+    ["desk-offers", 3, "3 offers of custody came straight", "waiting"],
+    ["desk-statements", 2, "2 records entered for you came straight", "waiting"],
+    ["desk-choices", 1, "A record of yours and one of another firm cannot both stand", "choices"],
+    ["aside", 2, "2 signed records were set aside", "aside"],
+  ])("lead from Home: %s, %i", async (code, count, message, at) => {
+    const user = userEvent.setup();
+    const entry = { code, subject: null, row: null, draft: null, time: null, values: { count: `${count}` }, names: {} };
+    renderApp(fresh, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
+    const line = await screen.findByTestId(`home-${code}`);
+    expect(line).toHaveTextContent(message);
+    await user.click(within(line).getByRole("link"));
+    await screen.findByTestId("desks-page");
+    await waitFor(() => expect(document.activeElement).toHaveAttribute("data-part", at));
+  });
+
+  it("lead from the network page, with a shortcut and a count", async () => {
+    const user = userEvent.setup();
+    renderApp(fresh, "#/network", { network: () => ALLIANCE });
+    await waitFor(() => expect(screen.getByTestId("desks-open")).toHaveTextContent("3 things to see to"));
+    await user.keyboard("d");
+    expect(await screen.findByTestId("desks-page")).toBeVisible();
+    expect(screen.getByTestId("nav-network")).toHaveAttribute("aria-current", "page");
+  });
+
+  it("are hidden on a solo ledger", async () => {
+    renderApp({ ...fresh, validators: [1, 1], shared: false }, "#/network", { network: () => SOLO });
+    await screen.findByTestId("alone");
+    expect(screen.queryByTestId("desks-open")).toBeNull();
+    cleanup();
+    renderApp({ ...fresh, validators: [1, 1], shared: false }, PAGE, withPage({ card: null }));
+    expect(await screen.findByText(/One firm keeps this ledger alone/)).toBeVisible();
+    expect(screen.queryByTestId("desktops")).toBeNull();
+  });
+});
+
+describe("accessibility of the direct exchange page (axe)", () => {
+  it.each(["en", "zh", "de"])("has no violations in %s", async (language) => {
+    renderApp({ ...fresh, language }, PAGE, { settings: () => ({ language, scheme: "light", sounds: false }) });
+    await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`);
+    await waitFor(() => expect(i18next.language).toBe(language));
+    expect(await axeViolations()).toEqual([]);
+  });
+
+  it("has no violations when empty, confirming or showing a QR code", async () => {
+    renderApp(fresh, PAGE, withPage({}));
+    fireEvent.click(await screen.findByTestId("own-card-qr"));
+    expect(await axeViolations()).toEqual([]);
+    cleanup();
+    renderApp(fresh, PAGE);
+    fireEvent.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
+    fireEvent.click(screen.getByTestId(`forget-${M.NODES[0]}`));
+    expect(await axeViolations()).toEqual([]);
+  });
+});

@@ -1,0 +1,378 @@
+// Tests the order and invoice pages: pending actions, prefilled forms, and acceptance of confidential prices.
+
+import { fireEvent, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it } from "vitest";
+import type { Call, Detail, OrderView } from "../../api/generated";
+import { zoneOf } from "../../shared/format";
+import type { MockTransport } from "../../test/mock-core";
+import { ME, READY } from "../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../test/render";
+import { CONTRACT, contractDetail, lateClause } from "../contracts/fixtures";
+import * as M from "./fixtures";
+
+const allowed = (...kinds: string[]) => kinds.map((kind) => ({ kind, refused: null }));
+const page = (subject: string) => `#/subject/${encodeURIComponent(subject)}`;
+const form = (kind: string, about = M.ORDER) => `#/form/marketplace.${kind}?about=${encodeURIComponent(about)}`;
+const withDetail = (detail: Detail) => ({ open: () => detail });
+
+/** Opens the review and returns the public body and the private fields to be signed. */
+async function reviewForm(transport: MockTransport) {
+  const user = userEvent.setup();
+  await user.click(await screen.findByTestId("review"));
+  await screen.findByTestId("review-screen");
+  const [request] = requestsOf(transport, "review") as [Extract<Call, { call: "review" }>];
+  return { body: request.payloads[0]?.body, own: request.private?.[0] };
+}
+
+const SHORTFALL_CLAUSE = { when: { short: {} }, owes: { "in-proportion": { times: 10_000, cap: 10_000 } } };
+
+describe("order page", () => {
+  it("shows pending actions and highlights ours", async () => {
+    const owed = [
+      { kind: "marketplace.payment-confirmed", by: { party: M.SELLER }, to: { party: ME }, until: null },
+      { kind: "marketplace.received", by: { party: ME }, to: { party: M.SELLER }, until: null },
+    ];
+    const actions = allowed("marketplace.change-offered", "marketplace.received");
+    renderApp(READY, page(M.ORDER), withDetail(M.order({}, { owed, actions })));
+    const turn = await screen.findByTestId("turn");
+    expect(turn.children[0]).toHaveTextContent("Your turn: Count the goods");
+    expect(turn.children[1]).toHaveTextContent("Rhine Home’s turn: Confirm that the money came");
+    expect(screen.getByTestId("action-marketplace.received")).toHaveAttribute("data-variant", "filled");
+    expect(await axeViolations()).toEqual([]);
+  });
+
+  it.each([
+    ["Decline", ME],
+    ["Withdraw", M.SELLER],
+  ])("offers to %s depending on whose answer is pending", async (label, by) => {
+    const owed = [{ kind: "marketplace.accepted", by: { party: by }, to: { party: ME }, until: null }];
+    const actions = allowed("marketplace.declined");
+    renderApp(READY, page(M.ORDER), withDetail(M.order({ stage: "ordered" }, { owed, actions })));
+    expect(await screen.findByTestId("action-marketplace.declined")).toHaveTextContent(label);
+  });
+
+  it("totals ordered, in-transit and received quantities and prices", async () => {
+    renderApp(READY, page(M.ORDER), withDetail(M.order()));
+    const lines = within(await screen.findByTestId("order-lines"));
+    const cells = (name: string) => {
+      const row = lines.getByRole("row", { name: new RegExp(name) });
+      return within(row)
+        .getAllByRole("cell")
+        .map((cell) => cell.textContent);
+    };
+    expect(lines.getAllByRole("columnheader").map((cell) => cell.textContent)).toEqual([
+      "Goods",
+      "Ordered",
+      "On the way",
+      "Received",
+      "Not taken",
+      "Line total",
+    ]);
+    expect(cells("Duvet cover")).toEqual(["20 pcs", "10 pcs", "10 pcs", "1 pc", "EUR\u00a02,000.00"]);
+    expect(cells("Bath towel")).toEqual(["100 pcs", "96 pcs", "–", "–", "EUR\u00a0500.00"]);
+    expect(lines.getByRole("row", { name: /Total/ })).toHaveTextContent("EUR 2,580.00");
+  });
+
+  it("offers invoicing instead of shipping once all is packed", async () => {
+    const lines = (M.order().view as OrderView).lines.slice(0, 1);
+    const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines };
+    const actions = allowed("logistics.shipment-planned", "marketplace.invoiced");
+    renderApp(READY, page(M.ORDER), withDetail(M.order(sold, { actions })));
+    expect(await screen.findByTestId("action-marketplace.invoiced")).toHaveAttribute("data-variant", "filled");
+    expect(screen.queryByTestId("action-logistics.shipment-planned")).toBeNull();
+  });
+
+  it("compares a proposed change with the current order", async () => {
+    const lines = [{ product: M.COVER, quantity: M.pieces(30) }];
+    const change = { record: M.id(9), by: M.SELLER, change: { lines } };
+    renderApp(READY, page(M.ORDER), withDetail(M.order({ change })));
+    const compared = within(await screen.findByTestId("change-compared"));
+    expect(compared.getByRole("row", { name: /Duvet cover/ })).toHaveTextContent(/20 pcs · EUR.2,000.00\s*30 pcs/);
+    expect(compared.getByRole("row", { name: /Bath towel/ })).toHaveTextContent(/100 pcs · EUR.500.00\s*none/);
+    expect(compared.queryByRole("row", { name: /Total/ }), "its prices have not come").toBeNull();
+    expect(screen.getByTestId("order-change")).toHaveTextContent("Rhine Home proposes a change");
+  });
+
+  it("marks a directly exchanged agreement as not final", async () => {
+    const { timeline } = M.order();
+    const waiting = timeline.map((entry) => ({ ...entry, height: null, witnessed: null, status: "signed" }));
+    renderApp(READY, page(M.ORDER), withDetail(M.order({}, { timeline: waiting })));
+    expect(await screen.findByTestId("not-final")).toBeVisible();
+  });
+
+  it("generates PDFs in the chosen language", async () => {
+    const user = userEvent.setup();
+    const file = { name: "order-confirmation-PO-1.pdf", content: btoa("%PDF"), path: null, size: 4 };
+    URL.createObjectURL = () => "blob:x";
+    URL.revokeObjectURL = () => undefined;
+    const transport = renderApp(READY, page(M.ORDER), { ...withDetail(M.order()), paper: () => file });
+    await user.click(await screen.findByTestId("papers"));
+    await user.click(await screen.findByTestId("paper-language-zh"));
+    await user.click(screen.getByTestId("paper-order-confirmation"));
+    expect(await screen.findByTestId("paper-made")).toHaveTextContent(file.name);
+    expect(requestsOf(transport, "paper")).toEqual([
+      { call: "paper", paper: "order-confirmation", subject: M.ORDER, language: "zh", evidence: false },
+    ]);
+  });
+});
+
+describe("prefilled forms:", () => {
+  it("a quotation starts from the enquiry", async () => {
+    const asking = M.order({ stage: "enquired", prices: null, periods: null, shipments: [], invoices: [] });
+    const transport = renderApp(READY, form("quoted"), withDetail(asking));
+    const user = userEvent.setup();
+    await user.type(await screen.findByTestId("field-prices.lines.0.whole"), "2100");
+    await user.type(screen.getByTestId("field-prices.lines.1"), "5.10");
+    const { body, own } = await reviewForm(transport);
+    expect(body).toMatchObject({
+      order: M.ORDER,
+      lines: [
+        { product: M.COVER, quantity: M.pieces(20) },
+        { product: M.TOWEL, quantity: M.pieces(100) },
+      ],
+      delivery: M.DELIVERY,
+    });
+    expect(own).toMatchObject({ prices: { freight: 0, lines: [210_000, 51_000] } });
+  });
+
+  it("an order copies its quotation", async () => {
+    const quoted = M.order({ stage: "quoted", shipments: [], invoices: [], until: M.DELIVERY.by });
+    const transport = renderApp(READY, form("ordered"), withDetail(quoted));
+    expect(await screen.findByTestId("order-terms")).toHaveTextContent("EUR 2,580.00");
+    expect(screen.queryByTestId("field-number")).toBeNull();
+    expect(screen.queryByTestId("field-prices")).toBeNull();
+    const { body, own } = await reviewForm(transport);
+    expect(body).toEqual({
+      number: "PO-1",
+      seller: M.SELLER,
+      lines: [
+        { product: M.COVER, quantity: M.pieces(20) },
+        { product: M.TOWEL, quantity: M.pieces(100) },
+      ],
+      delivery: M.DELIVERY,
+      periods: { payment: 30, withdrawal: 0 },
+      quotation: M.id(3),
+    });
+    expect(own).toBeUndefined();
+  });
+
+  it("a goods receipt starts from the shipment's contents", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(
+      READY,
+      page(M.ORDER),
+      withDetail(M.order({}, { actions: allowed("marketplace.received") })),
+    );
+    await user.click(within(await screen.findByTestId("sent-S-2")).getByTestId("count"));
+    const towels = await screen.findByTestId("field-lines.1.received");
+    expect(towels).toHaveValue("96");
+    await user.type(screen.getByTestId("field-lines.1.rejected"), "6");
+    const { body } = await reviewForm(transport);
+    expect(body).toMatchObject({
+      shipment: M.SECOND,
+      lines: [
+        { product: M.COVER, received: M.pieces(10) },
+        { product: M.TOWEL, received: M.pieces(96), rejected: M.pieces(6) },
+      ],
+    });
+    expect(body).not.toHaveProperty("instead");
+  });
+
+  it("a prepared goods receipt also shows the shipment's contents", async () => {
+    const prefill = { shipment: M.SECOND, lines: [{ product: M.TOWEL, received: M.pieces(90) }] };
+    const transport = renderApp(
+      READY,
+      `${form("received")}&said=${encodeURIComponent(JSON.stringify(prefill))}`,
+      withDetail(M.order()),
+    );
+    expect(await screen.findByTestId("field-lines.1.received")).toHaveValue("90");
+    expect(screen.getByTestId("field-lines")).toHaveTextContent("96 pcs");
+    expect((await reviewForm(transport)).body).toMatchObject(prefill);
+  });
+
+  it("a corrected receipt references the previous count", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(
+      READY,
+      page(M.ORDER),
+      withDetail(M.order({}, { actions: allowed("marketplace.received") })),
+    );
+    await user.click(within(await screen.findByTestId("sent-S-1")).getByTestId("count"));
+    const covers = await screen.findByTestId("field-lines.0.received");
+    await user.clear(covers);
+    await user.type(covers, "9");
+    const { body } = await reviewForm(transport);
+    expect(body).toMatchObject({
+      shipment: M.FIRST,
+      lines: [{ product: M.COVER, received: M.pieces(9), rejected: M.pieces(1) }],
+      instead: [{ product: M.COVER, received: M.pieces(10), rejected: M.pieces(1) }],
+    });
+  });
+
+  it("an invoice covers accepted goods not yet invoiced", async () => {
+    const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, owner: M.SELLER };
+    const transport = renderApp(READY, form("invoiced"), withDetail(M.order({ ...sold, invoices: [] })));
+    // 9 of 20 covers for 2,000.00, and the freight.
+    expect(await screen.findByTestId("field-amount")).toHaveValue("980.00");
+    const { body, own } = await reviewForm(transport);
+    expect(own).toEqual({ amount: { amount: 98_000, currency: "EUR" } });
+    expect(body).not.toHaveProperty("buyer");
+  });
+
+  it("an invoice deducts the paid deposit and penalty", async () => {
+    const [buyer, seller] = [M.SELLER, ME];
+    const due = (debtor: "buyer" | "seller") =>
+      ({ when: { due: { debtor, by: M.DELIVERY.by } }, owes: { once: { share: 2_000 } } }) as const;
+    const clauses = [
+      lateClause({ debtor: seller, met: 100 }),
+      lateClause({ debtor: buyer, met: 2_000, clause: due("buyer") }),
+      lateClause({ debtor: seller, met: 500, clause: due("seller") }),
+      lateClause({ debtor: seller, met: 300, clause: SHORTFALL_CLAUSE }),
+    ];
+    const sold = M.order({ buyer: { party: buyer }, seller: { party: seller }, contract: CONTRACT, invoices: [] });
+    const contract = contractDetail(clauses, { buyer, seller });
+    renderApp(READY, form("invoiced"), { open: ({ subject }) => (subject === CONTRACT ? contract : sold) });
+    // 980.00 less 21% of the order's 2,580.00. The seller's deposit is not part of the price, and the shortfall was
+    // never billed.
+    expect(await screen.findByTestId("field-amount")).toHaveValue("438.20");
+  });
+
+  it("a refund is the chosen share of the goods' price", async () => {
+    const lines = [{ product: M.TOWEL, quantity: M.pieces(10) }];
+    const back = { record: M.id(9), asked: M.DELIVERY.by, reason: "defect", lines, standing: "asked", refund: null };
+    const returns = [back] as OrderView["returns"];
+    renderApp(
+      READY,
+      form("return-closed"),
+      withDetail(M.order({ buyer: { party: M.SELLER }, seller: { party: ME }, returns })),
+    );
+    expect(await screen.findByTestId("field-amount")).toHaveValue("50.00");
+    fireEvent.change(screen.getByTestId("field-refund"), { target: { value: "40" } });
+    expect(screen.getByTestId("field-amount")).toHaveValue("20.00");
+  });
+
+  it("a shipment takes parties, place and date from its order", async () => {
+    const transport = renderApp(
+      READY,
+      `#/form/logistics.shipment-planned?about=${encodeURIComponent(M.ORDER)}`,
+      withDetail(M.order()),
+    );
+    const user = userEvent.setup();
+    await user.type(await screen.findByTestId("field-number"), "S-3");
+    await user.type(screen.getByTestId("field-legs.0.place"), "Changchun");
+    const { body } = await reviewForm(transport);
+    expect(body).toMatchObject({
+      orders: [M.ORDER],
+      consignor: { party: M.SELLER },
+      consignee: { party: ME },
+      due: M.DELIVERY.by,
+      legs: [{ to: M.DELIVERY.place }],
+    });
+  });
+});
+
+describe("accepting an order:", () => {
+  const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, owner: M.SELLER };
+  const ordered = (timeline?: Detail["timeline"]) =>
+    M.order({ ...sold, stage: "ordered", shipments: [], invoices: [] }, timeline && { timeline });
+
+  it("the acceptance repeats the price commitment", async () => {
+    const transport = renderApp(READY, form("accepted"), withDetail(ordered()));
+    expect(await screen.findByTestId("order-terms")).toHaveTextContent("Duvet cover");
+    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(3), prices: M.id(0xfe) });
+  });
+
+  it("the delivery deadline is shown in the reader's zone", async () => {
+    const { by } = M.DELIVERY;
+    const delivers = { code: "consequence.order-delivers", values: { by }, names: { place: { en: "Duisburg" } } };
+    const record = { text: "", subjects: [], documents: [], consequences: [delivers] };
+    const transport = renderApp(READY, form("accepted"), {
+      ...withDetail(ordered()),
+      review: ({ payloads }) => ({
+        review: "r1",
+        records: payloads.map((payload) => ({ ...record, payload })),
+        fingerprint: "1732",
+        problems: [],
+      }),
+    });
+    await reviewForm(transport);
+    const consequences = screen.getByTestId("consequences");
+    expect(consequences).toHaveTextContent(`(${zoneOf(new Date(by))})`);
+    expect(consequences).not.toHaveTextContent(by);
+  });
+
+  it("undisclosed prices are flagged and still referenced", async () => {
+    const closed = ordered().timeline.map((entry) => ({ ...entry, private: undefined, private_closed: ["prices"] }));
+    const transport = renderApp(READY, form("accepted"), withDetail(ordered(closed)));
+    expect(await screen.findByTestId("prices-closed")).toHaveTextContent("Rhine Home");
+    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(3), prices: M.id(0xfe) });
+  });
+});
+
+describe("answering a change", () => {
+  const change = { record: M.id(9), by: M.SELLER, change: { cancel: {} } } as const;
+
+  it("requires a choice and repeats the agreed change", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(READY, form("change-answered"), withDetail(M.order({ change })));
+    await user.click(await screen.findByTestId("review"));
+    expect(requestsOf(transport, "review")).toHaveLength(0);
+    await user.click(screen.getByTestId("agree"));
+    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(9), agreed: { cancel: {} } });
+  });
+
+  it("withdraws our own proposal", async () => {
+    const transport = renderApp(READY, form("change-answered"), withDetail(M.order({ change: { ...change, by: ME } })));
+    expect(await screen.findByText(/You take your proposal back/)).toBeVisible();
+    expect((await reviewForm(transport)).body).toEqual({ order: M.ORDER, offer: M.id(9) });
+  });
+});
+
+describe("invoice page", () => {
+  it("answers with the commitment of the displayed amount", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(
+      READY,
+      form("invoice-answered", M.INVOICE),
+      withDetail(M.invoice({ standing: "open", owed: null })),
+    );
+    expect(await screen.findByTestId("invoice-asked")).toHaveTextContent("EUR 1,000.00");
+    await user.click(await screen.findByTestId("field-owed"));
+    await user.click(await screen.findByRole("option", { name: "Yes, we owe it" }));
+    expect((await reviewForm(transport)).body).toEqual({ invoice: M.INVOICE, owed: true, amount: M.id(0xfe) });
+  });
+
+  it("shows the amount, the balance and the lender to pay", async () => {
+    const lender = "did:key:z6MkleLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLeLe";
+    const paid = { record: M.id(7), paid: { time: "2026-11-20T02:00:00.000Z", zone: "+08:00" }, came: null };
+    const payment = M.entry(
+      M.id(7),
+      "marketplace.paid",
+      { invoice: M.INVOICE },
+      {
+        private: { amount: { amount: 40_000, currency: "EUR" } },
+      },
+    );
+    const detail = M.invoice({ lender, payments: [paid] });
+    const names = { ...detail.names, [lender]: M.namedRow(`party:${lender}:self`, "party", "Harbour Bank") };
+    renderApp(READY, page(M.INVOICE), withDetail({ ...detail, names, timeline: [...detail.timeline, payment] }));
+    expect(await screen.findByTestId("invoice-amount")).toHaveTextContent(/1,000.00.*600.00 left to pay/);
+    expect(screen.getByTestId("pledged")).toHaveTextContent("pay Harbour Bank, not the seller");
+    await waitFor(() => expect(screen.getByTestId("payments")).toHaveTextContent("Not confirmed yet"));
+    expect(await axeViolations()).toEqual([]);
+  });
+});
+
+describe("lists", () => {
+  it.each(["orders", "invoices"] as const)("of %s share a tab bar with the contracts", async (tab) => {
+    const row = tab === "orders" ? M.order().row : M.invoice().row;
+    const transport = renderApp(READY, tab === "orders" ? "#/orders" : "#/orders/invoices", {
+      list: () => ({ rows: [row], total: 1, chips: { all: 1 } }),
+    });
+    expect(await screen.findByTestId(`row-${row.subject}`)).toBeVisible();
+    expect(requestsOf(transport, "list")[0]?.table).toBe(tab);
+    for (const name of ["orders", "contracts", "invoices"]) expect(screen.getByTestId(`tab-${name}`)).toBeVisible();
+    expect(await axeViolations()).toEqual([]);
+  });
+});

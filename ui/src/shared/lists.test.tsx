@@ -1,0 +1,50 @@
+// Tests the columns, filters and badges of the shipment, product and partner lists.
+
+import { screen, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import type { Row } from "../api/generated";
+import { lotRow, READY } from "../test/mock-core";
+import { renderApp, requestsOf } from "../test/render";
+
+async function openList(hash: string, own: Partial<Row>, chips: Record<string, number> = {}) {
+  const row: Row = { ...lotRow(0), status: "ok", single_sourced: false, ...own };
+  const transport = renderApp(READY, hash, { list: () => ({ rows: [row], total: 1, chips: { all: 1, ...chips } }) });
+  const line = await screen.findByTestId(`row-${row.subject}`);
+  const heads = screen.getAllByRole("columnheader").map((head) => head.textContent);
+  return { line, heads, chip: () => requestsOf(transport, "list").at(-1)?.chip };
+}
+
+it("shows trade columns and hides cancelled shipments by default", async () => {
+  const references = { other: { en: "Weber" }, code: "TSTU1000019", bill_of_lading: "COSU6", reference: "PO-7" };
+  const { line, heads, chip } = await openList("#/shipments", { type: "shipment", status: "packed", ...references });
+  expect(heads.slice(3)).toEqual(["Customer / supplier", "Container", "B/L", "Reference", "ETA"]);
+  expect(line).toHaveTextContent("WeberTSTU1000019COSU6PO-7");
+  expect(chip()).toBe("active");
+  expect(screen.queryByTestId("chip-pending")).toBeNull();
+  await userEvent.setup().click(screen.getByTestId("chip-cancelled"));
+  expect(chip()).toBe("cancelled");
+});
+
+it("marks unconfirmed rows and offers a filter for them", async () => {
+  const { line } = await openList("#/shipments", { type: "shipment", status: "packed", pending: true }, { pending: 1 });
+  expect(within(line).getByTestId("state-pending")).toHaveTextContent("Unconfirmed");
+  expect(screen.getByTestId("chip-pending")).toHaveTextContent("1");
+});
+
+it("does not mark a product with recalled lots as OK", async () => {
+  const { line, heads, chip } = await openList("#/goods/products", { type: "product", hs: "940521", recalled_lots: 2 });
+  expect(heads.slice(0, 4)).toEqual(["Number", "Name", "HS code", "GTIN"]);
+  expect(line).toHaveTextContent(/940521.*Recall in 2 lots/);
+  expect(within(line).queryByTestId("state-ok")).toBeNull();
+  expect(chip()).toBe("active");
+});
+
+it.each([
+  [{ type: "partner", number: "K-20260101" }, true],
+  [{ type: "partner", number: "Weber-1a2b3c4d", generated_number: true }, false],
+  [{ type: "party", number: "did:key:z6Mk" }, false],
+])("shows the number of %o only if user-assigned", async (row, shown) => {
+  const { line } = await openList("#/parties", row);
+  expect(line.textContent?.includes(row.number.slice(0, 7))).toBe(shown);
+});

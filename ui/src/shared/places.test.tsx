@@ -1,0 +1,142 @@
+// Tests the place field and the handling of times in their place's zone.
+
+import { MantineProvider } from "@mantine/core";
+import { QueryClientProvider } from "@tanstack/react-query";
+import { render, renderHook, screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { type ReactNode, useState } from "react";
+import { afterEach, describe, expect, it } from "vitest";
+import type { Place } from "../api/generated";
+import { createQueryClient } from "../api/hooks";
+import { setTransport } from "../api/host";
+import { i18next } from "../app/i18n";
+import { mockTransport, READY } from "../test/mock-core";
+import { assemble, dateInputInDays, parseInstant } from "./form/assemble";
+import { fill } from "./form/fill";
+import { PlaceField } from "./form/PlaceField";
+import { DateTimeField } from "./form/pickers";
+import type { Field, FormValues } from "./form/spec";
+import { useFormats } from "./format";
+import { MemberValue } from "./RecordBody";
+import { samePlace } from "./stops";
+import { offsetAtWallTime } from "./zones";
+
+const DUISBURG = { name: "Duisburg", country: "DE", locode: "DEDUI", point: { lat_e6: 51_430_000, lon_e6: 6_770_000 } };
+const XIAN = { name: "Xi'an", country: "CN", locode: "CNXIA" };
+const ZONES: Record<string, string> = { DEDUI: "Europe/Berlin", CNXIA: "Asia/Shanghai" };
+const DUE: Field = { path: "due", type: "time", endOfDay: true };
+
+function renderWithProviders(children: ReactNode) {
+  const transport = mockTransport(READY);
+  transport.overrides.locate = ({ places }) =>
+    places.map((one) => ({ point: null, zone: ZONES[one.locode ?? ""] ?? null }));
+  setTransport(transport);
+  render(
+    <QueryClientProvider client={createQueryClient()}>
+      <MantineProvider env="test">{children}</MantineProvider>
+    </QueryClientProvider>,
+  );
+}
+
+afterEach(() => i18next.changeLanguage("en"));
+
+let entered: FormValues = {};
+
+function TestForm(props: { start?: FormValues }) {
+  const [values, setValues] = useState(props.start ?? {});
+  entered = values;
+  const control = (path: string) => ({
+    label: path,
+    path,
+    required: false,
+    error: undefined,
+    value: values[path],
+    set: (value: unknown) => setValues({ ...values, [path]: value }),
+  });
+  return (
+    <>
+      <PlaceField {...control("place")} />
+      <DateTimeField {...control("due")} place={values.place as Place | undefined} />
+    </>
+  );
+}
+
+describe("the place field", () => {
+  it("accepts free text and stores a match under its localised name", async () => {
+    await i18next.changeLanguage("zh");
+    renderWithProviders(<TestForm />);
+    await userEvent.type(screen.getByTestId("field-place"), "duis");
+    expect(entered.place).toEqual({ name: "duis" });
+    await userEvent.click(await screen.findByRole("option", { name: /杜伊斯堡 \(DEDUI\)/ }));
+    expect(entered.place).toEqual({ ...DUISBURG, name: "杜伊斯堡" });
+    expect(screen.getByTestId("field-place")).toHaveValue("杜伊斯堡 (DEDUI)");
+  });
+
+  it("treats the codes of a town and its port as one stop", () => {
+    const at = (locode: string) => ({ name: "", locode });
+    expect([samePlace(at("CNSHA"), at("CNSHG")), samePlace(at("KEMBA"), at("KENBO"))]).toEqual([true, false]);
+  });
+});
+
+describe("a day without a time", () => {
+  it("ends at its place's midnight, even if chosen later", async () => {
+    renderWithProviders(<TestForm />);
+    await userEvent.type(screen.getByTestId("field-due"), "2027-07-01");
+    await userEvent.type(screen.getByTestId("field-place"), "DEDUI");
+    await userEvent.click(await screen.findByRole("option", { name: /Duisburg/ }));
+    await waitFor(() => expect(assemble([DUE], entered).body).toEqual({ due: "2027-07-01T21:59:59.999Z" }));
+  });
+
+  it.each(["15T15:59", "15T22:59", "16T06:59"])("is the same day for every reader and round-trips", (end) => {
+    const due = `2031-03-${end}:59.999Z`;
+    const f = renderHook(() => useFormats()).result.current;
+    expect([f.time(due), f.zoned(due), f.zoned(due, "Asia/Tokyo"), f.day(due)]).toEqual(Array(4).fill("15 Mar 2031"));
+    expect(fill([DUE], { due })).toMatchObject({ due: { text: "2031-03-15" } });
+    expect(assemble([DUE], fill([DUE], { due })).body).toEqual({ due });
+  });
+
+  it("is not overdue today and shows no 00:00", () => {
+    expect(Date.parse(String(assemble([DUE], { due: dateInputInDays(0) }).body.due))).toBeGreaterThanOrEqual(
+      Date.now(),
+    );
+    const f = renderHook(() => useFormats()).result.current;
+    const at = { time: String(parseInstant("2031-03-15", "+08:00")), zone: "+08:00" };
+    expect(f.when(at, "Europe/Berlin")).toBe("15 Mar 2031");
+  });
+
+  it("is ordered after an earlier time on the same day", () => {
+    const at = (text: string) => ({ text, zone: "+00:00" });
+    const legs = [
+      { place: XIAN, departs: at("2027-03-15") },
+      { place: XIAN, mode: "truck", arrives: at("2027-03-15 14:00"), departs: at("2027-03-15") },
+      { place: DUISBURG, mode: "rail", arrives: at("2027-04-02") },
+    ];
+    expect(assemble([{ path: "legs", type: "flow" }], { legs }).body.legs).toMatchObject([
+      { departs: "2027-03-15T00:00:00.000Z", arrives: "2027-03-15T14:00:00.000Z" },
+      { departs: "2027-03-15T23:59:59.999Z", arrives: "2027-04-02T23:59:59.999Z" },
+    ]);
+  });
+});
+
+describe("a time", () => {
+  it("of a record is shown in its place's zone", async () => {
+    const leg = { from: XIAN, to: DUISBURG, departs: "2031-03-15T00:00:00.000Z", arrives: "2031-04-02T10:00:00.000Z" };
+    renderWithProviders(
+      <MemberValue name="leg" value={leg} names={{}} kind="logistics.shipment-planned" field={undefined} />,
+    );
+    expect(await screen.findByText(/15 Mar 2031.*08:00 \(\+08:00\)/)).toBeVisible();
+    expect(await screen.findByText(/2 Apr 2031.*12:00 \(\+02:00\)/)).toBeVisible();
+  });
+
+  it("in a form is shown in its place's zone, unchanged", async () => {
+    const start = { place: DUISBURG, due: { text: "2027-01-15 19:00", zone: "+08:00" } };
+    renderWithProviders(<TestForm start={start} />);
+    await waitFor(() => expect(screen.getByTestId("field-due")).toHaveValue("2027-01-15 12:00"));
+    expect(entered).toBe(start);
+  });
+
+  it("uses the UTC offset of its own date", () => {
+    const zones = ["2027-03-28T01:30", "2027-03-28T03:30"].map((wall) => offsetAtWallTime(wall, "Europe/Berlin"));
+    expect([...zones, offsetAtWallTime("2027-01-01T00:00", "Asia/Kolkata")]).toEqual(["+01:00", "+02:00", "+05:30"]);
+  });
+});

@@ -1,0 +1,362 @@
+// A mock core with canned replies, for tests only.
+
+import type { Call, Detail, RepairResult, Row, Session, TariffLine, TimelineEntry, Verdict } from "../api/generated";
+import type { CoreEvent, Transport } from "../api/host";
+import { CLERK, KEYS, KIT } from "../features/keys/fixtures";
+import { EXCHANGE_PAGE } from "../features/network/direct-exchange.fixtures";
+import { ALLIANCE, INVITATION, MIGRATION_PAGE } from "../features/network/fixtures";
+
+export const ME = "did:key:z6MkmeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMe";
+const PROFILE = {
+  name: { en: "Jilin Textiles", zh: "吉林纺织", de: "Jilin Textil" },
+  country: "CN",
+  identifiers: [],
+  roles: ["exporter" as const],
+};
+const PARTY = { subject: `party:${ME}:self`, party: ME, profile: PROFILE, mandates: [] };
+const PLACE = { name: "Changchun", country: "CN", locode: "CNCGC" };
+const AT = { time: "2026-11-19T06:31:00.000Z", zone: "+08:00" };
+
+export const FIRST_RUN: Session = {
+  stage: "first-run",
+  locked: false,
+  sample: false,
+  party: null,
+  party_view: null,
+  key_label: "",
+  key: null,
+  key_standing: null,
+  shoes: [],
+  network: null,
+  height: 0,
+  time: null,
+  validators: [0, 0],
+  shared: false,
+  unsent: 0,
+  drafts: 0,
+  simulated_clock: false,
+  key_store: "none",
+  language: "en",
+  halted: null,
+};
+
+export const READY: Session = {
+  ...FIRST_RUN,
+  stage: "ready",
+  party: ME,
+  party_view: PARTY,
+  key: ME,
+  key_standing: "root",
+  height: 48_120,
+  time: "2026-11-20T03:01:00.000Z",
+  validators: [3, 4],
+  shared: true,
+  unsent: 4,
+  key_store: "file",
+};
+
+export function lotRow(n: number): Row {
+  return {
+    subject: `lot:${ME}:L-${n}`,
+    type: "lot",
+    number: `L-${n}`,
+    name: { en: `Yarn ${n}`, zh: `纱 ${n}`, de: `Garn ${n}` },
+    code: null,
+    quantity: { value: 5_000 + n, scale: 1, unit: "KGM" },
+    status: n % 2 ? "single-sourced" : "ok",
+    place: { en: "Changchun", zh: "长春", de: "Changchun" },
+    country: null,
+    at: "2026-11-20T03:01:00.000Z",
+    due: null,
+    expected: null,
+    exceptions: 0,
+    single_sourced: n % 2 === 1,
+    recalled: false,
+    shipment: null,
+    owner: PROFILE.name,
+  };
+}
+
+export const ENTRY: TimelineEntry = {
+  id: "ab".repeat(32),
+  payload: {
+    kind: "supply-chain.lot-made.1",
+    body: {
+      number: "L-0",
+      product: `product:${ME}:Y`,
+      quantity: { value: 5_000, scale: 1, unit: "KGM" },
+      place: PLACE,
+      at: AT,
+      origin: "CN",
+    },
+  },
+  party: ME,
+  party_name: PROFILE.name,
+  claimed: AT.time,
+  witnessed: "2026-11-19T06:32:00.000Z",
+  height: 7,
+  status: "confirmed",
+  on_behalf: null,
+  on_behalf_name: null,
+  sources: 1,
+  corrected_by: null,
+  suspected: false,
+};
+
+export function lotDetail(subject: string): Detail {
+  const row = { ...lotRow(0), subject };
+  return {
+    row,
+    view: {
+      type: "lot",
+      subject,
+      number: "L-0",
+      product: `product:${ME}:Y`,
+      made: { value: 5_000, scale: 1, unit: "KGM" },
+      left: { value: 3_000, scale: 1, unit: "KGM" },
+      place: PLACE,
+      at: AT,
+      origin: "CN",
+      owner: ME,
+      maker: null,
+      single_sourced: true,
+      inputs: [],
+      outputs: [],
+      shipments: [],
+      items: 0,
+      recalls: [],
+      inspections: [],
+      difference: null,
+    },
+    timeline: [ENTRY],
+    names: {},
+    actions: [
+      { kind: "supply-chain.processed", refused: null },
+      { kind: "supply-chain.recall-ended", refused: "supply-chain.recall-unknown" },
+    ],
+    inherited_recalls: [],
+    source: null,
+  };
+}
+
+const PLACES = [
+  { name: "Changchun", country: "CN", locode: "CNCGC", point: { lat_e6: 43_880_000, lon_e6: 125_320_000 } },
+  { name: "Duisburg", country: "DE", locode: "DEDUI", point: { lat_e6: 51_430_000, lon_e6: 6_770_000 } },
+].map((place) => ({ place, official_name: place.name, region: null }));
+
+const BED_LINEN: Pick<TariffLine, "heading" | "chapter"> = {
+  heading: { en: "Bed linen, table linen", zh: "床上用品、桌布", de: "Bettwäsche, Tischwäsche" },
+  chapter: { en: "Other textile goods", zh: "其他纺织制品", de: "Andere Textilwaren" },
+};
+
+const TARIFF: TariffLine[] = [
+  { ...BED_LINEN, code: "6302", subheading: null, word: null },
+  { ...BED_LINEN, code: "630221", subheading: { en: "Bed linen; of cotton, printed" }, word: "bed linen" },
+  { ...BED_LINEN, code: "630231", subheading: { en: "Bed linen; of cotton" }, word: "bed linen" },
+];
+
+export const VERDICT: Verdict = {
+  report: {
+    verdict: "refused",
+    first_failed: "completeness",
+    checks: ["canonical bytes", "signature", "mandate", "inclusion", "history", "quorum"]
+      .map((name) => ({ name, passed: true, reason: null as string | null }))
+      .concat([{ name: "completeness", passed: false, reason: "subjects/0" }]),
+    not_proved: [],
+    as_of: null,
+    network: null,
+  },
+  about: null,
+  name: null,
+  maker: null,
+  timeline: [],
+  journey: null,
+  named: null,
+  recalls: [],
+};
+
+export const REPAIR_RESULT: RepairResult = {
+  clean: true,
+  height: 48_120,
+  found: 1,
+  left: [],
+  given: 2,
+  begun_again: false,
+  votes_anew: false,
+  lost: 0,
+  unmended: null,
+  aside: null,
+};
+
+const UNMOCKED_CALL_ERROR = { code: "program-fault", field: null, values: {}, retry: false };
+
+const KIT_FILE = { name: "kit.html", content: "", path: "/media/a/Downloads/kit.html", size: 20_480 };
+
+function cannedLedgerReply(request: Call): unknown {
+  switch (request.call) {
+    case "record":
+      return {
+        entry: ENTRY,
+        text: "{}",
+        subjects: [lotRow(0)],
+        proof: [{ code: "signature", passed: true, values: { key: ME }, names: {}, detail: "key" }],
+        documents: [],
+      };
+    case "blocks":
+      return {
+        blocks: [{ height: 7, id: "cd".repeat(32), time: AT.time, records: 1, header: "{}", signers: [3, 4] }],
+        height: 7,
+      };
+    case "records":
+      return { records: [ENTRY], total: 1 };
+    case "consequences":
+      return { moved: [], followed: [], cut: false };
+    case "network":
+    case "approve-rules":
+    case "open-to-others":
+    case "trust":
+      return ALLIANCE;
+    case "seat-make":
+      return { name: "seat.json", content: btoa(JSON.stringify(INVITATION.seats[0])), path: null, size: 400 };
+    case "bring-look":
+      return MIGRATION_PAGE;
+    case "bring":
+      return { records: request.subjects.length, refused: [], page: MIGRATION_PAGE };
+    case "invite": {
+      const content = btoa(String.fromCharCode(...new TextEncoder().encode(JSON.stringify(INVITATION, null, 2))));
+      const file = { name: "invitation.json", content, path: null, size: content.length };
+      return { file, qr: "█", qr_until: "2026-10-31T08:00:00.000Z" };
+    }
+    case "keys":
+    case "kit-forget":
+      return KEYS;
+    case "kit-make":
+      return { key: KIT.key, fingerprint: KIT.fingerprint, file: KIT_FILE };
+    case "kit-try":
+      return { key: KIT.key, fingerprint: KIT.fingerprint, named: true };
+    case "next-root":
+      return { key: CLERK.key, fingerprint: CLERK.fingerprint };
+    case "desks":
+    case "desk-listen":
+    case "desk-meet":
+    case "desk-forget":
+    case "desk-choose":
+    case "aside-done":
+      return EXCHANGE_PAGE;
+    case "document-attach":
+      return { id: request.name, name: request.name, media_type: request.media_type, size: atob(request.file).length };
+    case "document-detach":
+      return {};
+    case "documents":
+      return { documents: EXCHANGE_PAGE.documents };
+    case "document-save":
+      return { name: "file.pdf", content: "", path: request.to ?? "/media/a/Downloads/file.pdf", size: 20_480 };
+    case "repair":
+      return REPAIR_RESULT;
+    case "verify":
+      return VERDICT;
+    case "about":
+      return { version: "0.1.0", folder: "data", sizes: { "ledger.db": 4096 }, last_backup: null };
+    default:
+      throw UNMOCKED_CALL_ERROR;
+  }
+}
+
+function cannedReply(request: Call, session: Session): unknown {
+  switch (request.call) {
+    case "session":
+      return session;
+    case "settings":
+      return { language: "en", scheme: "light", sounds: false };
+    case "change-settings":
+      return request.settings;
+    case "home":
+      return {
+        now: [{ code: "unsent", subject: null, row: null, draft: null, time: null, values: { count: "4" }, names: {} }],
+        waiting: [],
+        watch: [],
+        thread: null,
+      };
+    case "list": {
+      const rows = Array.from({ length: request.limit }, (_, n) => lotRow(request.offset + n)).filter(
+        (_, n) => request.offset + n < 250,
+      );
+      return { rows, total: 250, chips: { all: 250, recalled: 0, "single-sourced": 125 } };
+    }
+    case "open":
+      return lotDetail(request.subject);
+    case "trace":
+      return {
+        nodes: [
+          { row: lotRow(0), step: 0 },
+          { row: lotRow(1), step: -1 },
+        ],
+        edges: [{ from: lotRow(1).subject, to: lotRow(0).subject, quantity: lotRow(1).quantity, record: ENTRY.id }],
+        cut: false,
+      };
+    case "tariff":
+      return TARIFF.filter((line) => line.code.startsWith(request.text.replace(".", "")) || /linen/.test(request.text));
+    case "places":
+      return PLACES.filter(({ place }) =>
+        `${place.name} ${place.locode}`.toLowerCase().includes(request.text.toLowerCase()),
+      );
+    case "locate":
+      return request.places.map(() => ({ point: null, zone: null }));
+    case "parties":
+      return [PARTY];
+    case "drafts":
+    case "pinned":
+      return [];
+    case "save-draft":
+      return { id: request.id ?? "d1", kind: request.kind, form: request.form, changed: AT.time };
+    case "check":
+      return { problems: [] };
+    case "review":
+      return {
+        review: "r1",
+        records: request.payloads.map((payload) => ({
+          payload,
+          text: JSON.stringify(payload),
+          subjects: [lotRow(0)],
+          consequences: [{ code: "consequence.permanent", values: {}, names: {} }],
+          documents: [],
+        })),
+        fingerprint: "1732 37d6 17bc 0519",
+        problems: [],
+      };
+    case "sign":
+      return { records: [[ENTRY.id, "signed"]] };
+    default:
+      return cannedLedgerReply(request);
+  }
+}
+
+export interface MockTransport extends Transport {
+  requests: Call[];
+  session: Session;
+  /** Per-test handlers that take precedence over the canned replies. */
+  overrides: { [C in Call["call"]]?: (request: Extract<Call, { call: C }>) => unknown };
+  emit(event: CoreEvent): void;
+}
+
+export function mockTransport(session: Session): MockTransport {
+  const listeners = new Set<(event: CoreEvent) => void>();
+  const transport: MockTransport = {
+    requests: [],
+    session,
+    overrides: {},
+    async send(request) {
+      transport.requests.push(request);
+      const override = transport.overrides[request.call] as ((request: Call) => unknown) | undefined;
+      return override ? override(request) : cannedReply(request, transport.session);
+    },
+    listen(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    emit(event) {
+      for (const listener of listeners) listener(event);
+    },
+  };
+  return transport;
+}
