@@ -30,7 +30,7 @@ mod testing;
 mod tests;
 pub mod view;
 
-pub use payload::{KINDS, Payload};
+pub use payload::{KINDS, KindId, Payload};
 pub use rule_set::RuleSet;
 pub use rules::{ValidatedPayload, authority_subjects, check, rules};
 pub use shared::context::{

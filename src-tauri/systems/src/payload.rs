@@ -29,11 +29,25 @@ macro_rules! payloads {
         /// All record kinds, grouped by system.
         pub const KINDS: &[&str] = &[$($kind),+];
 
+        /// A record kind without a body. Ordered as [`KINDS`] is, not by name.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum KindId {
+            $(
+                #[doc = concat!("`", $kind, "`.")]
+                $variant,
+            )+
+        }
+
+        impl KindId {
+            /// All record kinds, grouped by system.
+            pub const ALL: &[Self] = &[$(Self::$variant),+];
+        }
+
         impl Payload {
-            /// The full kind name, including its version.
+            /// Its kind, as an enum.
             #[must_use]
-            pub const fn kind_text(&self) -> &'static str {
-                match self { $(Payload::$variant(_) => $kind),+ }
+            pub const fn kind_id(&self) -> KindId {
+                match self { $(Payload::$variant(_) => KindId::$variant),+ }
             }
 
             /// The body as JSON.
@@ -153,6 +167,27 @@ payloads! {
     DoubleVoted(alliance::records::DoubleVoted) = "alliance.double-voted.1",
 }
 
+impl KindId {
+    /// The full text, including the version: `credit.guarantee-called.1`.
+    #[must_use]
+    pub const fn text(self) -> &'static str {
+        KINDS[self as usize]
+    }
+
+    /// The name without the version: `credit.guarantee-called`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.text().rsplit_once('.').map_or(self.text(), |(name, _)| name)
+    }
+
+    /// The kind with this full text or name.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut kinds = Self::ALL.iter().copied();
+        kinds.find(|kind| kind.text() == text || kind.name() == text)
+    }
+}
+
 impl Payload {
     /// Parses and validates the body of a record of this kind.
     ///
@@ -166,6 +201,12 @@ impl Payload {
             .map_err(|error| Violation::new("shared.body", "").with("error", error))?;
         payload.record_body().validate()?;
         Ok(payload)
+    }
+
+    /// The full text of its kind, including the version.
+    #[must_use]
+    pub const fn kind_text(&self) -> &'static str {
+        self.kind_id().text()
     }
 
     /// Its kind.

@@ -22,6 +22,18 @@ fn kinds_parse_and_payloads_round_trip() {
 }
 
 #[test]
+fn kind_ids_parse_from_text_and_name() {
+    use crate::KindId;
+    for &id in KindId::ALL {
+        assert_eq!(KindId::parse(id.text()), Some(id));
+        assert_eq!(KindId::parse(id.name()), Some(id));
+    }
+    assert_eq!(KindId::GuaranteeCalled.text(), "credit.guarantee-called.1");
+    assert_eq!(KindId::GuaranteeCalled.name(), "credit.guarantee-called");
+    assert_eq!(KindId::parse("credit.guarantee-called.2"), None);
+}
+
+#[test]
 fn rule_codes_are_unique_and_documented() {
     let codes: Vec<&str> = rules().map(|rule| rule.code).collect();
     let unique: BTreeSet<&str> = codes.iter().copied().collect();
