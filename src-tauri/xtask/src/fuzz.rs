@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Bugs that the fuzzer must find, each with its `target` and the expected message in `says`.
-const PLANTED_BUGS: &str = "tests/fuzz_targets/planted.json";
+pub const PLANTED_BUGS: &str = "tests/fuzz_targets/planted.json";
 /// Inputs that once crashed a target, in a directory for each target.
 const REGRESSIONS: &str = "tests/fuzz_targets/finds";
 const LOCK_FILE: &str = "tests/fuzz/Cargo.lock";

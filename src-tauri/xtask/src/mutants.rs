@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// The mutations, each with the simulation's arguments in `plan`.
-const TABLE: &str = "tests/sim/mutants.json";
+pub const TABLE: &str = "tests/sim/mutants.json";
 /// Seeds to try before a mutant counts as a survivor.
 const MAX_SEEDS: u64 = 60;
 

@@ -17,6 +17,18 @@ pub struct Mutation {
     pub entry: Value,
 }
 
+impl Mutation {
+    fn apply(&self, source: &str) -> Result<String> {
+        match source.matches(&self.original).count() {
+            1 => Ok(source.replace(&self.original, &self.replacement)),
+            _ => Err(format!(
+                "{}: {} must contain {:?} exactly once",
+                self.name, self.file, self.original
+            )),
+        }
+    }
+}
+
 /// Reads a JSON array of mutations.
 pub fn read_table(file: &str) -> Result<Vec<Mutation>> {
     let Value::Array(entries) = paths::read_json(file)? else {
@@ -42,18 +54,8 @@ pub fn sync_copy(copy: &Path, mutations: &[Mutation]) -> Result {
     let read = |file| Some((copy.join(file), fs::read(paths::repo(file)).ok()?));
     let mut files: BTreeMap<_, _> = tracked.split('\0').filter_map(read).collect();
     for mutation in mutations {
-        let Mutation { name, file, .. } = mutation;
-        let bytes = files
-            .get_mut(&copy.join(file))
-            .ok_or(format!("{name}: no file {file}"))?;
-        let source = String::from_utf8_lossy(bytes);
-        if source.matches(&mutation.original).count() != 1 {
-            return Err(format!(
-                "{name}: {file} must contain {:?} exactly once",
-                mutation.original
-            ));
-        }
-        *bytes = source.replace(&mutation.original, &mutation.replacement).into_bytes();
+        let file = files.entry(copy.join(&mutation.file)).or_default();
+        *file = mutation.apply(&String::from_utf8_lossy(file))?.into_bytes();
     }
     for file in paths::walk(copy, |_| false) {
         if !files.contains_key(&file) {
@@ -69,5 +71,20 @@ pub fn check_names<'a>(requested: &[&str], known: impl Iterator<Item = &'a str>)
     match requested.iter().find(|name| !known.contains(name)) {
         Some(name) => Err(format!("unknown name {name}; choose from {}", known.join(", "))),
         None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The tables quote source text, so a refactoring breaks them long before anyone runs them.
+    #[test]
+    fn every_mutation_matches_its_source_file() {
+        for table in [crate::mutants::TABLE, crate::fuzz::PLANTED_BUGS] {
+            for mutation in read_table(table).unwrap() {
+                mutation.apply(&paths::read(&mutation.file).unwrap()).unwrap();
+            }
+        }
     }
 }
