@@ -62,6 +62,9 @@ export default defineConfig({
     css: false,
     // Loading jsdom, React and Mantine anew would take longer than most files do. `src/test/setup.ts` resets the state.
     isolate: false,
+    restoreMocks: true,
+    // Rendering makes much short-lived garbage.
+    execArgv: ["--max-semi-space-size=64"],
     projects: [
       {
         extends: true,

@@ -110,7 +110,7 @@ describe("table", () => {
     renderApp(READY, `#/subject/${encodeURIComponent(lotRow(0).subject)}`);
     expect(await screen.findByTestId("action-supply-chain.processed")).toBeEnabled();
     await user.click(screen.getByTestId("action-more"));
-    expect(await screen.findByText("This recall does not stand for these goods.")).toBeVisible();
+    expect(await screen.findByText("This recall is not active for these goods.")).toBeVisible();
     expect(screen.queryByTestId("action-supply-chain.recall-ended")).toBeNull();
   });
 });
@@ -187,7 +187,7 @@ describe("draft, review, sign", () => {
     });
     await user.click(await screen.findByTestId("field-outcome"));
     await user.click(await screen.findByRole("option", { name: "Passed under conditions" }));
-    expect(await screen.findByText("Say in the note which conditions.")).toBeVisible();
+    expect(await screen.findByText("State the conditions in the note.")).toBeVisible();
   });
 });
 

@@ -28,6 +28,11 @@ function recordKeyPress(event: KeyboardEvent): void {
   presses += 1;
 }
 
+/** Forgets the latest key press, for tests. */
+export function resetKeyTiming(): void {
+  last = Number.NEGATIVE_INFINITY;
+}
+
 /** Observes all key presses in the capture phase, until the returned function is called. */
 export function watchKeys(): () => void {
   watchers += 1;

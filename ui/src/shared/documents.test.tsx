@@ -33,13 +33,13 @@ describe("documents of records", () => {
       "Can be read by Duisburg Port Logistics and us",
     );
     const coming = await findDocument(1);
-    expect(coming.getByText("5 MiB of 11.6 MiB here")).toBeVisible();
+    expect(coming.getByText("5 MiB of 11.6 MiB received")).toBeVisible();
     expect(coming.getByRole("progressbar")).toHaveAttribute("aria-valuenow", String((5_242_880 / 12_133_900) * 100));
     expect(coming.queryByRole("button")).toBeNull();
     const stuck = await findDocument(2);
     expect(stuck.getByText("4.7 KiB")).toBeVisible();
     expect(stuck.getByText(/Last try: the desktop that has it cannot be reached/)).toBeVisible();
-    expect((await findDocument(3)).getByText("Duisburg Port Logistics: has it")).toBeVisible();
+    expect((await findDocument(3)).getByText("Duisburg Port Logistics: received")).toBeVisible();
     expect((await findDocument(4)).getByText(/knows of it, has not fetched it yet/)).toBeVisible();
     expect(here.getByRole("link", { name: "Record" })).toHaveAttribute("href", `#/record/${M.OFFER}`);
   });
@@ -57,7 +57,7 @@ describe("documents of records", () => {
     const here = await findDocument(0);
     await user.click(here.getByRole("button", { name: "Save Packliste DU-0042.pdf as …" }));
     await user.keyboard("/media/a/papers{Enter}");
-    expect(await here.findByTestId("document-saved")).toHaveTextContent("Saved, readable: /media/a/papers");
+    expect(await here.findByTestId("document-saved")).toHaveTextContent("Saved unencrypted: /media/a/papers");
     await user.click(here.getByRole("button", { name: /^Save/ }));
     await user.clear(here.getByTestId("document-to"));
     await user.click(here.getByTestId("document-save-do"));
@@ -85,7 +85,7 @@ describe("documents of records", () => {
 
   it("marks a peer without a reading key", async () => {
     renderApp(fresh, PAGE);
-    const not = "Reads no documents: its card has no reading key";
+    const not = "Cannot read attachments: its connection card has no reading key";
     expect(await screen.findByTestId(`desk-${M.NODES[1]}`)).toHaveTextContent(not);
     expect(screen.getByTestId(`desk-${M.NODES[0]}`)).not.toHaveTextContent(not);
   });
@@ -131,7 +131,7 @@ describe("attaching", () => {
       ["a.pdf", "application/pdf", "hello"],
       ["b.pdf", "application/pdf", "other"],
     ]);
-    await user.click(screen.getByRole("button", { name: "Take away a.pdf" }));
+    await user.click(screen.getByRole("button", { name: "Remove a.pdf" }));
     expect(requestsOf(transport, "document-detach").map((one) => one.id)).toEqual(["a.pdf"]);
     await user.click(screen.getByTestId("review"));
     await screen.findByTestId("review-screen");

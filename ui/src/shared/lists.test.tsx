@@ -28,7 +28,7 @@ it("shows trade columns and hides cancelled shipments by default", async () => {
 
 it("marks unconfirmed rows and offers a filter for them", async () => {
   const { line } = await openList("#/shipments", { type: "shipment", status: "packed", pending: true }, { pending: 1 });
-  expect(within(line).getByTestId("state-pending")).toHaveTextContent("Unconfirmed");
+  expect(within(line).getByTestId("state-pending")).toHaveTextContent("Not yet recorded");
   expect(screen.getByTestId("chip-pending")).toHaveTextContent("1");
 });
 

@@ -70,7 +70,7 @@ describe("a file dropped on Verify", () => {
     await drop("e.json", "{}");
     const line = await screen.findByTestId("verify-check-signature");
     expect(line).toHaveTextContent("changed after its author signed it");
-    expect(line).toHaveTextContent("Lot made");
+    expect(line).toHaveTextContent("Lot created");
     expect(line).toHaveTextContent(reason);
   });
 

@@ -131,8 +131,8 @@ describe("a response", () => {
 
   it.each([
     ["invoice-answered", { owed: false }, "Disputed"],
-    ["return-answered", { agreed: true }, "The goods may go back"],
-    ["refund-answered", { came: false }, "The money has not come"],
+    ["return-answered", { agreed: true }, "Return approved"],
+    ["refund-answered", { came: false }, "Refund not received"],
   ])("shows its outcome in the timeline: %s", (kind, body, text) => {
     const entry = { ...ENTRY, payload: payload(`marketplace.${kind}`, body) };
     expect(renderWithProviders(<Timeline entries={[entry]} names={{}} />)).toHaveTextContent(text);

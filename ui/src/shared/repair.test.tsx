@@ -25,7 +25,7 @@ it("repairs a damaged ledger and shows progress and result", async () => {
       }),
   });
   await userEvent.click(await screen.findByTestId("repair"));
-  expect(screen.getByTestId("repair-at")).toHaveTextContent("Looking for what is damaged…");
+  expect(screen.getByTestId("repair-at")).toHaveTextContent("Checking for damage…");
   act(() => transport.emit({ event: "repair", height: 1200, of: 48_120 }));
   expect(screen.getByTestId("repair-at")).toHaveTextContent("Block 1,200 of 48,120");
   expect(await axeViolations()).toEqual([]);

@@ -1,51 +1,34 @@
-// Global test setup: polyfills the browser APIs that Mantine needs and jsdom lacks.
+// Runs before every test file of the app: configures Testing Library and resets the state that tests share.
 
+import "./browser";
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
+import React from "react";
 import { afterEach, beforeEach } from "vitest";
 import { i18next, loadAllLanguages } from "../app/i18n";
+import { resetKeyTiming } from "../components/scannerInput";
+import { setSimulatedTime } from "../shared/clock";
 import { clearImport } from "../shared/importStore";
 
-// A busy machine needs more than the default timeout of one second.
-configure({ asyncUtilTimeout: 20_000 });
+configure({
+  // A busy machine needs more than the default timeout of one second.
+  asyncUtilTimeout: 20_000,
+  // `findBy…` builds an error on every attempt, and by default that prints the whole document.
+  getElementError: (message) => new Error(message ?? undefined),
+});
 
-class ResizeObserverStub {
-  observe() {}
-  unobserve() {}
-  disconnect() {}
-}
+// React's development build captures a stack trace for each element until this counter reaches its limit.
+const internals = Reflect.get(React, "__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE");
+Object.defineProperty(internals, "recentlyCreatedOwnerStacks", { get: () => Infinity, set() {} });
 
-if (typeof window !== "undefined") {
-  window.ResizeObserver = ResizeObserverStub as unknown as typeof ResizeObserver;
-  window.matchMedia = (query: string) =>
-    ({
-      matches: false,
-      media: query,
-      addEventListener() {},
-      removeEventListener() {},
-      addListener() {},
-      removeListener() {},
-    }) as unknown as MediaQueryList;
-  window.Blob.prototype.arrayBuffer = function read(this: Blob) {
-    return new Promise((done) => {
-      const reader = new FileReader();
-      reader.onload = () => done(reader.result as ArrayBuffer);
-      reader.readAsArrayBuffer(this);
-    });
-  };
-  Object.defineProperty(document, "fonts", { configurable: true, value: new EventTarget() });
-  window.HTMLElement.prototype.scrollIntoView = () => undefined;
-  // The virtualised table reads the size of its container.
-  Object.defineProperty(window.HTMLElement.prototype, "clientHeight", { configurable: true, value: 640 });
-  Object.defineProperty(window.HTMLElement.prototype, "clientWidth", { configurable: true, value: 900 });
-
-  beforeEach(async () => {
-    window.location.hash = "#/";
-    sessionStorage.clear();
-    localStorage.clear();
-    clearImport();
-    await loadAllLanguages();
-    await i18next.changeLanguage("en");
-  });
-  afterEach(cleanup);
-}
+beforeEach(async () => {
+  window.location.hash = "#/";
+  sessionStorage.clear();
+  localStorage.clear();
+  clearImport();
+  resetKeyTiming();
+  setSimulatedTime(null);
+  await loadAllLanguages();
+  await i18next.changeLanguage("en");
+});
+afterEach(cleanup);

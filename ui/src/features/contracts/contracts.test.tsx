@@ -48,7 +48,7 @@ describe("contract page", () => {
     const clause = within(await findFirstClause());
     expect(await clause.findByText("2.5% of at most 5%")).toBeTruthy();
     expect(clause.queryByTestId("step-contracts.claimed")).toBeNull();
-    fireEvent.click(clause.getByRole("button", { name: "How it was reckoned" }));
+    fireEvent.click(clause.getByRole("button", { name: "Calculation" }));
     const steps = within(clause.getByTestId("reckoning"));
     expect(await steps.findByText(/^Lot made/)).toBeTruthy();
     expect(steps.getByText("5 started days late.")).toBeTruthy();
@@ -97,7 +97,7 @@ describe("contract page", () => {
     const earlier = [{ record: CLAIM, as_of: "2026-11-10T00:00:00.000Z", share: 50 }];
     openContract([lateClause({ claim: claim({ offer }), earlier, without: evaluation(400) }), lateClause()]);
     expect(await screen.findByText(/CIETAC/)).toBeTruthy();
-    fireEvent.click(within(await findFirstClause()).getByRole("button", { name: "How it was reckoned" }));
+    fireEvent.click(within(await findFirstClause()).getByRole("button", { name: "Calculation" }));
     expect(await axeViolations()).toEqual([]);
   });
 });
@@ -174,7 +174,7 @@ describe("offering a contract", () => {
   it("has no violations with a clause expanded (axe)", async () => {
     openOfferForm();
     fireEvent.click(within(await screen.findByTestId("clause-clauses.-1")).getByRole("checkbox"));
-    fireEvent.click(await screen.findByText("What this rests on"));
+    fireEvent.click(await screen.findByText("Assumptions"));
     expect(await axeViolations()).toEqual([]);
   });
 

@@ -130,7 +130,7 @@ describe("own credit file", () => {
     await user.click(seller.getByRole("button", { name: /Late: 1/ }));
     expect(await seller.findByTestId("dispute")).toHaveAttribute("href", page(order.subject));
     expect(await screen.findByTestId("asked")).toHaveTextContent(/Silk Bank.*Before an order or a contract/);
-    expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. On time, they count for you.");
+    expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. On-time delivery counts in your favour.");
     expect(screen.queryByTestId("missing")).toBeNull();
     expect(await axeViolations()).toEqual([]);
   });
@@ -150,8 +150,8 @@ describe("own credit file", () => {
       throw { code: "unknown-subject", field: null, values: {}, retry: false };
     };
     renderApp(fresh, "#/credit", { credit: () => ({ ...PAGE, missing: 3 }), open: none });
-    expect(await screen.findByTestId("missing")).toHaveTextContent("3 files of other firms are not here");
-    expect(await screen.findByText("Nobody in the last five years.")).toBeVisible();
+    expect(await screen.findByTestId("missing")).toHaveTextContent("3 files of other firms are not received");
+    expect(await screen.findByText("None in the last five years.")).toBeVisible();
   });
 });
 
@@ -180,8 +180,8 @@ describe("credit inquiry", () => {
   });
 
   it.each([
-    ["same", "Our own records make the same report."],
-    ["differs", "Our own records make another report."],
+    ["same", "The report matches our own records."],
+    ["differs", "The report does not match our own records."],
     ["other-block", "not made as of the block in which you asked"],
     ["unsure", "It cannot be checked yet"],
   ] as const)("shows whether the report matches the records: %s", async (answer, text) => {
@@ -295,7 +295,7 @@ describe("deposit calculator", () => {
     expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(/No deposit is needed.*Because\..*28%/);
     fireEvent.change(screen.getByTestId("slider-discount"), { target: { value: "100" } });
     await waitFor(() =>
-      expect(screen.getByTestId("promise-outcome")).toHaveTextContent("A deposit of 1.2 (40% of a trade) is needed."),
+      expect(screen.getByTestId("promise-outcome")).toHaveTextContent("A deposit of 1.2 (40% of a transaction) is needed."),
     );
     const last = requestsOf(transport, "promise").at(-1);
     expect([last?.dragged, last?.trade.discount, last?.trade.worth]).toEqual(["discount", 1_000_000, 3_000]);

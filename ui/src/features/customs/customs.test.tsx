@@ -225,15 +225,15 @@ describe("messages for China's customs", () => {
     openCase({ as: { ...READY, party: ME }, regime: "cn9710", more: { "ceb-export": answer } });
     fireEvent.click(await screen.findByTestId("ceb-open"));
     const sheet = within(await screen.findByTestId("ceb"));
-    expect(sheet.queryByText("Customs ask for this, and it is not there."), "nothing was tried yet").toBeNull();
+    expect(sheet.queryByText("Customs require this field. Fill it in."), "nothing was tried yet").toBeNull();
     expect(sheet.getByLabelText("Line 1 · Duvet covers of cotton")).toHaveProperty("value", "无品牌");
     fireEvent.click(sheet.getByTestId("ceb-make"));
-    expect(await sheet.findByText("Customs ask for this, and it is not there.")).toBeTruthy();
+    expect(await sheet.findByText("Customs require this field. Fill it in.")).toBeTruthy();
     expect(sheet.getByText(/Nothing saved/)).toBeTruthy();
     fireEvent.change(sheet.getByLabelText(/Port of destination/), { target: { value: "2314" } });
     fireEvent.click(sheet.getByTestId("ceb-make"));
     expect(await sheet.findByText(/1 message saved/)).toBeTruthy();
     expect(saved).toEqual(["CEB603-S-7-unsigned.xml"]);
-    expect(sheet.queryByText("Customs ask for this, and it is not there.")).toBeNull();
+    expect(sheet.queryByText("Customs require this field. Fill it in.")).toBeNull();
   });
 });

@@ -43,7 +43,7 @@ describe("keys page", () => {
       "Gone",
       "Former root key",
     ]);
-    expect(within(lines[0] as HTMLElement).getByTestId("state-expiring")).toHaveTextContent("Ends soon");
+    expect(within(lines[0] as HTMLElement).getByTestId("state-expiring")).toHaveTextContent("Expires soon");
     expect(within(lines[1] as HTMLElement).getByTestId("state-expired")).toHaveTextContent("Expired");
     expect(lines[2]).toHaveTextContent("block 1,234");
     expect(lines[2]).toHaveTextContent("marked as suspect");

@@ -60,7 +60,7 @@ describe("effects of a record", () => {
     expect(effectOf("order")).toHaveTextContent("Not there yet → Arrived 5 days late");
     expect(effectOf("contract")).toHaveTextContent("2.5% of the value owed, growing → 2.5% of the value owed");
     expect(effectOf("invoice")).toHaveTextContent("New: Not answered");
-    expect(effectOf("credit")).toHaveTextContent("Kept for its score");
+    expect(effectOf("credit")).toHaveTextContent("Counts towards the score");
     expect(within(part).getByTestId("answer")).toHaveTextContent("Noted, unchanged");
     const drawn = within(part).getByTestId("trace-flow");
     expect(within(drawn).getByTestId(`trace-${ORDER.subject}`)).toHaveTextContent("Arrived 5 days late");

@@ -15,7 +15,7 @@ import { LocalTextField } from "../../shared/form/pickers";
 import type { CustomField, CustomFieldProps, Field } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
 import { useSession } from "../../shared/session";
-import { shrunk } from "./shrink";
+import { shrinkPicture } from "./shrink";
 
 /** Retry interval for fetching a picture from an unreachable seller, in milliseconds. */
 const RETRY_INTERVAL_MS = 30_000;
@@ -65,7 +65,7 @@ function PicturesInput(props: CustomFieldProps) {
     try {
       for (const file of files.slice(0, MAX_PICTURES - pictures.length)) {
         // A file that cannot be decoded is sent as it is, and the core rejects it as not a picture.
-        const content = await base64Of((await shrunk(file)) ?? file);
+        const content = await base64Of((await shrinkPicture(file)) ?? file);
         const { hash } = await call({ call: "picture-keep", file: content });
         uploaded.set(hash, { hash, shows: {} });
         const others = ((latestProps.current.value ?? []) as Picture[]).filter((one) => !uploaded.has(one.hash));

@@ -1,14 +1,15 @@
 // Tests the marketplace pages: listings, search, listing forms and certificates.
 
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
-import { describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import * as shrink from "./shrink";
 import type { CertificateView, Detail, JsonValue, ListingView, Page, TimelineEntry, View } from "../../api/generated";
 import { ENTRY, lotDetail, ME, READY } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import { OPERATORS } from "../network/fixtures";
 
 // jsdom cannot render images.
-vi.mock("./shrink", () => ({ shrunk: async (file: Blob) => file }));
+beforeEach(() => void vi.spyOn(shrink, "shrinkPicture").mockImplementation(async (file) => file));
 
 const [, LAB, BUYER] = OPERATORS;
 const LISTING = `listing:${ME}:MUG`;
@@ -228,7 +229,7 @@ describe("a certificate", () => {
     compare("hello");
     expect(await screen.findByText("hello.pdf is the document of this certificate.")).toBeVisible();
     compare("other");
-    expect(await screen.findByText("other.pdf is another file.")).toBeVisible();
+    expect(await screen.findByText("other.pdf is not the document of this certificate.")).toBeVisible();
     expect(screen.getByTestId("validity-valid")).toHaveTextContent("Valid");
     expect(await axeViolations()).toEqual([]);
   });

@@ -19,7 +19,7 @@ function renderJpeg(picture: ImageBitmap, scale: number): Promise<Blob | null> {
 }
 
 /** Re-encodes an image within the limits; null if the file is not an image. */
-export async function shrunk(file: Blob): Promise<Blob | null> {
+export async function shrinkPicture(file: Blob): Promise<Blob | null> {
   const picture = await createImageBitmap(file).catch(() => null);
   if (!picture) return null;
   let scale = Math.min(1, MAX_SIDE_PIXELS / Math.max(picture.width, picture.height));

@@ -22,11 +22,11 @@ const throwUnknownSubject = () => {
 
 describe("pending records", () => {
   it.each([
-    [M.SIGNED, "signed", "Signed", "Only here so far."],
-    [M.SHARED, "shared", "With the other firm", "Duisburg Port Logistics: has it and found it good."],
-    [M.AGREED, "agreed", "Agreed", "Both sides have signed. Not final until it is confirmed."],
+    [M.SIGNED, "signed", "Signed", "Only on this computer so far."],
+    [M.SHARED, "shared", "Received by partner", "Duisburg Port Logistics: received and checked."],
+    [M.AGREED, "agreed", "Agreed", "Both sides have signed. Not final until it is recorded."],
     [M.ANSWER, "agreed", "Agreed", "Signed by Duisburg Port Logistics"],
-    [M.OFFER, "received", "Received", "Duisburg Port Logistics handed it over; found good here."],
+    [M.OFFER, "received", "Received", "Received from Duisburg Port Logistics and checked here."],
   ])("shows the progress of a record: %s", async (id, state, label, sentence) => {
     renderApp(fresh, PAGE);
     const card = await screen.findByTestId(`waiting-${id}`);
@@ -48,7 +48,7 @@ describe("pending records", () => {
     renderApp(fresh, PAGE);
     const card = await screen.findByTestId(`waiting-${M.SHARED}`);
     expect(card).not.toHaveTextContent("Number of packages");
-    await user.click(within(card).getByRole("button", { name: "What it says" }));
+    await user.click(within(card).getByRole("button", { name: "Details" }));
     expect(card).toHaveTextContent(/Number of packages\s*40/);
     expect(within(card).getByRole("link", { name: "See the record" })).toHaveAttribute("href", `#/record/${M.SHARED}`);
   });
@@ -197,7 +197,7 @@ describe("conflicting records", () => {
     renderApp(fresh, PAGE, withPage({ choices: [{ ...M.CONFLICT, theirs }] }));
     const choice = within(await screen.findByTestId(`choice-${M.PEER_CONFLICTING}`));
     expect(choice.getByTestId("pair-kind")).toHaveTextContent("differs");
-    expect(choice.getByTestId("pair-conveyance")).toHaveTextContent("not said");
+    expect(choice.getByTestId("pair-conveyance")).toHaveTextContent("not specified");
   });
 });
 
@@ -272,7 +272,7 @@ describe("a rejected record", () => {
     const transport = renderApp(fresh, PAGE, { "aside-done": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`let-go-${M.REJECTED_ID}`));
     expect(screen.getByTestId(`aside-${M.REJECTED_ID}`)).toHaveTextContent("will not be shown any more");
-    await user.click(screen.getByRole("button", { name: "No, leave it here" }));
+    await user.click(screen.getByRole("button", { name: "No, keep it" }));
     expect(requestsOf(transport, "aside-done")).toEqual([]);
     await user.click(screen.getByTestId(`let-go-${M.REJECTED_ID}`));
     await user.click(screen.getByTestId(`let-go-sure-${M.REJECTED_ID}`));
@@ -291,7 +291,7 @@ describe("contacts", () => {
     expect(screen.getByTestId(`desk-${silent}`)).toHaveTextContent(/no address: it reaches us.*never.*Not heard yet/);
     const last = screen.getByTestId(`desk-${far}`);
     expect(within(last).getByTestId("state-unreached")).toBeVisible();
-    expect(last).toHaveTextContent("Last try: could not be reached");
+    expect(last).toHaveTextContent("Last attempt: could not be reached");
   });
 
   it("explain when the peer has not added us", async () => {
@@ -336,7 +336,7 @@ describe("contacts", () => {
   it("are removed only after confirmation", async () => {
     const user = userEvent.setup();
     const transport = renderApp(fresh, PAGE);
-    await user.click(await screen.findByRole("button", { name: "Forget Xi'an Rail Terminal" }));
+    await user.click(await screen.findByRole("button", { name: "Remove Xi'an Rail Terminal" }));
     expect(requestsOf(transport, "desk-forget")).toEqual([]);
     await user.click(screen.getByTestId(`forget-sure-${M.NODES[2]}`));
     await waitFor(() =>
@@ -415,7 +415,7 @@ describe("links to the page", () => {
   it("lead from the network page, with a shortcut and a count", async () => {
     const user = userEvent.setup();
     renderApp(fresh, "#/network", { network: () => ALLIANCE });
-    await waitFor(() => expect(screen.getByTestId("desks-open")).toHaveTextContent("3 things to see to"));
+    await waitFor(() => expect(screen.getByTestId("desks-open")).toHaveTextContent("3 open tasks"));
     await user.keyboard("d");
     expect(await screen.findByTestId("desks-page")).toBeVisible();
     expect(screen.getByTestId("nav-network")).toHaveAttribute("aria-current", "page");

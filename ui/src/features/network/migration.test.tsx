@@ -25,9 +25,9 @@ describe("migration from a solo ledger", () => {
       }),
     });
     await userEvent.type(await screen.findByTestId("field-folder"), " /ledgers/old ");
-    await userEvent.click(screen.getByRole("button", { name: "See what is there" }));
+    await userEvent.click(screen.getByRole("button", { name: "Preview" }));
     const lot = within(await screen.findByTestId("bring-L-1"));
-    expect(lot.getByText("With it: DUVET-220")).toBeVisible();
+    expect(lot.getByText("Also migrated: DUVET-220")).toBeVisible();
     expect(within(screen.getByTestId("bring-L-2")).getByRole("checkbox")).toBeDisabled();
     expect(within(screen.getByTestId("bring-DUVET-220")).getByRole("checkbox")).not.toBeChecked();
     await userEvent.click(within(screen.getByTestId("bring-DUVET-240")).getByRole("checkbox"));

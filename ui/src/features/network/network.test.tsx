@@ -30,7 +30,7 @@ describe("network page", () => {
   it.each([
     [4, "4 of 4 validators can be reached; any one of them may fail."],
     [3, "3 of 4 validators can be reached, and all of these are needed."],
-    [2, "Nothing new is confirmed: 2 of 4 validators can be reached, 3 needed."],
+    [2, "Nothing new is being recorded: 2 of 4 validators can be reached, 3 needed."],
   ])("shows the fault tolerance margin with %i reachable validators", async (reached, message) => {
     renderApp(fresh, PAGE, { network: () => ({ ...ALLIANCE, ...withReachable(reached) }) });
     expect(await screen.findByTestId("margin")).toHaveTextContent(message);
@@ -60,7 +60,7 @@ describe("network page", () => {
       "We refused Rhein Customs Brokers 12 times: sent more than agreed",
       "Rhein Customs Brokers refused us or failed 31 times: could not be reached",
       "Rhein Customs Brokers refused us or failed 2 times: net.of-tomorrow",
-      "Somebody unknown, 3 times: came without a certificate",
+      "Unknown source, 3 times: came without a certificate",
     ]);
   });
 
@@ -214,7 +214,7 @@ describe("invitation", () => {
     await screen.findByTestId("invite-open");
     await user.keyboard("i");
     expect(await screen.findByTestId("qr")).toBeVisible();
-    expect(screen.getByTestId("invite")).toHaveTextContent("until 31 Oct 2026");
+    expect(screen.getByTestId("invite")).toHaveTextContent("by 31 Oct 2026");
     await user.click(screen.getByTestId("invite-save"));
     expect(saved).toEqual(["blob:invitation"]);
     expect(screen.getByTestId("invite")).toHaveTextContent("Saved as invitation.json");
@@ -281,14 +281,14 @@ describe("status line in an alliance", () => {
     renderApp({ ...READY, validators: [4, 4], time: new Date(Date.now() - 300_000).toISOString() });
     const line = await screen.findByTestId("status-asof");
     expect(line).toHaveAttribute("data-stand", "old");
-    expect(line).toHaveTextContent("newest block 5 minutes ago");
+    expect(line).toHaveTextContent("latest block 5 minutes ago");
     expect(screen.getByTestId("status-validators")).toHaveAttribute("href", PAGE);
   });
 
   it("warns when too few validators agree", async () => {
     renderApp({ ...fresh, validators: [2, 4] });
     expect(await screen.findByTestId("status-validators")).toHaveTextContent(
-      "Nothing new is confirmed: 2 of 4 validators",
+      "Nothing new is being recorded: 2 of 4 validators",
     );
   });
 });

@@ -19,7 +19,7 @@ describe("solo ledger", () => {
     await user.click(await screen.findByTestId("open-ledger"));
     const form = screen.getByTestId("open-form");
     expect(form).toHaveTextContent("Only firms that you admit can write.");
-    expect(form).toHaveTextContent("This cannot be taken back.");
+    expect(form).toHaveTextContent("This cannot be undone.");
     expect(screen.getByTestId("open-do")).toBeDisabled();
     expect(await axeViolations()).toEqual([]);
     transport.overrides["open-to-others"] = () => {

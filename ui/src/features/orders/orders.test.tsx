@@ -64,9 +64,9 @@ describe("order page", () => {
     expect(lines.getAllByRole("columnheader").map((cell) => cell.textContent)).toEqual([
       "Goods",
       "Ordered",
-      "On the way",
+      "In transit",
       "Received",
-      "Not taken",
+      "Rejected",
       "Line total",
     ]);
     expect(cells("Duvet cover")).toEqual(["20 pcs", "10 pcs", "10 pcs", "1 pc", "EUR\u00a02,000.00"]);
@@ -339,7 +339,7 @@ describe("invoice page", () => {
     );
     expect(await screen.findByTestId("invoice-asked")).toHaveTextContent("EUR 1,000.00");
     await user.click(await screen.findByTestId("field-owed"));
-    await user.click(await screen.findByRole("option", { name: "Yes, we owe it" }));
+    await user.click(await screen.findByRole("option", { name: "Yes, we accept it" }));
     expect((await reviewForm(transport)).body).toEqual({ invoice: M.INVOICE, owed: true, amount: M.id(0xfe) });
   });
 

@@ -34,8 +34,8 @@ describe("the report shows the votes and the number of set changes", () => {
     [0, "en", "3 of 4 validators", "the same as in the founding document"],
     [1, "en", "3 of 4 validators", "changed once, certified by those before"],
     [12, "en", "3 of 4 validators", "changed 12 times, each time certified by those before"],
-    [0, "zh", "4 个验证者中的 3 个", "与创始文件所列相同"],
-    [2, "zh", "4 个验证者中的 3 个", "变更过 2 次，每次均由变更前的验证者认证"],
+    [0, "zh", "4 个验证节点中的 3 个", "与创始文件所列相同"],
+    [2, "zh", "4 个验证节点中的 3 个", "变更过 2 次，每次均由变更前的验证节点认证"],
     [1, "de", "3 von 4 Validatoren", "einmal geändert, von den vorherigen bestätigt"],
     [2, "de", "3 von 4 Validatoren", "2-mal geändert, jedes Mal von den vorherigen bestätigt"],
   ])("%s changes, %s", (changes, language, votes, times) => {
