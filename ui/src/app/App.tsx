@@ -20,12 +20,13 @@ import "../features/network/direct-exchange.css";
 import "../features/network/network.css";
 import { MantineProvider, useMantineColorScheme } from "@mantine/core";
 import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query";
-import { Component, lazy, type ReactNode, Suspense, useEffect } from "react";
+import { Component, type ReactNode, Suspense, useEffect } from "react";
 import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
 import { LoadingSkeleton } from "../components/Blocks";
 import { ErrorBanner } from "../shared/ErrorBanner";
+import { lazyComponent } from "../shared/feature";
 import { RepairSummary, useRepairResult } from "../shared/Repair";
 import { SessionProvider } from "../shared/session";
 import { SigningProvider } from "../shared/signing";
@@ -35,7 +36,7 @@ import { Pages } from "./Pages";
 import { resolver, theme } from "./theme";
 
 // Loaded lazily, since a firm sees it only once.
-const FirstRun = lazy(async () => ({ default: (await import("../features/first-run/Page")).FirstRun }));
+const FirstRun = lazyComponent(async () => (await import("../features/first-run/Page")).FirstRun);
 
 /** Top-level error boundary. User input survives in the drafts. */
 class ErrorBoundary extends Component<{ children: ReactNode }, { error: unknown }> {

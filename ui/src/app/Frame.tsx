@@ -1,25 +1,7 @@
 // The application shell: navigation rail on the left, search on top, status line at the bottom.
 
 import { ActionIcon, Button, Select, Tooltip, useComputedColorScheme } from "@mantine/core";
-import {
-  type Icon,
-  IconAffiliate,
-  IconBarcode,
-  IconBox,
-  IconBuildingBank,
-  IconBuildingStore,
-  IconFileText,
-  IconHome,
-  IconKeyboard,
-  IconLink,
-  IconScale,
-  IconSearch,
-  IconSettings,
-  IconShieldCheck,
-  IconShip,
-  IconSun,
-  IconUsers,
-} from "@tabler/icons-react";
+import { IconBarcode, IconKeyboard, IconSearch, IconSun } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
@@ -36,30 +18,16 @@ import { useSession } from "../shared/session";
 import { SigningStrip } from "../shared/signing";
 import { LockedBanner } from "../shared/Unlock";
 import { Admission } from "./Admission";
+import { NAV } from "./features";
 import { Palette } from "./Palette";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
 
-const NAV: Array<[string, string[], Icon]> = [
-  ["home", [], IconHome],
-  ["goods", ["goods", "lots"], IconBox],
-  ["market", ["market"], IconBuildingStore],
-  ["orders", ["orders"], IconFileText],
-  ["shipments", ["shipments"], IconShip],
-  ["customs", ["customs"], IconBuildingBank],
-  ["credit", ["credit"], IconScale],
-  ["parties", ["parties"], IconUsers],
-  ["verify", ["verify"], IconShieldCheck],
-  ["ledger", ["ledger"], IconLink],
-  ["network", ["network"], IconAffiliate],
-  ["settings", ["settings"], IconSettings],
-];
-
 /** Number of rail entries with a digit shortcut, which is their position. */
 const SHORTCUT_PAGE_COUNT = 9;
 const PAGE_SHORTCUTS = Object.fromEntries(
-  NAV.slice(0, SHORTCUT_PAGE_COUNT).map(([, path], n) => [String(n + 1), () => navigate(path)]),
+  NAV.slice(0, SHORTCUT_PAGE_COUNT).map(({ path }, n) => [String(n + 1), () => navigate(path)]),
 );
 
 /** Focuses the first action of the open detail, or else of the page. */
@@ -79,11 +47,11 @@ function NavRail() {
         <circle cx="16" cy="16" r="13" />
         <path d="M9 20c4 0 3-8 7-8s3 8 7 8" />
       </svg>
-      {NAV.map(([name, path, NavIcon], n) => (
+      {NAV.map(({ name, path, icon: NavIcon, subpages }, n) => (
         <a
           key={name}
           href={routeUrl(path)}
-          aria-current={(here === "keys" ? "settings" : here) === (path[0] ?? "home") ? "page" : undefined}
+          aria-current={here === (path[0] ?? "home") || subpages?.includes(here) ? "page" : undefined}
           aria-keyshortcuts={n < SHORTCUT_PAGE_COUNT ? String(n + 1) : undefined}
           data-testid={`nav-${name}`}
         >

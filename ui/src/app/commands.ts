@@ -5,11 +5,13 @@ import { useTranslation } from "react-i18next";
 import type { Call, Settings } from "../api/generated";
 import { useCall, useCallMutation } from "../api/hooks";
 import { exportFormats } from "../shared/Actions";
+import type { PaletteLink } from "../shared/feature";
 import { formPage } from "../shared/form/open";
 import { useFormats } from "../shared/format";
 import { routeUrl, useRoute } from "../shared/route";
 import { useSession } from "../shared/session";
 import { useExport } from "../shared/useExport";
+import { FEATURES, FORMS, NAV } from "./features";
 import { i18next, LANGUAGES } from "./i18n";
 
 export interface Command {
@@ -24,54 +26,6 @@ export interface Command {
   run?: () => void;
   stays?: boolean;
 }
-
-const PAGES: Array<[string, string[]]> = [
-  ["home", []],
-  ["goods", ["goods", "lots"]],
-  ["market", ["market"]],
-  ["orders", ["orders"]],
-  ["shipments", ["shipments"]],
-  ["customs", ["customs"]],
-  ["credit", ["credit"]],
-  ["parties", ["parties"]],
-  ["verify", ["verify"]],
-  ["ledger", ["ledger"]],
-  ["network", ["network"]],
-  ["settings", ["settings"]],
-];
-
-/** Tabs that can be opened directly. */
-const TABS: Array<[string, string, string[]]> = [
-  ["certificates", "tables.certificates", ["market", "certificates"]],
-  ["contracts", "tables.contracts", ["orders", "contracts"]],
-  ["invoices", "tables.invoices", ["orders", "invoices"]],
-  ["filings", "tables.filings", ["customs", "filings"]],
-  ["inquiries", "tables.inquiries", ["credit", "inquiries"]],
-  ["guarantees", "tables.guarantees", ["credit", "guarantees"]],
-  ["finance", "tables.finance", ["credit", "finance"]],
-  ["promise", "credit.tabs.promise", ["credit", "promise"]],
-];
-
-/** Forms that need no subject. */
-const STANDALONE_FORMS = [
-  "supply-chain.product-defined",
-  "supply-chain.lot-made",
-  "supply-chain.serial-made",
-  "logistics.shipment-planned",
-  "parties.partner-named",
-  "supply-chain.processed",
-  "supply-chain.inspected",
-  "supply-chain.recalled",
-  "marketplace.listed",
-  "marketplace.certified",
-  "marketplace.enquired",
-  "marketplace.ordered",
-  "credit.inquired",
-  "credit.finance-asked",
-];
-
-/** Forms for validator operators only. */
-const OPERATOR_FORMS = ["alliance.member-voted", "alliance.validators-proposed"];
 
 const IDEOGRAPH = /[\u3400-\u9fff]/;
 
@@ -152,6 +106,19 @@ function useFileCommands() {
   return { commands, said: message ?? null, error: backup.error ?? file.error, forget, file };
 }
 
+/** Links to the forms that need no subject. */
+function formLinks(isOperator: boolean): PaletteLink[] {
+  const forms = FORMS.filter(
+    (form) => form.standalone === "everyone" || (form.standalone === "operators" && isOperator),
+  );
+  return forms.map(({ kind }) => ({
+    key: `new-${kind}`,
+    labelKey: `actions.${kind}`,
+    href: formPage(kind),
+    synonymKeys: ["search.also.new"],
+  }));
+}
+
 export interface CommandsProps {
   settings: Settings;
   language: string;
@@ -167,39 +134,22 @@ export function useCommands(props: CommandsProps) {
   const { t } = useTranslation();
   const client = useQueryClient();
   const session = useSession();
-  const { parts } = useRoute();
+  const route = useRoute();
   const files = useFileCommands();
   const appearance = useAppearanceCommands(props.settings, props.language, props.onSettings);
   const leaveSample = useCallMutation<{ call: "leave-sample" }>(() => client.invalidateQueries());
-  const linkCommand = (key: string, labelKey: string, href: string, also: string[] = []): Command => {
-    return { key, title: t(labelKey), page: false, words: [labelKey, ...also], href };
+  const network = useCall({ call: "network" }, { enabled: session.shared && props.open });
+  const command = ({ key, labelKey, href, synonymKeys = [] }: PaletteLink): Command => {
+    return { key, title: t(labelKey), page: false, words: [labelKey, ...synonymKeys], href };
   };
-  const pages = PAGES.map(([name, path]) => ({ ...linkCommand(name, `nav.${name}`, routeUrl(path)), page: true }));
-  const lists = TABS.map(([name, labelKey, path]) => ({ ...linkCommand(name, labelKey, routeUrl(path)), page: true }));
-  const { shared } = session;
-  const network = useCall({ call: "network" }, { enabled: shared && props.open });
-  const kinds = network.data?.operator ? [...STANDALONE_FORMS, ...OPERATOR_FORMS] : STANDALONE_FORMS;
-  const forms = kinds.map((kind) => linkCommand(`new-${kind}`, `actions.${kind}`, formPage(kind), ["search.also.new"]));
-  const here = parts[0] === "subject" && parts[1]?.startsWith("shipment:") ? parts[1] : null;
-  const commands = [
-    ...(session.locked
-      ? []
-      : [
-          ...forms,
-          linkCommand("declare", "actions.customs.filed", routeUrl(["customs", "declare"])),
-          linkCommand("import", "search.import", routeUrl(["import"]), ["search.also.import"]),
-        ]),
-    ...(shared
-      ? [
-          linkCommand("invite", "network.invite", routeUrl(["network"], { invite: "1" }), ["search.also.invite"]),
-          linkCommand("desks", "desks.title", routeUrl(["network", "desks"]), ["search.also.desks"]),
-        ]
-      : []),
-    linkCommand("verify-file", "search.verify", routeUrl(["verify"]), ["search.also.verify"]),
-    linkCommand("scan", "search.count", routeUrl(["scan"], { shipment: here }), ["scan.title"]),
-    ...files.commands,
-    ...appearance,
+  const page = (link: PaletteLink): Command => ({ ...command(link), page: true });
+  const pages = NAV.map(({ name, path }) => page({ key: name, labelKey: `nav.${name}`, href: routeUrl(path) }));
+  const lists = FEATURES.flatMap((feature) => feature.tabs ?? []).map(page);
+  const links = [
+    ...(session.locked ? [] : formLinks(network.data?.operator ?? false)),
+    ...FEATURES.flatMap((feature) => feature.commands?.(session, route) ?? []),
   ];
+  const commands = [...links.map(command), ...files.commands, ...appearance];
   if (session.sample) {
     const leave = { key: "leave-sample", title: t("sample.leave"), page: false, words: ["sample.leave"], stays: true };
     commands.push({ ...leave, run: props.onLeave });

@@ -7,8 +7,8 @@ import { describe, expect, it } from "vitest";
 import citations from "../features/customs/citations.json";
 import { translateCitation } from "../features/customs/names";
 import listed from "../words/same-in-all.json";
+import { FORMS } from "./features";
 import { i18next, type Language, loadLanguage, loadMessages } from "./i18n";
-import { FORMS } from "./Pages";
 
 type Tree = { [key: string]: string | Tree };
 const HERE = dirname(fileURLToPath(import.meta.url));

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { assemble, assemblePrivate } from "../shared/form/assemble";
 import { fill } from "../shared/form/fill";
 import type { Body } from "../shared/payload";
-import { FORMS } from "./Pages";
+import { FORMS } from "./features";
 
 /** A step of the guided tour, as in `assets/sample/thread.json`. `say` is the record kind. */
 interface TourStep {

@@ -6,7 +6,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
-import { FORMS } from "../app/Pages";
+import { FORMS } from "../app/features";
 import { mockTransport, READY, VERDICT } from "../test/mock-core";
 import { renderApp, requestsOf } from "../test/render";
 import { payload } from "./payload";

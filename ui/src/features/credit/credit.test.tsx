@@ -130,7 +130,9 @@ describe("own credit file", () => {
     await user.click(seller.getByRole("button", { name: /Late: 1/ }));
     expect(await seller.findByTestId("dispute")).toHaveAttribute("href", page(order.subject));
     expect(await screen.findByTestId("asked")).toHaveTextContent(/Silk Bank.*Before an order or a contract/);
-    expect(screen.getByTestId("advice")).toHaveTextContent("Deliver the 2 open orders. On-time delivery counts in your favour.");
+    expect(screen.getByTestId("advice")).toHaveTextContent(
+      "Deliver the 2 open orders. On-time delivery counts in your favour.",
+    );
     expect(screen.queryByTestId("missing")).toBeNull();
     expect(await axeViolations()).toEqual([]);
   });
@@ -295,7 +297,9 @@ describe("deposit calculator", () => {
     expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(/No deposit is needed.*Because\..*28%/);
     fireEvent.change(screen.getByTestId("slider-discount"), { target: { value: "100" } });
     await waitFor(() =>
-      expect(screen.getByTestId("promise-outcome")).toHaveTextContent("A deposit of 1.2 (40% of a transaction) is needed."),
+      expect(screen.getByTestId("promise-outcome")).toHaveTextContent(
+        "A deposit of 1.2 (40% of a transaction) is needed.",
+      ),
     );
     const last = requestsOf(transport, "promise").at(-1);
     expect([last?.dragged, last?.trade.discount, last?.trade.worth]).toEqual(["discount", 1_000_000, 3_000]);

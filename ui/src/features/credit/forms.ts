@@ -3,7 +3,14 @@
 import { type ComponentType, lazy } from "react";
 import type { ContractView, JsonValue } from "../../api/generated";
 import { dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
-import type { CustomField, CustomFieldProps, Field, Form, FormContext } from "../../shared/form/spec";
+import {
+  type CustomField,
+  type CustomFieldProps,
+  type Field,
+  type Form,
+  type FormContext,
+  standalone,
+} from "../../shared/form/spec";
 
 const AT: Field = { path: "at", type: "when" };
 const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
@@ -166,14 +173,14 @@ const paymentForm = (kind: string): Form => ({
 const ended: Form = { kind: "credit.finance-ended", home: ["credit", "finance"], fields: [], fixed: finance };
 
 export const forms: Form[] = [
-  inquired,
+  standalone(inquired),
   answered,
   read,
   offered,
   accepted,
   called,
   released,
-  financeRequested,
+  standalone(financeRequested),
   financeOffered,
   financeAccepted,
   paymentForm("credit.finance-drawn"),

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import type { Detail, Payload } from "../../api/generated";
-import { FORMS } from "../../app/Pages";
+import { FORMS } from "../../app/features";
 import { assemble } from "../../shared/form/assemble";
 import type { FormContext, FormValues } from "../../shared/form/spec";
 

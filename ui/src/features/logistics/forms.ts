@@ -4,7 +4,7 @@ import type { Detail, Place, ShipmentView } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput, toTimeInput } from "../../shared/form/assemble";
 import { decimalToInput, subtractQuantity } from "../../shared/form/numbers";
-import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { idOf } from "../../shared/format";
 import { bodyOf, kindOf } from "../../shared/payload";
 import type { RouteTarget } from "../../shared/route";
@@ -314,7 +314,7 @@ const confirmationForm: Form = {
 };
 
 export const forms: Form[] = [
-  planForm,
+  standalone(planForm),
   amendmentForm(planForm, "logistics.shipment-amended"),
   packForm,
   departureForm,

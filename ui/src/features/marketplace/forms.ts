@@ -3,7 +3,7 @@
 import type { Certified, ClaimAbout, JsonValue, LocalText } from "../../api/generated";
 import { nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
-import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { documentField } from "./CertificateDocument";
 import { picturesField } from "./Pictures";
@@ -171,10 +171,10 @@ const replyForm: Form = {
 };
 
 export const forms: Form[] = [
-  listingForm,
+  standalone(listingForm),
   changeListingForm,
   endListingForm,
-  certificateForm,
+  standalone(certificateForm),
   revokeCertificateForm,
   reviewForm,
   replyForm,

@@ -2,11 +2,11 @@
 
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import * as shrink from "./shrink";
 import type { CertificateView, Detail, JsonValue, ListingView, Page, TimelineEntry, View } from "../../api/generated";
 import { ENTRY, lotDetail, ME, READY } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import { OPERATORS } from "../network/fixtures";
+import * as shrink from "./shrink";
 
 // jsdom cannot render images.
 beforeEach(() => void vi.spyOn(shrink, "shrinkPicture").mockImplementation(async (file) => file));

@@ -78,6 +78,7 @@ const reasonField: Field = { path: "reason", type: "long" };
 export const forms: Form[] = [
   {
     kind: "alliance.member-voted",
+    standalone: "operators",
     home: ["network"],
     fields: [
       { path: "party", type: "text", wide: true },
@@ -89,6 +90,7 @@ export const forms: Form[] = [
   },
   {
     kind: "alliance.validators-proposed",
+    standalone: "operators",
     home: ["network"],
     fields: [{ path: "changes", type: "own", own: changesField }, reasonField],
     start: () => ({ changes: [{ what: "add", weight: "1" }] }),

@@ -5,7 +5,7 @@ import type { Change, ListingView, Prices, Quantity } from "../../api/generated"
 import { assemblePrivate, dateInputInDays, nowInput } from "../../shared/form/assemble";
 import { fill } from "../../shared/form/fill";
 import { NOTE, PRINTED_NOTE } from "../../shared/form/notes";
-import type { Field, Form, FormContext, FormValues } from "../../shared/form/spec";
+import { type Field, type Form, type FormContext, type FormValues, standalone } from "../../shared/form/spec";
 import { isProportional, withValueShares } from "../../shared/orderValue";
 import type { Body } from "../../shared/payload";
 import { AT, DELIVERY, LINES, PERIODS, PRICES } from "./fields";
@@ -220,9 +220,9 @@ const receiptForm: Form = {
 };
 
 export const forms: Form[] = [
-  enquiryForm,
+  standalone(enquiryForm),
   quotationForm,
-  orderForm,
+  standalone(orderForm),
   acceptForm,
   declineForm,
   enterOrderForm,

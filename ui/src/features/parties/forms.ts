@@ -2,7 +2,7 @@
 
 import type { Profile } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
-import type { Field, Form, FormContext } from "../../shared/form/spec";
+import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
 
 const SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
 const ROLES = ("manufacturer exporter buyer carrier forwarder warehouse inspector authority lender" as const).split(
@@ -106,7 +106,7 @@ const recoveryKeyForm: Form = {
 
 export const forms: Form[] = [
   updateProfileForm,
-  partnerForm,
+  standalone(partnerForm),
   amendPartnerForm,
   linkPartnerForm,
   grantMandateForm,

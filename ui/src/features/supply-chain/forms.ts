@@ -4,7 +4,7 @@ import type { Detail, LotView } from "../../api/generated";
 import { amendmentForm } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
 import { decimalToInput } from "../../shared/form/numbers";
-import type { Field, Form, FormContext } from "../../shared/form/spec";
+import { type Field, type Form, type FormContext, standalone } from "../../shared/form/spec";
 import { kindOf } from "../../shared/payload";
 import { MassBalance } from "./MassBalance";
 import { serialNumberField } from "./SerialField";
@@ -229,14 +229,14 @@ const confirmationForm: Form = {
 };
 
 export const forms: Form[] = [
-  productForm,
+  standalone(productForm),
   amendProductForm,
-  lotForm,
-  serialForm,
-  processingForm,
-  inspectionForm,
+  standalone(lotForm),
+  standalone(serialForm),
+  standalone(processingForm),
+  standalone(inspectionForm),
   correctionForm,
-  recallForm,
+  standalone(recallForm),
   endRecallForm,
   confirmationForm,
 ];

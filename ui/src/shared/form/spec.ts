@@ -176,6 +176,11 @@ export interface Form {
   step?(from: FormContext): string | undefined;
   /** Files can be attached, because the record has a counterparty. */
   documents?: boolean;
+  /** The form needs no subject, and the command palette offers it to these users. */
+  standalone?: "everyone" | "operators";
   /** The path to open after signing when there is no subject to return to. */
   home: string[];
 }
+
+/** Offers a form in the command palette. Forms derived from it, such as its amendment, are not affected. */
+export const standalone = (form: Form): Form => ({ ...form, standalone: "everyone" });

@@ -1,0 +1,16 @@
+// Declares the feature for companies and business partners.
+
+import { IconUsers } from "@tabler/icons-react";
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../shared/feature";
+import { forms } from "./forms";
+
+const PartiesPage = lazyComponent(async () => (await import("./Page")).PartiesPage);
+const PartyDetail = lazyComponent(async () => (await import("./Page")).PartyDetail);
+
+export const parties = {
+  pages: { parties: () => createElement(PartiesPage) },
+  details: { party: PartyDetail, partner: PartyDetail },
+  forms,
+  nav: { name: "parties", path: ["parties"], icon: IconUsers },
+} satisfies Feature;
