@@ -12,7 +12,7 @@ use std::{
     sync::Arc,
 };
 
-use app::{App, Options, UserError};
+use app::{App, ErrorCode, Options, UserError};
 use serde_json::{Value, json};
 use tauri::{AppHandle, Builder, Emitter, Manager, State};
 
@@ -36,7 +36,7 @@ async fn call(state: State<'_, AppState>, request: Value) -> Result<Value, Value
 
 /// The error returned to the page when a request is aborted by an internal fault.
 fn internal_error(error: &dyn Error) -> Value {
-    json!(UserError::new("program-fault").with("what", error))
+    json!(UserError::new(ErrorCode::ProgramFault).with("what", error))
 }
 
 fn main() -> ExitCode {

@@ -1,6 +1,6 @@
 //! Turns payloads into record drafts and signs them.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::private;
 use crate::workspace::{Identity, Workspace};
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
@@ -143,7 +143,7 @@ impl<'a> Composer<'a> {
     fn turn(&self, subject: &Subject) -> Result<u64, UserError> {
         match self.turns.get(subject) {
             Some(turn) => Ok(*turn),
-            None if self.node.needs_newer_version(subject)? => Err(UserError::new("newer-state")),
+            None if self.node.needs_newer_version(subject)? => Err(UserError::new(ErrorCode::NewerState)),
             None => Ok(self.node.pending_entry(subject)?.map_or(0, |entry| entry.turn)),
         }
     }
@@ -159,7 +159,7 @@ pub(crate) fn commit_private_fields(
     for (name, value) in fields {
         let salt = Hash(node::random::<32>()?);
         let commitment = Commitment::to(name, value, &salt)
-            .map_err(|error| UserError::new("bad-text").at(name).with("what", error))?;
+            .map_err(|error| UserError::new(ErrorCode::BadText).at(name).with("what", error))?;
         draft.commits.push(commitment);
         salted.push((name.clone(), salt, value.clone()));
     }
@@ -196,15 +196,15 @@ impl<'a> Signer<'a> {
 
     /// The secret key.
     pub(crate) fn key(&self) -> Result<&SecretKey, UserError> {
-        let keys = self.keys.as_ref().ok_or_else(|| UserError::new("locked"))?;
-        keys.get(&self.name).ok_or_else(|| UserError::new("no-key"))
+        let keys = self.keys.as_ref().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
+        keys.get(&self.name).ok_or_else(|| UserError::new(ErrorCode::NoKey))
     }
 
     /// Signs a draft.
     pub(crate) fn sign(&self, draft: RecordDraft) -> Result<Record, UserError> {
         draft
             .sign(self.key()?)
-            .map_err(|error| UserError::new("bad-record").with("what", error))
+            .map_err(|error| UserError::new(ErrorCode::BadRecord).with("what", error))
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::App;
 use crate::business::marketplace;
 use crate::call::{Action, Detail, View};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::pending::{PendingSubject, PendingView};
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
@@ -29,7 +29,11 @@ pub(crate) fn open(app: &App, subject: &str) -> Result<Detail, UserError> {
     let workspace = app.workspace()?;
     let subject = names::parse_subject(subject)?;
     let subject = resolve_code(&workspace, subject)?;
-    let unknown = || UserError::new("unknown-subject").at("subject").with("value", &subject);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", &subject)
+    };
     let pending = PendingView::new(&workspace);
     let Some(found) = pending.find_with_outbox(&subject)? else {
         // Request it, so that a user who was referred to it, such as a contract's guarantor, sees it once the

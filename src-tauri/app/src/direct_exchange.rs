@@ -4,7 +4,7 @@ use crate::App;
 use crate::call::{
     ConflictLine, ContactLine, DirectExchangeOverview, ExchangeStatus, PendingRecordLine, RejectedRecordLine,
 };
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::pending::PendingView;
 use crate::session::saturating_u32;
 use crate::workspace::Workspace;
@@ -57,12 +57,12 @@ pub(crate) struct ContactCard {
 
 impl ContactCard {
     pub(crate) fn to_text(&self) -> Result<String, UserError> {
-        let json = serde_json::to_vec(self).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+        let json = serde_json::to_vec(self).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
         Ok(format!("{CARD_PREFIX}{}", URL_SAFE_NO_PAD.encode(json)))
     }
 
     pub(crate) fn parse(text: &str) -> Result<Self, UserError> {
-        let bad = || UserError::new("desk.bad-card").at("card");
+        let bad = || UserError::new(ErrorCode::DeskBadCard).at("card");
         let coded = text.trim().strip_prefix(CARD_PREFIX).ok_or_else(bad)?;
         let json = URL_SAFE_NO_PAD.decode(coded).map_err(|_| bad())?;
         serde_json::from_slice(&json).map_err(|_| bad())
@@ -113,17 +113,17 @@ pub(crate) fn listen(app: &App, port: Option<u16>) -> Result<(), UserError> {
     let workspace = app.workspace()?;
     let network = workspace
         .network()
-        .ok_or_else(|| UserError::new("not-in-an-alliance"))?;
+        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     if descriptors.iter().any(|descriptor| descriptor.node == *network.key()) {
         // Peers expect the validator on its advertised port.
-        return Err(UserError::new("desk.validator-listens").at("port"));
+        return Err(UserError::new(ErrorCode::DeskValidatorListens).at("port"));
     }
     let at = port.map(|port| SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)));
     network.listen(at).map_err(|error| {
         let what = error.to_string();
         let value = port.map_or_else(String::new, |port| port.to_string());
-        UserError::new("desk.cannot-listen")
+        UserError::new(ErrorCode::DeskCannotListen)
             .at("port")
             .with("value", value)
             .with("what", what)
@@ -142,21 +142,21 @@ pub(crate) fn add_contact(app: &App, card: &str) -> Result<(), UserError> {
     let workspace = app.workspace()?;
     let network = workspace
         .network()
-        .ok_or_else(|| UserError::new("not-in-an-alliance"))?;
+        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
     let card = ContactCard::parse(card)?;
     if card.network != workspace.node.network() {
-        return Err(UserError::new("desk.other-network")
+        return Err(UserError::new(ErrorCode::DeskOtherNetwork)
             .at("card")
             .with("expected", workspace.node.genesis().name()));
     }
     if card.party == workspace.identity().party || card.node == *network.key() {
-        return Err(UserError::new("desk.own-card").at("card"));
+        return Err(UserError::new(ErrorCode::DeskOwnCard).at("card"));
     }
     let known = contact_cards(&workspace)?;
     if known.len() >= MAX_CONTACTS && known.iter().all(|one| one.node != card.node) {
-        return Err(UserError::new("desk.too-many").with("expected", MAX_CONTACTS));
+        return Err(UserError::new(ErrorCode::DeskTooMany).with("expected", MAX_CONTACTS));
     }
-    let value = serde_json::to_value(&card).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    let value = serde_json::to_value(&card).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
     workspace
         .local_store
         .put(CONTACTS_NAMESPACE, &card.node.to_string(), &value)?;
@@ -184,7 +184,7 @@ pub(crate) fn resolve_conflict(app: &App, conflicting: &str, accept_theirs: bool
             }
             Ok(())
         }
-        false => Err(UserError::new("desk.settled")),
+        false => Err(UserError::new(ErrorCode::DeskSettled)),
     }
 }
 
@@ -192,13 +192,13 @@ pub(crate) fn resolve_conflict(app: &App, conflicting: &str, accept_theirs: bool
 pub(crate) fn dismiss_rejected(app: &App, id: &str) -> Result<(), UserError> {
     match app.workspace()?.node.dismiss_rejected(parse_record_id(id)?)? {
         true => Ok(()),
-        false => Err(UserError::new("desk.settled")),
+        false => Err(UserError::new(ErrorCode::DeskSettled)),
     }
 }
 
 fn parse_record_id(text: &str) -> Result<Hash, UserError> {
     text.parse()
-        .map_err(|_| UserError::new("bad-record").at("id").with("value", text))
+        .map_err(|_| UserError::new(ErrorCode::BadRecord).at("id").with("value", text))
 }
 
 /// The data from which the direct exchange page is built.
@@ -495,7 +495,7 @@ pub(crate) fn main_subject(record: &Record) -> Result<Subject, UserError> {
     });
     let about = first.map(|write| write.subject);
     let about = about.or_else(|| record.subjects().first().cloned());
-    about.ok_or_else(|| UserError::new("bad-record"))
+    about.ok_or_else(|| UserError::new(ErrorCode::BadRecord))
 }
 
 /// The newest confirmed record about a subject.
@@ -529,6 +529,6 @@ fn parse_violation(stored: &[u8]) -> UserError {
     }
     match serde_json::from_slice::<StoredViolation>(stored) {
         Ok(stored) => violation_error(stored.rule, stored.field, stored.values),
-        Err(_) => UserError::new("bad-reply"),
+        Err(_) => UserError::new(ErrorCode::BadReply),
     }
 }

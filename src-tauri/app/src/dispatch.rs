@@ -3,7 +3,7 @@
 use crate::alliance::{self, page, validator_setup};
 use crate::business::{self, contracts, credit, customs};
 use crate::call::Call;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::keys::recover::RecoveryRequest;
 use crate::{
     App, detail, direct_exchange, documents, drafts, export, home, import, keys, ledger_pages, migrate, record_effects,
@@ -14,12 +14,13 @@ use serde_json::Value;
 
 /// Parses a JSON call and dispatches it.
 pub(crate) fn call(app: &App, request: Value) -> Result<Value, UserError> {
-    let call: Call = serde_json::from_value(request).map_err(|error| UserError::new("bad-call").with("what", error))?;
+    let call: Call =
+        serde_json::from_value(request).map_err(|error| UserError::new(ErrorCode::BadCall).with("what", error))?;
     dispatch(app, call)
 }
 
 fn json(reply: impl Serialize) -> Result<Value, UserError> {
-    serde_json::to_value(reply).map_err(|error| UserError::new("bad-reply").with("what", error))
+    serde_json::to_value(reply).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
 #[expect(clippy::too_many_lines, reason = "one exhaustive match, an arm a call")]

@@ -5,6 +5,214 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use ts_rs::TS;
 
+macro_rules! error_codes {
+    ($($name:ident = $text:literal,)*) => {
+        /// The errors that the application raises or reacts to. The text of a code is stable, as scripts match on it.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum ErrorCode {
+            $(#[doc = concat!("`", $text, "`")] $name,)*
+        }
+
+        impl ErrorCode {
+            /// Every code.
+            pub const ALL: &[Self] = &[$(Self::$name),*];
+
+            /// The code as it appears in [`UserError::code`].
+            #[must_use]
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $(Self::$name => $text,)*
+                }
+            }
+        }
+    };
+}
+
+error_codes! {
+    AllianceNotAValidator = "alliance.not-a-validator",
+    AllianceOffenceKnown = "alliance.offence-known",
+    AllianceOffencesFull = "alliance.offences-full",
+    AllianceValidatorUnknown = "alliance.validator-unknown",
+    AlreadyFounded = "already-founded",
+    AmountNotHere = "amount-not-here",
+    AmountNotReceived = "amount-not-received",
+    BadAddress = "bad-address",
+    BadCall = "bad-call",
+    BadFounding = "bad-founding",
+    BadLimit = "bad-limit",
+    BadRecord = "bad-record",
+    BadReply = "bad-reply",
+    BadSample = "bad-sample",
+    BadSubject = "bad-subject",
+    BadText = "bad-text",
+    BadTime = "bad-time",
+    BadWeight = "bad-weight",
+    BenchBroken = "bench.broken",
+    BenchCall = "bench.call",
+    BenchNotConfirmed = "bench.not-confirmed",
+    BenchNotFound = "bench.not-found",
+    BenchUnknown = "bench.unknown",
+    BringNotAlone = "bring-not-alone",
+    DeskBadCard = "desk.bad-card",
+    DeskCannotListen = "desk.cannot-listen",
+    DeskOtherNetwork = "desk.other-network",
+    DeskOwnCard = "desk.own-card",
+    DeskSettled = "desk.settled",
+    DeskTooMany = "desk.too-many",
+    DeskValidatorListens = "desk.validator-listens",
+    DiskFull = "disk-full",
+    DocumentsBadName = "documents.bad-name",
+    DocumentsBadReadingKey = "documents.bad-reading-key",
+    DocumentsDamaged = "documents.damaged",
+    DocumentsEmpty = "documents.empty",
+    DocumentsGone = "documents.gone",
+    DocumentsNoCard = "documents.no-card",
+    DocumentsNoOwnKey = "documents.no-own-key",
+    DocumentsNoReadingKey = "documents.no-reading-key",
+    DocumentsNotHere = "documents.not-here",
+    DocumentsOneSided = "documents.one-sided",
+    DocumentsOtherKey = "documents.other-key",
+    DocumentsTooLarge = "documents.too-large",
+    DocumentsTooMany = "documents.too-many",
+    DocumentsUnknown = "documents.unknown",
+    ExportAnchorAlone = "export-anchor-alone",
+    ExportDoesNotHold = "export-does-not-hold",
+    ExportInvalid = "export-invalid",
+    ExportNoEvents = "export-no-events",
+    ExportNoMandate = "export-no-mandate",
+    ExportNoVerifier = "export-no-verifier",
+    ExportOne = "export-one",
+    FileError = "file-error",
+    FileForbidden = "file-forbidden",
+    FileLarge = "file-large",
+    FileNotFound = "file-not-found",
+    FirstEvidenceElsewhere = "first-evidence-elsewhere",
+    FirstRun = "first-run",
+    FobIncomplete = "fob-incomplete",
+    FolderMissing = "folder-missing",
+    ImportBadMapping = "import.bad-mapping",
+    ImportDamaged = "import.damaged",
+    ImportEmpty = "import.empty",
+    ImportEncoding = "import.encoding",
+    ImportFailed = "import.failed",
+    ImportFieldTwice = "import.field-twice",
+    ImportGone = "import.gone",
+    ImportIsAnchor = "import.is-anchor",
+    ImportIsEvents = "import.is-events",
+    ImportIsEvidence = "import.is-evidence",
+    ImportIsProducts = "import.is-products",
+    ImportIsShipments = "import.is-shipments",
+    ImportIsTable = "import.is-table",
+    ImportIsXml = "import.is-xml",
+    ImportKind = "import.kind",
+    ImportModeUnknown = "import.mode-unknown",
+    ImportNoSheets = "import.no-sheets",
+    ImportNoSuchCell = "import.no-such-cell",
+    ImportNoSuchColumn = "import.no-such-column",
+    ImportNoSuchEncoding = "import.no-such-encoding",
+    ImportNoSuchField = "import.no-such-field",
+    ImportNoSuchFormat = "import.no-such-format",
+    ImportNoSuchRow = "import.no-such-row",
+    ImportNoSuchSheet = "import.no-such-sheet",
+    ImportPassword = "import.password",
+    ImportQuoteOpen = "import.quote-open",
+    ImportRunning = "import.running",
+    ImportTooLarge = "import.too-large",
+    ImportTooLong = "import.too-long",
+    ImportTooManyCells = "import.too-many-cells",
+    ImportTooMuchText = "import.too-much-text",
+    ImportTooWide = "import.too-wide",
+    ImportUnconfirmed = "import.unconfirmed",
+    ImportUnpacks = "import.unpacks",
+    InstanceSilent = "instance-silent",
+    KeysCodeUnreadable = "keys.code-unreadable",
+    KeysFileExists = "keys.file-exists",
+    KeysKitNeverNamed = "keys.kit-never-named",
+    KeysKitOfAnotherFirm = "keys.kit-of-another-firm",
+    KeysKitOfAnotherNetwork = "keys.kit-of-another-network",
+    KeysKitOther = "keys.kit-other",
+    KeysKitReplaced = "keys.kit-replaced",
+    KeysKitUntried = "keys.kit-untried",
+    KeysNoNewKit = "keys.no-new-kit",
+    KeysNotAFirm = "keys.not-a-firm",
+    KeysPartyUnseen = "keys.party-unseen",
+    KeysPathRelative = "keys.path-relative",
+    KeysVoteLost = "keys.vote-lost",
+    KeysWhichFirm = "keys.which-firm",
+    KeysWordUnknown = "keys.word-unknown",
+    KeysWordsChecksum = "keys.words-checksum",
+    KeysWordsCount = "keys.words-count",
+    LedgerMissing = "ledger-missing",
+    Locked = "locked",
+    LogisticsMarkTwice = "logistics.mark-twice",
+    NewerState = "newer-state",
+    NoHome = "no-home",
+    NoKey = "no-key",
+    NoPort = "no-port",
+    NoSuchParty = "no-such-party",
+    NoThread = "no-thread",
+    NodeDamaged = "node.damaged",
+    NodeInUse = "node.in-use",
+    NodeNoKeychain = "node.no-keychain",
+    NodeNoKeys = "node.no-keys",
+    NodeNoLedger = "node.no-ledger",
+    NodeUnknown = "node.unknown",
+    NodeUnreachable = "node.unreachable",
+    NodeWrongPassphrase = "node.wrong-passphrase",
+    NotAPicture = "not-a-picture",
+    NotASeat = "not-a-seat",
+    NotAnAnchor = "not-an-anchor",
+    NotBase64 = "not-base64",
+    NotBrought = "not-brought",
+    NotConfirmed = "not-confirmed",
+    NotInAnAlliance = "not-in-an-alliance",
+    NotInTheSample = "not-in-the-sample",
+    NotLocked = "not-locked",
+    NotTheSample = "not-the-sample",
+    OnlyABackup = "only-a-backup",
+    OpenAlready = "open-already",
+    OtherRules = "other-rules",
+    OutputLost = "output-lost",
+    PaperEvidenceTooLarge = "paper-evidence-too-large",
+    PaperOfAnother = "paper-of-another",
+    PaperTooEarly = "paper-too-early",
+    PapersNoLetters = "papers-no-letters",
+    PartiesRootOnly = "parties.root-only",
+    PassphraseShort = "passphrase-short",
+    PriceNotReceived = "price-not-received",
+    PrivateTooLong = "private-too-long",
+    ProgramFault = "program-fault",
+    PromiseRange = "promise-range",
+    RatingsLine = "ratings-line",
+    RepairSample = "repair-sample",
+    ReportDiffers = "report-differs",
+    ReportIncomplete = "report-incomplete",
+    ReviewGone = "review-gone",
+    ReviewSize = "review-size",
+    SharedNotRegistered = "shared.not-registered",
+    UnknownBlock = "unknown-block",
+    UnknownChoice = "unknown-choice",
+    UnknownCode = "unknown-code",
+    UnknownLot = "unknown-lot",
+    UnknownRecord = "unknown-record",
+    UnknownSerial = "unknown-serial",
+    UnknownSubject = "unknown-subject",
+    UpgradeNotAValidator = "upgrade.not-a-validator",
+    WrongToken = "wrong-token",
+}
+
+impl AsRef<str> for ErrorCode {
+    fn as_ref(&self) -> &str {
+        self.as_str()
+    }
+}
+
+impl PartialEq<ErrorCode> for String {
+    fn eq(&self, code: &ErrorCode) -> bool {
+        self == code.as_str()
+    }
+}
+
 /// An error that any front end can localise: `code` selects the message (see `i18n`) and `values` fill its
 /// placeholders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -22,7 +230,13 @@ pub struct UserError {
 impl UserError {
     /// An error with this code and nothing else.
     #[must_use]
-    pub fn new(code: &str) -> Self {
+    pub fn new(code: impl AsRef<str>) -> Self {
+        Self::relayed(code.as_ref())
+    }
+
+    /// An error whose code comes from elsewhere: another crate's error type, a peer or stored data.
+    #[must_use]
+    pub fn relayed(code: &str) -> Self {
         Self {
             code: code.to_owned(),
             field: None,
@@ -49,10 +263,10 @@ impl UserError {
     #[must_use]
     pub fn file(path: &std::path::Path, error: &std::io::Error) -> Self {
         let code = match error.kind() {
-            std::io::ErrorKind::NotFound => "file-not-found",
-            std::io::ErrorKind::PermissionDenied => "file-forbidden",
-            std::io::ErrorKind::StorageFull => "disk-full",
-            _ => "file-error",
+            std::io::ErrorKind::NotFound => ErrorCode::FileNotFound,
+            std::io::ErrorKind::PermissionDenied => ErrorCode::FileForbidden,
+            std::io::ErrorKind::StorageFull => ErrorCode::DiskFull,
+            _ => ErrorCode::FileError,
         };
         Self::new(code).with("path", path.display()).with("what", error)
     }

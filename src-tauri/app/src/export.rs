@@ -8,7 +8,7 @@ pub(crate) use disclosure::DisclosureScan;
 
 use crate::App;
 use crate::call::{ExportReply, GeneratedFile};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
@@ -69,9 +69,9 @@ fn build_file(
 ) -> Result<(String, Vec<u8>), UserError> {
     Ok(match (kind, subject, record) {
         ("anchor", None, None) => ("anchor.json".to_owned(), workspace.node.anchor().to_bytes()),
-        ("anchor", ..) => return Err(UserError::new("export-anchor-alone")),
+        ("anchor", ..) => return Err(UserError::new(ErrorCode::ExportAnchorAlone)),
         ("verifier", ..) => {
-            let page = VerifierAssets::get("verify.html").ok_or_else(|| UserError::new("export-no-verifier"))?;
+            let page = VerifierAssets::get("verify.html").ok_or_else(|| UserError::new(ErrorCode::ExportNoVerifier))?;
             ("verify.html".to_owned(), page.data.into_owned())
         }
         ("evidence", Some(subject), None) => {
@@ -85,7 +85,7 @@ fn build_file(
         ("evidence", None, Some(record)) => {
             let decoded = verified_record(workspace, &record)?;
             let subject = crate::ledger_pages::display_subject(&decoded.stored.record).cloned();
-            let subject = subject.ok_or_else(|| UserError::new("bad-record"))?;
+            let subject = subject.ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
             let openings = openings(workspace, &decoded.stored.record.id())?;
             (
                 file_name(&subject, "evidence.json"),
@@ -128,7 +128,7 @@ fn build_file(
         }
         ("customs-data", filing, None) => business::customs::eu_data_elements(workspace, &filing.unwrap_or_default())?,
         ("evidence" | "first-evidence" | "epcis" | "credential" | "vc", ..) => {
-            return Err(UserError::new("export-one").at("subject"));
+            return Err(UserError::new(ErrorCode::ExportOne).at("subject"));
         }
         _ => return Err(unknown_format(kind)),
     })
@@ -136,7 +136,7 @@ fn build_file(
 
 fn unknown_format(kind: &str) -> UserError {
     let expected = "evidence, first-evidence, epcis, credential, vc, customs-data, anchor, verifier";
-    let error = UserError::new("unknown-choice").at("as");
+    let error = UserError::new(ErrorCode::UnknownChoice).at("as");
     error.with("value", kind).with("expected", expected)
 }
 
@@ -153,7 +153,7 @@ pub(crate) fn evidence(node: &Node, subject: &Subject, mut openings: Vec<Opening
     let what = failed.map_or_else(String::new, |check| {
         format!("{}: {}", check.name, check.reason.as_deref().unwrap_or_default())
     });
-    Err(UserError::new("export-does-not-hold")
+    Err(UserError::new(ErrorCode::ExportDoesNotHold)
         .with("subject", subject)
         .with("what", what))
 }
@@ -163,16 +163,16 @@ fn migration_evidence(app: &App, decoded: &DecodedRecord) -> Result<Vec<u8>, Use
     let provenance = decoded
         .payload
         .provenance()
-        .ok_or_else(|| UserError::new("not-brought"))?;
+        .ok_or_else(|| UserError::new(ErrorCode::NotBrought))?;
     let stored = BlobStore::for_folder(&app.folder).get(&provenance.evidence)?;
-    stored.ok_or_else(|| UserError::new("first-evidence-elsewhere").with("hash", provenance.evidence))
+    stored.ok_or_else(|| UserError::new(ErrorCode::FirstEvidenceElsewhere).with("hash", provenance.evidence))
 }
 
 /// Verifies a subject's evidence before it is exported in another format. A history too long for one evidence file is
 /// still exported.
 pub(crate) fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<(), UserError> {
     match evidence(&workspace.node, subject, Vec::new()) {
-        Err(error) if error.code != "node.unknown" => Err(error),
+        Err(error) if error.code != ErrorCode::NodeUnknown => Err(error),
         _ => Ok(()),
     }
 }
@@ -199,12 +199,12 @@ pub(crate) fn file_name(subject: &Subject, extension: &str) -> String {
 }
 
 fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord, UserError> {
-    let unknown = || UserError::new("unknown-record").at("record").with("value", id);
+    let unknown = || UserError::new(ErrorCode::UnknownRecord).at("record").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
     let stored = workspace.node.record(&hash)?.ok_or_else(unknown)?;
     if let Err(error) = stored.record.verify_signature() {
         let what = format!("record {id} in block {}: {error}", stored.height);
-        return Err(UserError::new("export-does-not-hold")
+        return Err(UserError::new(ErrorCode::ExportDoesNotHold)
             .with("subject", id)
             .with("what", what));
     }

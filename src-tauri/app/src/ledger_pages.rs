@@ -2,7 +2,7 @@
 
 use crate::App;
 use crate::call::{BlockRow, Blocks, ProofStep, RecordDetail, Records};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::search::check_limit;
 use crate::session::saturating_u32;
 use crate::timeline::{self, decode};
@@ -30,7 +30,7 @@ pub(crate) struct RecordQuery {
 
 /// Parses an RFC 3339 time and normalises it to UTC with millisecond precision.
 pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
-    let bad = || UserError::new("bad-time").at(field).with("value", text);
+    let bad = || UserError::new(ErrorCode::BadTime).at(field).with("value", text);
     if let Ok(time) = text.parse() {
         return Ok(time);
     }
@@ -84,7 +84,7 @@ pub(crate) fn records(app: &App, query: RecordQuery) -> Result<Records, UserErro
 /// A record with its proof.
 pub(crate) fn record(app: &App, id: &str) -> Result<RecordDetail, UserError> {
     let workspace = app.workspace()?;
-    let unknown = || UserError::new("unknown-record").at("id").with("value", id);
+    let unknown = || UserError::new(ErrorCode::UnknownRecord).at("id").with("value", id);
     let hash: Hash = id.parse().map_err(|_| unknown())?;
     // A record may be confirmed or rejected between the two look-ups, so a miss is retried once.
     let found = match find(&workspace, &hash)? {
@@ -95,7 +95,7 @@ pub(crate) fn record(app: &App, id: &str) -> Result<RecordDetail, UserError> {
         LocatedRecord::Confirmed(stored) => {
             let proof = match proof_steps(&workspace, &stored) {
                 // Without a reachable validator, a light node can still show the record and verify its signature.
-                Err(error) if error.code == "node.unreachable" => vec![signature_step(&stored.record)],
+                Err(error) if error.code == ErrorCode::NodeUnreachable => vec![signature_step(&stored.record)],
                 proof => proof?,
             };
             let decoded = decode(*stored)?;

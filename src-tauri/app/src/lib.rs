@@ -68,7 +68,7 @@ mod bindings_tests;
 #[cfg(test)]
 mod tests;
 
-pub use error::UserError;
+pub use error::{ErrorCode, UserError};
 pub use i18n::Language;
 
 use alliance::NodeOptions;
@@ -146,9 +146,12 @@ impl App {
     /// # Errors
     /// As for [`App::open`], except for a damaged ledger.
     pub fn open_repairable(options: Options) -> Result<Self, UserError> {
-        Self::open_or(options, NodeOptions::default(), |error| match error.code.as_str() {
-            "node.damaged" => Ok(Stage::Damaged(error)),
-            _ => Err(error),
+        Self::open_or(options, NodeOptions::default(), |error| {
+            if error.code == ErrorCode::NodeDamaged {
+                Ok(Stage::Damaged(error))
+            } else {
+                Err(error)
+            }
         })
     }
 
@@ -210,7 +213,7 @@ impl App {
                 workspace.sync_clock();
                 Ok(Arc::clone(workspace))
             }
-            Stage::FirstRun => Err(UserError::new("first-run")),
+            Stage::FirstRun => Err(UserError::new(ErrorCode::FirstRun)),
             Stage::Damaged(error) => Err(error.clone()),
         }
     }
@@ -235,5 +238,5 @@ pub fn default_folder() -> Result<PathBuf, UserError> {
         set("XDG_DATA_HOME").or_else(|| set("HOME").map(|home| home.join(".local/share")))
     };
     base.map(|base| base.join("Sealroad"))
-        .ok_or_else(|| UserError::new("no-home"))
+        .ok_or_else(|| UserError::new(ErrorCode::NoHome))
 }

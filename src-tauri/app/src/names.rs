@@ -1,6 +1,6 @@
 //! Resolves subjects and parties to display names and table rows.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::Language;
 use crate::search;
 use crate::workspace::Workspace;
@@ -143,5 +143,5 @@ fn collect_identifiers(value: &serde_json::Value, texts: &mut BTreeSet<String>) 
 /// Parses a subject from a call.
 pub(crate) fn parse_subject(text: &str) -> Result<Subject, UserError> {
     text.parse()
-        .map_err(|_| UserError::new("bad-subject").at("subject").with("value", text))
+        .map_err(|_| UserError::new(ErrorCode::BadSubject).at("subject").with("value", text))
 }

@@ -3,7 +3,7 @@
 //! The ledger's rule sees only one packing record, since a shipment's state does not store its marks. Earlier records
 //! are therefore compared here, before signing.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::timeline;
 use crate::workspace::Workspace;
 use ledger::{Record, Subject};
@@ -55,7 +55,7 @@ pub(crate) fn find_duplicate(
     let mut packages = packed.packages.iter().enumerate();
     let repeated = packages.find(|(_, package)| known.contains(&package.mark));
     Ok(repeated.map(|(index, package)| {
-        UserError::new("logistics.mark-twice")
+        UserError::new(ErrorCode::LogisticsMarkTwice)
             .at(&format!("packages.{index}.mark"))
             .with("mark", &package.mark)
     }))

@@ -4,7 +4,7 @@
 use crate::call::ReviewPrivateFields;
 use crate::compose::{self, PrivateValues, SaltedFields};
 use crate::direct_exchange;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::sign;
 use crate::workspace::Workspace;
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
@@ -50,7 +50,7 @@ pub(crate) fn commit_for_readers(
 ) -> Result<SaltedFields, UserError> {
     if let Some(name) = private.keys().find(|name| name.starts_with(ATTACHMENT_PREFIX)) {
         // Such names are reserved for attached documents.
-        return Err(UserError::new("bad-call").with("what", name));
+        return Err(UserError::new(ErrorCode::BadCall).with("what", name));
     }
     let with_readers = |(name, value): (&String, &Value)| {
         let private_value = PrivateValue {
@@ -70,7 +70,7 @@ pub(crate) fn commit_for_readers(
     // Texts that cannot be signed are rejected here, with the reason.
     let salted = compose::commit_private_fields(draft, &values)?;
     match fields.iter().find(|(_, private_value)| !private_value.is_valid()) {
-        Some((name, _)) => Err(UserError::new("private-too-long").at(name)),
+        Some((name, _)) => Err(UserError::new(ErrorCode::PrivateTooLong).at(name)),
         None => Ok(salted),
     }
 }

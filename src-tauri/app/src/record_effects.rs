@@ -5,7 +5,7 @@
 
 use crate::App;
 use crate::call::{RecordEffects, ResponseRecord, RowFieldChange, SubjectEffect, SubjectEffectKind};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::names;
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
@@ -47,9 +47,11 @@ type Transitions = BTreeMap<(Hash, Subject), Transition>;
 /// The effects of a record, and its responses with their effects.
 pub(crate) fn for_record(app: &App, record: &str) -> Result<RecordEffects, UserError> {
     let workspace = app.workspace()?;
-    let id: Hash = record
-        .parse()
-        .map_err(|_| UserError::new("unknown-record").at("record").with("value", record))?;
+    let id: Hash = record.parse().map_err(|_| {
+        UserError::new(ErrorCode::UnknownRecord)
+            .at("record")
+            .with("value", record)
+    })?;
     // An unconfirmed record has no effects yet.
     let Some(stored) = workspace.node.record(&id)? else {
         return Ok(RecordEffects::default());

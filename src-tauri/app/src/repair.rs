@@ -1,7 +1,7 @@
 //! Repairs the open ledger from the UI, as `sealroad repair` does from the CLI.
 
 use crate::call::{Fault, RepairResult};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::{initial_stage, saturating_u32};
 use crate::{App, Stage, alliance, import};
 use node::{Invitation, RepairReport};
@@ -30,7 +30,7 @@ fn while_closed<T>(app: &App, work: impl FnOnce() -> Result<T, UserError>) -> Re
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         if let Stage::Ready(workspace) = &*stage {
             if workspace.is_sample() {
-                return Err(UserError::new("repair-sample"));
+                return Err(UserError::new(ErrorCode::RepairSample));
             }
             import::stop_all(workspace);
             workspace.close();
@@ -77,7 +77,7 @@ fn to_reply(report: &RepairReport) -> RepairResult {
         lost: saturating_u32(report.lost_records),
         unmended: report.failure.map(|why| {
             let height = why.height().map(|height| height.to_string()).unwrap_or_default();
-            UserError::new(why.code()).with("height", height)
+            UserError::relayed(why.code()).with("height", height)
         }),
         aside: report.quarantine.as_ref().map(|folder| folder.display().to_string()),
     }

@@ -14,7 +14,7 @@ pub(crate) use tour::next_step;
 use crate::Listeners;
 use crate::business;
 use crate::compose::{Composer, Signer};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::private;
 use crate::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
 use ledger::{Hash, Party, Record, Subject, Time};
@@ -75,7 +75,7 @@ pub(crate) fn load(folder: DataFolder, listeners: &Listeners) -> Result<Arc<Work
         .put(STORE_NAMESPACE, LOAD_STATE_KEY, &json!(loaded))?;
     let particulars = include_str!("../../../assets/sample/particulars.json");
     let particulars = serde_json::from_str(&particulars.replace("@jilin", &workspace.party().to_string()));
-    let particulars = particulars.map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    let particulars = particulars.map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
     business::customs::save_particulars(&workspace, &particulars)?;
     workspace.node.wait_for_views();
     Ok(workspace)

@@ -2,7 +2,7 @@
 
 use crate::App;
 use crate::call::{Rows, SearchResults, Table};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::scan::{self, Label, ResolvedCode};
 use crate::workspace::Workspace;
 use crate::{names, pdf};
@@ -84,7 +84,7 @@ pub(crate) fn list(app: &App, page: PageRequest) -> Result<Rows, UserError> {
 pub(crate) fn check_limit(limit: u32, max: u32) -> Result<u32, UserError> {
     let good = (1..=max).contains(&limit);
     good.then_some(limit).ok_or_else(|| {
-        UserError::new("bad-limit")
+        UserError::new(ErrorCode::BadLimit)
             .at("limit")
             .with("value", limit)
             .with("expected", max)

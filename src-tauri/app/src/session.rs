@@ -3,7 +3,7 @@
 use crate::alliance::setup::{self, JoinAs};
 use crate::alliance::{self, NodeOptions};
 use crate::call::{PinnedNetwork, Session};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::workspace::{Identity, LedgerFolder, NewLedger, Workspace};
 use crate::{App, Listeners, Stage, compose, drafts, keys, names, sample, settings, sign};
 use ledger::{Party, Subject};
@@ -47,7 +47,7 @@ pub(crate) fn initial_stage(
                     node_options,
                 ) {
                     // The keys were in another machine's keychain. Open read-only; the recovery kit restores signing.
-                    Err(error) if error.code == "node.no-keychain" => open_read_only(),
+                    Err(error) if error.code == ErrorCode::NodeNoKeychain => open_read_only(),
                     opened => Ok(Stage::Ready(opened?)),
                 }
             }
@@ -79,7 +79,7 @@ pub(crate) fn initial_stage(
 /// keychain.
 pub(crate) fn key_lock(passphrase: Option<String>) -> Result<KeyLock, UserError> {
     match passphrase {
-        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(UserError::new("passphrase-short")
+        Some(text) if text.chars().count() < MIN_PASSPHRASE_CHARS => Err(UserError::new(ErrorCode::PassphraseShort)
             .at("passphrase")
             .with("expected", MIN_PASSPHRASE_CHARS)),
         Some(text) => Ok(KeyLock::Passphrase(text)),
@@ -118,11 +118,11 @@ pub(crate) fn join_firm(
 ) -> Result<Session, UserError> {
     let lock = key_lock(passphrase)?;
     let known = party.trim().parse();
-    let party = known.map_err(|_| UserError::new("keys.not-a-firm").at("party").with("value", party))?;
+    let party = known.map_err(|_| UserError::new(ErrorCode::KeysNotAFirm).at("party").with("value", party))?;
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new("already-founded"));
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         join_by_invitation(app, &mut stage, lock, invitation, JoinAs::Existing(party))?;
     }
@@ -133,12 +133,14 @@ pub(crate) fn join_firm(
 pub(crate) fn restore(app: &App, folder: &str) -> Result<Session, UserError> {
     let backup = Path::new(folder.trim());
     if !backup.is_absolute() {
-        return Err(UserError::new("keys.path-relative").at("folder").with("value", folder));
+        return Err(UserError::new(ErrorCode::KeysPathRelative)
+            .at("folder")
+            .with("value", folder));
     }
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new("already-founded"));
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         node::restore(backup, app.folder.path(), Some(&app.local_store))
             .map_err(|error| UserError::from(error).at("folder"))?;
@@ -159,7 +161,7 @@ pub(crate) fn set_up(
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new("already-founded"));
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         compose::check_profile(&profile)?;
         if let Some(invitation) = invitation {
@@ -190,7 +192,7 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session, UserError
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         let locked = match &*stage {
             Stage::Ready(workspace) if workspace.is_locked() => Arc::clone(workspace),
-            _ => return Err(UserError::new("not-locked")),
+            _ => return Err(UserError::new(ErrorCode::NotLocked)),
         };
         let lock = KeyLock::Passphrase(passphrase);
         // Verify the passphrase first, so that a wrong one changes nothing.
@@ -230,7 +232,10 @@ pub(crate) fn reopen(
     work: impl FnOnce(&Workspace) -> Result<(), UserError>,
 ) -> Result<(), UserError> {
     crate::import::stop_all(&workspace);
-    let keys = workspace.keys().take().ok_or_else(|| UserError::new("locked"))?;
+    let keys = workspace
+        .keys()
+        .take()
+        .ok_or_else(|| UserError::new(ErrorCode::Locked))?;
     workspace.close();
     let done = work(&workspace);
     // Some operating systems cannot replace open files.
@@ -267,7 +272,7 @@ pub(crate) fn load_sample(app: &App) -> Result<Session, UserError> {
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         if !matches!(*stage, Stage::FirstRun) {
-            return Err(UserError::new("already-founded"));
+            return Err(UserError::new(ErrorCode::AlreadyFounded));
         }
         let path = app.folder.path().join(SAMPLE);
         // Anything already there is left from an interrupted load.
@@ -288,15 +293,15 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session, UserError> {
     {
         let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
         let Stage::Ready(workspace) = &*stage else {
-            return Err(UserError::new("not-the-sample"));
+            return Err(UserError::new(ErrorCode::NotTheSample));
         };
         let path = workspace
             .sample_path()
-            .ok_or_else(|| UserError::new("not-the-sample"))?
+            .ok_or_else(|| UserError::new(ErrorCode::NotTheSample))?
             .to_path_buf();
         crate::import::stop_all(workspace);
         let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
-            return Err(UserError::new("not-the-sample"));
+            return Err(UserError::new(ErrorCode::NotTheSample));
         };
         // A concurrent call can finish reading the deleted files.
         workspace.close();
@@ -318,12 +323,13 @@ fn remove_folder(path: &Path) -> Result<(), UserError> {
 pub(crate) fn switch_sample_party(app: &App, party: &str) -> Result<Session, UserError> {
     let workspace = app.workspace()?;
     if !workspace.is_sample() {
-        return Err(UserError::new("not-the-sample"));
+        return Err(UserError::new(ErrorCode::NotTheSample));
     }
     let found = sample_identities(&workspace)
         .into_iter()
         .find(|identity| identity.party.to_string() == party);
-    workspace.switch_identity(found.ok_or_else(|| UserError::new("no-such-party").at("party").with("value", party))?);
+    workspace
+        .switch_identity(found.ok_or_else(|| UserError::new(ErrorCode::NoSuchParty).at("party").with("value", party))?);
     notify_session_changed(app)
 }
 

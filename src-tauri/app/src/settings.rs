@@ -2,7 +2,7 @@
 
 use crate::App;
 use crate::call::{PinnedNetwork, Settings};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::Language;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -34,7 +34,7 @@ pub(crate) fn parse_language(text: &str) -> Result<Language, UserError> {
         "en" => Ok(Language::En),
         "zh" => Ok(Language::Zh),
         "de" => Ok(Language::De),
-        _ => Err(UserError::new("unknown-choice")
+        _ => Err(UserError::new(ErrorCode::UnknownChoice)
             .at("language")
             .with("value", text)
             .with("expected", "en, zh, de")),
@@ -44,14 +44,14 @@ pub(crate) fn parse_language(text: &str) -> Result<Language, UserError> {
 /// Parses a time argument of a call.
 pub(crate) fn parse_time(text: &str, field: &str) -> Result<Time, UserError> {
     text.parse()
-        .map_err(|_| UserError::new("bad-time").at(field).with("value", text))
+        .map_err(|_| UserError::new(ErrorCode::BadTime).at(field).with("value", text))
 }
 
 /// Validates and saves the settings.
 pub(crate) fn save(app: &App, settings: Settings) -> Result<Settings, UserError> {
     let check_choice = |list: &[&str], value: &str, field: &str| {
         let error = || {
-            UserError::new("unknown-choice")
+            UserError::new(ErrorCode::UnknownChoice)
                 .at(field)
                 .with("value", value)
                 .with("expected", list.join(", "))
@@ -99,7 +99,7 @@ pub(crate) fn trusted_networks(app: &App) -> Result<Vec<PinnedNetwork>, UserErro
 pub(crate) fn pin(app: &App, anchor: &str) -> Result<Vec<PinnedNetwork>, UserError> {
     let bytes = decode_base64(anchor, "anchor")?;
     let anchor = parse_anchor(&bytes)?;
-    let text = String::from_utf8(bytes).map_err(|_| UserError::new("not-an-anchor").at("anchor"))?;
+    let text = String::from_utf8(bytes).map_err(|_| UserError::new(ErrorCode::NotAnAnchor).at("anchor"))?;
     app.local_store
         .put(PINNED_NAMESPACE, &anchor.network().to_string(), &Value::String(text))?;
     trusted_networks(app)
@@ -113,14 +113,14 @@ pub(crate) fn unpin(app: &App, network: &str) -> Result<Vec<PinnedNetwork>, User
 
 /// Reads an anchor file.
 pub(crate) fn parse_anchor(bytes: &[u8]) -> Result<Anchor, UserError> {
-    Anchor::parse(bytes).map_err(|error| UserError::new("not-an-anchor").at("anchor").with("what", error))
+    Anchor::parse(bytes).map_err(|error| UserError::new(ErrorCode::NotAnAnchor).at("anchor").with("what", error))
 }
 
 /// Decodes a base64 field (RFC 4648, section 4).
 pub(crate) fn decode_base64(text: &str, field: &str) -> Result<Vec<u8>, UserError> {
     STANDARD
         .decode(text)
-        .map_err(|_| UserError::new("not-base64").at(field))
+        .map_err(|_| UserError::new(ErrorCode::NotBase64).at(field))
 }
 
 /// Encodes bytes as base64.

@@ -5,7 +5,7 @@ use crate::business;
 use crate::call::{CheckResult, Review, ReviewRecord, SignResult, SigningEffect};
 use crate::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use crate::documents::attach::{self, ReviewAttachments};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::keys::kit;
 use crate::workspace::{Identity, Workspace};
 use crate::{App, drafts, names, private};
@@ -43,7 +43,7 @@ impl PreparedReview {
             return sign_all(workspace, &self.identity, &self.drafts);
         };
         let signed = self.drafts.iter().map(|draft| draft.clone().sign(kit));
-        let bad = |error| UserError::new("bad-record").with("what", error);
+        let bad = |error| UserError::new(ErrorCode::BadRecord).with("what", error);
         signed.map(|record| record.map_err(bad)).collect()
     }
 }
@@ -56,12 +56,12 @@ fn compose_all(
     private: &[PrivateValues],
 ) -> Result<(Vec<RecordDraft>, Vec<SaltedFields>), UserError> {
     if payloads.is_empty() || payloads.len() > MAX_REVIEW_RECORDS {
-        return Err(UserError::new("review-size")
+        return Err(UserError::new(ErrorCode::ReviewSize)
             .with("expected", MAX_REVIEW_RECORDS)
             .with("value", payloads.len()));
     }
     if private.len() > payloads.len() {
-        return Err(UserError::new("bad-call").with("what", "private fields without a payload"));
+        return Err(UserError::new(ErrorCode::BadCall).with("what", "private fields without a payload"));
     }
     let (mut composer, none, now) = (Composer::new(workspace), PrivateValues::new(), workspace.clock.now());
     let private = private.iter().chain(std::iter::repeat(&none));
@@ -134,7 +134,7 @@ pub(crate) fn review(
             // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
             // it.
             Payload::ValidatorsProposed(_) if !workspace.is_alliance() => {
-                return Err(UserError::new("not-in-an-alliance"));
+                return Err(UserError::new(ErrorCode::NotInAnAlliance));
             }
             _ => {}
         }
@@ -215,7 +215,7 @@ fn review_record(
             ledger::canonical::to_bytes(&value).ok()
         })
         .and_then(|bytes| String::from_utf8(bytes).ok())
-        .ok_or_else(|| UserError::new("bad-record"))?;
+        .ok_or_else(|| UserError::new(ErrorCode::BadRecord))?;
     let private_fields = private::review_fields(workspace, record, salted)?;
     let mut consequences = general_effects(workspace, record.party(), &payload)?;
     let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
@@ -333,7 +333,9 @@ pub(crate) fn sign(app: &App, review: &str, draft: Option<&str>) -> Result<SignR
     let prepared = {
         let mut reviews = workspace.reviews.lock().unwrap_or_else(PoisonError::into_inner);
         let index = reviews.iter().position(|(id, _)| id == review);
-        reviews.remove(index.ok_or_else(|| UserError::new("review-gone"))?).1
+        reviews
+            .remove(index.ok_or_else(|| UserError::new(ErrorCode::ReviewGone))?)
+            .1
     };
     let records = prepared.sign(&workspace)?;
     let problems = problems(&workspace, &records)?;

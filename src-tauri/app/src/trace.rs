@@ -2,7 +2,7 @@
 
 use crate::App;
 use crate::call::{SharedInput, Trace, TraceEdge, TraceNode};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::names;
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
@@ -231,7 +231,9 @@ pub(crate) fn trace(app: &App, subject: &str) -> Result<Trace, UserError> {
     let workspace = app.workspace()?;
     let subject = names::parse_subject(subject)?;
     if workspace.node.entry(&subject)?.is_none() {
-        return Err(UserError::new("unknown-subject").at("subject").with("value", &subject));
+        return Err(UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", &subject));
     }
     let mut graph = Graph {
         workspace: &workspace,

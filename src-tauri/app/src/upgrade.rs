@@ -1,7 +1,7 @@
 //! Upgrades a ledger to a newer rule set: automatically when solo, by each operator's approval in an alliance.
 
 use crate::call::RuleSetStatus;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::saturating_u32;
 use crate::workspace::Workspace;
 use crate::{alliance, storage};
@@ -21,10 +21,10 @@ pub(crate) fn approve(workspace: &Workspace) -> Result<(), UserError> {
         return Ok(());
     }
     if workspace.is_locked() {
-        return Err(UserError::new("locked"));
+        return Err(UserError::new(ErrorCode::Locked));
     }
     if !runs_validator(workspace)? {
-        return Err(UserError::new("upgrade.not-a-validator"));
+        return Err(UserError::new(ErrorCode::UpgradeNotAValidator));
     }
     if !workspace.is_sample() {
         storage::write_backup(workspace, &workspace.path)?;

@@ -2,7 +2,7 @@
 
 use crate::App;
 use crate::call::{Journey, TimelineEntry, Verdict};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::saturating_u32;
 use crate::timeline::{self, Backlinks};
 use crate::workspace::Workspace;
@@ -45,7 +45,7 @@ fn pinned_trust(app: &App) -> Result<Trust, UserError> {
 /// Verifies a code against the local ledger by exporting evidence and checking it as a third party would.
 pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
     let workspace = app.workspace()?;
-    let unknown = || UserError::new("unknown-code").at("code").with("value", code);
+    let unknown = || UserError::new(ErrorCode::UnknownCode).at("code").with("value", code);
     let mut resolved = search::resolve(&workspace, code)?;
     if resolved.known.is_empty() {
         resolved.known.extend(find_by_number(&workspace, code)?);
@@ -54,9 +54,9 @@ pub(crate) fn verify_code(app: &App, code: &str) -> Result<Verdict, UserError> {
     let mut recalls = scan::recalls(&workspace, &resolved.known)?;
     if let Some(goods) = &resolved.unknown {
         let code = if goods.r#type == "lot" {
-            "unknown-lot"
+            ErrorCode::UnknownLot
         } else {
-            "unknown-serial"
+            ErrorCode::UnknownSerial
         };
         let error = UserError::new(code).at("code").with("value", &goods.number);
         return Err(error.with("product", &goods.product).with("recalls", recalls.len()));
@@ -186,7 +186,7 @@ pub(crate) fn verified_evidence(report: &Report, bytes: &[u8]) -> Option<Evidenc
 
 /// The report as `sealroad verify --json` prints it.
 pub(crate) fn report_json(report: &Report) -> Result<Value, UserError> {
-    serde_json::to_value(report).map_err(|error| UserError::new("bad-reply").with("what", error))
+    serde_json::to_value(report).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
 /// Fills the verdict with the contents of evidence that has passed every check.

@@ -3,7 +3,7 @@
 use crate::alliance::{self, BackgroundTask, NodeOptions};
 use crate::business::credit::CreditFileCache;
 use crate::documents::attach;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::{Listeners, direct_exchange, import, keys, sign};
 use ledger::validators::{Clock as GenesisClock, Profile};
 use ledger::{Genesis, Party, PublicKey, SecretKey, Subject, Time, Validator, ValidatorSet};
@@ -95,7 +95,7 @@ impl Workspace {
                 key: (*root).to_owned(),
             });
         }
-        let identity = first.ok_or_else(|| UserError::new("no-key"))?;
+        let identity = first.ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
         keys.get_or_create(VOTE_KEY)?;
         let vote = vote_key(&mut keys)?;
         let validators = ValidatorSet::new(vec![Validator {
@@ -103,7 +103,7 @@ impl Workspace {
             party: identity.party,
             weight: 1,
         }])
-        .map_err(|error| UserError::new("bad-founding").with("what", error))?;
+        .map_err(|error| UserError::new(ErrorCode::BadFounding).with("what", error))?;
         let mode = match &folder {
             LedgerFolder::Own(_) => GenesisClock::System,
             LedgerFolder::Sample(..) => GenesisClock::Simulated,
@@ -117,7 +117,7 @@ impl Workspace {
             node::random()?,
             validators,
         )
-        .map_err(|error| UserError::new("bad-founding").with("what", error))?;
+        .map_err(|error| UserError::new(ErrorCode::BadFounding).with("what", error))?;
         let node = Node::create(folder.folder(), &genesis, vote, Arc::clone(&clock))?;
         let opened = OpenedLedger {
             node: Arc::new(node),
@@ -153,8 +153,8 @@ impl Workspace {
         let key = roots
             .iter()
             .find(|root| keys.get(root).is_some())
-            .ok_or_else(|| UserError::new("no-key"))?;
-        let secret = keys.get(key).ok_or_else(|| UserError::new("no-key"))?;
+            .ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
+        let secret = keys.get(key).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
         let mut identity = Identity {
             party: Party::of(secret.public()),
             key: (*key).to_owned(),
@@ -222,7 +222,7 @@ impl Workspace {
             founder(&node)
         };
         let identity = Identity {
-            party: own_party.ok_or_else(|| UserError::new("no-key"))?,
+            party: own_party.ok_or_else(|| UserError::new(ErrorCode::NoKey))?,
             key: root.to_owned(),
         };
         let alliance = match is_alliance {
@@ -420,7 +420,7 @@ fn open_attachments(
 
 /// The validator's key.
 fn vote_key(keys: &mut Keystore) -> Result<SecretKey, UserError> {
-    keys.take(VOTE_KEY).ok_or_else(|| UserError::new("no-key"))
+    keys.take(VOTE_KEY).ok_or_else(|| UserError::new(ErrorCode::NoKey))
 }
 
 /// The folder that holds a ledger.

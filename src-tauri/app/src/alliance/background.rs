@@ -2,7 +2,7 @@
 //! validator set and refreshes offline evidence.
 
 use super::{NAMESPACE, NodeOptions, PROFILE, validator_watch};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::workspace::Workspace;
 use crate::{offline_evidence, sign};
 use ledger::{DoubleVote, Subject};
@@ -38,7 +38,7 @@ impl BackgroundTask {
         let thread = std::thread::Builder::new()
             .name("attendant".to_owned())
             .spawn(move || run(&workspace, node_options, &shutdown_rx))
-            .map_err(|error| UserError::new("no-thread").with("what", error))?;
+            .map_err(|error| UserError::new(ErrorCode::NoThread).with("what", error))?;
         Ok(Self { shutdown, thread })
     }
 
@@ -122,7 +122,7 @@ fn register(workspace: &Workspace) -> Result<bool, UserError> {
         return Ok(false);
     }
     let profile: Profile =
-        serde_json::from_value(profile).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+        serde_json::from_value(profile).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
     submit_once(workspace, Payload::Registered(Registered { profile }))?;
     // Done only once the record is confirmed.
     Ok(false)
@@ -132,8 +132,12 @@ fn register(workspace: &Workspace) -> Result<bool, UserError> {
 fn report_double_vote(workspace: &Workspace, proof: &DoubleVote) -> Result<bool, UserError> {
     let listed = workspace.node.entry(&Subject::validator(proof.key()))?.is_some();
     match submit_once(workspace, Payload::DoubleVoted(DoubleVoted { proof: proof.clone() })) {
-        Err(error) if error.code == "alliance.offence-known" || error.code == "alliance.offences-full" => Ok(true),
-        Err(error) if error.code == "alliance.not-a-validator" && !listed => Ok(true),
+        Err(error)
+            if error.code == ErrorCode::AllianceOffenceKnown || error.code == ErrorCode::AllianceOffencesFull =>
+        {
+            Ok(true)
+        }
+        Err(error) if error.code == ErrorCode::AllianceNotAValidator && !listed => Ok(true),
         other => other.map(|()| false),
     }
 }

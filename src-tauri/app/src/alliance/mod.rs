@@ -9,7 +9,7 @@ mod validator_watch;
 pub(crate) use background::BackgroundTask;
 
 use crate::App;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::repair;
 use crate::session::{ROOT, saturating_u32};
 use crate::workspace::{VOTE_KEY, Workspace};
@@ -83,7 +83,7 @@ pub(crate) fn open(
             local_store.delete(NAMESPACE, FRESH_VOTE_KEY)?;
         }
     }
-    let key = keys.take(NODE_KEY).ok_or_else(|| UserError::new("no-key"))?;
+    let key = keys.take(NODE_KEY).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
     let options = Options {
         follow_only: true,
         views: node_options.views,
@@ -171,7 +171,7 @@ pub(crate) fn recreate_lost_ledger(
     if stored_party(local_store)?.is_none() {
         let Some(lock) = lock else { return Ok(false) };
         let keys = Keystore::open(folder, lock)?;
-        let root = keys.get(ROOT).ok_or_else(|| UserError::new("no-key"))?;
+        let root = keys.get(ROOT).ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
         local_store.put(NAMESPACE, FULL_NODE, &json!(keys.get(VOTE_KEY).is_some()))?;
         local_store.put(NAMESPACE, PARTY, &json!(keys.party(root.public()).to_string()))?;
     }
@@ -221,7 +221,7 @@ pub(crate) fn open_read_only(
 /// The address a validator binds: loopback if its advertised address is loopback, otherwise all interfaces, since the
 /// advertised address may be a router's.
 fn listen_address(descriptor: &ValidatorDescriptor, port: Option<u16>) -> Result<SocketAddr, UserError> {
-    let bad = |text: String| UserError::new("bad-address").at("address").with("value", text);
+    let bad = |text: String| UserError::new(ErrorCode::BadAddress).at("address").with("value", text);
     let address = descriptor.addresses.first().ok_or_else(|| bad(String::new()))?;
     let text = address.to_string();
     let advertised_port = text.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
@@ -239,7 +239,7 @@ fn listen_address(descriptor: &ValidatorDescriptor, port: Option<u16>) -> Result
 /// Parses an address such as `validator.example:4747`.
 pub(crate) fn parse_address(text: &str) -> Result<Address, UserError> {
     text.parse()
-        .map_err(|_| UserError::new("bad-address").at("address").with("value", text))
+        .map_err(|_| UserError::new(ErrorCode::BadAddress).at("address").with("value", text))
 }
 
 /// Reads the validator file of a folder, if there is one.
@@ -254,12 +254,12 @@ pub(crate) fn read_validator_file(folder: &Path) -> Result<Option<ValidatorDescr
 
 /// Parses a validator file.
 pub(crate) fn parse_validator_file(bytes: &[u8]) -> Result<ValidatorDescriptor, UserError> {
-    serde_json::from_slice(bytes).map_err(|error| UserError::new("not-a-seat").with("what", error))
+    serde_json::from_slice(bytes).map_err(|error| UserError::new(ErrorCode::NotASeat).with("what", error))
 }
 
 /// Saves a validator's descriptor for the next start and for invitations, replacing any with the same vote key.
 pub(crate) fn save_validator(folder: &Path, descriptor: ValidatorDescriptor) -> Result<(), UserError> {
-    let mut invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new("not-in-an-alliance"))?;
+    let mut invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
     upsert_validator(&mut invitation.seats, descriptor);
     Ok(invitation.save(folder)?)
 }

@@ -5,7 +5,7 @@ use crate::App;
 use crate::call::{
     GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
 };
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
@@ -219,7 +219,7 @@ fn members(workspace: &Workspace) -> Result<Vec<MemberLine>, UserError> {
             let party = member
                 .party
                 .parse()
-                .map_err(|_| UserError::new("bad-reply").with("what", &member.party))?;
+                .map_err(|_| UserError::new(ErrorCode::BadReply).with("what", &member.party))?;
             members.push(MemberLine {
                 name: party_name(workspace, &party, None)?,
                 party: member.party,
@@ -263,7 +263,8 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
 /// Creates an invitation to our network, as a file and as a QR code.
 pub(crate) fn invite(app: &App) -> Result<InvitationReply, UserError> {
     let workspace = app.workspace()?;
-    let mut invitation = Invitation::load(&workspace.path)?.ok_or_else(|| UserError::new("not-in-an-alliance"))?;
+    let mut invitation =
+        Invitation::load(&workspace.path)?.ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))?;
     invitation.checkpoint = checkpoint(&workspace)?;
     let set = current_validators(&workspace.node)?;
     let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
@@ -314,7 +315,8 @@ pub(crate) fn qr_code(invitation: &Invitation, now: Time) -> Result<(Option<Stri
     if now > until {
         return Ok((None, until));
     }
-    let text = serde_json::to_vec(&invitation).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    let text =
+        serde_json::to_vec(&invitation).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
     let code = QrCode::with_error_correction_level(&text, EcLevel::L).ok();
     Ok((code.map(|code| code.render::<unicode::Dense1x2>().build()), until))
 }

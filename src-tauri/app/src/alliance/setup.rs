@@ -2,7 +2,7 @@
 
 use super::{FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, NODE_KEY, PARTY, PROFILE, VALIDATOR_FILE, parse_address};
 use crate::compose;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::ROOT;
 use crate::workspace::VOTE_KEY;
 use ledger::validators::{Clock as GenesisClock, Profile as Kept};
@@ -73,12 +73,12 @@ pub(crate) fn create_validator_with(
 
 /// Serialises a descriptor as a validator file.
 pub(crate) fn descriptor_json(descriptor: &ValidatorDescriptor) -> Result<String, UserError> {
-    serde_json::to_string_pretty(descriptor).map_err(|error| UserError::new("bad-reply").with("what", error))
+    serde_json::to_string_pretty(descriptor).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))
 }
 
 /// Creates the genesis and invitation of a network whose validators have equal weight.
 pub(crate) fn create_network(name: &str, descriptors: Vec<ValidatorDescriptor>) -> Result<Invitation, UserError> {
-    let bad = |what: String| UserError::new("bad-founding").with("what", what);
+    let bad = |what: String| UserError::new(ErrorCode::BadFounding).with("what", what);
     let validator = |descriptor: &ValidatorDescriptor| Validator {
         key: descriptor.vote,
         party: descriptor.party,
@@ -114,7 +114,7 @@ pub(crate) fn join(
     join_as: JoinAs<'_>,
 ) -> Result<Party, UserError> {
     if folder.has_ledger() {
-        return Err(UserError::new("already-founded"));
+        return Err(UserError::new(ErrorCode::AlreadyFounded));
     }
     if let JoinAs::New(profile) = join_as {
         compose::check_profile(profile)?;
@@ -126,7 +126,7 @@ pub(crate) fn join(
     let may_have_signed = vote.is_some_and(|vote| fresh != Some(json!(vote.to_string())));
     if may_have_signed && invitation.seats.iter().all(|descriptor| Some(descriptor.vote) == vote) {
         // No other node has its blocks, and a newly created ledger would block restoring the backup.
-        return Err(UserError::new("only-a-backup"));
+        return Err(UserError::new(ErrorCode::OnlyABackup));
     }
     if keys.get(NODE_KEY).is_some() {
         // Peers may know this key from a ledger that was lost.

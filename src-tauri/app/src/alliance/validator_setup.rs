@@ -3,7 +3,7 @@
 
 use super::{NAMESPACE, PARTY, current_validators, listen_address, parse_address, save_validator, setup};
 use crate::call::GeneratedFile;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::keys::kit;
 use crate::session::{self, saturating_u32};
 use crate::workspace::{Workspace, founder};
@@ -29,7 +29,7 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<(), UserError> {
     {
         let (mut stage, workspace) = lock_workspace(app)?;
         if workspace.is_alliance() {
-            return Err(UserError::new("open-already"));
+            return Err(UserError::new(ErrorCode::OpenAlready));
         }
         ensure_not_halted(&workspace)?;
         let party = workspace.identity().party;
@@ -97,10 +97,10 @@ pub(crate) fn quorum_needs_new_validators(
 fn lock_workspace(app: &App) -> Result<(RwLockWriteGuard<'_, Stage>, Arc<Workspace>), UserError> {
     let stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
     let workspace = match &*stage {
-        Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new("not-in-the-sample")),
-        Stage::Ready(workspace) if workspace.is_locked() => return Err(UserError::new("locked")),
+        Stage::Ready(workspace) if workspace.is_sample() => return Err(UserError::new(ErrorCode::NotInTheSample)),
+        Stage::Ready(workspace) if workspace.is_locked() => return Err(UserError::new(ErrorCode::Locked)),
         Stage::Ready(workspace) => Arc::clone(workspace),
-        Stage::FirstRun => return Err(UserError::new("first-run")),
+        Stage::FirstRun => return Err(UserError::new(ErrorCode::FirstRun)),
         Stage::Damaged(error) => return Err(error.clone()),
     };
     Ok((stage, workspace))
@@ -117,7 +117,7 @@ fn ensure_not_halted(workspace: &Workspace) -> Result<(), UserError> {
 /// under an unknown rule set could never be validated here.
 fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
     if !workspace.is_alliance() {
-        return Err(UserError::new("not-in-an-alliance"));
+        return Err(UserError::new(ErrorCode::NotInAnAlliance));
     }
     ensure_not_halted(workspace)?;
     let light = workspace.node.is_light()?;
@@ -126,7 +126,8 @@ fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
     };
     // The founder's first record is in one of the first blocks.
     let evidence = workspace.node.evidence(&Subject::party(&founder), Vec::new())?;
-    let evidence = Evidence::parse(&evidence).map_err(|error| UserError::new("bad-reply").with("what", error))?;
+    let evidence =
+        Evidence::parse(&evidence).map_err(|error| UserError::new(ErrorCode::BadReply).with("what", error))?;
     let mut headers = evidence
         .blocks
         .iter()
@@ -134,20 +135,20 @@ fn ensure_can_become_full_node(workspace: &Workspace) -> Result<(), UserError> {
         .chain([&evidence.head]);
     match headers.all(|header| systems::RuleSet::from_hash(&header.rules).is_some()) {
         true => Ok(()),
-        false => Err(UserError::new("other-rules")),
+        false => Err(UserError::new(ErrorCode::OtherRules)),
     }
 }
 
 fn create_descriptor(workspace: &Workspace, name: &str, at: Address) -> Result<ValidatorDescriptor, UserError> {
     let mut keys = workspace.keys();
-    let keys = keys.as_mut().ok_or_else(|| UserError::new("locked"))?;
+    let keys = keys.as_mut().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
     setup::create_validator_with(&workspace.path, &workspace.local_store, keys, name, vec![at])
 }
 
 /// Checks that the port is free; otherwise the ledger could not be opened afterwards.
 fn ensure_port_free(at: SocketAddr) -> Result<(), UserError> {
     TcpListener::bind(at).map(drop).map_err(|error| {
-        UserError::new("no-port")
+        UserError::new(ErrorCode::NoPort)
             .at("address")
             .with("port", at.port())
             .with("what", error)

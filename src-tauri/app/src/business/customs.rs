@@ -20,7 +20,7 @@ pub(crate) use sign_preview::signing_effects;
 
 use super::{AvailableAction, PendingAction};
 use crate::call::View;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::workspace::Workspace;
 use crate::{detail, names};
 use ledger::Party;
@@ -108,7 +108,9 @@ fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView, UserEr
     let subject = names::parse_subject(filing)?;
     match detail::view(workspace, &subject)? {
         Some(View::Filing(view)) => Ok(*view),
-        _ => Err(UserError::new("unknown-subject").at("filing").with("value", subject)),
+        _ => Err(UserError::new(ErrorCode::UnknownSubject)
+            .at("filing")
+            .with("value", subject)),
     }
 }
 
@@ -116,7 +118,7 @@ fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView, UserEr
 pub(crate) fn eu_data_elements(workspace: &Workspace, filing: &str) -> Result<(String, Vec<u8>), UserError> {
     let view = find_filing(workspace, filing)?;
     let (_, documents) = case::trade_documents(workspace, &view, &[])?;
-    let bad = |error: serde_json::Error| UserError::new("bad-reply").with("what", error);
+    let bad = |error: serde_json::Error| UserError::new(ErrorCode::BadReply).with("what", error);
     let content = serde_json::to_vec_pretty(&eu::write(&documents)?).map_err(bad)?;
     Ok((format!("{}.json", view.number), content))
 }

@@ -1,7 +1,7 @@
 //! Exports a subject as a PDF. Each system builds the content from the same views that its screens show.
 
 use crate::call::{ExportReply, PdfKind, View};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::export::DisclosureScan;
 use crate::pdf::{self, DocumentSource, Letterhead, PdfContent, PdfDocument, SourceRecord};
 use crate::workspace::Workspace;
@@ -65,7 +65,7 @@ pub(crate) fn read_private_field<T: DeserializeOwned>(
 
 /// The error for a PDF whose source records do not exist yet.
 pub(crate) fn too_early_error() -> UserError {
-    UserError::new("paper-too-early")
+    UserError::new(ErrorCode::PaperTooEarly)
 }
 
 /// The owner-assigned number of a subject.
@@ -83,7 +83,11 @@ pub(crate) fn export_pdf(
 ) -> Result<ExportReply, UserError> {
     let workspace = app.workspace()?;
     let (subject, language) = (names::parse_subject(subject)?, settings::parse_language(language)?);
-    let unknown = || UserError::new("unknown-subject").at("subject").with("value", &subject);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", &subject)
+    };
     let pdf_data = build_pdf_data(
         &workspace,
         kind,
@@ -117,7 +121,7 @@ fn build_evidence(workspace: &Workspace, subject: &Subject, pdf_data: &PdfData) 
     }
     openings.sort_by(|one: &Opening, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
     match export::evidence(&workspace.node, subject, openings) {
-        Err(error) if error.code == "node.unknown" => Err(UserError::new("paper-evidence-too-large")),
+        Err(error) if error.code == ErrorCode::NodeUnknown => Err(UserError::new(ErrorCode::PaperEvidenceTooLarge)),
         evidence => evidence,
     }
 }
@@ -146,7 +150,7 @@ fn build_pdf_data(workspace: &Workspace, kind: PdfKind, view: &View) -> Result<P
         (PdfKind::CreditReport, View::Inquiry(inquiry)) => credit::inquiry_report(workspace, inquiry),
         (PdfKind::CreditReport, View::Credit(file)) => credit::own_report(workspace, file),
         (PdfKind::CustomsCase, View::Filing(filing)) => customs::case_pdf(workspace, filing),
-        _ => Err(UserError::new("paper-of-another").at("subject")),
+        _ => Err(UserError::new(ErrorCode::PaperOfAnother).at("subject")),
     }
 }
 

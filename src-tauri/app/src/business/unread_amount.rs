@@ -4,7 +4,7 @@
 use super::credit::report::creating_record;
 use super::pdf::read_private_field;
 use super::sign_preview::load_order;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::workspace::Workspace;
 use crate::{names, private};
 use ledger::{Hash, Record, Subject};
@@ -53,9 +53,9 @@ pub(crate) fn unread_amount_error(workspace: &Workspace, ours: &Record) -> Resul
     };
     let commits = |name: &str| theirs.commits().iter().any(|one| one.name == name);
     let code = if commits("prices") && read_private_field::<Prices>(workspace, &theirs.id(), "prices")?.is_none() {
-        "price-not-received"
+        ErrorCode::PriceNotReceived
     } else if commits("amount") && read_private_field::<Money>(workspace, &theirs.id(), "amount")?.is_none() {
-        "amount-not-received"
+        ErrorCode::AmountNotReceived
     } else {
         return Ok(None);
     };

@@ -7,7 +7,7 @@ use crate::call::{AttachedFile, Done, ReviewDocument};
 use crate::compose::{PrivateValues, SaltedFields, commit_private_fields, openings};
 use crate::direct_exchange;
 use crate::drafts;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::names;
 use crate::session::saturating_u32;
 use crate::settings;
@@ -51,8 +51,8 @@ pub(crate) struct ReviewAttachments {
 
 fn encrypt(content: &[u8], keys: &[[u8; 32]]) -> Result<Vec<u8>, UserError> {
     node::seal(content, keys)?.map_err(|error| match error {
-        SealError::Key | SealError::Recipients => UserError::new("documents.bad-reading-key"),
-        other => UserError::new("program-fault").with("what", other),
+        SealError::Key | SealError::Recipients => UserError::new(ErrorCode::DocumentsBadReadingKey),
+        other => UserError::new(ErrorCode::ProgramFault).with("what", other),
     })
 }
 
@@ -62,10 +62,10 @@ pub(crate) fn attach(app: &App, name: &str, media_type: &str, file: &str) -> Res
     let name = sanitize_file_name(name);
     let content = settings::decode_base64(file, "file")?;
     if content.is_empty() {
-        return Err(UserError::new("documents.empty").with("value", name));
+        return Err(UserError::new(ErrorCode::DocumentsEmpty).with("value", name));
     }
     if content.len() > MAX_FILE_BYTES {
-        return Err(UserError::new("documents.too-large")
+        return Err(UserError::new(ErrorCode::DocumentsTooLarge)
             .with("value", name)
             .with("expected", format!("{} MiB", MAX_FILE_BYTES >> 20)));
     }
@@ -199,15 +199,15 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards.
 fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>), UserError> {
-    let other = counterparty(workspace, us, payload)?.ok_or_else(|| UserError::new("documents.one-sided"))?;
+    let other = counterparty(workspace, us, payload)?.ok_or_else(|| UserError::new(ErrorCode::DocumentsOneSided))?;
     let cards = direct_exchange::contact_cards(workspace)?;
-    let named = |code: &str| -> Result<UserError, UserError> {
+    let named = |code: ErrorCode| -> Result<UserError, UserError> {
         let name = direct_exchange::party_name(workspace, &cards, &other)?;
         Ok(UserError::new(code).with("value", names::any_language(&name)))
     };
     let their_cards: Vec<_> = cards.iter().filter(|card| card.party == other).collect();
     if their_cards.is_empty() {
-        return Err(named("documents.no-card")?);
+        return Err(named(ErrorCode::DocumentsNoCard)?);
     }
     let mut keys: BTreeSet<[u8; 32]> = their_cards
         .iter()
@@ -215,7 +215,7 @@ fn readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<
         .map(|key| key.0)
         .collect();
     if keys.is_empty() {
-        return Err(named("documents.no-reading-key")?);
+        return Err(named(ErrorCode::DocumentsNoReadingKey)?);
     }
     keys.insert(decryption_key(workspace)?.public());
     let parties: BTreeSet<Party> = [*us, other].into();
@@ -233,16 +233,17 @@ pub(crate) fn prepare_for_review(
         return Ok(None);
     }
     let ([payload], [draft]) = (payloads, drafts) else {
-        return Err(UserError::new("documents.one-sided"));
+        return Err(UserError::new(ErrorCode::DocumentsOneSided));
     };
     if attached.len() > MAX_ATTACHMENTS {
-        return Err(UserError::new("documents.too-many").with("expected", MAX_ATTACHMENTS));
+        return Err(UserError::new(ErrorCode::DocumentsTooMany).with("expected", MAX_ATTACHMENTS));
     }
     let (parties, keys) = readers(workspace, &draft.party, payload)?;
     let attachments = attachment_index(workspace)?;
     let mut documents = Vec::with_capacity(attached.len());
     for id in &attached {
-        let stored = load_attachment(&workspace.local_store, id)?.ok_or_else(|| UserError::new("documents.gone"))?;
+        let stored =
+            load_attachment(&workspace.local_store, id)?.ok_or_else(|| UserError::new(ErrorCode::DocumentsGone))?;
         delete_review_copies(&workspace.local_store, attachments, Some(id))?;
         let content = decrypt(workspace, &stored.hash, &stored.name)?;
         let document = encrypt(&content, &keys)?;
@@ -261,7 +262,7 @@ pub(crate) fn prepare_for_review(
             size: stored.size,
         };
         if named.bytes > MAX_DOCUMENT_BYTES || !named.is_valid() {
-            return Err(UserError::new("documents.bad-name").with("value", named.name));
+            return Err(UserError::new(ErrorCode::DocumentsBadName).with("value", named.name));
         }
         documents.push(named);
     }
@@ -305,7 +306,7 @@ impl ReviewAttachments {
             .iter()
             .any(|named| attachments.documents().size(&named.hash).is_none())
         {
-            return Err(UserError::new("review-gone"));
+            return Err(UserError::new(ErrorCode::ReviewGone));
         }
         attachments.attach(openings(record.id(), self.salted))?;
         Ok(SubmittedAttachments {

@@ -6,7 +6,7 @@ pub(crate) mod attach;
 use crate::App;
 use crate::call::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
 use crate::direct_exchange::{self, ContactCard};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::keys::kit;
 use crate::session::saturating_u32;
 use crate::workspace::Workspace;
@@ -28,9 +28,9 @@ const MAX_NAME_ATTEMPTS: u32 = 1_000;
 /// Our document decryption key.
 fn decryption_key(workspace: &Workspace) -> Result<RecipientSecret, UserError> {
     let keys = workspace.keys();
-    let keys = keys.as_ref().ok_or_else(|| UserError::new("locked"))?;
+    let keys = keys.as_ref().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
     keys.recipient_secret(DECRYPTION_KEY)
-        .ok_or_else(|| UserError::new("documents.no-own-key"))
+        .ok_or_else(|| UserError::new(ErrorCode::DocumentsNoOwnKey))
 }
 
 /// The public key that peers encrypt documents to; `None` while the keystore is locked.
@@ -41,7 +41,7 @@ pub(crate) fn encryption_key(workspace: &Workspace) -> Option<Hash> {
 fn attachment_index(workspace: &Workspace) -> Result<&Arc<AttachmentIndex>, UserError> {
     workspace
         .attachments()
-        .ok_or_else(|| UserError::new("not-in-an-alliance"))
+        .ok_or_else(|| UserError::new(ErrorCode::NotInAnAlliance))
 }
 
 /// All documents, newest first.
@@ -136,17 +136,17 @@ fn line(
         standing: status,
         have: saturating_u32(have),
         of: saturating_u32(document.bytes),
-        failed: failed.map(|code| UserError::new(&code)),
+        failed: failed.map(|code| UserError::relayed(&code)),
         shown_to: names(parties_with_status(false))?,
         fetched_by: names(parties_with_status(true))?,
-        refused: refused.map(UserError::new),
+        refused: refused.map(UserError::relayed),
     })
 }
 
 /// Decrypts a document and saves it as a file.
 pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile, UserError> {
     let workspace = app.workspace()?;
-    let unknown = || UserError::new("documents.unknown").with("value", place);
+    let unknown = || UserError::new(ErrorCode::DocumentsUnknown).with("value", place);
     let id: Hash = record.parse().map_err(|_| unknown())?;
     let attachments = attachment_index(&workspace)?.for_record(&id);
     let attachment = attachments
@@ -156,7 +156,7 @@ pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Re
     let document = &attachment.document;
     let content = decrypt(&workspace, &document.hash, &document.name)?;
     if content.len() as u64 != document.size {
-        return Err(UserError::new("documents.damaged").with("value", &document.name));
+        return Err(UserError::new(ErrorCode::DocumentsDamaged).with("value", &document.name));
     }
     let path = output_path(app, to, &document.name)?;
     write_new_file(&path, &content)?;
@@ -170,12 +170,12 @@ pub(crate) fn save(app: &App, record: &str, place: &str, to: Option<&str>) -> Re
 
 /// Decrypts a locally stored document that is encrypted to us.
 fn decrypt(workspace: &Workspace, hash: &Hash, name: &str) -> Result<zeroize::Zeroizing<Vec<u8>>, UserError> {
-    let failed = |code: &str| UserError::new(code).with("value", name);
+    let failed = |code: ErrorCode| UserError::new(code).with("value", name);
     let sealed = attachment_index(workspace)?.documents().get(hash)?;
-    let sealed = sealed.ok_or_else(|| failed("documents.not-here"))?;
+    let sealed = sealed.ok_or_else(|| failed(ErrorCode::DocumentsNotHere))?;
     ledger::sealing::open(&sealed, &decryption_key(workspace)?).map_err(|error| match error {
-        SealError::NotForThisKey => failed("documents.other-key"),
-        _ => failed("documents.damaged"),
+        SealError::NotForThisKey => failed(ErrorCode::DocumentsOtherKey),
+        _ => failed(ErrorCode::DocumentsDamaged),
     })
 }
 
@@ -184,7 +184,7 @@ fn output_path(app: &App, to: Option<&str>, name: &str) -> Result<PathBuf, UserE
     let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
     let place = requested.unwrap_or_else(|| kit::default_folder(app));
     if !place.is_absolute() {
-        return Err(UserError::new("keys.path-relative")
+        return Err(UserError::new(ErrorCode::KeysPathRelative)
             .at("to")
             .with("value", place.display()));
     }
@@ -211,7 +211,9 @@ fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
         options.mode(0o600);
     }
     let mut file = options.open(path).map_err(|error| match error.kind() {
-        std::io::ErrorKind::AlreadyExists => UserError::new("keys.file-exists").at("to").with("path", path.display()),
+        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
+            .at("to")
+            .with("path", path.display()),
         _ => UserError::file(path, &error).at("to"),
     })?;
     let written = file.write_all(bytes).and_then(|()| file.sync_all());

@@ -4,7 +4,7 @@
 //! for which firm that key acts.
 
 use crate::compose::Signer;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
 use crate::{detail, keys, settings};
@@ -23,7 +23,11 @@ const MAX_DEPTH: usize = 24;
 
 /// Issues a credential on a subject's state in our ledger.
 pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>, UserError> {
-    let unknown = || UserError::new("unknown-subject").at("subject").with("value", subject);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("subject")
+            .with("value", subject)
+    };
     let view = detail::view(workspace, subject)?.ok_or_else(unknown)?;
     let head = workspace.node.head().ok_or_else(unknown)?;
     let history = timeline::history(workspace, subject)?;
@@ -42,7 +46,7 @@ pub(super) fn for_subject(workspace: &Workspace, subject: &Subject) -> Result<Ve
 /// Issues a credential that a record is in our ledger. The record retains its author's signature.
 pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<u8>, UserError> {
     let stored = &decoded.stored;
-    let record: Value = serde_json::from_str(stored.record.text()).map_err(|_| UserError::new("bad-record"))?;
+    let record: Value = serde_json::from_str(stored.record.text()).map_err(|_| UserError::new(ErrorCode::BadRecord))?;
     let claims = json!({
         "id": format!("urn:sealroad:record:{}", stored.record.id()),
         "network": workspace.node.network(),
@@ -60,7 +64,7 @@ fn mandate_evidence(workspace: &Workspace, party: &Party, key: &PublicKey) -> Re
         .into_iter()
         .flat_map(|state| state.keys);
     if !mandates.any(|one| one.key == *key && one.is_active(now)) {
-        return Err(UserError::new("export-no-mandate"));
+        return Err(UserError::new(ErrorCode::ExportNoMandate));
     }
     let file = super::evidence(&workspace.node, &Subject::party(party), Vec::new())?;
     Ok(json!({
@@ -93,7 +97,8 @@ fn issue(workspace: &Workspace, claims: Value) -> Result<Vec<u8>, UserError> {
         "verificationMethod": format!("{issuer}#{}", issuer.multibase()),
     });
     let bytes = |value: &Value| {
-        canonical::to_bytes_within(value, MAX_DEPTH).map_err(|error| UserError::new("bad-text").with("what", error))
+        canonical::to_bytes_within(value, MAX_DEPTH)
+            .map_err(|error| UserError::new(ErrorCode::BadText).with("what", error))
     };
     let signed = [
         *Hash::of(&bytes(&proof)?).as_bytes(),

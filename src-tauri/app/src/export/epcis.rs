@@ -1,6 +1,6 @@
 //! Exports records as EPCIS 2.0 events (GS1, June 2022); imported events are passed through unchanged.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::scan::escape;
 use crate::timeline::DecodedRecord;
 use crate::workspace::Workspace;
@@ -29,7 +29,7 @@ pub(super) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Resu
         }
     }
     if events.is_empty() {
-        return Err(UserError::new("export-no-events"));
+        return Err(UserError::new(ErrorCode::ExportNoEvents));
     }
     let mut document = json!({
         "@context": [CONTEXT, { "sealroad": "urn:sealroad:" }],
@@ -48,7 +48,7 @@ pub(super) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Resu
                 .first()
                 .map(|error| format!("{} {}", error.path, error.value))
                 .unwrap_or_default();
-            Err(UserError::new("export-invalid").with("what", first))
+            Err(UserError::new(ErrorCode::ExportInvalid).with("what", first))
         }
     }
 }
@@ -57,7 +57,9 @@ pub(super) fn document(workspace: &Workspace, records: &[DecodedRecord]) -> Resu
 fn events(workspace: &Workspace, decoded: &DecodedRecord) -> Result<Vec<Value>, UserError> {
     let record = decoded.stored.record.id().to_string();
     let party = decoded.stored.record.party();
-    let own = |kind: &str, number: &str| Subject::owned(kind, party, number).map_err(|_| UserError::new("bad-subject"));
+    let own = |kind: &str, number: &str| {
+        Subject::owned(kind, party, number).map_err(|_| UserError::new(ErrorCode::BadSubject))
+    };
     Ok(match &decoded.payload {
         Payload::LotMade(made) => {
             let element = quantity_element(&epc_class(workspace, &own("lot", &made.number)?)?, &made.quantity);

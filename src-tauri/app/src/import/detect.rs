@@ -2,7 +2,7 @@
 
 use super::fields::SheetKind;
 use super::table::{self, ReadOptions, Table};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use serde::Deserialize;
 
 /// The detected file type; a table is already parsed.
@@ -26,24 +26,30 @@ struct FormTag {
 pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Result<DetectedFile, UserError> {
     let requested = choices.kind;
     let wanted = requested.filter(|requested| *requested != "epcis").map(|requested| {
-        SheetKind::from_name(requested).ok_or_else(|| UserError::new("import.kind").at("as").with("value", requested))
+        SheetKind::from_name(requested)
+            .ok_or_else(|| UserError::new(ErrorCode::ImportKind).at("as").with("value", requested))
     });
     let wanted = wanted.transpose()?;
     if matches!(first_byte(bytes), Some(b'{' | b'[')) {
         reject_sealroad_file(bytes)?;
         return if wanted.is_some() {
-            Err(UserError::new("import.is-events").at("as"))
+            Err(UserError::new(ErrorCode::ImportIsEvents).at("as"))
         } else {
             Ok(DetectedFile::Epcis)
         };
     }
     let other = table::is_binary(bytes) && !table::is_workbook(bytes);
     if other || bytes.starts_with(b"%PDF") {
-        return Err(UserError::new("import.kind").with("value", name));
+        return Err(UserError::new(ErrorCode::ImportKind).with("value", name));
     }
     if requested == Some("epcis") {
         let is_markup = first_byte(bytes) == Some(b'<');
-        return Err(UserError::new(if is_markup { "import.is-xml" } else { "import.is-table" }).at("as"));
+        return Err(UserError::new(if is_markup {
+            ErrorCode::ImportIsXml
+        } else {
+            ErrorCode::ImportIsTable
+        })
+        .at("as"));
     }
     let table = table::read(bytes, choices)?;
     let sheet = wanted.unwrap_or_else(|| SheetKind::guess(&table.headers));
@@ -56,8 +62,8 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
 /// Its headers cover the required fields of the other type but not those of the chosen one.
 pub(super) fn check_sheet_kind(sheet: SheetKind, headers: &[String]) -> Result<(), UserError> {
     let (other, code) = match sheet {
-        SheetKind::Shipments => (SheetKind::Products, "import.is-products"),
-        SheetKind::Products => (SheetKind::Shipments, "import.is-shipments"),
+        SheetKind::Shipments => (SheetKind::Products, ErrorCode::ImportIsProducts),
+        SheetKind::Products => (SheetKind::Shipments, ErrorCode::ImportIsShipments),
     };
     if other.has_required_fields(headers) && !sheet.has_required_fields(headers) {
         return Err(UserError::new(code).at("as"));
@@ -77,10 +83,10 @@ fn reject_sealroad_file(bytes: &[u8]) -> Result<(), UserError> {
         .map(|tag| tag.form)
         .unwrap_or_default();
     if form.starts_with("sealroad-evidence.") {
-        return Err(UserError::new("import.is-evidence").at("as"));
+        return Err(UserError::new(ErrorCode::ImportIsEvidence).at("as"));
     }
     if form.starts_with("sealroad-anchor.") {
-        return Err(UserError::new("import.is-anchor").at("as"));
+        return Err(UserError::new(ErrorCode::ImportIsAnchor).at("as"));
     }
     Ok(())
 }

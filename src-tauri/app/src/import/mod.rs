@@ -36,7 +36,7 @@ use crate::App;
 use crate::call::{
     CorrectedCell, ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, RowProblem, SourceFile,
 };
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::fuzzing::ParsedImport;
 use crate::i18n::{self, Language};
 use crate::timeline::DecodedRecord;
@@ -123,7 +123,7 @@ pub(crate) fn preview(
     let workspace = app.workspace()?;
     let bytes = settings::decode_base64(file, "file")?;
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(UserError::new("import.too-large").with("expected", MAX_FILE_BYTES));
+        return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
     }
     questions::check(&options)?;
     let mapping = mapping.map(table::normalized);
@@ -165,7 +165,7 @@ pub(crate) fn preview(
 /// It cannot be imported.
 pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(UserError::new("import.too-large").with("expected", MAX_FILE_BYTES));
+        return Err(UserError::new(ErrorCode::ImportTooLarge).with("expected", MAX_FILE_BYTES));
     }
     let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
         DetectedFile::Table(sheet, table) => (sheet, table),
@@ -241,17 +241,19 @@ fn parse_file(
 fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<(), UserError> {
     let column = mapping.columns.keys().find(|column| !headers.contains(column));
     if let Some(column) = column {
-        return Err(UserError::new("import.no-such-column")
+        return Err(UserError::new(ErrorCode::ImportNoSuchColumn)
             .at("mapping")
             .with("value", column));
     }
     let mut taken = BTreeSet::new();
     if let Some(field) = mapping.columns.values().find(|field| !taken.insert(*field)) {
-        return Err(UserError::new("import.field-twice").at("mapping").with("value", field));
+        return Err(UserError::new(ErrorCode::ImportFieldTwice)
+            .at("mapping")
+            .with("value", field));
     }
     let fields = mapping.columns.values().chain(mapping.defaults.keys());
     match fields.into_iter().find(|field| sheet.field(field).is_none()) {
-        Some(field) => Err(UserError::new("import.no-such-field")
+        Some(field) => Err(UserError::new(ErrorCode::ImportNoSuchField)
             .at("mapping")
             .with("value", field)),
         None => Ok(()),
@@ -388,7 +390,7 @@ pub(crate) fn start(
     if let Content::Sheet(sheet, _) = &job.file().content
         && let Some(cell) = corrections.iter().find(|cell| sheet.field(&cell.field).is_none())
     {
-        return Err(UserError::new("import.no-such-field")
+        return Err(UserError::new(ErrorCode::ImportNoSuchField)
             .at("mended")
             .with("value", &cell.field));
     }
@@ -423,7 +425,7 @@ fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>, UserE
     let found = imports.iter().find(|(id, _)| id == import);
     found
         .map(|(_, job)| Arc::clone(job))
-        .ok_or_else(|| UserError::new("import.gone").at("import"))
+        .ok_or_else(|| UserError::new(ErrorCode::ImportGone).at("import"))
 }
 
 /// The user's language.
@@ -443,7 +445,7 @@ pub(crate) fn language(app: &App) -> Result<Language, UserError> {
 fn importer(workspace: &Workspace) -> Result<Importer, UserError> {
     let party = workspace.identity().party;
     let view = detail::party_view(workspace, &Subject::party(&party))?;
-    view.ok_or_else(|| UserError::new("shared.not-registered"))?;
+    view.ok_or_else(|| UserError::new(ErrorCode::SharedNotRegistered))?;
     let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
     Ok(Importer {
         party,

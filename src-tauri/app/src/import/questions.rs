@@ -5,7 +5,7 @@ use super::dates::{DateOrder, ParsedDate};
 use super::values::{self, DecimalMark};
 use super::vocabulary;
 use crate::call::{ImportOptions, ImportQuestion, ImportReport, ImportValue, RowProblem};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::{self, Language};
 use systems::shared::goods::Mode;
 
@@ -36,10 +36,10 @@ pub(super) fn check(options: &ImportOptions) -> Result<(), UserError> {
         .flatten()
         .find(|(field, format)| !fits(field, format))
     {
-        Some((field, mode)) if field == "mode" => {
-            Err(UserError::new("import.mode-unknown").at("formats").with("value", mode))
-        }
-        Some((_, format)) => Err(UserError::new("import.no-such-format")
+        Some((field, mode)) if field == "mode" => Err(UserError::new(ErrorCode::ImportModeUnknown)
+            .at("formats")
+            .with("value", mode)),
+        Some((_, format)) => Err(UserError::new(ErrorCode::ImportNoSuchFormat)
             .at("formats")
             .with("value", format)),
         None => Ok(()),

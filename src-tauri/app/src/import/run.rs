@@ -8,7 +8,7 @@ use super::{
 };
 use crate::call::{CorrectedCell, ImportProgress, ImportQuestion, ImportReport, Mapping, RowProblem};
 use crate::compose::{Composer, PrivateValues, Signer};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::{self, Language};
 use crate::session::saturating_u32;
 use crate::workspace::{Identity, Workspace};
@@ -340,7 +340,7 @@ pub(super) fn start(
     {
         let mut progress = lock(&job.progress);
         if progress.state == "running" {
-            return Err(UserError::new("import.running"));
+            return Err(UserError::new(ErrorCode::ImportRunning));
         }
         progress.state = "running".to_owned();
         progress.done = 0;
@@ -371,7 +371,7 @@ pub(super) fn start(
         Ok(thread) => *lock(&job.thread) = Some(thread),
         Err(error) => {
             job.update_progress(|progress| progress.state = "failed".to_owned());
-            return Err(UserError::new("no-thread").with("what", error));
+            return Err(UserError::new(ErrorCode::NoThread).with("what", error));
         }
     }
     Ok(())

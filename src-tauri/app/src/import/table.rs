@@ -18,7 +18,7 @@ pub(super) use workbook::is_workbook;
 
 use super::fields::SheetKind;
 use crate::call::{Mapping, Worksheet};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum rows per file.
@@ -139,12 +139,14 @@ pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table, Use
         return workbook::read(bytes, choices);
     }
     if let Some(sheet) = choices.sheet {
-        return Err(UserError::new("import.no-sheets").at("sheet").with("value", sheet));
+        return Err(UserError::new(ErrorCode::ImportNoSheets)
+            .at("sheet")
+            .with("value", sheet));
     }
     let decoded = encoding::decode(bytes, choices.encoding)?;
     // Excel's "single file web page" wraps its HTML in a mail.
     if decoded.text.starts_with("MIME-Version:") {
-        return Err(UserError::new("import.is-xml").at("as"));
+        return Err(UserError::new(ErrorCode::ImportIsXml).at("as"));
     }
     let lines = if decoded.text.trim_start().starts_with('<') {
         html::read(&decoded.text)?

@@ -3,7 +3,7 @@
 use super::fields::{CellType, SheetKind};
 use super::vocabulary;
 use crate::call::GeneratedFile;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::{self, Language};
 use crate::session::saturating_u32;
 use crate::settings;
@@ -26,8 +26,9 @@ pub(crate) fn file(kind: &str, language: &str) -> Result<GeneratedFile, UserErro
 
 /// The template as XLSX.
 pub(crate) fn bytes(kind: &str, language: Language) -> Result<Vec<u8>, UserError> {
-    let sheet = SheetKind::from_name(kind).ok_or_else(|| UserError::new("import.kind").at("as").with("value", kind))?;
-    workbook(sheet, language).map_err(|error| UserError::new("import.damaged").with("what", error))
+    let sheet =
+        SheetKind::from_name(kind).ok_or_else(|| UserError::new(ErrorCode::ImportKind).at("as").with("value", kind))?;
+    workbook(sheet, language).map_err(|error| UserError::new(ErrorCode::ImportDamaged).with("what", error))
 }
 
 fn text(name: &str, language: Language) -> String {

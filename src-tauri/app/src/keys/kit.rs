@@ -5,7 +5,7 @@ use crate::App;
 use crate::alliance::NODE_KEY;
 use crate::call::{CreatedKit, GeneratedFile, KeysPage, KitLine, KitTestResult};
 use crate::documents::DECRYPTION_KEY;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::Language;
 use crate::session::saturating_u32;
 use crate::workspace::{VOTE_KEY, Workspace};
@@ -101,7 +101,7 @@ pub(crate) fn sheet_is_on_disk(state: &PartyState, kits: &Kits) -> bool {
 pub(crate) fn require_tested(workspace: &Workspace, key: &PublicKey) -> Result<(), UserError> {
     let kits = load_all(workspace)?;
     if kits.contains_key(key) && !is_tested(&kits, key) {
-        return Err(UserError::new("keys.kit-untried").at("key"));
+        return Err(UserError::new(ErrorCode::KeysKitUntried).at("key"));
     }
     Ok(())
 }
@@ -170,7 +170,7 @@ fn output_path(app: &App, to: Option<&str>, key: &PublicKey) -> Result<PathBuf, 
     let requested = to.map(str::trim).filter(|to| !to.is_empty()).map(PathBuf::from);
     let place = requested.unwrap_or_else(|| default_folder(app));
     if !place.is_absolute() {
-        return Err(UserError::new("keys.path-relative")
+        return Err(UserError::new(ErrorCode::KeysPathRelative)
             .at("to")
             .with("value", place.display()));
     }
@@ -233,7 +233,9 @@ fn write_new_file(path: &Path, bytes: &[u8]) -> Result<(), UserError> {
         file.sync_all()
     });
     written.map_err(|error| match error.kind() {
-        std::io::ErrorKind::AlreadyExists => UserError::new("keys.file-exists").at("to").with("path", path.display()),
+        std::io::ErrorKind::AlreadyExists => UserError::new(ErrorCode::KeysFileExists)
+            .at("to")
+            .with("path", path.display()),
         _ => UserError::file(path, &error).at("to"),
     })
 }
@@ -282,7 +284,7 @@ pub(crate) fn test_phrase(app: &App, text: &str) -> Result<KitTestResult, UserEr
     let new = unregistered(state.as_ref(), &kits).map(|(key, _)| key);
     if current != Some(&key) && new != Some(key) {
         let expected: Vec<String> = current.into_iter().chain(&new).map(fingerprint).collect();
-        return Err(UserError::new("keys.kit-other")
+        return Err(UserError::new(ErrorCode::KeysKitOther)
             .at("words")
             .with("value", fingerprint(&key))
             .with(

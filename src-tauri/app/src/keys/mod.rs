@@ -8,7 +8,7 @@ mod recovery_sheet;
 use crate::App;
 use crate::call::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
 use crate::documents::DECRYPTION_KEY;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::{ROOT, saturating_u32};
 use crate::workspace::{VOTE_KEY, Workspace};
 use crate::{alliance, sign, timeline};
@@ -107,14 +107,14 @@ pub(crate) fn own_key(workspace: &Workspace) -> Result<Option<OwnKey>, UserError
 /// rejected.
 pub(crate) fn require_root(workspace: &Workspace) -> Result<PartyState, UserError> {
     if workspace.is_locked() {
-        return Err(UserError::new("locked"));
+        return Err(UserError::new(ErrorCode::Locked));
     }
     let identity = workspace.identity();
-    let state = party_state(workspace, &identity.party)?.ok_or_else(|| UserError::new("keys.party-unseen"))?;
+    let state = party_state(workspace, &identity.party)?.ok_or_else(|| UserError::new(ErrorCode::KeysPartyUnseen))?;
     if state.root_key() == workspace.public_key(&identity.key).as_ref() {
         Ok(state)
     } else {
-        Err(UserError::new("parties.root-only"))
+        Err(UserError::new(ErrorCode::PartiesRootOnly))
     }
 }
 
@@ -245,7 +245,7 @@ fn pending(workspace: &Workspace, party: &Party) -> Result<Vec<PendingKey>, User
 pub(crate) fn next_root_key(app: &App) -> Result<NextKey, UserError> {
     let workspace = app.workspace()?;
     if workspace.is_sample() {
-        return Err(UserError::new("not-in-the-sample"));
+        return Err(UserError::new(ErrorCode::NotInTheSample));
     }
     let key = unused_root_key(&workspace, &require_root(&workspace)?)?;
     Ok(NextKey {
@@ -257,7 +257,7 @@ pub(crate) fn next_root_key(app: &App) -> Result<NextKey, UserError> {
 /// The first of our numbered root keys that the firm has never used; see [`next_root_key`].
 fn unused_root_key(workspace: &Workspace, state: &PartyState) -> Result<PublicKey, UserError> {
     let mut keys = workspace.keys();
-    let keys = keys.as_mut().ok_or_else(|| UserError::new("locked"))?;
+    let keys = keys.as_mut().ok_or_else(|| UserError::new(ErrorCode::Locked))?;
     let used = |key: &PublicKey| state.keys.iter().any(|mandate| mandate.key == *key);
     let mut name = ROOT.to_owned();
     let mut number = 1_u32;

@@ -1,7 +1,7 @@
 //! Encodes and parses a recovery kit's secret: 24 English words (BIP-39, 256 bits of entropy, checksum in the last
 //! word), or the QR code's text, which also names the network and the firm.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use bip39::{Error, Language, Mnemonic};
 use ledger::{Hash, Party};
 use zeroize::Zeroizing;
@@ -24,7 +24,8 @@ type KitOwner = Option<(Hash, Party)>;
 
 /// The mnemonic of a seed.
 pub(crate) fn to_mnemonic(seed: &[u8; 32]) -> Result<Vec<&'static str>, UserError> {
-    let mnemonic = Mnemonic::from_entropy(seed).map_err(|error| UserError::new("program-fault").with("what", error))?;
+    let mnemonic =
+        Mnemonic::from_entropy(seed).map_err(|error| UserError::new(ErrorCode::ProgramFault).with("what", error))?;
     Ok(mnemonic.words().collect())
 }
 
@@ -45,27 +46,27 @@ pub(crate) fn parse(text: &str) -> Result<RecoveryPhrase, UserError> {
     let words: Vec<&str> = words.into_iter().filter(is_number).collect();
     let typed = Zeroizing::new(words.join(" ").to_lowercase());
     if let Some((position, word)) = first_unknown_word(&typed) {
-        return Err(UserError::new("keys.word-unknown")
+        return Err(UserError::new(ErrorCode::KeysWordUnknown)
             .at("words")
             .with("position", position)
             .with("value", word));
     }
     if words.len() != WORD_COUNT {
-        return Err(UserError::new("keys.words-count")
+        return Err(UserError::new(ErrorCode::KeysWordsCount)
             .at("words")
             .with("value", words.len())
             .with("expected", WORD_COUNT));
     }
     let mnemonic = Mnemonic::parse_in_normalized(Language::English, &typed).map_err(|error| match error {
-        Error::UnknownWord(place) => UserError::new("keys.word-unknown")
+        Error::UnknownWord(place) => UserError::new(ErrorCode::KeysWordUnknown)
             .with("position", place + 1)
             .with("value", ""),
-        _ => UserError::new("keys.words-checksum"),
+        _ => UserError::new(ErrorCode::KeysWordsChecksum),
     });
     let (entropy, length) = mnemonic.map_err(|error| error.at("words"))?.to_entropy_array();
     let entropy = Zeroizing::new(entropy);
     let seed = entropy.get(..length).and_then(|seed| <[u8; 32]>::try_from(seed).ok());
-    let seed = seed.ok_or_else(|| UserError::new("keys.words-checksum").at("words"))?;
+    let seed = seed.ok_or_else(|| UserError::new(ErrorCode::KeysWordsChecksum).at("words"))?;
     Ok(RecoveryPhrase {
         seed: Zeroizing::new(seed),
         owner,
@@ -81,7 +82,7 @@ fn first_unknown_word(typed: &str) -> Option<(usize, &str)> {
 
 /// Parses the network and firm, and returns the remaining text.
 fn parse_owner(rest: &str) -> Result<(KitOwner, &str), UserError> {
-    let bad = || UserError::new("keys.code-unreadable").at("words");
+    let bad = || UserError::new(ErrorCode::KeysCodeUnreadable).at("words");
     let (network, rest) = rest.trim_start().split_once(' ').ok_or_else(bad)?;
     let (party, rest) = rest.trim_start().split_once(' ').ok_or_else(bad)?;
     let network = network.parse().map_err(|_| bad())?;

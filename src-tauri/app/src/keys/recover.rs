@@ -5,7 +5,7 @@ use crate::App;
 use crate::Stage;
 use crate::alliance::{self, NODE_KEY, setup};
 use crate::call::Review;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::{self, ROOT};
 use crate::sign;
 use crate::workspace::{LedgerFolder, VOTE_KEY, Workspace};
@@ -34,23 +34,23 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review, Us
     let entered = phrase::parse(&recovery.phrase)?;
     let workspace = app.workspace()?;
     if workspace.is_sample() {
-        return Err(UserError::new("not-in-the-sample"));
+        return Err(UserError::new(ErrorCode::NotInTheSample));
     }
     let key = SecretKey::from_seed(&entered.seed);
     let party = workspace.identity().party;
     if let Some((network, owner)) = entered.owner {
         if network != workspace.node.network() {
-            return Err(UserError::new("keys.kit-of-another-network")
+            return Err(UserError::new(ErrorCode::KeysKitOfAnotherNetwork)
                 .at("words")
                 .with("value", network));
         }
         if owner != party {
-            return Err(UserError::new("keys.kit-of-another-firm")
+            return Err(UserError::new(ErrorCode::KeysKitOfAnotherFirm)
                 .at("words")
                 .with("value", owner));
         }
     }
-    let mut unseen = UserError::new("keys.party-unseen");
+    let mut unseen = UserError::new(ErrorCode::KeysPartyUnseen);
     unseen.retry = true;
     let state = super::party_state(&workspace, &party)?.ok_or(unseen)?;
     require_current_kit(&state, &key)?;
@@ -75,9 +75,9 @@ fn require_current_kit(state: &PartyState, key: &SecretKey) -> Result<(), UserEr
     }
     let known = state.keys.iter().any(|mandate| mandate.key == public);
     let code = match state.kit_key() {
-        None => "keys.kit-never-named",
-        Some(_) if known => "keys.kit-replaced",
-        Some(_) => "keys.kit-other",
+        None => ErrorCode::KeysKitNeverNamed,
+        Some(_) if known => ErrorCode::KeysKitReplaced,
+        Some(_) => ErrorCode::KeysKitOther,
     };
     let expected = state.kit_key().map_or_else(String::new, fingerprint);
     Err(UserError::new(code)
@@ -105,12 +105,12 @@ fn reopen_with_new_keystore(
     let votes_here = !locked.is_alliance() || alliance::is_full_node(&app.folder, &app.local_store)?;
     if needed && votes_here && escrowed.iter().all(|one| one.name != VOTE_KEY) {
         // The other validators have no quorum to confirm the new key.
-        return Err(UserError::new("keys.vote-lost"));
+        return Err(UserError::new(ErrorCode::KeysVoteLost));
     }
     let mut stage = app.stage.write().unwrap_or_else(PoisonError::into_inner);
     match &*stage {
         Stage::Ready(workspace) if workspace.is_locked() => workspace.close(),
-        _ => return Err(UserError::new("not-locked")),
+        _ => return Err(UserError::new(ErrorCode::NotLocked)),
     }
     Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;

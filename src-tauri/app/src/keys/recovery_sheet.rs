@@ -104,7 +104,7 @@ fn escape_html(text: &str) -> String {
 
 /// The QR code as one SVG path, with error correction M because the sheet gets creased.
 fn qr_svg(text: &str, label: &str) -> Result<Zeroizing<String>, UserError> {
-    let failed = |error| UserError::new("program-fault").with("what", error);
+    let failed = |error| UserError::new(ErrorCode::ProgramFault).with("what", error);
     let code = QrCode::with_error_correction_level(text, EcLevel::M).map_err(failed)?;
     let (width, colors) = (code.width(), code.to_colors());
     let mut path = Zeroizing::new(String::with_capacity(colors.len() * 16));

@@ -7,7 +7,7 @@ mod source;
 use crate::App;
 use crate::call::{MigrationLine, MigrationPreview, MigrationRefusal, MigrationResult};
 use crate::compose::{Composer, Signer};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::saturating_u32;
 use crate::workspace::Workspace;
 use crate::{export, names, sign};
@@ -29,7 +29,7 @@ fn target_workspace(app: &App) -> Result<Arc<Workspace>, UserError> {
     if workspace.is_alliance() {
         Ok(workspace)
     } else {
-        Err(UserError::new("not-in-an-alliance"))
+        Err(UserError::new(ErrorCode::NotInAnAlliance))
     }
 }
 
@@ -84,7 +84,7 @@ fn is_migrated(workspace: &Workspace, source: &SourceLedger, us: &Party, old: &S
 pub(crate) fn migrate(app: &App, folder: &str, subjects: &[String]) -> Result<MigrationResult, UserError> {
     let workspace = target_workspace(app)?;
     if workspace.is_locked() {
-        return Err(UserError::new("locked"));
+        return Err(UserError::new(ErrorCode::Locked));
     }
     let source = SourceLedger::open(folder)?;
     let all = source.rows.iter().map(|row| &row.subject);

@@ -2,7 +2,7 @@
 //! identifier.
 
 use super::source::{CreationRecord, SourceLedger};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use ledger::{Party, Subject};
 use systems::Payload;
 use systems::shared::goods::{Place, Quantity};
@@ -16,7 +16,7 @@ pub(super) fn replace_party(source: &SourceLedger, us: &Party, text: &str) -> St
 
 /// Maps one of our subjects to its identifier under the new party.
 pub(super) fn map_subject(source: &SourceLedger, us: &Party, old: &Subject) -> Result<Subject, UserError> {
-    let bad = |_| UserError::new("bad-subject").at("subject").with("value", old);
+    let bad = |_| UserError::new(ErrorCode::BadSubject).at("subject").with("value", old);
     replace_party(source, us, old.as_str()).parse().map_err(bad)
 }
 
@@ -89,7 +89,7 @@ pub(super) fn migrated_payload(
         }
         _ => {}
     }
-    let bad = |error: serde_json::Error| UserError::new("bad-record").with("what", error);
+    let bad = |error: serde_json::Error| UserError::new(ErrorCode::BadRecord).with("what", error);
     let text = serde_json::to_string(&payload).map_err(bad)?;
     serde_json::from_str(&replace_party(source, us, &text)).map_err(bad)
 }

@@ -1,7 +1,7 @@
 //! Reads the goods of a solo ledger and calculates how much of them can be migrated.
 
 use crate::alliance::{self, NodeOptions};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::workspace::founder;
 use crate::{names, sign};
 use ledger::validators::Clock as GenesisClock;
@@ -53,13 +53,15 @@ impl SourceLedger {
     pub(super) fn open(text: &str) -> Result<Self, UserError> {
         let path = Path::new(text.trim());
         if !path.is_absolute() {
-            return Err(UserError::new("keys.path-relative").at("folder").with("value", text));
+            return Err(UserError::new(ErrorCode::KeysPathRelative)
+                .at("folder")
+                .with("value", text));
         }
         if !path.join("ledger.db").exists() {
-            let none = UserError::new("node.no-ledger").at("folder");
+            let none = UserError::new(ErrorCode::NodeNoLedger).at("folder");
             return Err(none.with("folder", path.display()));
         }
-        let not_solo = || UserError::new("bring-not-alone").at("folder");
+        let not_solo = || UserError::new(ErrorCode::BringNotAlone).at("folder");
         if Invitation::load(path)?.is_some() {
             return Err(not_solo());
         }

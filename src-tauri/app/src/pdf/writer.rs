@@ -4,7 +4,7 @@
 use super::fonts::FontSet;
 use super::layout::{CellPosition, PAGE_SIZE, Page, QR_BOX, TextLine};
 use super::page::{Section, SectionKind, Sheet, Style};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use krilla::color::luma;
 use krilla::configure::{Accessibility, Archival, ConfigurationBuilder};
 use krilla::destination::XyzDestination;
@@ -37,7 +37,7 @@ pub(super) struct PdfMetadata<'a> {
 }
 
 fn internal_error(what: impl ToString) -> UserError {
-    UserError::new("program-fault").with("what", what)
+    UserError::new(ErrorCode::ProgramFault).with("what", what)
 }
 
 /// Writes the file.

@@ -7,7 +7,7 @@
 
 use super::story::{Step, resolve_time};
 use crate::compose::PrivateValues;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use ledger::{Hash, Party, Record, Subject, Time};
 use node::Node;
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ use systems::contracts::evaluate::outcome;
 use systems::{Payload, State};
 
 fn bad_sample_error(what: &str) -> UserError {
-    UserError::new("bad-sample").with("what", what)
+    UserError::new(ErrorCode::BadSample).with("what", what)
 }
 
 /// Resolves placeholders against the story's parties and earlier records.
@@ -67,8 +67,11 @@ impl<'a> ScriptResolver<'a> {
     /// Builds a step's payload and private fields.
     pub(crate) fn build_payload(&self, step: &Step, at: Time) -> Result<(Payload, PrivateValues), UserError> {
         let body = self.resolve_value(&step.body, at, &step.zone)?;
-        let payload = serde_json::from_value(json!({ "kind": step.say, "body": body }))
-            .map_err(|error| UserError::new("bad-sample").with("what", error).with("step", &step.say))?;
+        let payload = serde_json::from_value(json!({ "kind": step.say, "body": body })).map_err(|error| {
+            UserError::new(ErrorCode::BadSample)
+                .with("what", error)
+                .with("step", &step.say)
+        })?;
         let fields = step.private.iter();
         let fields = fields.map(|(name, value)| Ok((name.clone(), self.resolve_value(value, at, &step.zone)?)));
         Ok((payload, fields.collect::<Result<_, UserError>>()?))

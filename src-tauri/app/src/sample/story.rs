@@ -1,7 +1,7 @@
 //! Parses the sample story in `assets/sample`: its parties, their timed steps, and the steps left for the guided tour.
 
 use crate::compose::PrivateValues;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use ledger::Time;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -121,7 +121,7 @@ fn parse_json<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 pub(crate) fn story() -> Result<&'static Story, UserError> {
     STORY
         .as_ref()
-        .map_err(|what| UserError::new("bad-sample").with("what", what))
+        .map_err(|what| UserError::new(ErrorCode::BadSample).with("what", what))
 }
 
 /// Names of the parties' root keys. The first is the initial identity and runs the validator.
@@ -149,6 +149,6 @@ fn offset_minutes(at: &str, zone: &str) -> Option<i64> {
 
 /// Like [`offset_minutes`], but as an absolute time counted from `today` (midnight UTC).
 pub(super) fn resolve_time(at: &str, zone: &str, today: Time) -> Result<Time, UserError> {
-    let minutes = offset_minutes(at, zone).ok_or_else(|| UserError::new("bad-sample").with("what", at))?;
+    let minutes = offset_minutes(at, zone).ok_or_else(|| UserError::new(ErrorCode::BadSample).with("what", at))?;
     Ok(today.plus_millis(minutes * MINUTE))
 }

@@ -1,6 +1,6 @@
 //! Provides clause templates and clause text previews for drafting a contract.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::workspace::Workspace;
 use crate::{App, detail, names};
 use ledger::{Party, Subject};
@@ -16,7 +16,11 @@ fn with_order<T>(workspace: &Workspace, order: &str, read: impl FnOnce(&OrderFac
     let subject = names::parse_subject(order)?;
     let entry = workspace.node.pending_entry(&subject)?;
     let facts = entry.as_ref().and_then(|entry| entry.state.order());
-    let unknown = || UserError::new("unknown-subject").at("order").with("value", &subject);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("order")
+            .with("value", &subject)
+    };
     facts.map(|facts| read(&facts)).ok_or_else(unknown)
 }
 

@@ -1,7 +1,7 @@
 //! Replays a contract from its records alone, so that its result can be audited step by step.
 
 use crate::call::{ContractReplay, ReplayedRecord};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::session::saturating_u32;
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
@@ -16,7 +16,11 @@ use systems::{CommittedRecord, Entry, State, view};
 pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<ContractReplay, UserError> {
     let workspace = app.workspace()?;
     let subject = names::parse_subject(contract)?;
-    let unknown = || UserError::new("unknown-subject").at("contract").with("value", &subject);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownSubject)
+            .at("contract")
+            .with("value", &subject)
+    };
     let entry = workspace.node.entry(&subject)?.ok_or_else(unknown)?;
     // Records confirmed since the entry was read are excluded.
     let mut decoded = timeline::history(&workspace, &subject)?;
@@ -52,7 +56,11 @@ pub(crate) fn replay(app: &App, contract: &str, height: Option<u32>) -> Result<C
 fn as_of(workspace: &Workspace, height: Option<u32>, decoded: &[DecodedRecord]) -> Result<(u64, Time), UserError> {
     let newest = workspace.node.head().map_or(0, |head| head.height);
     let height = height.map_or(newest, u64::from);
-    let unknown = || UserError::new("unknown-block").at("height").with("value", height);
+    let unknown = || {
+        UserError::new(ErrorCode::UnknownBlock)
+            .at("height")
+            .with("value", height)
+    };
     if let Some(block) = workspace.node.block(height)? {
         return Ok((height, block.header.time));
     }

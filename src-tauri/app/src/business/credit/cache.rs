@@ -1,7 +1,7 @@
 //! Caches credit files, folded incrementally and snapshotted with the views, so that a credit page opens quickly
 //! however long the file is.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
 use ledger::{Hash, Party, Subject};
@@ -101,7 +101,7 @@ pub(super) struct CreditFile {
 
 /// The subject of a party's credit file.
 pub(super) fn file_subject(party: &Party) -> Result<Subject, UserError> {
-    Subject::owned("credit", party, "self").map_err(|_| UserError::new("bad-subject").with("value", party))
+    Subject::owned("credit", party, "self").map_err(|_| UserError::new(ErrorCode::BadSubject).with("value", party))
 }
 
 impl CreditFile {

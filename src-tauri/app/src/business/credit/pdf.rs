@@ -4,7 +4,7 @@ use super::report::{complete_report, inquiry_page, latest_block, require_complet
 use super::{cache, parse_party};
 use crate::business::pdf::{PdfData, ShownFields, letterhead, too_early_error};
 use crate::call::{CreditReport, CreditRole, ReportCheck, View};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::pdf::{self, PdfContent, Reason, Score, ScoredRole};
 use crate::workspace::Workspace;
 use crate::{detail, names};
@@ -25,7 +25,7 @@ pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Resul
     let report = match page.answer.ok_or_else(too_early_error)? {
         ReportCheck::Same => page.report,
         ReportCheck::Unsure => require_complete(page.report, page.missing)?,
-        ReportCheck::Differs | ReportCheck::OtherBlock => return Err(UserError::new("report-differs")),
+        ReportCheck::Differs | ReportCheck::OtherBlock => return Err(UserError::new(ErrorCode::ReportDiffers)),
     };
     let by = parse_party(&view.by).ok_or_else(too_early_error)?;
     let inquirer = Some((names::display_name(workspace, &by)?, view.purpose));
@@ -39,7 +39,7 @@ pub(crate) fn inquiry_report(workspace: &Workspace, view: &InquiryView) -> Resul
 pub(crate) fn own_report(workspace: &Workspace, view: &CreditFileView) -> Result<PdfData, UserError> {
     let us = workspace.party();
     if view.party != us.to_string() {
-        return Err(UserError::new("paper-of-another").at("subject"));
+        return Err(UserError::new(ErrorCode::PaperOfAnother).at("subject"));
     }
     build(
         workspace,

@@ -4,7 +4,7 @@ use super::cache::{self, FilesAtHeight};
 use crate::App;
 use crate::call::{CreditPage, CreditReport, CreditRole, DepositModelPage, ReportCheck, View};
 use crate::compose::PrivateValues;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::timeline::{self, DecodedRecord};
 use crate::workspace::Workspace;
 use crate::{detail, names, private};
@@ -38,7 +38,9 @@ pub(crate) fn credit_page(app: &App, about: &str) -> Result<CreditPage, UserErro
     }
     match detail::view(&workspace, &names::parse_subject(about)?)? {
         Some(View::Inquiry(view)) => inquiry_page(&workspace, &view),
-        _ => Err(UserError::new("unknown-subject").at("about").with("value", about)),
+        _ => Err(UserError::new(ErrorCode::UnknownSubject)
+            .at("about")
+            .with("value", about)),
     }
 }
 
@@ -100,7 +102,7 @@ fn inquiry_target(workspace: &Workspace, inquiry: &Subject) -> Result<(Party, As
             payload: Payload::CreditInquired(record),
             stored: StoredRecord { height, time, .. },
         }) => Ok((record.about, AsOf { height, time })),
-        _ => Err(UserError::new("unknown-subject").with("value", inquiry)),
+        _ => Err(UserError::new(ErrorCode::UnknownSubject).with("value", inquiry)),
     }
 }
 
@@ -119,7 +121,7 @@ pub(super) fn require_complete<T>(report: T, missing: u32) -> Result<T, UserErro
         0 => Ok(report),
         _ => Err(UserError {
             retry: true,
-            ..UserError::new("report-incomplete")
+            ..UserError::new(ErrorCode::ReportIncomplete)
         }),
     }
 }
@@ -197,7 +199,7 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
             };
             let mut openings = private::openings(workspace, &record.id())?.into_iter();
             let amount = openings.find(|opening| opening.name == "amount");
-            let amount = amount.ok_or_else(|| UserError::new("amount-not-here").at("invoice"))?;
+            let amount = amount.ok_or_else(|| UserError::new(ErrorCode::AmountNotHere).at("invoice"))?;
             ("amount", json!(amount))
         }
         _ => return Ok(none),
@@ -221,7 +223,7 @@ pub(crate) fn deposit_model(
     (from, to): (i64, i64),
 ) -> Result<DepositModelPage, UserError> {
     Ok(DepositModelPage {
-        proposal: propose(trade).ok_or_else(|| UserError::new("promise-range"))?,
+        proposal: propose(trade).ok_or_else(|| UserError::new(ErrorCode::PromiseRange))?,
         curve: curve(trade, dragged, (from, to), CURVE_POINTS),
         note: note(),
     })

@@ -1,6 +1,6 @@
 //! Converts an order and declaration to FOB values, as China's customs messages require.
 
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use systems::customs::trade_documents::{Decimal, Declared, DeclaredLine, Order, Papers};
 use systems::customs::valuation::{Cost, Valuation};
 use systems::shared::money::minor_digits;
@@ -15,7 +15,7 @@ pub(super) fn convert(documents: &mut Papers) -> Vec<UserError> {
     else {
         return Vec::new();
     };
-    let incomplete = |field: &str| UserError::new("fob-incomplete").at(field);
+    let incomplete = |field: &str| UserError::new(ErrorCode::FobIncomplete).at(field);
     let Some(valuation) = Valuation::from_declared(declared) else {
         let unknown = declared.incoterm.is_none();
         return Vec::from_iter(unknown.then(|| incomplete("declaration.incoterm")));

@@ -5,7 +5,7 @@ use super::filings::newest_filings;
 use super::trade_documents::parse_record_id;
 use crate::business::pdf::{PdfData, letterhead, read_private_field, subject_number};
 use crate::call::View;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::pdf::{CustomsCase, Origin, PdfContent};
 use crate::workspace::Workspace;
 use crate::{detail, names, timeline};
@@ -16,7 +16,9 @@ use systems::shared::goods::{LocalText, PartyRef};
 /// Builds the PDF content for a declaration and its processing history.
 pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData, UserError> {
     let subject = names::parse_subject(&view.subject)?;
-    let owner = subject.owner().ok_or_else(|| UserError::new("paper-of-another"))?;
+    let owner = subject
+        .owner()
+        .ok_or_else(|| UserError::new(ErrorCode::PaperOfAnother))?;
     let owner_filings = newest_filings(workspace, &view.owner)?;
     let (consignment, documents) = trade_documents(workspace, view, &owner_filings)?;
     let newest = view

@@ -5,7 +5,7 @@ use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, country, creating_record_id};
 use crate::business::pdf::read_private_field;
 use crate::call::View;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::i18n::Language;
 use crate::workspace::Workspace;
 use crate::{detail, names, timeline};
@@ -102,7 +102,9 @@ impl Cargo {
     ) -> Result<Self, UserError> {
         let subject = names::parse_subject(shipment)?;
         let Some(View::Shipment(shipment)) = detail::view(workspace, &subject)? else {
-            return Err(UserError::new("unknown-subject").at("shipment").with("value", subject));
+            return Err(UserError::new(ErrorCode::UnknownSubject)
+                .at("shipment")
+                .with("value", subject));
         };
         let (orders, mut documents) = (shipment_orders(workspace, &subject)?, Papers::default());
         for order in &orders {

@@ -3,7 +3,7 @@
 
 use crate::App;
 use crate::call::{PictureReply, StoredPicture};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::settings;
 use ledger::{Hash, Party};
 use node::{BlobStore, picture_type};
@@ -13,7 +13,7 @@ pub(crate) fn store(app: &App, file: &str) -> Result<StoredPicture, UserError> {
     let workspace = app.workspace()?;
     let bytes = settings::decode_base64(file, "file")?;
     if picture_type(&bytes).is_none() {
-        return Err(UserError::new("not-a-picture").at("file"));
+        return Err(UserError::new(ErrorCode::NotAPicture).at("file"));
     }
     let hash = BlobStore::at(&workspace.path).put(&bytes)?;
     Ok(StoredPicture { hash: hash.to_string() })
@@ -22,7 +22,7 @@ pub(crate) fn store(app: &App, file: &str) -> Result<StoredPicture, UserError> {
 /// Loads a seller's picture, downloading and caching it if it is not stored locally.
 pub(crate) fn load(app: &App, hash: &str, seller: &str) -> Result<PictureReply, UserError> {
     let workspace = app.workspace()?;
-    let bad = |what: &str| UserError::new("bad-call").with("what", what);
+    let bad = |what: &str| UserError::new(ErrorCode::BadCall).with("what", what);
     let hash: Hash = hash.parse().map_err(|_| bad("hash"))?;
     let seller: Party = seller.parse().map_err(|_| bad("seller"))?;
     let blob_store = BlobStore::at(&workspace.path);

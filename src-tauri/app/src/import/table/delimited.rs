@@ -2,7 +2,7 @@
 
 use super::cell;
 use super::lines::RawSheet;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 
 /// Candidate separators; on a tie the later one wins.
 const SEPARATORS: [char; 4] = ['|', '\t', ';', ','];
@@ -112,7 +112,7 @@ impl CsvParser<'_> {
     /// Reads a quoted field up to its closing quote.
     fn read_quoted(&mut self, separator: char, text: &mut String) -> Result<(), UserError> {
         let opened = self.line;
-        let open = || UserError::new("import.quote-open").with("value", opened);
+        let open = || UserError::new(ErrorCode::ImportQuoteOpen).with("value", opened);
         loop {
             match self.next_char() {
                 None => return Err(open()),

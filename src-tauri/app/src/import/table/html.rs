@@ -2,7 +2,7 @@
 
 use super::lines::{Merge, RawSheet};
 use super::{MAX_COLUMNS, cell};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
 /// Reads the cells of all tables.
@@ -40,7 +40,7 @@ pub(super) fn read(text: &str) -> Result<RawSheet, UserError> {
     }
     grid.close_cell()?;
     if grid.lines.rows.is_empty() {
-        return Err(UserError::new("import.is-xml").at("as"));
+        return Err(UserError::new(ErrorCode::ImportIsXml).at("as"));
     }
     Ok(grid.lines)
 }

@@ -3,7 +3,7 @@
 
 use super::lines::{Merge, RawSheet};
 use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Table, TableSource, deduplicate, footer, join_names};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::import::fields::SheetKind;
 use crate::import::vocabulary;
 
@@ -45,7 +45,7 @@ pub(super) fn table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Result<Ta
         )
     }));
     let width = lines.rows.values().map(Vec::len).max();
-    let width = width.ok_or_else(|| UserError::new("import.empty"))?;
+    let width = width.ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?;
     headers.resize(width.max(headers.len()), String::new());
     let notes = [
         ("import.title-rows", titles),
@@ -110,13 +110,17 @@ fn has_digit(cell: &Cell) -> bool {
 /// wide one.
 fn header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32, UserError> {
     if let Some(row) = choices.header_row {
-        let empty = || UserError::new("import.no-such-row").at("header_row").with("value", row);
+        let empty = || {
+            UserError::new(ErrorCode::ImportNoSuchRow)
+                .at("header_row")
+                .with("value", row)
+        };
         return lines.rows.contains_key(&row).then_some(row).ok_or_else(empty);
     }
     let top = || lines.rows.iter().take(HEADER_SEARCH_ROWS);
     let widest = top().map(|(_, cells)| filled(cells).count()).max().unwrap_or(0);
     let wide = top().find(|(_, cells)| filled(cells).count() * 2 > widest);
-    let (wide, _) = wide.ok_or_else(|| UserError::new("import.empty"))?;
+    let (wide, _) = wide.ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?;
     // One known word may be chance, and so may a few among the codes and amounts of a row of data.
     let mut best = (1, *wide);
     for (row, cells) in top().filter(|(row, cells)| *row <= wide || !cells.iter().any(|cell| cell.is_numeric)) {
@@ -261,7 +265,7 @@ fn fill_down(lines: &mut RawSheet) -> Result<Vec<Merge>, UserError> {
         let below: Vec<u32> = below.map(|(row, _)| *row).collect();
         count += below.len();
         if count > MAX_CELLS {
-            return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
+            return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
         }
         used.extend((!below.is_empty()).then_some(merge));
         below

@@ -1,7 +1,7 @@
 //! Sparse storage for a sheet's raw rows, with size limits enforced while reading.
 
 use super::{Cell, MAX_CELLS, MAX_COLUMNS, MAX_ROWS, MAX_TEXT_BYTES};
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The raw rows of a sheet.
@@ -47,13 +47,13 @@ impl RawSheet {
             return Ok(());
         }
         if column >= MAX_COLUMNS {
-            let error = UserError::new("import.too-wide").with("expected", MAX_COLUMNS);
+            let error = UserError::new(ErrorCode::ImportTooWide).with("expected", MAX_COLUMNS);
             return Err(error.with("value", column.saturating_add(1)));
         }
         let rows = self.rows.len();
         let line = self.rows.entry(row).or_default();
         if line.is_empty() && rows > MAX_ROWS {
-            return Err(UserError::new("import.too-long").with("expected", MAX_ROWS));
+            return Err(UserError::new(ErrorCode::ImportTooLong).with("expected", MAX_ROWS));
         }
         if line.len() <= column {
             self.cells = self.cells.saturating_add(column + 1 - line.len());
@@ -64,10 +64,10 @@ impl RawSheet {
             *place = cell;
         }
         if self.cells > MAX_CELLS {
-            return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
+            return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
         }
         if self.text > MAX_TEXT_BYTES {
-            return Err(UserError::new("import.too-much-text").with("expected", MAX_TEXT_BYTES));
+            return Err(UserError::new(ErrorCode::ImportTooMuchText).with("expected", MAX_TEXT_BYTES));
         }
         Ok(())
     }
@@ -81,7 +81,7 @@ impl RawSheet {
             self.merges.push(merge);
         }
         if self.merges.len() > MAX_CELLS {
-            return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
+            return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
         }
         Ok(())
     }

@@ -3,7 +3,7 @@
 use super::lines::RawSheet;
 use super::{FileNote, ReadOptions, Table, layout, ods, xls, xlsx};
 use crate::call::Worksheet;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use std::panic::catch_unwind;
 
 /// Magic bytes of a ZIP archive (XLSX, ODS).
@@ -29,7 +29,7 @@ pub(in crate::import) fn is_workbook(bytes: &[u8]) -> bool {
 }
 
 pub(super) fn damaged(what: impl ToString) -> UserError {
-    UserError::new("import.damaged").with("what", what)
+    UserError::new(ErrorCode::ImportDamaged).with("what", what)
 }
 
 /// Reads the chosen sheet, or else the first visible one that has the needed columns, or else the first with a table.
@@ -72,13 +72,15 @@ fn read_table(book: &mut dyn Workbook, choices: &ReadOptions<'_>) -> Result<Tabl
     }
     let sheet = match choices.sheet {
         Some(name) => all.iter().find(|sheet| sheet.name == name).ok_or_else(|| {
-            let error = UserError::new("import.no-such-sheet").at("sheet").with("value", name);
+            let error = UserError::new(ErrorCode::ImportNoSuchSheet)
+                .at("sheet")
+                .with("value", name);
             error.with("expected", names(sheets.iter()))
         })?,
         None => fitting
             .or(tabular)
             .or_else(|| sheets.iter().min_by_key(|sheet| sheet.hidden))
-            .ok_or_else(|| UserError::new("import.empty"))?,
+            .ok_or_else(|| UserError::new(ErrorCode::ImportEmpty))?,
     };
     let name = sheet.name.clone();
     let mut table = layout::table(book.read(&name, usize::MAX)?, choices)?;

@@ -5,7 +5,7 @@ use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged, excel_sheets};
 use super::{MAX_CELLS, cell};
 use crate::call::Worksheet;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use calamine::{Reader as _, Xls};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read as _};
@@ -52,7 +52,7 @@ pub(super) struct XlsWorkbook<'a> {
 pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>, UserError> {
     let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(damaged)?;
     if file.exists("EncryptedPackage") {
-        return Err(UserError::new("import.password"));
+        return Err(UserError::new(ErrorCode::ImportPassword));
     }
     let name = if file.exists("Workbook") { "Workbook" } else { "Book" };
     let mut stream = Vec::new();
@@ -61,7 +61,7 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>, UserError> {
     let (mut codes, mut formats, mut starts) = (BTreeMap::new(), Vec::new(), Vec::new());
     for (kind, data) in records(&stream) {
         match kind {
-            FILE_PASS => return Err(UserError::new("import.password")),
+            FILE_PASS => return Err(UserError::new(ErrorCode::ImportPassword)),
             FORMAT => codes.extend(format_code(data).map(|code| (read_u16(data, 0), code))),
             XF => formats.push(codes.get(&read_u16(data, 2)).cloned()),
             BOUND_SHEET => starts.push(read_u32(data, 0)),
@@ -69,7 +69,7 @@ pub(super) fn open(bytes: &[u8]) -> Result<XlsWorkbook<'_>, UserError> {
         }
     }
     if starts.len() > MAX_SHEETS {
-        return Err(UserError::new("import.too-many-cells").with("expected", MAX_CELLS));
+        return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_CELLS));
     }
     let (mut styles, mut hidden, mut area) = (Vec::new(), Vec::new(), 0);
     for start in starts {
@@ -195,7 +195,7 @@ fn scan(stream: &[u8], formats: &[Option<String>], area: &mut usize) -> Result<S
     }
     *area = area.saturating_add(rows * columns);
     if *area > MAX_AREA {
-        return Err(UserError::new("import.too-many-cells").with("expected", MAX_AREA));
+        return Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", MAX_AREA));
     }
     Ok(styles)
 }

@@ -4,7 +4,7 @@ use super::lines::RawSheet;
 use super::workbook::{Workbook, damaged, excel_sheets};
 use super::{cell, xlsx_hidden};
 use crate::call::Worksheet;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use calamine::{Data, DataRef, Reader as _, Xlsx};
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
@@ -108,7 +108,7 @@ fn inspect(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary, 
         let drained = std::io::copy(&mut part, &mut std::io::sink());
         if part.remaining == 0 {
             let limit = if remaining > part_limit { part_limit } else { limit };
-            return Err(UserError::new("import.unpacks").with("expected", limit));
+            return Err(UserError::new(ErrorCode::ImportUnpacks).with("expected", limit));
         }
         scanned?;
         drained.map_err(damaged)?;
@@ -200,7 +200,7 @@ impl ArchiveSummary {
 
 fn check_limit(count: u64, limit: u64) -> Result<(), UserError> {
     if count > limit {
-        Err(UserError::new("import.too-many-cells").with("expected", limit))
+        Err(UserError::new(ErrorCode::ImportTooManyCells).with("expected", limit))
     } else {
         Ok(())
     }
@@ -221,7 +221,7 @@ fn check_reference(reference: &str) -> Result<(), UserError> {
         return Ok(());
     }
     let shown: String = reference.chars().take(40).collect();
-    Err(UserError::new("import.no-such-cell").with("value", shown))
+    Err(UserError::new(ErrorCode::ImportNoSuchCell).with("value", shown))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use super::super::cargo::contents;
 use crate::business::pdf::subject_number;
 use crate::call::View;
-use crate::error::UserError;
+use crate::error::{ErrorCode, UserError};
 use crate::pdf::{Goods, Package, PackedGoods};
 use crate::workspace::Workspace;
 use crate::{detail, names};
@@ -71,7 +71,9 @@ pub(super) fn order_lines(
     let mut goods = Vec::with_capacity(lines.len());
     for (subject, quantity) in lines {
         let Some(product) = product_at(workspace, subject, Some(issued))? else {
-            return Err(UserError::new("unknown-subject").at("subject").with("value", subject));
+            return Err(UserError::new(ErrorCode::UnknownSubject)
+                .at("subject")
+                .with("value", subject));
         };
         let origin = match origins.get(*subject) {
             // Goods of mixed origin get no single origin.
